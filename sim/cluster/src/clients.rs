@@ -133,7 +133,9 @@ impl Clients {
         at_node.map(|open| open.view.id).collect()
     }
 
-    /// Sets what a request waits for, and schedules its timeout or retry.
+    /// Sets what a request waits for, and restarts its timeout or retry timer. `Wait::Applied`
+    /// leaves the running timer alone, and `Wait::Entry` also marks the request as one that may
+    /// take effect.
     pub(crate) fn set_wait(&mut self, id: RequestId, wait: Wait, now_ms: u64) {
         let Some(open) = self.open.get_mut(&id) else {
             return;
@@ -166,8 +168,8 @@ impl Clients {
         self.clock && attempts <= self.retries
     }
 
-    /// Finishes a request and emits its final event. Returns a description of the violation if the
-    /// outcome is not linearizable.
+    /// Finishes an open request: cancels its timer, records its return in the history and emits its
+    /// final event. Returns a description of the violation if the outcome is not linearizable.
     pub(crate) fn finish(
         &mut self,
         id: RequestId,
@@ -194,7 +196,8 @@ impl Clients {
         self.timers.first().copied()
     }
 
-    /// Starts or stops the clock. While it is off, requests neither time out nor are retried.
+    /// Starts or stops the clock, which restarts or cancels the timers of all open requests. While
+    /// it is off, requests neither time out nor are retried.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.clock = on;
         let waiting: Vec<_> = self.open.values().map(|o| (o.view.id, o.wait)).collect();
@@ -205,14 +208,15 @@ impl Clients {
         }
     }
 
-    /// Applies an entry that has just been committed for the first time on any node.
+    /// Applies an entry that has just been committed for the first time on any node. A plain
+    /// proposal is also added to the history of its key.
     pub(crate) fn apply_committed(&mut self, entry: &Entry) {
         self.committed_kv.apply(entry);
         self.record_entry(entry);
     }
 
     /// Returns the highest index known to be committed.
-    pub(crate) fn committed(&self) -> Index {
+    pub(crate) fn commit_index(&self) -> Index {
         self.committed_kv.applied()
     }
 
@@ -235,7 +239,7 @@ impl Clients {
         self.unchecked_answers
     }
 
-    /// Returns the history position for the next call or return, counting from 1.
+    /// Advances the history by one call or return, and returns the new position, counting from 1.
     fn next_position(&mut self) -> u64 {
         self.history_len += 1;
         self.history_len

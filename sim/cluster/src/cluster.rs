@@ -292,7 +292,7 @@ impl Cluster {
         self.config.rules
     }
 
-    /// Returns the seed from which all random draws of the cluster derive.
+    /// Returns the seed from which all random numbers of the cluster derive.
     pub fn seed(&self) -> u64 {
         self.config.seed
     }
@@ -345,6 +345,7 @@ impl Cluster {
         others.flat_map(move |other| [(node, other), (other, node)])
     }
 
+    /// Returns whether every link to and from a node is cut. A sole node is never isolated.
     fn is_isolated(&self, node: NodeId) -> bool {
         let is_cut = |link| self.network.links.is_cut(link);
         self.hosts.len() > 1 && self.node_links(node).all(is_cut)

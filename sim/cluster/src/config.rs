@@ -18,7 +18,7 @@ pub struct ClusterConfig {
     pub voters: Vec<NodeId>,
     /// The members that receive the log but do not vote.
     pub learners: Vec<NodeId>,
-    /// The seed of all random draws.
+    /// The seed of all random numbers.
     pub seed: u64,
     /// The length of a tick in ms, at least 1.
     pub tick_ms: u64,
@@ -373,6 +373,8 @@ pub(crate) struct HostConfig {
     pub(crate) rules: Rules,
 }
 
+/// Checks that `range` is in order and within the inclusive range `allowed`. `name` labels the
+/// error.
 fn check_range(
     name: &'static str,
     range: (u64, u64),
@@ -388,6 +390,7 @@ fn check_range(
     })
 }
 
+/// Checks that `value` is within the inclusive range `allowed`. `name` labels the error.
 fn check_number(name: &'static str, value: u64, allowed: (u64, u64)) -> Result<(), ClusterError> {
     if (allowed.0..=allowed.1).contains(&value) {
         return Ok(());

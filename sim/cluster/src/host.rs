@@ -130,7 +130,8 @@ impl Host {
         host
     }
 
-    /// Replaces the empty disk with the given contents and restarts the process from them.
+    /// Replaces the empty disk with the given contents and restarts the process from them. The
+    /// membership in the disk's snapshot becomes the host's initial membership.
     pub(crate) fn load_disk(&mut self, disk: &Disk) {
         let metadata = disk.snapshot.clone();
         self.config.members = metadata.conf_state.clone();
@@ -214,7 +215,7 @@ impl Host {
         self.paused
     }
 
-    pub(crate) fn is_stalled(&self) -> bool {
+    pub(crate) fn is_disk_stalled(&self) -> bool {
         self.disk_stalled
     }
 
@@ -236,7 +237,7 @@ impl Host {
     /// Returns the entry at `index` from raft's log, or from the disk while the node is down.
     pub(crate) fn entry(&self, index: Index) -> Option<&Entry> {
         let Some(raw) = self.raw() else {
-            return self.wal.synced().get(index);
+            return self.wal.synced_log().get(index);
         };
         let log = raw.raft().log();
         let unstable = log.unstable();
@@ -276,19 +277,20 @@ impl Host {
             .map_or(&[], |process| process.observer.progress())
     }
 
-    /// Recovers the WAL and starts a new process. Panics if the host is already running.
+    /// Truncates a torn WAL record, clears a past panic and starts a new process from the disk.
+    /// Panics if the host is already running.
     pub(crate) fn restart(&mut self, events: &mut Vec<Event>) {
         assert!(!self.is_up(), "n{} runs already", self.id);
         (self.panic, self.restart_due_ms) = (None, None);
         let node = self.id;
-        let torn = self.wal.recover();
+        let torn = self.wal.truncate_torn_record();
         let raft_events = self.start_process();
         let hard_state = self.wal.synced_hard_state();
         events.push(Event::Machine(MachineEvent::Restarted {
             node,
             term: hard_state.term,
             commit: hard_state.commit,
-            last: self.wal.synced().last(),
+            last: self.wal.synced_log().last(),
         }));
         if torn {
             events.push(Event::Machine(MachineEvent::TornTailCut { node }));
@@ -327,8 +329,8 @@ impl Host {
         }
     }
 
-    /// Schedules the next stages and a tick with a random phase, or cancels both if the clock is
-    /// off.
+    /// Cancels the scheduled tick and stages. If `on` is true and the process is running and not
+    /// paused, schedules them again, the tick with a random phase.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.tick_due_ms = None;
         self.stage_due_ms = [None; Actor::COUNT];
@@ -338,7 +340,7 @@ impl Host {
             let first_ms = now_ms + 1 + half_ms + self.rng.below(self.config.tick_ms - half_ms);
             self.last_tick_ms = first_ms.saturating_sub(self.config.tick_ms);
             self.tick_due_ms = Some(first_ms);
-            self.schedule_stage(now_ms);
+            self.schedule_stages(now_ms);
         }
     }
 

@@ -98,7 +98,8 @@ pub enum NodeInput {
         /// The read or write to perform.
         request: Request,
     },
-    /// Crashes the process. Its memory is lost, and the disk keeps only what was fsynced.
+    /// Crashes the process. Its memory is lost, and the disk keeps only what was fsynced, unless
+    /// torn tails are enabled.
     Crash,
     /// Arms a crash that happens as soon as the host next finishes the given stage. Repeating the
     /// input with the same stage disarms it.

@@ -70,13 +70,14 @@ pub struct NodeState {
     pub first: Index,
     /// The last index of the log, or the last persisted index while the node is down.
     pub last: Index,
-    /// The term of the entry at `last`, or 0 if there is none.
+    /// The term at `last`, which may be that of a snapshot, or 0 if the log has never had an entry.
     pub last_term: Term,
     /// The commit index, or the persisted commit index while the node is down.
     pub committed: Index,
     /// The last index that the state machine applied.
     pub applied: Index,
-    /// The index and term of the last fsynced entry, or `(0, 0)` if there is none.
+    /// The index and term of the last fsynced entry, even if it is compacted, or `(0, 0)` if there
+    /// has never been one.
     pub stored: (Index, Term),
 }
 
@@ -121,7 +122,8 @@ impl Checker {
         }
     }
 
-    /// Treats the entries up to `index` as unknown, so that only later commits are checked.
+    /// Resets the ledger so that the entries up to `index` count as committed but unknown. Only
+    /// later commits are checked.
     pub fn start_after(&mut self, index: Index) {
         self.ledger = Ledger::starting_after(index);
     }
@@ -141,7 +143,7 @@ impl Checker {
         self.lost_disks.iter().copied()
     }
 
-    /// Records the current state of a node without checking it.
+    /// Records the current state of a node, and updates the ledger from it, without checking it.
     pub fn record_state(&mut self, cluster: &dyn ClusterState, node: NodeId) {
         let now = cluster.state(node);
         *self.last_state_mut(node) = Some(now);

@@ -58,7 +58,8 @@ impl Kv {
         }
     }
 
-    /// Returns the index of the last applied entry, or 0 if there is none.
+    /// Returns the index of the last applied entry. A store that has applied nothing returns the
+    /// index that it started after, which is 0 by default.
     pub fn applied(&self) -> Index {
         self.applied
     }
@@ -91,8 +92,9 @@ impl Kv {
             .collect()
     }
 
-    /// Applies the next committed entry. Panics unless its index directly follows the last applied
-    /// index.
+    /// Applies the next committed entry. A no-op entry, a membership change or a repeated client
+    /// command only advances the applied index. Panics unless the entry's index directly follows
+    /// the last applied index.
     pub fn apply(&mut self, entry: &Entry) {
         assert_eq!(
             entry.index,
@@ -218,6 +220,7 @@ mod tests {
         }
     }
 
+    /// Encodes a command as client 1's request with the given sequence number.
     fn tagged(sequence: u64, command: Command) -> Vec<u8> {
         command.encode(tag(sequence))
     }

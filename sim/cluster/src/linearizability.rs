@@ -91,7 +91,8 @@ impl Search {
         }
     }
 
-    /// Records that a plain proposal, which belongs to no request, sets the key now.
+    /// Records that a plain proposal, which belongs to no request, sets the key now. Suspends the
+    /// search if it exceeds its bound.
     pub(crate) fn record_write(&mut self, value: &Value) {
         let Some(mut candidates) = self.explore(None, |_| Decision::KeepAndExpand) else {
             self.candidates.clear();
@@ -103,7 +104,9 @@ impl Search {
         self.candidates = collect_by_insert(candidates);
     }
 
-    /// Checks the reply to a request. After a violation the search restarts from `newest`.
+    /// Closes a request, and keeps only the linearizations that produce its reply. After a
+    /// violation the search restarts from `newest`, the key's committed value. If the search
+    /// exceeds its bound, it is suspended.
     pub(crate) fn check_reply(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
         let matching = self.explore(Some((id, reply)), |candidate| candidate.decide(id, reply));
         let values = self
@@ -147,7 +150,9 @@ impl Search {
         }
     }
 
-    /// Checks that a request that was reported as failed has not taken effect.
+    /// Closes a request that was reported as failed, and keeps only the linearizations in which it
+    /// has not taken effect. If there are none, reports a violation and restarts from `newest`, the
+    /// key's committed value.
     pub(crate) fn check_failure(&mut self, id: u64, newest: &Value) -> Verdict {
         self.open.remove(&id);
         if self.candidates.is_empty() {
@@ -178,12 +183,14 @@ impl Search {
         self.candidates = collect_by_insert([candidate]);
     }
 
+    /// Replaces every linearization with the result of `change`, merging equal results.
     fn map_candidates(&mut self, change: impl Fn(&Linearization) -> Linearization) {
         self.candidates = collect_by_insert(self.candidates.iter().map(change));
     }
 
     /// Applies open writes to the current linearizations in every order, breadth first, and returns
-    /// the results that `decide` keeps. Returns `None` if the search exceeds its bound.
+    /// the results that `decide` keeps. Returns `None` if the search exceeds its bound. `answered`
+    /// is the request id and the reply that are being checked, if any.
     fn explore(
         &self,
         answered: Option<(u64, &Reply)>,

@@ -103,7 +103,8 @@ impl LogTail {
         truncate(&mut self.entries, keep as usize);
     }
 
-    /// Returns the part of the log after `id`, which is empty if the log ends before `id`.
+    /// Returns the part of the log after `id.index`, which is empty if the log ends before that
+    /// index. If the log already starts later, it is returned whole.
     pub fn suffix_after(&self, id: EntryId) -> Self {
         let mut log = self.clone();
         log.compact(id.index);

@@ -3,7 +3,7 @@
 //!
 //! A link delivers its messages in order unless it is set to reorder. Three inputs break the order
 //! for a single message: deliver, delay, and hold followed by release. A link without loss or
-//! duplication draws only one random number per message, for its delay.
+//! duplication uses only one random number per message, for its delay.
 mod faults;
 mod links;
 
@@ -100,7 +100,7 @@ impl Network {
         let lost = if self.links.is_cut(link) {
             Some(LossReason::Cut)
         } else {
-            self.draw_chance(config.loss).then_some(LossReason::Chance)
+            self.random_bool(config.loss).then_some(LossReason::Chance)
         };
         if let Some(reason) = lost {
             self.sent += 1;
@@ -112,7 +112,7 @@ impl Network {
             events.push(Event::Network(NetworkEvent::Lost { message, reason }));
             return;
         }
-        let is_duplicated = self.draw_chance(config.duplication);
+        let is_duplicated = self.random_bool(config.duplication);
         let message = self.enqueue(Arc::new(message), now_ms);
         let id = message.id;
         events.push(Event::Network(NetworkEvent::Sent { message }));
@@ -121,7 +121,8 @@ impl Network {
         }
     }
 
-    /// Gives a message its id, puts it in flight and schedules its arrival.
+    /// Gives a message its id, puts it in flight and returns its view. Schedules its arrival unless
+    /// the clock is off or the link holds messages.
     fn enqueue(&mut self, message: Arc<Message>, now_ms: u64) -> MessageView {
         self.sent += 1;
         let id = MessageId(self.sent);
@@ -130,8 +131,8 @@ impl Network {
         let mut due_ms = now_ms;
         if self.clock && !held {
             due_ms = match &message.snapshot {
-                Some(snapshot) => self.draw_snapshot_arrival_ms(link, snapshot.data.len(), now_ms),
-                None => self.draw_arrival_ms(link, now_ms),
+                Some(snapshot) => self.pick_snapshot_arrival_ms(link, snapshot.data.len(), now_ms),
+                None => self.pick_arrival_ms(link, now_ms),
             };
             self.arrivals.insert((due_ms, id));
         }
@@ -183,8 +184,8 @@ impl Network {
         self.in_flight.keys().nth(position).copied()
     }
 
-    /// Starts or stops the scheduling of arrivals. Starting draws a new delay for each message that
-    /// is not held, in the order of sending.
+    /// Starts or stops the scheduling of arrivals. Starting picks a new random delay for each
+    /// message that is not held, in the order of sending.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.clock = on;
         self.arrivals.clear();
@@ -198,7 +199,7 @@ impl Network {
         let free = self.in_flight.iter().filter(|(_, e)| !e.held);
         let links: Vec<_> = free.map(|(id, e)| (*id, e.link())).collect();
         for (id, link) in links {
-            let due_ms = self.draw_arrival_ms(link, now_ms);
+            let due_ms = self.pick_arrival_ms(link, now_ms);
             self.reschedule(id, due_ms);
         }
     }
@@ -212,20 +213,20 @@ impl Network {
         }
     }
 
-    /// Draws the arrival time of a message that is sent now, keeping the link's order unless it
-    /// reorders.
-    fn draw_arrival_ms(&mut self, link: (NodeId, NodeId), now_ms: u64) -> u64 {
+    /// Picks a random arrival time for a message that is sent now, and updates `link_busy_ms`.
+    /// Unless the link reorders, the message does not arrive before any earlier one.
+    fn pick_arrival_ms(&mut self, link: (NodeId, NodeId), now_ms: u64) -> u64 {
         let config = self.links.config(link);
-        let drawn = now_ms + self.rng.between(config.delay_ms);
+        let random_ms = now_ms + self.rng.between(config.delay_ms);
         let busy = self.link_busy_ms.entry(link).or_default();
-        let in_order = drawn.max(*busy);
+        let in_order = random_ms.max(*busy);
         *busy = in_order;
-        if config.reorder { drawn } else { in_order }
+        if config.reorder { random_ms } else { in_order }
     }
 
-    /// Draws the arrival time of a snapshot that is sent now. A snapshot uses its own connection,
-    /// so it takes longer the larger it is, but delays no other message.
-    fn draw_snapshot_arrival_ms(
+    /// Picks a random arrival time for a snapshot that is sent now. A snapshot uses its own
+    /// connection, so it takes longer the larger it is, but delays no other message.
+    fn pick_snapshot_arrival_ms(
         &mut self,
         link: (NodeId, NodeId),
         bytes: usize,
@@ -237,7 +238,7 @@ impl Network {
     }
 
     /// Returns `true` with the given probability. A probability of 0 consumes no random number.
-    fn draw_chance(&mut self, per_thousand: u16) -> bool {
+    fn random_bool(&mut self, per_thousand: u16) -> bool {
         per_thousand > 0 && self.rng.below(RATE_SCALE) < u64::from(per_thousand)
     }
 }

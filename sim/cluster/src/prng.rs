@@ -10,8 +10,8 @@ impl Prng {
         Self(seed)
     }
 
-    /// Creates an independent stream for one purpose, so that its draws do not affect those for
-    /// other purposes.
+    /// Creates an independent stream for one purpose, so that using it does not affect the numbers
+    /// for other purposes.
     pub fn stream(seed: u64, purpose: u64) -> Self {
         let mut mixer = Self(seed ^ purpose.wrapping_mul(0xd134_2543_de82_ef95));
         Self(mixer.draw())
@@ -55,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_of_a_range_reach_both_ends_and_nothing_beyond() {
+    fn between_reaches_both_ends_and_nothing_beyond() {
         let mut prng = Prng::new(7);
         let drawn: Vec<u64> = (0..1_000).map(|_| prng.between((20, 24))).collect();
         assert_eq!(drawn.iter().min(), Some(&20));

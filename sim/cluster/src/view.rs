@@ -128,7 +128,7 @@ pub struct TimersView {
     /// On a follower, the ticks since the last message from the leader. On a leader, the ticks
     /// since the last quorum check.
     pub election_elapsed: u64,
-    /// The value of `election_elapsed` at which the node starts an election. It is drawn again
+    /// The value of `election_elapsed` at which the node starts an election. It is picked at random
     /// whenever the role or the term changes.
     pub randomized_election_timeout: u64,
     /// On a leader, the ticks since it last sent heartbeats.

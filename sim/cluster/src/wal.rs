@@ -34,7 +34,8 @@ pub(crate) enum SnapshotOrigin {
 pub(crate) struct SurvivingTail {
     /// The number of complete records, counted from the oldest.
     pub(crate) records: usize,
-    /// Whether part of the next record is written too, which [`Wal::recover`] later finds.
+    /// Whether part of the next record is written too, which [`Wal::truncate_torn_record`] later
+    /// finds.
     pub(crate) torn: bool,
 }
 
@@ -57,7 +58,7 @@ pub(crate) struct Wal {
     /// A durable snapshot record that is not valid yet.
     uncommitted_snapshot: Option<UncommittedSnapshotRecord>,
     /// The records that are written but not fsynced, in the order of writing.
-    pending: Vec<Record>,
+    unsynced: Vec<Record>,
     /// The most recent fsynced records, oldest first.
     recent: Vec<WalRecordView>,
     /// Whether the last record is torn because a crash interrupted its write.
@@ -75,29 +76,30 @@ impl Wal {
     }
 
     /// Writes the entries and then the HardState, in the order of etcd's `wal.Save`. They are not
-    /// durable until [`sync`](Self::sync).
+    /// durable until [`sync`](Self::sync). Panics if an entry would leave a gap.
     pub(crate) fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) {
         for entry in entries {
-            let last = self.last();
+            let last = self.last_index();
             assert!(
                 (1..=last + 1).contains(&entry.index),
                 "entry {} would leave a gap after {last}",
                 entry.index
             );
-            self.pending.push(Record::Entry(entry.clone()));
+            self.unsynced.push(Record::Entry(entry.clone()));
         }
-        self.pending.extend(hard_state.map(Record::HardState));
+        self.unsynced.extend(hard_state.map(Record::HardState));
     }
 
     /// Makes all written records durable.
     pub(crate) fn sync(&mut self) {
-        for record in std::mem::take(&mut self.pending) {
+        for record in std::mem::take(&mut self.unsynced) {
             self.make_durable(record);
         }
     }
 
-    /// Writes the record for a saved snapshot file and fsyncs, as etcd's `wal.SaveSnapshot` does. A
-    /// snapshot that is not newer than the last recorded one is ignored.
+    /// Fsyncs all written records, and then durably writes the record for a saved snapshot file, as
+    /// etcd's `wal.SaveSnapshot` does. If the snapshot is not newer than the last recorded one,
+    /// only the fsync happens.
     pub(crate) fn record_snapshot(&mut self, id: EntryId, origin: SnapshotOrigin) {
         self.sync();
         let newest = self
@@ -122,12 +124,16 @@ impl Wal {
 
     /// Returns the number of records that are written but not fsynced.
     pub(crate) fn unsynced_count(&self) -> usize {
-        self.pending.len()
+        self.unsynced.len()
     }
 
-    /// Simulates a crash, which loses every unsynced record that `tail` does not keep.
+    /// Simulates a crash. The unsynced records that `tail` keeps become durable and the others are
+    /// lost, possibly leaving a torn record.
+    ///
+    /// A snapshot record that is not valid yet is dropped even though it was fsynced, because a
+    /// restart ignores it. If that snapshot was received, the entries after it are dropped too.
     pub(crate) fn crash(&mut self, tail: SurvivingTail) {
-        let mut records = std::mem::take(&mut self.pending);
+        let mut records = std::mem::take(&mut self.unsynced);
         self.torn = tail.torn && tail.records < records.len();
         records.truncate(tail.records);
         for record in records {
@@ -137,7 +143,7 @@ impl Wal {
     }
 
     /// Truncates a torn last record, as a restart does. Returns whether there was one.
-    pub(crate) fn recover(&mut self) -> bool {
+    pub(crate) fn truncate_torn_record(&mut self) -> bool {
         std::mem::take(&mut self.torn)
     }
 
@@ -146,16 +152,17 @@ impl Wal {
         self.torn
     }
 
-    /// Returns the last index, whether fsynced or not, or 0 if the WAL is empty.
-    pub(crate) fn last(&self) -> Index {
-        let written = self.pending.iter().rev().find_map(|record| match record {
+    /// Returns the index of the last written entry, whether fsynced or not. If no entry follows the
+    /// snapshot at which the log starts, returns that snapshot's index, or 0 for a new WAL.
+    pub(crate) fn last_index(&self) -> Index {
+        let written = self.unsynced.iter().rev().find_map(|record| match record {
             Record::Entry(entry) => Some(entry.index),
             Record::HardState(_) => None,
         });
         let after_snapshot = || {
             self.uncommitted_snapshot
                 .as_ref()
-                .and_then(UncommittedSnapshotRecord::last)
+                .and_then(UncommittedSnapshotRecord::last_index)
         };
         written.or_else(after_snapshot).unwrap_or(self.log.last())
     }
@@ -169,14 +176,15 @@ impl Wal {
         self.snapshot
     }
 
-    /// Returns the entries that are fsynced and not compacted.
-    pub(crate) fn synced(&self) -> &LogTail {
+    /// Returns the fsynced entries that are not compacted. A received snapshot and the entries
+    /// after it replace this log only once the snapshot's record is valid.
+    pub(crate) fn synced_log(&self) -> &LogTail {
         &self.log
     }
 
-    /// Returns whether the entry with this index and term is durable, or a valid snapshot covers
-    /// the index.
-    pub(crate) fn holds(&self, index: Index, term: Term) -> bool {
+    /// Returns whether the entry with this index and term is in the fsynced log, or a valid
+    /// snapshot covers the index. In the second case the term is not compared.
+    pub(crate) fn is_durable(&self, index: Index, term: Term) -> bool {
         index <= self.snapshot.index || self.log.term(index) == Some(term)
     }
 
@@ -186,19 +194,20 @@ impl Wal {
         self.log.suffix_after(self.snapshot)
     }
 
-    /// Returns the most recent records, oldest first, each paired with whether it is fsynced.
-    pub(crate) fn records(&self) -> Vec<(WalRecordView, bool)> {
+    /// Returns the last [`RECENT_LIMIT`] fsynced records and all unsynced ones, oldest first, each
+    /// paired with whether it is fsynced.
+    pub(crate) fn recent_records(&self) -> Vec<(WalRecordView, bool)> {
         let synced = self.recent.iter().map(|record| (*record, true));
-        let written = self.pending.iter().map(|record| (record.view(), false));
+        let written = self.unsynced.iter().map(|record| (record.view(), false));
         synced.chain(written).collect()
     }
 
     /// Returns how durably the entry with this index and term is stored.
     pub(crate) fn durability(&self, index: Index, term: Term) -> Durability {
-        if self.holds(index, term) {
+        if self.is_durable(index, term) {
             return Durability::Stored;
         }
-        let written = self.pending.iter().any(|record| {
+        let written = self.unsynced.iter().any(|record| {
             matches!(record, Record::Entry(entry) if entry.index == index && entry.term == term)
         });
         if written {

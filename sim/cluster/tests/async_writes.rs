@@ -35,7 +35,7 @@ fn several_appends_are_in_progress_while_the_host_takes_the_next_ready() {
 }
 
 #[test]
-fn a_follower_responds_only_after_its_append_thread_has_fsynced() {
+fn a_follower_keeps_its_response_in_the_outbox_before_the_fsync() {
     let (mut cluster, leader) = slow_disk_cluster(3);
     let follower = leader % 3 + 1;
     propose(&mut cluster, leader, "x=1");

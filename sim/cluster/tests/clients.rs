@@ -237,7 +237,7 @@ fn clients_read_the_values_of_plain_proposals() {
 }
 
 /// Isolates the leader, writes through its successor, and then sends a lease read to the old
-/// leader.
+/// leader. Returns the cluster once the read has finished, or `None` if a leader was missing.
 fn lease_read_from_deposed_leader(seed: u64) -> Option<Cluster> {
     let mut cluster = configured_cluster(seed, |c| {
         c.check_quorum = true;

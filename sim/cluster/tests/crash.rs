@@ -17,7 +17,8 @@ const STAGES: [HostStage; 7] = [
     Advance,
 ];
 
-/// Proposes values until the host of `id` is about to run `stage` for a Ready with entries.
+/// Proposes values until the host of `id` is about to run `stage`. Skips Readys with only three
+/// stages, such as those that only send heartbeats.
 fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
     let leader = leader(cluster).expect("a stable cluster has a leader");
     for value in 0..50 {
@@ -152,7 +153,7 @@ fn every_node_may_crash_at_once() {
 }
 
 #[test]
-fn a_restarted_node_draws_another_election_timeout() {
+fn the_election_timeout_varies_between_restarts() {
     let mut cluster = cluster(3, 9);
     let mut drawn = std::collections::BTreeSet::new();
     for _ in 0..20 {

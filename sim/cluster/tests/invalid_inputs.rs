@@ -39,7 +39,7 @@ fn inputs_about_nodes_that_do_not_exist_are_rejected() {
 }
 
 #[test]
-fn a_crashed_node_can_only_be_restarted() {
+fn restart_needs_a_crashed_node_and_raft_inputs_need_a_running_one() {
     let (mut cluster, leader) = stable_cluster(3, 1);
     for input in [NodeInput::Restart, NodeInput::LoseDisk] {
         let error = expect_rejected(&cluster, Input::Node(leader, input));

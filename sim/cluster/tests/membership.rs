@@ -103,7 +103,7 @@ fn a_restart_uses_the_configuration_of_its_snapshot() {
 }
 
 #[test]
-fn member_ids_and_machines_are_limited() {
+fn member_ids_and_the_number_of_nodes_are_limited() {
     let (mut cluster, leader) = stable_cluster(3, 2);
     for node in [0, 10] {
         let error = expect_rejected(&cluster, propose_change(leader, &format!("v{node}"), Auto));

@@ -6,6 +6,8 @@ use cluster::input::{Input, InputError, NodeInput};
 use cluster::view::HostStage::{self, *};
 use raft_core::NodeId;
 
+/// Returns a cluster that takes a snapshot after `every` entries and keeps `keep` entries before
+/// it.
 fn snapshotting_cluster(every: u64, keep: u64, async_writes: bool) -> Cluster {
     configured_cluster(5, |c| {
         (c.snapshot_every, c.snapshot_keep) = (every, keep);
@@ -164,7 +166,7 @@ fn a_restart_ignores_a_snapshot_record_that_is_not_committed() {
 }
 
 #[test]
-fn a_larger_snapshot_takes_longer_and_delays_no_other_message() {
+fn heartbeats_overtake_a_slow_snapshot_transfer() {
     let mut cluster = configured_cluster(5, |c| {
         c.snapshot_every = 4;
         c.snapshot_ms_per_kib = 5_000;

@@ -1,9 +1,9 @@
-//! Draws random cluster configurations.
+//! Generates random cluster configurations.
 use cluster::ClusterConfig;
 use cluster::prng::Prng;
 
-/// Draws a configuration with an unreliable network and with client timeouts and retries.
-pub(crate) fn network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
+/// Returns a random configuration with an unreliable network and with client timeouts and retries.
+pub(crate) fn random_network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     let nodes = 1 + rng.below(7);
     ClusterConfig {
         pre_vote: rng.below(3) == 0,
@@ -21,8 +21,8 @@ pub(crate) fn network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     }
 }
 
-/// Draws a configuration for testing host and disk faults, which may have learners, snapshots, torn
-/// tails and asynchronous writes.
+/// Returns a random configuration for testing host and disk faults, which may have learners,
+/// snapshots, torn tails and asynchronous writes.
 pub fn machines_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     let voters = 1 + rng.below(5);
     let learners = rng.below(2);

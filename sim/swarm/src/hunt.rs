@@ -105,7 +105,8 @@ impl Hunt {
         hunt
     }
 
-    /// Returns the cluster configuration of the hunt, which has all rules in force.
+    /// Returns the cluster configuration of the hunt, with the clock off. The targeted rule is left
+    /// on, so that a hunt can also run against an unmodified Raft.
     pub(super) fn config(&self, seed: u64) -> ClusterConfig {
         ClusterConfig {
             voters: (1..=self.voters).collect(),
@@ -121,11 +122,11 @@ impl Hunt {
         }
     }
 
-    /// Draws the next input.
-    pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster) -> Input {
+    /// Picks a random input according to the hunt's weights.
+    pub(super) fn next_input(&self, rng: &mut Prng, cluster: &Cluster) -> Input {
         let node = 1 + rng.below(cluster.node_count());
         let weights = &self.weights;
-        // Each kind of input claims the next `weight` numbers, and the drawn number picks one.
+        // Each kind of input claims the next `weight` numbers, and the random number picks one.
         let mut left = rng.below(TOTAL_WEIGHT);
         let mut is_chosen = |weight: u64| match left.checked_sub(weight) {
             Some(rest) => {
@@ -164,7 +165,7 @@ impl Hunt {
             return Input::Network(NetworkInput::Heal);
         }
         if is_chosen(weights.change) {
-            return random_joint_change(rng, leader_or_node(cluster, node));
+            return random_joint_change_input(rng, leader_or_node(cluster, node));
         }
         random_progress_input(rng, cluster, node)
     }
@@ -193,8 +194,8 @@ pub(super) fn leader_or_node(cluster: &Cluster, node: NodeId) -> NodeId {
     nodes.into_iter().find(is_leader).unwrap_or(node)
 }
 
-/// Draws an input that makes progress while the clock is off: a stage of `node`, a delivery, or
-/// occasionally the restart of `node` if it is down.
+/// Picks a random input that makes progress while the clock is off: a stage of `node`, a delivery,
+/// or occasionally the restart of `node` if it is down.
 pub(super) fn random_progress_input(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
     let restart = Input::Node(node, NodeInput::Restart);
     if cluster.check(&restart).is_ok() && rng.below(4) == 0 {
@@ -218,7 +219,7 @@ pub(super) fn random_message_input(
     Some(Input::Message(cluster.message_at(index as usize)?, input))
 }
 
-/// Draws a partition of the nodes into at most two groups.
+/// Returns a random partition of the nodes into at most two groups.
 pub(super) fn random_partition(rng: &mut Prng, nodes: u64) -> Input {
     let mut groups = vec![Vec::new(), Vec::new()];
     for node in 1..=nodes {
@@ -228,9 +229,10 @@ pub(super) fn random_partition(rng: &mut Prng, nodes: u64) -> Input {
     Input::Network(NetworkInput::Partition { groups })
 }
 
-/// Draws a joint membership change. Most choices are large, so that the old and the new majority
-/// share few nodes.
-fn random_joint_change(rng: &mut Prng, node: NodeId) -> Input {
+/// Returns an input that proposes, through `node`, a membership change picked at random from a
+/// fixed list. Every change uses an explicit joint transition. Most add or remove several voters,
+/// so that the old and the new majority share few nodes.
+fn random_joint_change_input(rng: &mut Prng, node: NodeId) -> Input {
     let texts = [
         "v4 v5 r1",
         "v4 v5 r2 r3",

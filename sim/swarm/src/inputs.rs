@@ -1,4 +1,4 @@
-//! Draws random node, message, network and client inputs, many of them deliberately invalid.
+//! Generates random node, message, network and client inputs, many of them deliberately invalid.
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{
     Input, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput, ReadMode, Request,
@@ -8,7 +8,7 @@ use cluster::prng::Prng;
 use raft_core::{NodeId, ProbeStrategy};
 use std::sync::Arc;
 
-/// Draws an input, which may be invalid.
+/// Returns a random input, which may be invalid.
 ///
 /// `last_id` is the id of the newest message, as tracked by [`last_message_id`]. `next_percent` is
 /// the percentage of inputs that are [`Input::Next`].
@@ -59,7 +59,7 @@ pub fn random_input(rng: &mut Prng, nodes: u64, last_id: u64, next_percent: u64)
         }
         _ => Input::Set(Setting::Link {
             link: (rng.below(3) > 0).then_some((from, to)),
-            settings: random_settings(rng),
+            settings: random_link_settings(rng),
         }),
     }
 }
@@ -97,7 +97,7 @@ fn random_request(rng: &mut Prng) -> Request {
     }
 }
 
-/// Draws the groups of a partition, which may be invalid.
+/// Returns random groups for a partition, which may be invalid.
 fn random_groups(rng: &mut Prng, nodes: u64) -> Vec<Vec<NodeId>> {
     let mut groups = vec![Vec::new(); 1 + rng.below(3) as usize];
     for node in 1..=nodes {
@@ -110,7 +110,7 @@ fn random_groups(rng: &mut Prng, nodes: u64) -> Vec<Vec<NodeId>> {
     groups
 }
 
-fn random_settings(rng: &mut Prng) -> LinkSettings {
+fn random_link_settings(rng: &mut Prng) -> LinkSettings {
     let rate = |rng: &mut Prng| (rng.below(3) == 0).then(|| rng.below(1_050) as u16 / 3);
     let from = rng.below(100);
     LinkSettings {
@@ -121,7 +121,7 @@ fn random_settings(rng: &mut Prng) -> LinkSettings {
     }
 }
 
-/// Draws the text of a proposal, which is occasionally empty, too long or full of special
+/// Returns random text for a proposal, which is occasionally empty, too long or full of special
 /// characters.
 fn random_text(rng: &mut Prng) -> Arc<str> {
     match rng.below(12) {

@@ -25,25 +25,25 @@ use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
-use config::network_config;
+use config::random_network_config;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// The maximum number of inputs in a run.
 pub const RUN_LENGTH: usize = 2_000;
 
-/// The PRNG stream from which configurations and inputs are drawn.
+/// The PRNG stream that generates configurations and inputs.
 const SWARM_STREAM: u64 = 2_000;
 
-/// The strategy for drawing the inputs of a run.
+/// The strategy for picking the random inputs of a run.
 #[derive(Clone, Debug)]
 pub enum Recipe {
-    /// Draws any input, starting with the clock running. All seeds have network faults, and about
+    /// Picks any input, starting with the clock running. All seeds have network faults, and about
     /// half also have host faults.
     Everything,
-    /// Draws inputs that are likely to violate an invariant when a rule is off, with the clock off.
+    /// Picks inputs that are likely to violate an invariant when a rule is off, with the clock off.
     Hunt(Hunt),
-    /// Draws a broad mix of inputs, to reach a state in which a condition holds.
+    /// Picks a broad mix of inputs, to reach a state in which a condition holds.
     Search(SearchSpace),
 }
 
@@ -64,7 +64,7 @@ pub struct RandomRun {
     host_faults: bool,
     /// The id of the newest message.
     last_id: u64,
-    /// Inputs that are applied before any more are drawn.
+    /// Inputs that are applied before any more random ones.
     planned: Vec<Input>,
 }
 
@@ -77,7 +77,7 @@ impl RandomRun {
             Recipe::Hunt(hunt) => hunt.config(seed),
             Recipe::Search(space) => space.config(&mut rng, seed, host_faults),
             Recipe::Everything if host_faults => machines_config(&mut rng, seed),
-            Recipe::Everything => network_config(&mut rng, seed),
+            Recipe::Everything => random_network_config(&mut rng, seed),
         };
         if let Some(rule) = rule_off {
             config.rules.set(rule, false);
@@ -115,9 +115,9 @@ impl RandomRun {
         violates(self.cluster(), invariant)
     }
 
-    /// Draws and applies one input, and returns its events.
+    /// Picks, records and applies one random input, and returns its events.
     pub fn step(&mut self) -> Vec<Event> {
-        let input = self.draw();
+        let input = self.next_input();
         self.inputs.push(input.clone());
         let events = self.lab.apply(&input);
         self.event_count += events.len() as u64;
@@ -125,12 +125,13 @@ impl RandomRun {
         events
     }
 
-    /// Returns the next planned input, or draws one according to the recipe.
-    fn draw(&mut self) -> Input {
+    /// Takes the next planned input, or picks a random one according to the recipe. With host
+    /// faults, it occasionally plans a [`recovery`] for the following steps.
+    fn next_input(&mut self) -> Input {
         let (rng, cluster) = (&mut self.rng, expect_cluster(&self.lab));
         match &self.recipe {
-            Recipe::Hunt(hunt) => return hunt.draw(rng, cluster),
-            Recipe::Search(space) => return space.draw(rng, cluster, self.last_id),
+            Recipe::Hunt(hunt) => return hunt.next_input(rng, cluster),
+            Recipe::Search(space) => return space.next_input(rng, cluster, self.last_id),
             Recipe::Everything => {}
         }
         let nodes = cluster.node_count();

@@ -1,5 +1,5 @@
-//! Draws random inputs for hosts, disks, settings and membership changes, and lists the inputs that
-//! end all faults.
+//! Generates random inputs for hosts, disks, settings and membership changes, and lists the inputs
+//! that end all faults.
 use cluster::Cluster;
 use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use cluster::prng::Prng;
@@ -53,8 +53,8 @@ fn random_setting(rng: &mut Prng, node: NodeId) -> Setting {
     }
 }
 
-/// Draws a host fault, a setting, a membership change or another operator action. The input may be
-/// invalid.
+/// Returns a random host fault, setting, membership change or other operator action. The input may
+/// be invalid.
 pub fn random_machine_input(rng: &mut Prng, cluster: &Cluster) -> Input {
     let nodes = cluster.node_count();
     let node = rng.below(nodes + 2);
@@ -84,8 +84,9 @@ pub fn random_machine_input(rng: &mut Prng, cluster: &Cluster) -> Input {
     }
 }
 
-/// Returns the inputs that end all faults. Without such recovery periods, a random run makes too
-/// little progress.
+/// Returns the inputs that start the clock, heal the network, and unstall, resume and restart every
+/// node. Armed crashes stay armed. Without such recovery periods, a random run makes too little
+/// progress.
 pub fn recovery(cluster: &Cluster) -> Vec<Input> {
     let nodes = 1..=cluster.node_count();
     let node_inputs = |node| {

@@ -1,5 +1,5 @@
 //! Searches random runs for one in which a condition holds, and shortens it.
-use super::config::{machines_config, network_config};
+use super::config::{machines_config, random_network_config};
 use super::hunt;
 use super::inputs::random_input;
 use super::machines::random_machine_input;
@@ -79,7 +79,7 @@ impl Search {
             nodes
         };
         let holds = |config: &ClusterConfig, inputs: &[Input]| {
-            config.voters.len() >= fewest && self.holds(config, inputs)
+            config.voters.len() >= fewest && self.holds_after(config, inputs)
         };
         let (config, inputs) = shrink(&found.config, &found.inputs, holds);
         Found {
@@ -90,7 +90,7 @@ impl Search {
     }
 
     /// Returns whether the condition holds after replaying the inputs.
-    fn holds(&self, config: &ClusterConfig, inputs: &[Input]) -> bool {
+    fn holds_after(&self, config: &ClusterConfig, inputs: &[Input]) -> bool {
         let lab = replay(config, inputs);
         lab.is_some_and(|lab| self.condition.holds(&lab, &[]))
     }
@@ -114,8 +114,9 @@ impl Search {
 }
 
 impl SearchSpace {
-    /// Draws the configuration for a seed. Odd seeds run with the clock off, so that every delivery
-    /// and every stage is an input, which gives short runs.
+    /// Returns a random configuration for a seed. Odd seeds run with the clock off, so that every
+    /// delivery and every stage is an input, which gives short runs. For even seeds with faults,
+    /// `host_faults` selects host and disk faults instead of an unreliable network.
     pub(super) fn config(&self, rng: &mut Prng, seed: u64, host_faults: bool) -> ClusterConfig {
         let nodes = ClusterConfig::with_nodes(self.nodes, seed);
         if seed % 2 == 1 {
@@ -125,26 +126,26 @@ impl SearchSpace {
                 ..nodes
             };
         }
-        let drawn = match (self.faults, host_faults) {
+        let random_config = match (self.faults, host_faults) {
             (false, _) => return nodes,
             (true, true) => machines_config(rng, seed),
-            (true, false) => network_config(rng, seed),
+            (true, false) => random_network_config(rng, seed),
         };
         ClusterConfig {
             voters: nodes.voters,
             learners: Vec::new(),
-            ..drawn
+            ..random_config
         }
     }
 
-    /// Draws the next input. `last_id` is the id of the newest message.
-    pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster, last_id: u64) -> Input {
+    /// Picks a random input. `last_id` is the id of the newest message.
+    pub(super) fn next_input(&self, rng: &mut Prng, cluster: &Cluster, last_id: u64) -> Input {
         let nodes = cluster.node_count();
         let node = 1 + rng.below(nodes);
         let manual = !cluster.config().clock;
         match rng.below(100) {
-            0..=11 => regular_input(rng, cluster, node, manual),
-            12..=17 if self.faults && manual => manual_fault(rng, cluster, node),
+            0..=11 => random_non_fault_input(rng, cluster, node, manual),
+            12..=17 if self.faults && manual => random_fault_without_clock(rng, cluster, node),
             12..=15 if self.faults => random_input(rng, nodes, last_id, 0),
             16 | 17 if self.faults => random_machine_input(rng, cluster),
             _ if manual => hunt::random_progress_input(rng, cluster, node),
@@ -153,8 +154,8 @@ impl SearchSpace {
     }
 }
 
-/// Draws an input that is not a fault.
-fn regular_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) -> Input {
+/// Picks a random input that is not a fault. `manual` is true if the clock is off.
+fn random_non_fault_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) -> Input {
     let leader = hunt::leader_or_node(cluster, node);
     match rng.below(16) {
         0..=3 => Input::Node(node, NodeInput::Campaign),
@@ -175,7 +176,8 @@ fn regular_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) 
     }
 }
 
-/// Draws a membership change for one node, or adds a node that can become a member later.
+/// Returns a random membership change for one node, or an input that adds a node that can become a
+/// member later.
 fn random_member_input(rng: &mut Prng, cluster: &Cluster, leader: NodeId) -> Input {
     let kinds = [
         ConfChangeType::ConfChangeAddNode,
@@ -198,8 +200,8 @@ fn random_member_input(rng: &mut Prng, cluster: &Cluster, leader: NodeId) -> Inp
     Input::Node(leader, NodeInput::ProposeConfChange { change })
 }
 
-/// Draws a fault or a recovery for a run with the clock off.
-fn manual_fault(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
+/// Picks a random fault or recovery for a run with the clock off.
+fn random_fault_without_clock(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
     match rng.below(12) {
         0 | 1 => Input::Node(node, NodeInput::Crash),
         2..=4 => Input::Node(node, NodeInput::Restart),

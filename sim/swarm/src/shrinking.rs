@@ -34,7 +34,7 @@ pub fn shrink(
             break;
         }
     }
-    let inputs = resolve(&shrinker.config, &shrinker.items);
+    let inputs = resolve_message_ids(&shrinker.config, &shrinker.items);
     let inputs = inputs.into_iter().map(|item| item.input).collect();
     (shrinker.config, inputs)
 }
@@ -89,7 +89,7 @@ fn fingerprint_inputs(config: &ClusterConfig, inputs: &[Input]) -> Vec<TrackedIn
 
 /// Replays the inputs, looking up each message id by its fingerprint. Returns the inputs that are
 /// still accepted.
-fn resolve(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<TrackedInput> {
+fn resolve_message_ids(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<TrackedInput> {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
     };
@@ -120,13 +120,14 @@ struct Shrinker<F> {
 }
 
 impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
-    /// Adopts a candidate run if it still fails, and returns whether it did.
+    /// Adopts a candidate run if it still fails, and returns whether it did. After [`MAX_TRIALS`]
+    /// calls, rejects every candidate without running it.
     fn keep_if_fails(&mut self, config: &ClusterConfig, items: &[TrackedInput]) -> bool {
         self.trials += 1;
         if self.trials > MAX_TRIALS {
             return false;
         }
-        let items = resolve(config, items);
+        let items = resolve_message_ids(config, items);
         let inputs: Vec<_> = items.iter().map(|item| item.input.clone()).collect();
         let fails = (self.still_fails)(config, &inputs);
         if fails {

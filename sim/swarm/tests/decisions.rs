@@ -57,6 +57,7 @@ fn without_unreported(progress: &[ProgressView]) -> Vec<ProgressView> {
     reported
 }
 
+/// Returns the current state of every node, as the starting point for applying a step's events.
 fn expectations(cluster: &Cluster) -> Vec<Expected> {
     let nodes = cluster.nodes().into_iter();
     let expected = nodes.map(|node| Expected {
@@ -75,6 +76,8 @@ impl Expected {
         Some(found.expect("a leader has a Progress of every member"))
     }
 
+    /// Asserts that an event is consistent with the expected state, and then applies it to that
+    /// state.
     fn apply(&mut self, event: &Event) {
         match event {
             Event::Node(event) => self.apply_to_state(event),

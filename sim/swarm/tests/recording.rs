@@ -143,8 +143,8 @@ fn valid_traces() -> Vec<String> {
     texts
 }
 
-/// Applies one mutation per seed. A mutation removes, swaps or duplicates a line, changes a digit,
-/// or overwrites a character with the given one.
+/// Applies one mutation per `(seed, character)` pair. A mutation removes, swaps or duplicates a
+/// line, changes a digit, or overwrites a character with the given one.
 fn mutate(text: &str, mutations: &[(u64, char)]) -> String {
     let mut lines: Vec<Vec<char>> = text.lines().map(|line| line.chars().collect()).collect();
     for &(seed, character) in mutations {

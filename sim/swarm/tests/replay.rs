@@ -17,7 +17,7 @@ struct Recorded {
     events: Vec<Event>,
 }
 
-fn current(timeline: &Timeline) -> Recorded {
+fn record_current(timeline: &Timeline) -> Recorded {
     Recorded {
         position: timeline.position(),
         lab: timeline.lab().clone(),
@@ -27,16 +27,17 @@ fn current(timeline: &Timeline) -> Recorded {
 
 /// Pushes inputs, and records about every fifth state.
 fn record(timeline: &mut Timeline, inputs: &[Input], rng: &mut Prng) -> Vec<Recorded> {
-    let mut recorded = vec![current(timeline)];
+    let mut recorded = vec![record_current(timeline)];
     for input in inputs {
         if timeline.push(input.clone()).is_ok() && rng.below(5) == 0 {
-            recorded.push(current(timeline));
+            recorded.push(record_current(timeline));
         }
     }
-    recorded.push(current(timeline));
+    recorded.push(record_current(timeline));
     recorded
 }
 
+/// Seeks to randomly chosen recorded positions, and asserts that the state and the events match.
 fn assert_seeks_restore(
     timeline: &mut Timeline,
     recorded: &[Recorded],

@@ -62,7 +62,7 @@ fn coverage_label(event: &Event) -> Option<&'static str> {
 }
 
 #[test]
-fn hundreds_of_seeds_violate_no_invariant() {
+fn a_thousand_seeds_violate_no_invariant() {
     let mut coverage = BTreeMap::new();
     let mut unchecked = 0;
     for seed in 0..1_000 {

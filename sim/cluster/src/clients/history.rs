@@ -12,7 +12,7 @@ use std::sync::Arc;
 const MAX_LISTED_VALUES: usize = 5;
 
 impl Clients {
-    /// Adds the call of a request to the history of its key.
+    /// Adds the call of a request to the history of its key, unless the request is a local read.
     pub(super) fn record_call(&mut self, id: RequestId, request: &Request) {
         let newest = self.committed_kv.text(request.key());
         let fresh = || Arc::new(Search::new(newest.clone()));
@@ -42,7 +42,8 @@ impl Clients {
         violation
     }
 
-    /// Returns a description of the violation if the outcome is not linearizable.
+    /// Passes the outcome of a request to the search of its key, and counts it if it could not be
+    /// checked. Returns a description of the violation if the outcome is not linearizable.
     fn check_outcome(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Option<String> {
         if view.request.is_local_read() {
             return None;

@@ -9,7 +9,8 @@ use std::sync::Arc;
 pub(crate) enum Wait {
     /// The node that received the write has to apply its entry.
     Entry,
-    /// Raft has to return the read index.
+    /// Raft has to return the read index. A request of any kind that was sent to a paused node also
+    /// waits in this state, until it times out.
     ReadState,
     /// The node has to apply the entries up to this read index.
     Applied(Index),

@@ -20,7 +20,7 @@ impl ClusterState for Hosts<'_> {
     fn state(&self, node: NodeId) -> NodeState {
         let host = self.host(node);
         let wal = host.wal();
-        let stored = wal.synced().last_id();
+        let stored = wal.synced_log().last_id();
         let stored = (stored.index, stored.term);
         let Some(raw) = host.raw() else {
             let hard_state = wal.synced_hard_state();
@@ -29,7 +29,7 @@ impl ClusterState for Hosts<'_> {
                 up: false,
                 role: StateType::Follower,
                 term: hard_state.term,
-                first: wal.synced().first(),
+                first: wal.synced_log().first(),
                 last,
                 last_term,
                 committed: hard_state.commit,
@@ -61,13 +61,13 @@ impl ClusterState for Hosts<'_> {
     fn first(&self, node: NodeId) -> Index {
         let host = self.host(node);
         let raw = host.raw().map(|raw| raw.raft().log().first_index());
-        raw.unwrap_or_else(|| host.wal().synced().first())
+        raw.unwrap_or_else(|| host.wal().synced_log().first())
     }
 
     fn last(&self, node: NodeId) -> Index {
         let host = self.host(node);
         let raw = host.raw().map(|raw| raw.raft().log().last_index());
-        raw.unwrap_or_else(|| host.wal().synced().last())
+        raw.unwrap_or_else(|| host.wal().synced_log().last())
     }
 
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)> {
@@ -77,7 +77,7 @@ impl ClusterState for Hosts<'_> {
     }
 
     fn stores(&self, node: NodeId, index: Index, term: Term) -> bool {
-        self.host(node).wal().holds(index, term)
+        self.host(node).wal().is_durable(index, term)
     }
 
     fn voters(&self, node: NodeId) -> Voters {

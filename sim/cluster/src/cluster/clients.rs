@@ -10,6 +10,8 @@ use raft_core::{Index, NodeId, ReadState};
 use std::sync::Arc;
 
 impl Cluster {
+    /// Checks that the node exists, that the request is well formed, and that lease reads are on if
+    /// the request needs them. The node may be down or paused.
     pub(super) fn check_request(&self, node: NodeId, request: &Request) -> Result<(), InputError> {
         self.existing_host(node)?;
         request.check()?;
@@ -70,7 +72,9 @@ impl Cluster {
             .find(|next| self.active_host(*next).is_ok())
     }
 
-    /// Sends a request to the node that it is currently addressed to.
+    /// Sends a request to the node that it is currently addressed to, and starts its timer. A local
+    /// read is answered immediately. If the node is down or raft drops the request, retries or
+    /// gives up.
     fn send_attempt(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
@@ -118,7 +122,8 @@ impl Cluster {
         }
     }
 
-    /// Finishes a request without a reply. It has definitely failed only if raft never accepted it.
+    /// Finishes a request without a reply. The outcome is `Failed` if raft dropped this attempt and
+    /// accepted no earlier one, and `Unknown` otherwise.
     fn give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
         let may_take_effect = self
             .clients
@@ -136,6 +141,8 @@ impl Cluster {
         self.finish_request(id, outcome, step);
     }
 
+    /// Finishes a request, and adds any linearizability violation to `step` for the invariant
+    /// check.
     fn finish_request(&mut self, id: RequestId, outcome: RequestOutcome, step: &mut Step) {
         let violation = self
             .clients
@@ -148,8 +155,8 @@ impl Cluster {
     pub(super) fn serve_clients(&mut self, node: NodeId, reads: &[ReadState], step: &mut Step) {
         let host = &self.hosts[node as usize - 1];
         let committed = host.raw().map_or(0, |raw| raw.raft().log().committed());
-        while self.clients.committed() < committed
-            && let Some(entry) = host.entry(self.clients.committed() + 1)
+        while self.clients.commit_index() < committed
+            && let Some(entry) = host.entry(self.clients.commit_index() + 1)
         {
             self.clients.apply_committed(entry);
         }

@@ -10,7 +10,7 @@ impl Cluster {
     /// Processes the consequences of an input on every touched node, and returns all events of the
     /// step.
     pub(super) fn finish_step(&mut self, mut step: Step) -> Vec<Event> {
-        self.crash_panicked(&mut step);
+        self.crash_if_panicked(&mut step);
         self.send_transport_reports(&mut step);
         let Some(first) = step.touched.first().copied() else {
             return step.events;
@@ -23,7 +23,7 @@ impl Cluster {
         if self.config.clock {
             let now_ms = self.now_ms;
             for node in &step.touched {
-                self.host_mut(*node).schedule_stage(now_ms);
+                self.host_mut(*node).schedule_stages(now_ms);
             }
         }
         for node in step.touched.clone() {
@@ -33,11 +33,11 @@ impl Cluster {
     }
 
     /// Crashes the processes whose raft panicked in this step, and schedules their restart.
-    fn crash_panicked(&mut self, step: &mut Step) {
+    fn crash_if_panicked(&mut self, step: &mut Step) {
         let at_ms = self.supervisor_restart_ms();
         for node in &step.touched {
             let host = &mut self.hosts[*node as usize - 1];
-            if host.crash_panicked(&mut step.events) {
+            if host.crash_if_panicked(&mut step.events) {
                 host.schedule_restart(at_ms);
             }
         }
@@ -50,7 +50,8 @@ impl Cluster {
         (self.config.clock && after_ms > 0).then_some(self.now_ms + after_ms)
     }
 
-    /// Checks the invariants that the step could have violated on `node`.
+    /// Checks the invariants that the step could have violated on `node`. Each new violation is
+    /// stored and emitted as an event.
     fn check_invariants(&mut self, node: NodeId, step: &mut Step) {
         // Applied entries and client replies belong to the node that was touched first.
         let is_first = step.touched.first() == Some(&node);

@@ -78,7 +78,7 @@ impl Cluster {
     }
 
     /// Runs the next stage of an actor, sends the resulting messages, and triggers a crash that is
-    /// armed for this stage.
+    /// armed for this stage. Stores the applied entries and the read states in `step`.
     pub(super) fn run_stage(&mut self, node: NodeId, actor: Actor, step: &mut Step) {
         let outcome = self
             .touch_host(node, step)
@@ -93,6 +93,8 @@ impl Cluster {
         }
     }
 
+    /// Restarts a crashed node from its disk and, if the clock runs, schedules its ticks and
+    /// stages.
     pub(super) fn restart(&mut self, node: NodeId, step: &mut Step) {
         let (clock, now_ms) = (self.config.clock, self.now_ms);
         let host = self.touch_host(node, step);
@@ -130,7 +132,7 @@ impl Cluster {
     /// Checks that a node can take a snapshot now.
     fn check_snapshot(&self, node: NodeId) -> Result<(), InputError> {
         let host = self.active_host(node)?;
-        if host.is_stalled() {
+        if host.is_disk_stalled() {
             return Err(InputError::DiskStalled { node });
         }
         match host.check_new_snapshot() {
@@ -152,6 +154,7 @@ impl Cluster {
     }
 }
 
+/// Checks that a proposal has between 1 and [`PROPOSAL_LIMIT`] bytes.
 fn check_proposal(data: &str) -> Result<(), InputError> {
     match data.len() {
         0 => Err(InputError::EmptyProposal),

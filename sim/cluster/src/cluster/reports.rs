@@ -31,6 +31,7 @@ impl Cluster {
 }
 
 /// Returns the reports that an event causes, each paired with the node that receives it.
+/// `unreachable` enables the reports of unreachable peers.
 fn transport_reports(event: &Event, unreachable: bool) -> Vec<(NodeId, TransportReport)> {
     let (message, lost) = match event {
         Event::Network(NetworkEvent::Delivered { message }) => (message, None),

@@ -38,7 +38,7 @@ impl Cluster {
     /// Applies a setting, and emits an event if anything changed.
     pub(super) fn apply_setting(&mut self, setting: &Setting, step: &mut Step) {
         let changed = match setting {
-            Setting::Link { link, settings } => self.network.links.set(*link, settings),
+            Setting::Link { link, settings } => self.network.links.apply_settings(*link, settings),
             Setting::Client {
                 timeout_ms,
                 retries,
@@ -54,7 +54,8 @@ impl Cluster {
     }
 
     /// Applies a setting to all hosts, including those that are added later. Returns whether
-    /// anything changed.
+    /// anything changed. Switching a rule off marks the run as modified, and a supervisor setting
+    /// reschedules pending restarts.
     fn set_everywhere(&mut self, setting: &Setting) -> bool {
         let config = self.config.with_setting(setting);
         let mut changed = config != *self.config;
@@ -97,6 +98,7 @@ fn setting_event(setting: &Setting) -> Event {
     })
 }
 
+/// Checks that at least one value is set and that all values are in range.
 fn check_link_settings(settings: &LinkSettings) -> Result<(), InputError> {
     if *settings == LinkSettings::default() {
         return Err(InputError::NothingToSet);
@@ -118,6 +120,7 @@ fn check_link_settings(settings: &LinkSettings) -> Result<(), InputError> {
     }
 }
 
+/// Checks that `value` is within the inclusive range `allowed`. `name` labels the error.
 pub(super) fn check_number(
     name: &'static str,
     value: u64,

@@ -6,7 +6,8 @@ use raft_core::{Entry, EntryType};
 
 impl Host {
     /// Applies committed entries in order and returns those that it applied. Like raftexample's
-    /// `entriesToApply`, it skips entries that an installed snapshot covers.
+    /// `entriesToApply`, it skips entries that an installed snapshot covers. It stops after a
+    /// membership change that makes raft panic.
     pub(super) fn apply(&mut self, mut entries: Vec<Entry>, events: &mut Vec<Event>) -> Vec<Entry> {
         let applied = self.applied();
         entries.retain(|entry| entry.index > applied);

@@ -12,7 +12,8 @@ use raft_core::{
 use std::sync::Arc;
 
 impl Host {
-    /// Advances raft's logical clock by one tick.
+    /// Advances raft's logical clock by one tick, and records `now_ms` as the time of the last
+    /// tick.
     pub(crate) fn tick(&mut self, now_ms: u64, events: &mut Vec<Event>) {
         self.last_tick_ms = now_ms;
         events.push(Event::Node(NodeEvent::Ticked { node: self.id }));
@@ -24,8 +25,9 @@ impl Host {
         self.with_raft(events, |raw| raw.campaign());
     }
 
-    /// Passes a message to raft. Errors are ignored, because raft logs the messages that it drops
-    /// and the host does not depend on them.
+    /// Passes a message to raft. After a `MsgTimeoutNow`, records the term as that of a leadership
+    /// transfer. Errors are ignored, because raft logs the messages that it drops and the host does
+    /// not depend on them.
     pub(crate) fn step(&mut self, message: Message, events: &mut Vec<Event>) {
         let is_timeout_now = message.msg_type == MessageType::MsgTimeoutNow;
         let heartbeat_from = heartbeat_responder(&message);

@@ -13,7 +13,7 @@ const INBOX_CAPACITY: usize = 4_096;
 
 impl Host {
     /// Crashes the process if its raft has panicked. Returns whether it did.
-    pub(crate) fn crash_panicked(&mut self, events: &mut Vec<Event>) -> bool {
+    pub(crate) fn crash_if_panicked(&mut self, events: &mut Vec<Event>) -> bool {
         let Some(reason) = self.panic.clone().filter(|_| self.is_up()) else {
             return false;
         };
@@ -23,14 +23,16 @@ impl Host {
         true
     }
 
-    /// Schedules the restart of a process that panicked, or cancels it if `at_ms` is `None`.
+    /// Schedules the restart of a process that is down after a panic. Cancels the restart if
+    /// `at_ms` is `None` or the process is in any other state.
     pub(crate) fn schedule_restart(&mut self, at_ms: Option<u64>) {
         let ended = !self.is_up() && self.panic.is_some();
         self.restart_due_ms = at_ms.filter(|_| ended);
     }
 
-    /// Crashes the process. The disk keeps the fsynced records and, if torn tails are enabled, a
-    /// random prefix of the others.
+    /// Crashes the process, if it is running. The disk keeps the fsynced records and, if torn tails
+    /// are enabled, a random prefix of the others. Queued messages and reports are lost, and a
+    /// pause or an armed crash is cleared.
     pub(crate) fn crash(&mut self, events: &mut Vec<Event>) {
         let Some(process) = &self.process else {
             return;
@@ -44,7 +46,7 @@ impl Host {
             commit: raft.log().committed(),
         };
         let unsynced = self.unsynced_entries();
-        let tail = self.draw_surviving_tail();
+        let tail = self.random_surviving_tail();
         self.wal.crash(tail);
         self.process = None;
         (self.paused, self.crash_after) = (false, None);
@@ -57,7 +59,7 @@ impl Host {
             node,
             outbox_lost,
         }));
-        let is_lost = |entry: &EntryView| !self.wal.holds(entry.index, entry.term);
+        let is_lost = |entry: &EntryView| !self.wal.is_durable(entry.index, entry.term);
         let removed = unsynced.into_iter().filter(is_lost).collect();
         events.extend(self.truncation_event(removed, TruncateReason::Crash));
         for (_, message) in std::mem::take(&mut self.inbox) {
@@ -66,13 +68,14 @@ impl Host {
         }
     }
 
-    /// Draws how many unsynced records reach the disk in a crash, and whether the next one is torn.
-    fn draw_surviving_tail(&mut self) -> SurvivingTail {
-        let pending = self.wal.unsynced_count() as u64;
-        if !self.config.torn_tail || pending == 0 {
+    /// Picks at random how many unsynced records reach the disk in a crash, and whether the next
+    /// one is torn. None does if torn tails are disabled.
+    fn random_surviving_tail(&mut self) -> SurvivingTail {
+        let unsynced = self.wal.unsynced_count() as u64;
+        if !self.config.torn_tail || unsynced == 0 {
             return SurvivingTail::default();
         }
-        let records = self.rng.below(pending + 1) as usize;
+        let records = self.rng.below(unsynced + 1) as usize;
         let torn = self.rng.below(2) == 0;
         SurvivingTail { records, torn }
     }
@@ -84,10 +87,10 @@ impl Host {
         };
         let log = raw.raft().log();
         // If the log and the disk have the same term at an index, they are equal up to that index.
-        let is_stored = |index: &Index| self.wal.holds(*index, log.term(*index).unwrap_or(0));
+        let is_durable = |index: &Index| self.wal.is_durable(*index, log.term(*index).unwrap_or(0));
         let mut indexes = (log.first_index()..=log.last_index()).rev();
         let from = indexes
-            .find(is_stored)
+            .find(is_durable)
             .map_or(log.first_index(), |last| last + 1);
         self.entry_views(from..=Index::MAX)
     }
@@ -100,11 +103,12 @@ impl Host {
         events.push(Event::Machine(MachineEvent::CrashArmed { node, stage, on }));
     }
 
-    /// Returns whether a crash is armed for the stage that just finished.
+    /// Returns whether a crash is armed for the stage `done`, which is `None` if no stage ran.
     pub(crate) fn should_crash_after(&self, done: Option<HostStage>) -> bool {
         done.is_some() && done == self.crash_after
     }
 
+    /// Pauses the process, and cancels its scheduled tick and stages.
     pub(crate) fn pause(&mut self, events: &mut Vec<Event>) {
         self.paused = true;
         self.tick_due_ms = None;
@@ -114,8 +118,8 @@ impl Host {
         }));
     }
 
-    /// Resumes the process. It first receives the queued transport reports and then the queued
-    /// messages, in order.
+    /// Resumes the process and, if `clock` is true, schedules its ticks and stages. The process
+    /// first receives the queued transport reports and then the queued messages, in order.
     pub(crate) fn resume(&mut self, clock: bool, now_ms: u64, events: &mut Vec<Event>) {
         self.paused = false;
         self.set_clock(clock, now_ms);
@@ -168,6 +172,7 @@ impl Host {
         }))
     }
 
+    /// Starts or ends a disk stall, and emits an event if that changes anything.
     pub(crate) fn stall_disk(&mut self, on: bool, events: &mut Vec<Event>) {
         if self.disk_stalled != on {
             self.disk_stalled = on;

@@ -51,7 +51,7 @@ impl Job {
             job.push_write_stages(must_sync);
         }
         job.push_stage_if(Send, has_messages && !send_first);
-        job.push_stage_if(Apply, !async_writes && !job.committed().is_empty());
+        job.push_stage_if(Apply, !async_writes && !job.committed_entries().is_empty());
         job.push_stage_if(Advance, !async_writes);
         job
     }
@@ -61,7 +61,7 @@ impl Job {
     pub(super) fn from_storage_message(message: Message, must_sync: bool) -> Self {
         let mut job = Self::new(Source::Message(Box::new(message)));
         job.push_write_stages(must_sync);
-        job.push_stage_if(Apply, !job.committed().is_empty());
+        job.push_stage_if(Apply, !job.committed_entries().is_empty());
         job.stages.push(Respond);
         job
     }
@@ -83,8 +83,9 @@ impl Job {
             taken_snapshot: None,
             heartbeats_only,
         };
-        job.heartbeats_only &=
-            !job.has_wal_records() && job.snapshot().is_none() && job.committed().is_empty();
+        job.heartbeats_only &= !job.has_wal_records()
+            && job.snapshot().is_none()
+            && job.committed_entries().is_empty();
         job
     }
 
@@ -146,7 +147,7 @@ impl Job {
     }
 
     /// Returns the committed entries to apply.
-    pub(super) fn committed(&self) -> &[Entry] {
+    pub(super) fn committed_entries(&self) -> &[Entry] {
         match &self.source {
             Source::Ready(ready) => &ready.committed_entries,
             Source::Message(m) if m.msg_type == MessageType::MsgStorageApply => &m.entries,
@@ -162,7 +163,7 @@ impl Job {
     pub(super) fn take_committed(&mut self) -> Vec<Entry> {
         match &mut self.source {
             Source::Ready(ready) => std::mem::take(&mut ready.committed_entries),
-            Source::Message(_) => self.committed().to_vec(),
+            Source::Message(_) => self.committed_entries().to_vec(),
         }
     }
 
@@ -191,7 +192,7 @@ impl Job {
 
     /// Returns the first and last index of the entries to persist, or else of those to apply.
     pub(super) fn index_range(&self) -> Option<(Index, Index)> {
-        index_range(self.entries()).or_else(|| index_range(self.committed()))
+        index_range(self.entries()).or_else(|| index_range(self.committed_entries()))
     }
 
     /// Summarizes the data that `stage` is about to handle.
@@ -205,7 +206,7 @@ impl Job {
         StageWork {
             entries: match stage {
                 TakeReady | WalSave | WalSync | StorageAppend | Advance => new,
-                Apply => index_range(self.committed()),
+                Apply => index_range(self.committed_entries()),
                 Respond => self.index_range(),
                 _ => None,
             },

@@ -22,7 +22,8 @@ impl Host {
         }
     }
 
-    /// Replaces raft's storage and the state machine with the received snapshot.
+    /// Replaces raft's storage and the state machine with the received snapshot, unless they are
+    /// already as recent. Also deletes the snapshot files that a restart no longer needs.
     pub(super) fn install_snapshot(&mut self, job: &Job, events: &mut Vec<Event>) {
         let (Some(snapshot), Some(process)) = (job.snapshot(), &mut self.process) else {
             return;
@@ -90,7 +91,8 @@ impl Host {
         })
     }
 
-    /// Takes a snapshot and writes its file. Returns `None` if there is nothing new to snapshot.
+    /// Takes a snapshot, writes its file and gives it to raft's storage. Returns `None` if there is
+    /// nothing new to snapshot.
     pub(super) fn take_snapshot(&mut self, events: &mut Vec<Event>) -> Option<Snapshot> {
         self.check_new_snapshot().ok()?;
         let snapshot = self.build_snapshot()?;
@@ -115,8 +117,10 @@ impl Host {
         }
     }
 
-    /// Discards the entries that the snapshot covers, except for the last `snapshot_keep`. Entries
-    /// that raft does not know to be applied are also kept, because raft may still read them.
+    /// Discards from raft's storage and the WAL the entries that the snapshot covers, except for
+    /// the last `snapshot_keep`. Entries that raft does not know to be applied are also kept,
+    /// because raft may still read them. Also deletes the snapshot files that a restart no longer
+    /// needs.
     pub(super) fn compact(&mut self, events: &mut Vec<Event>) {
         let keep = self.config.snapshot_keep;
         let Some(process) = &mut self.process else {

@@ -84,7 +84,7 @@ impl Host {
         Actor::ALL.into_iter().find(has_work).unwrap_or(Actor::Main)
     }
 
-    /// Runs the next stage of an actor, if there is one and the disk allows it.
+    /// Clears the actor's schedule, and runs its next stage if there is one and the disk allows it.
     pub(crate) fn run_stage(&mut self, actor: Actor, events: &mut Vec<Event>) -> StageOutcome {
         self.stage_due_ms[actor.index()] = None;
         let mut outcome = StageOutcome::default();
@@ -179,8 +179,9 @@ impl Host {
         }
     }
 
-    /// Sends a Ready's messages to the network, and queues its storage messages as jobs for the
-    /// threads.
+    /// Moves a Ready's messages for other nodes to `outcome.sent`, and queues its storage messages
+    /// as jobs for the threads. A `MsgSnap` may get a newer snapshot (see `snapshot_to_send`). If
+    /// `persist-before-send` is off, the append thread's responses to other nodes are sent now too.
     fn send(&mut self, job: &mut Job, outcome: &mut StageOutcome) {
         let must_sync = matches!(&job.source, Source::Ready(ready) if ready.must_sync);
         let messages = job.take_messages();
@@ -231,7 +232,7 @@ impl Host {
     }
 
     /// Returns the duration of a stage in ms, which is random if the stage fsyncs.
-    fn draw_duration_ms(&mut self, stage: HostStage) -> u64 {
+    fn stage_duration_ms(&mut self, stage: HostStage) -> u64 {
         if stage.is_fsync() {
             self.rng.between(self.config.fsync_ms)
         } else {
@@ -241,13 +242,13 @@ impl Host {
 
     /// Schedules the next stage of every actor that has none scheduled, and cancels stages that a
     /// stalled disk blocks.
-    pub(crate) fn schedule_stage(&mut self, now_ms: u64) {
+    pub(crate) fn schedule_stages(&mut self, now_ms: u64) {
         for actor in Actor::ALL {
             let index = actor.index();
             match self.next_stage(actor) {
                 Some(stage) if self.disk_allows(stage) => {
                     if self.stage_due_ms[index].is_none() {
-                        self.stage_due_ms[index] = Some(now_ms + self.draw_duration_ms(stage));
+                        self.stage_due_ms[index] = Some(now_ms + self.stage_duration_ms(stage));
                     }
                 }
                 _ => self.stage_due_ms[index] = None,

@@ -34,9 +34,9 @@ impl Host {
                 self.wal.durability(e.index, e.term)
             });
         }
-        let first = (*range.start()).max(self.wal.synced().first());
-        let last = (*range.end()).min(self.wal.synced().last());
-        let stored = (first..=last).filter_map(|index| self.wal.synced().get(index));
+        let first = (*range.start()).max(self.wal.synced_log().first());
+        let last = (*range.end()).min(self.wal.synced_log().last());
+        let stored = (first..=last).filter_map(|index| self.wal.synced_log().get(index));
         stored
             .map(|entry| entry_view(entry, Durability::Stored))
             .collect()
@@ -45,7 +45,10 @@ impl Host {
     /// Returns the view of a crashed node, which shows the contents of its disk.
     fn crashed_view(&self) -> NodeView {
         let hard_state = self.wal.synced_hard_state();
-        let (before, last) = (self.wal.synced().prev_id(), self.wal.synced().last_id());
+        let (before, last) = (
+            self.wal.synced_log().prev_id(),
+            self.wal.synced_log().last_id(),
+        );
         let config = self.newest_snapshot().metadata.conf_state;
         NodeView {
             id: self.id,
@@ -92,15 +95,15 @@ impl Host {
                 Some(job) => job.stages.clone(),
                 None => stage.map(|_| HostStage::TakeReady).into_iter().collect(),
             },
-            threads: self.threads(),
+            threads: self.thread_views(),
             outbox: waiting
                 .map(|m| message_view(MessageId(0), m, 0, 0))
                 .collect(),
             inbox: self.inbox.iter().map(|(_, view)| view.clone()).collect(),
-            wal_last: self.wal.last(),
-            wal_synced: self.wal.synced().last(),
+            wal_last: self.wal.last_index(),
+            wal_synced: self.wal.synced_log().last(),
             synced_hard_state: (hard_state.term, hard_state.vote, hard_state.commit),
-            wal_records: self.wal.records(),
+            wal_records: self.wal.recent_records(),
             wal_torn: self.wal.is_torn(),
             snapshots: self.snapshot_views(),
             disk_stalled: self.disk_stalled,
@@ -110,7 +113,7 @@ impl Host {
     }
 
     /// Returns the views of the storage threads, or nothing without asynchronous writes.
-    fn threads(&self) -> Vec<ThreadView> {
+    fn thread_views(&self) -> Vec<ThreadView> {
         let process = self.process.as_ref().filter(|process| process.async_writes);
         let Some(process) = process else {
             return Vec::new();

@@ -126,7 +126,8 @@ impl Check<'_> {
         self.scene.entry(node, index).map(|(term, _)| term)
     }
 
-    /// Returns whether the node has not compacted its entry at `index`.
+    /// Returns whether `index` is past the compacted prefix of the node's log. The entry might not
+    /// exist.
     fn is_uncompacted(&self, node: NodeId, index: Index) -> bool {
         index >= self.scene.first(node)
     }
@@ -286,7 +287,7 @@ fn check_later_leaders(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     if let Some((index, term)) = check.delta.installed
-        && check.ledger.covers(index)
+        && check.ledger.is_past_unknown_prefix(index)
     {
         let recorded = check
             .ledger
@@ -318,7 +319,7 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     for entry in check.delta.applied {
         let index = entry.index;
         match check.ledger.committed_entry(index) {
-            None if !check.ledger.covers(index) => {}
+            None if !check.ledger.is_past_unknown_prefix(index) => {}
             None => report(format!("n{node} applies {index}, which nobody committed")),
             Some(recorded) if (entry.term, &entry.data) != (recorded.term, &recorded.data) => {
                 report(format!(

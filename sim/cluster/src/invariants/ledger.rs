@@ -39,7 +39,7 @@ impl Ledger {
     }
 
     /// Returns whether `index` is past the unknown prefix of the log.
-    pub(super) fn covers(&self, index: Index) -> bool {
+    pub(super) fn is_past_unknown_prefix(&self, index: Index) -> bool {
         index > self.last_unknown
     }
 
@@ -77,8 +77,8 @@ impl Ledger {
         index
     }
 
-    /// Records the node as the leader of its term if it is one, and adds the entries that it is the
-    /// first to commit.
+    /// Records a leader if it is the first one seen in its term. Adds the entries that the node is
+    /// the first to commit, and remembers the voters that committed them.
     pub(super) fn update(&mut self, cluster: &dyn ClusterState, node: NodeId, now: &NodeState) {
         if now.role == StateType::Leader {
             self.leaders.entry(now.term).or_insert(node);

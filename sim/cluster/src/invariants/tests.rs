@@ -103,6 +103,7 @@ fn delta(node: NodeId) -> Delta<'static> {
     }
 }
 
+/// Returns a delta in which `node` appended the entries from `first` to `last`.
 fn appended(node: NodeId, first: Index, last: Index) -> Delta<'static> {
     Delta {
         appended: Some((first, last)),
@@ -173,7 +174,7 @@ fn a_second_leader_of_a_term_violates_election_safety() {
 }
 
 #[test]
-fn a_leader_that_loses_or_replaces_its_last_entry_violates_append_only() {
+fn a_leader_that_loses_its_last_entry_violates_append_only() {
     let mut cluster = CheckedCluster::new();
     let append = |nodes: &mut Vec<FakeNode>| nodes[0].log.push((2, "x=2".into()));
     assert_eq!(cluster.check_after(appended(1, 4, 4), append), "");

@@ -28,6 +28,7 @@ impl<'a> Reader<'a> {
         self.0.is_empty()
     }
 
+    /// Consumes an unsigned LEB128 number.
     pub(super) fn number(&mut self) -> Option<u64> {
         let mut number = 0u64;
         for group in 0..10 {
@@ -46,6 +47,7 @@ impl<'a> Reader<'a> {
         None
     }
 
+    /// Consumes a length-prefixed byte string.
     pub(super) fn bytes(&mut self) -> Option<&'a [u8]> {
         let len = usize::try_from(self.number()?).ok()?;
         let (content, rest) = self.0.split_at_checked(len)?;
@@ -53,6 +55,7 @@ impl<'a> Reader<'a> {
         Some(content)
     }
 
+    /// Consumes a length-prefixed UTF-8 string.
     pub(super) fn text(&mut self) -> Option<Arc<str>> {
         std::str::from_utf8(self.bytes()?).ok().map(Arc::from)
     }

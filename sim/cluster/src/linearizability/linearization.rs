@@ -48,7 +48,8 @@ impl Linearization {
         self.applied.contains_key(&id)
     }
 
-    /// Returns a copy in which the reply of a write is normalized, because no client will see it.
+    /// Returns a copy in which the reply of write `id` is replaced with `Reply::Put`. No client
+    /// will see that reply, so linearizations that differ only in it can be merged.
     pub(super) fn forget_reply(&self, id: u64) -> Self {
         let mut candidate = self.clone();
         candidate

@@ -28,7 +28,7 @@ fn cas(expected: Option<&str>, value: &str) -> Request {
     }
 }
 
-fn read(value: &str) -> Reply {
+fn read_reply(value: &str) -> Reply {
     Reply::Value(Some(value.into()))
 }
 
@@ -80,7 +80,7 @@ fn a_read_after_an_acknowledged_write_must_return_it() {
 
 #[test]
 fn a_read_concurrent_with_a_write_may_return_either_value() {
-    for seen in [Reply::Value(None), read("1")] {
+    for seen in [Reply::Value(None), read_reply("1")] {
         let history = [
             Call(1, put("1")),
             Call(2, get()),
@@ -96,7 +96,7 @@ fn after_a_read_of_a_new_value_no_later_read_returns_the_old_one() {
     let history = [
         Call(1, put("1")),
         Call(2, get()),
-        Return(2, read("1")),
+        Return(2, read_reply("1")),
         Call(3, get()),
         Return(3, Reply::Value(None)),
     ];
@@ -126,16 +126,16 @@ fn a_write_with_an_unknown_outcome_may_take_effect_late_but_only_once() {
         Call(2, put("2")),
         Return(2, Reply::Put),
         Call(3, get()),
-        Return(3, read("2")),
+        Return(3, read_reply("2")),
         Call(4, get()),
-        Return(4, read("1")),
+        Return(4, read_reply("1")),
     ];
     assert_eq!(first_violation(&history), None);
     history.extend([
         Call(5, put("3")),
         Return(5, Reply::Put),
         Call(6, get()),
-        Return(6, read("1")),
+        Return(6, read_reply("1")),
     ]);
     assert_eq!(
         first_violation(&history),
@@ -149,7 +149,7 @@ fn a_write_that_was_reported_as_failed_must_not_be_read() {
     let history = [
         Call(1, put("1")),
         Call(2, get()),
-        Return(2, read("1")),
+        Return(2, read_reply("1")),
         Fail(1),
     ];
     assert_eq!(first_violation(&history), Some(3));
@@ -167,7 +167,7 @@ fn a_plain_proposal_sets_the_value_immediately() {
             Return(2, seen),
         ]
     };
-    assert_eq!(first_violation(&history(read("9"))), None);
+    assert_eq!(first_violation(&history(read_reply("9"))), None);
     assert_eq!(first_violation(&history(Reply::Value(None))), Some(4));
 }
 
@@ -175,12 +175,12 @@ fn a_plain_proposal_sets_the_value_immediately() {
 fn a_violation_is_reported_once_with_the_possible_values() {
     let mut search = Search::new(None);
     search.record_call(1, &get(), &None);
-    let verdict = search.check_reply(1, &read("1"), &Some("1".into()));
+    let verdict = search.check_reply(1, &read_reply("1"), &Some("1".into()));
     let possible = vec![None];
     assert_eq!(verdict, Verdict::NotLinearizable { possible });
     search.record_call(2, &get(), &None);
     assert_eq!(
-        search.check_reply(2, &read("1"), &None),
+        search.check_reply(2, &read_reply("1"), &None),
         Verdict::Linearizable
     );
 }
@@ -193,7 +193,7 @@ fn too_many_open_writes_suspend_checking_until_none_is_open() {
     }
     search.record_call(20, &get(), &None);
     assert_eq!(
-        search.check_reply(20, &read("nobody"), &None),
+        search.check_reply(20, &read_reply("nobody"), &None),
         Verdict::Unchecked
     );
     for id in 0..20 {
@@ -202,7 +202,7 @@ fn too_many_open_writes_suspend_checking_until_none_is_open() {
     }
     let newest = Some(Arc::from("7"));
     search.record_call(21, &get(), &newest);
-    let verdict = search.check_reply(21, &read("8"), &newest);
+    let verdict = search.check_reply(21, &read_reply("8"), &newest);
     assert!(matches!(verdict, Verdict::NotLinearizable { .. }));
 }
 
@@ -215,11 +215,11 @@ fn many_writes_with_unknown_outcomes_are_still_checked() {
     }
     for id in 100..120 {
         search.record_call(id, &get(), &None);
-        let seen = read(&(id - 100).to_string());
+        let seen = read_reply(&(id - 100).to_string());
         assert_eq!(search.check_reply(id, &seen, &None), Verdict::Linearizable);
     }
     search.record_call(120, &get(), &None);
-    let verdict = search.check_reply(120, &read("3"), &None);
+    let verdict = search.check_reply(120, &read_reply("3"), &None);
     assert!(
         matches!(verdict, Verdict::NotLinearizable { .. }),
         "the write of 3 has already taken effect"

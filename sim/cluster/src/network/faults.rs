@@ -62,7 +62,7 @@ impl Network {
         envelope.held = false;
         let link = envelope.link();
         if self.clock {
-            let due_ms = self.draw_arrival_ms(link, now_ms);
+            let due_ms = self.pick_arrival_ms(link, now_ms);
             self.reschedule(id, due_ms);
         }
         let message = self.view(id);

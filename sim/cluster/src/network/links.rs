@@ -123,7 +123,7 @@ impl Links {
 
     /// Applies settings to one link, or to all links including overridden ones if `link` is `None`.
     /// Returns whether anything changed.
-    pub(crate) fn set(&mut self, link: Option<Link>, settings: &LinkSettings) -> bool {
+    pub(crate) fn apply_settings(&mut self, link: Option<Link>, settings: &LinkSettings) -> bool {
         let before = (self.common, self.overrides.clone());
         match link {
             Some(link) => {

@@ -70,6 +70,7 @@ pub(super) fn app_rejected_event(line: &RaftEvent) -> Option<Event> {
 }
 
 /// Returns the entries that a leader's append or snapshot removed from the log, and the reason.
+/// Returns `None` if `lines` shows neither a conflict nor a snapshot restore.
 pub(super) fn truncated_entries<S: Storage>(
     raft: &Raft<S>,
     lines: &[RaftEvent],

@@ -58,8 +58,9 @@ impl Observer {
         self.update_progress(raw, events);
     }
 
-    /// Refreshes the `Progress` views, and emits an event for each one that changed. If the set of
-    /// members changed, the views are replaced without events.
+    /// Refreshes the `Progress` views, and emits an event for each one that changed. There are no
+    /// events if the set of members changed, or if the views are cleared because the node is not
+    /// the leader.
     pub(super) fn update_progress<S: Storage>(
         &mut self,
         raw: &RawNode<S>,

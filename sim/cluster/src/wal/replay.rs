@@ -20,14 +20,17 @@ impl UncommittedSnapshotRecord {
         }
     }
 
-    /// Returns the last index of the log that follows a received snapshot.
-    pub(super) fn last(&self) -> Option<Index> {
+    /// Returns the last index of the log that follows a received snapshot, or `None` if the node
+    /// took the snapshot itself.
+    pub(super) fn last_index(&self) -> Option<Index> {
         self.log.as_ref().map(LogTail::last)
     }
 }
 
 impl Wal {
-    /// Replays the next record that reached the disk.
+    /// Applies a record that reached the disk to the fsynced state, and adds it to the recent
+    /// records. A HardState may make a snapshot record valid. An entry that follows a received
+    /// snapshot is kept with that snapshot's record until the record is valid.
     pub(super) fn make_durable(&mut self, record: Record) {
         self.push_recent(record.view());
         match record {
@@ -45,7 +48,8 @@ impl Wal {
         }
     }
 
-    /// Makes the uncommitted snapshot record valid if the HardState now commits its index.
+    /// Makes the uncommitted snapshot record valid if the HardState now commits its index. A
+    /// received snapshot then replaces the fsynced log with the entries that follow it.
     pub(super) fn promote_snapshot(&mut self) {
         let commit = self.hard_state.commit;
         if let Some(UncommittedSnapshotRecord { id, log }) = self

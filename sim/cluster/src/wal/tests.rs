@@ -21,9 +21,10 @@ fn id(index: Index, term: Term) -> EntryId {
     EntryId { term, index }
 }
 
+/// Returns the term of each fsynced entry.
 fn terms(wal: &Wal) -> Vec<Term> {
-    let entries =
-        (wal.synced().first()..=wal.synced().last()).filter_map(|index| wal.synced().get(index));
+    let entries = (wal.synced_log().first()..=wal.synced_log().last())
+        .filter_map(|index| wal.synced_log().get(index));
     entries.map(|entry| entry.term).collect()
 }
 
@@ -31,16 +32,19 @@ fn terms(wal: &Wal) -> Vec<Term> {
 fn records_become_durable_only_by_an_fsync() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 0)), &[entry(1, 1), entry(2, 1)]);
-    assert_eq!((wal.last(), wal.synced().last()), (2, 0));
+    assert_eq!((wal.last_index(), wal.synced_log().last()), (2, 0));
     assert_eq!(wal.durability(2, 1), Durability::Written);
     assert_eq!(wal.durability(3, 1), Durability::Unstable);
-    assert!(wal.records().iter().all(|(_, synced)| !synced));
+    assert!(wal.recent_records().iter().all(|(_, synced)| !synced));
     wal.sync();
-    assert_eq!((wal.last(), wal.synced().last()), (2, 2));
+    assert_eq!((wal.last_index(), wal.synced_log().last()), (2, 2));
     assert_eq!(wal.durability(2, 1), Durability::Stored);
     assert_eq!(wal.synced_hard_state(), state(1, 0));
     assert_eq!(
-        wal.records().iter().filter(|(_, synced)| *synced).count(),
+        wal.recent_records()
+            .iter()
+            .filter(|(_, synced)| *synced)
+            .count(),
         3
     );
 }
@@ -57,7 +61,7 @@ fn a_crash_loses_exactly_the_unsynced_records() {
     });
     assert_eq!(terms(&wal), [1, 1]);
     assert_eq!(wal.synced_hard_state(), HardState::default());
-    assert!(!wal.recover());
+    assert!(!wal.truncate_torn_record());
 }
 
 #[test]
@@ -73,12 +77,15 @@ fn a_torn_record_is_found_once_and_earlier_ones_stay() {
     assert!(wal.is_torn());
     assert_eq!(terms(&wal), [1, 2]);
     assert_eq!(wal.synced_hard_state(), HardState::default());
-    assert!(wal.recover(), "the torn record has a wrong checksum");
-    assert!(!wal.recover(), "the torn record was truncated");
+    assert!(
+        wal.truncate_torn_record(),
+        "the torn record has a wrong checksum"
+    );
+    assert!(!wal.truncate_torn_record(), "the torn record was truncated");
 }
 
 #[test]
-fn everything_written_may_have_reached_the_disk() {
+fn all_unsynced_records_may_survive_a_crash() {
     let mut wal = Wal::default();
     wal.save(Some(state(2, 1)), &[entry(1, 1), entry(2, 2)]);
     wal.crash(SurvivingTail {
@@ -96,7 +103,7 @@ fn an_entry_replaces_the_one_at_its_index_and_all_after_it() {
     wal.save(None, &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.sync();
     wal.save(None, &[entry(2, 2)]);
-    assert_eq!(wal.last(), 2);
+    assert_eq!(wal.last_index(), 2);
     wal.sync();
     assert_eq!(terms(&wal), [1, 2]);
 }
@@ -113,7 +120,7 @@ fn a_snapshot_record_is_valid_once_the_persisted_commit_index_reaches_it() {
     );
     wal.compact(2);
     assert_eq!(
-        wal.synced().first(),
+        wal.synced_log().first(),
         1,
         "entries that a restart needs are kept"
     );
@@ -122,10 +129,10 @@ fn a_snapshot_record_is_valid_once_the_persisted_commit_index_reaches_it() {
     assert_eq!(wal.snapshot(), id(2, 1));
     wal.compact(1);
     assert_eq!(
-        (wal.synced().first(), wal.log_after_snapshot().first()),
+        (wal.synced_log().first(), wal.log_after_snapshot().first()),
         (2, 3)
     );
-    assert!(wal.holds(1, 1), "the snapshot covers the entry");
+    assert!(wal.is_durable(1, 1), "the snapshot covers the entry");
 }
 
 #[test]
@@ -134,11 +141,14 @@ fn a_received_snapshot_restarts_the_log() {
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.sync();
     wal.record_snapshot(id(9, 4), SnapshotOrigin::Received);
-    assert_eq!((wal.last(), wal.synced().last()), (9, 3));
+    assert_eq!((wal.last_index(), wal.synced_log().last()), (9, 3));
     wal.save(Some(state(4, 9)), &[entry(10, 4)]);
     wal.sync();
     assert_eq!(wal.snapshot(), id(9, 4));
-    assert_eq!((wal.synced().first(), wal.synced().last()), (10, 10));
+    assert_eq!(
+        (wal.synced_log().first(), wal.synced_log().last()),
+        (10, 10)
+    );
     assert_eq!(terms(&wal), [4]);
 }
 
@@ -153,8 +163,8 @@ fn a_crash_discards_a_received_snapshot_whose_commit_index_is_not_persisted() {
         records: 1,
         torn: false,
     });
-    assert_eq!((wal.snapshot(), wal.synced().last()), (id(0, 0), 2));
-    assert_eq!(wal.last(), 2);
+    assert_eq!((wal.snapshot(), wal.synced_log().last()), (id(0, 0), 2));
+    assert_eq!(wal.last_index(), 2);
 }
 
 #[test]
@@ -163,7 +173,7 @@ fn an_older_snapshot_record_is_ignored() {
     wal.save(Some(state(1, 3)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.record_snapshot(id(3, 1), SnapshotOrigin::Taken);
     wal.record_snapshot(id(2, 1), SnapshotOrigin::Received);
-    assert_eq!((wal.snapshot(), wal.last()), (id(3, 1), 3));
+    assert_eq!((wal.snapshot(), wal.last_index()), (id(3, 1), 3));
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn a_snapshot_of_uncommitted_entries_violates_state_machine_safety() {
 }
 
 #[test]
-fn a_leader_that_compacts_its_log_does_not_delete_from_it() {
+fn compaction_by_a_leader_does_not_violate_append_only() {
     let compact = |nodes: &mut Vec<FakeNode>| nodes[0].snapshot = 3;
     assert_eq!(violated_by(delta(1), compact), "");
 }
