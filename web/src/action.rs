@@ -30,7 +30,8 @@ pub(crate) enum Action {
     Study(Study),
     View(View),
     Export(Export),
-    /// The host page changed the options. If `is_new_run` is false, only the appearance changes.
+    /// The host page changed the options. If `is_new_run` is false, only the appearance and the
+    /// speed change.
     SetOptions {
         options: Box<Options>,
         is_new_run: bool,
@@ -212,7 +213,8 @@ pub(crate) enum FileErrorKind {
 pub(crate) enum Study {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     Open(String),
-    /// Opens the step of a path with this index. `None` continues where the learner stopped.
+    /// Opens the step of a path with this index. With `None`, a built-in path continues where the
+    /// learner stopped, and any other path starts at its first step.
     OpenPath { path: String, step: Option<usize> },
     /// Starts a lesson or challenge whose files have been loaded.
     Start(Box<LessonFiles>),
@@ -251,7 +253,8 @@ pub(crate) enum View {
     Depth(Depth),
     /// Sets how far a step goes.
     StepSize(StopAt),
-    /// Opens a panel, or closes it if it is already open.
+    /// Opens a panel, or closes it if it is already open. In presentation mode no panel opens, and
+    /// [`Panel::Present`] opens the speaker window instead.
     Open(Panel),
     /// Closes the open panel.
     Close,
@@ -272,7 +275,7 @@ pub(crate) enum View {
     SetCrashMode {
         on: bool,
     },
-    /// Focuses the proposal field.
+    /// Focuses the proposal field. If no such field is shown, proposes the draft instead.
     FocusProposal,
     /// Opens the speaker window, or brings it to the front.
     OpenSpeakerWindow,

@@ -185,7 +185,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
-            self.keys = key_events::release_focus(&self.root);
+            self.keys = key_events::blur_controls_after_clicks(&self.root);
             let link = ctx.link().clone();
             let dispatch = move |action: Action| {
                 let app = link.get_component();
@@ -212,8 +212,9 @@ impl Component for App {
 }
 
 impl App {
-    /// Applies an action and performs its effects, first fetching any asset that it needs. Returns
-    /// whether to redraw.
+    /// Applies an action and performs its effects, and returns whether to redraw. If the action
+    /// needs an asset that is missing, only starts the fetch, which dispatches the action again.
+    /// Options that start a new run cancel any fetch of a run.
     fn apply(&mut self, ctx: &Context<Self>, action: impl Into<Action>) -> bool {
         let action = action.into();
         if let Some(file) = assets::missing_file(&action, &self.store) {
@@ -233,8 +234,9 @@ impl App {
         self.after_update(ctx, before, effects)
     }
 
-    /// Performs the effects of a store update and reports it to the host page. Returns whether the
-    /// store changed since revision `before`.
+    /// Performs the effects of a store update, starts or stops the clock, reports events to the
+    /// host page, and resends the API calls that waited for a fetch. Returns whether the store
+    /// changed since revision `before`.
     fn after_update(&mut self, ctx: &Context<Self>, before: u64, effects: Vec<Effect>) -> bool {
         self.perform_all(ctx, effects);
         self.update_clock(ctx);
@@ -248,10 +250,10 @@ impl App {
         changed
     }
 
-    /// Advances playback and returns whether to redraw. Most frames need no redraw, because the
-    /// browser animates what is already drawn.
+    /// Advances playback, reports events to the host page, and returns whether to redraw. Most
+    /// frames need no redraw, because the browser animates what is already drawn.
     fn on_animation_frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
-        let elapsed = self.clock.elapsed(at_ms);
+        let elapsed = self.clock.record_frame(at_ms);
         let snapshot = |store: &Store| (store.revision, store.display_ms());
         let before = snapshot(&self.store);
         self.store.reduce(Time::Elapsed(elapsed));
@@ -262,14 +264,15 @@ impl App {
             self.redraw_throttle.record_immediate(self.store.revision);
             return changed;
         }
-        let has_turn = || self.frame_turn.has_turn(at_ms);
+        let has_turn = || self.frame_turn.request_turn(at_ms);
         changed
             && self
                 .redraw_throttle
                 .should_redraw(self.store.revision, has_turn)
     }
 
-    /// Saves the run if it has changed. Always returns `false`, because no redraw is needed.
+    /// If the store has changed, saves the run for a reload and, if the user has applied an input,
+    /// to the saved runs. Always returns `false`, because no redraw is needed.
     fn save(&mut self, ctx: &Context<Self>) -> bool {
         if self.autosave.save_current(&self.store) {
             self.store.save_run();
@@ -284,7 +287,7 @@ impl App {
         if self.store.is_playing() && !self.is_hidden {
             let link = ctx.link().clone();
             self.clock
-                .run(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));
+                .request_frame(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));
         } else {
             self.clock.stop();
         }

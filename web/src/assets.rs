@@ -13,12 +13,12 @@ use crate::view_model::source;
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
 pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
-        Action::View(View::Locale(locale)) => texts_file(*locale),
+        Action::View(View::Locale(locale)) => unfetched_locale_file(*locale),
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
         Action::View(View::ToggleSection(Section::Source)) => {
             (!source::is_loaded()).then(|| source::FILE.to_owned())
         }
-        Action::Run(Run::LoadScenario(id)) => script_file(id),
+        Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;
             for_saved_run(&run.text)
@@ -30,17 +30,18 @@ pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
 /// Returns the paths of the unfetched assets that the options need. `preferred` is the language to
 /// use if the options set none.
 pub(crate) fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> {
-    let texts = options.locale.or(preferred).and_then(texts_file);
-    let script = options.scenario.as_deref().and_then(script_file);
+    let texts = options.locale.or(preferred).and_then(unfetched_locale_file);
+    let script = options.scenario.as_deref().and_then(unfetched_script_file);
     texts.into_iter().chain(script).collect()
 }
 
 /// Returns the path of the scenario script that a saved run needs, unless it has been fetched.
 pub(crate) fn for_saved_run(text: &str) -> Option<String> {
-    script_file(SavedText::parse(text)?.value("source")?)
+    unfetched_script_file(SavedText::parse(text)?.value("source")?)
 }
 
-/// Stores a fetched asset. Returns `false` if its path is unknown or its text is invalid.
+/// Caches a fetched asset. Returns `false` if its path is unknown, or if it is a translation or
+/// source code that cannot be parsed. Scenario scripts are not validated.
 pub(crate) fn add(name: &str, text: &str) -> bool {
     let stem = |prefix: &str, suffix: &str| name.strip_prefix(prefix)?.strip_suffix(suffix);
     if let Some(tag) = stem("locales/", ".json") {
@@ -54,11 +55,11 @@ pub(crate) fn add(name: &str, text: &str) -> bool {
 }
 
 /// Returns the path of the locale's texts, unless they are loaded.
-fn texts_file(locale: Locale) -> Option<String> {
+fn unfetched_locale_file(locale: Locale) -> Option<String> {
     (!locale.is_loaded()).then(|| locale.file())
 }
 
 /// Returns the path of the scenario's script, unless it is loaded.
-fn script_file(id: &str) -> Option<String> {
+fn unfetched_script_file(id: &str) -> Option<String> {
     scripts::needs_fetch(id).then(|| format!("scenarios/{id}.raft"))
 }

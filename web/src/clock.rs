@@ -10,7 +10,7 @@ pub(crate) struct Clock {
 
 impl Clock {
     /// Requests the next animation frame unless one is pending. `callback` receives its timestamp.
-    pub(crate) fn run(&mut self, callback: impl Fn(f64) + 'static) {
+    pub(crate) fn request_frame(&mut self, callback: impl Fn(f64) + 'static) {
         if self.frame.is_none() {
             self.frame = Some(request_animation_frame(callback));
         }
@@ -24,7 +24,7 @@ impl Clock {
 
     /// Records that the requested frame has arrived. Returns the milliseconds since the previous
     /// frame, or 0 for the first.
-    pub(crate) fn elapsed(&mut self, at_ms: f64) -> f64 {
+    pub(crate) fn record_frame(&mut self, at_ms: f64) -> f64 {
         self.frame = None;
         let before = self.last_ms.replace(at_ms);
         before.map_or(0.0, |before| at_ms - before)

@@ -45,7 +45,8 @@ pub(crate) fn unregister(id: u32) {
     APPS.with_borrow_mut(|apps| apps.retain(|app| app.id != id));
 }
 
-/// Records an action for the report, except hovers and resizes. It is formatted only after a panic.
+/// Records an action for the report, except hovers and resizes. Only the last [`MAX_ACTIONS`] are
+/// kept.
 pub(crate) fn record_action(action: &Action) {
     if matches!(
         action,
@@ -61,7 +62,8 @@ pub(crate) fn record_action(action: &Action) {
     });
 }
 
-/// Describes an action in one short line.
+/// Returns a simulator input as a script command, and most other actions as the name of their
+/// group.
 fn describe(action: &Action) -> String {
     let text = match action {
         Action::Command(Command::Input(input)) => script::command_text(input),
@@ -100,7 +102,7 @@ fn on_panic(info: &PanicHookInfo) {
     });
 }
 
-/// Inserts the card with the report at the top of an app.
+/// Inserts the card with the report at the top of an app. Returns `None` if a DOM call fails.
 fn show_card(app: &MountedApp, report: &str) -> Option<()> {
     let document = app.root.owner_document()?;
     let element = |tag: &str, class: &str, text: &str| {

@@ -32,7 +32,8 @@ pub(crate) fn preferred_motion() -> Motion {
     }
 }
 
-/// Focuses the proposal field and selects its text. Returns `false` if there is no such field.
+/// Focuses the proposal field and selects its text. Returns `false` if there is no such field or it
+/// cannot be focused.
 pub(crate) fn focus_proposal(root: Option<Element>) -> bool {
     let field = root.and_then(|root| root.query_selector("[data-name=value]").ok().flatten());
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {

@@ -19,9 +19,9 @@ impl Default for FrameTurn {
 }
 
 impl FrameTurn {
-    /// Returns whether this instance may redraw in the frame with this timestamp. If not, it must
-    /// ask again in the next frame to keep its place in the queue.
-    pub(crate) fn has_turn(&self, frame_ms: f64) -> bool {
+    /// Requests a turn and returns whether this instance may redraw in the frame with this
+    /// timestamp. If not, it must ask again in the next frame to keep its place in the queue.
+    pub(crate) fn request_turn(&self, frame_ms: f64) -> bool {
         QUEUE.with_borrow_mut(|queue| queue.request(self.0, frame_ms))
     }
 }
@@ -44,7 +44,8 @@ struct Waiter {
 }
 
 impl TurnQueue {
-    /// Queues the instance if necessary and returns whether it is its turn.
+    /// Returns whether it is this instance's turn. If so, the instance leaves the queue and no
+    /// other gets a turn in this frame. Otherwise it joins the queue or keeps its place.
     fn request(&mut self, id: u64, frame_ms: f64) -> bool {
         if self.frame_ms != frame_ms {
             // Drop the instances that did not ask in the previous frame.
@@ -77,9 +78,9 @@ mod tests {
     use super::*;
 
     /// Takes the instances that ask in each frame and returns those that get a turn in each frame.
-    fn frames(turns: &mut TurnQueue, pages: &[&[u64]]) -> Vec<Vec<u64>> {
-        let frames = (1..).zip(pages).map(|(frame, pages)| {
-            let all = pages.iter().copied();
+    fn frames(turns: &mut TurnQueue, askers: &[&[u64]]) -> Vec<Vec<u64>> {
+        let frames = (1..).zip(askers).map(|(frame, askers)| {
+            let all = askers.iter().copied();
             all.filter(|id| turns.request(*id, f64::from(frame) * 16.0))
                 .collect()
         });

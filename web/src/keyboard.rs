@@ -227,7 +227,8 @@ pub(crate) fn is_handled_by_focus(key: &str, focus: Focus) -> bool {
     }
 }
 
-/// Returns the action for a key, given its name from [`key_name`].
+/// Returns the action for a key, given its name from [`key_name`]. Letters match in either case.
+/// Returns `None` if the key is not bound or the focused element handles it.
 pub(crate) fn action(key: &str, focus: Focus) -> Option<Action> {
     if is_handled_by_focus(key, focus) {
         return None;
@@ -280,7 +281,7 @@ mod tests {
     };
 
     #[test]
-    fn each_key_does_one_thing() {
+    fn no_key_is_bound_twice() {
         let mut seen = std::collections::BTreeSet::new();
         for key in bindings().flat_map(|binding| binding.keys) {
             assert!(seen.insert(key), "{key}");

@@ -147,7 +147,8 @@ impl Store {
         store
     }
 
-    /// Restores the lesson progress of earlier visits and, after a reload, the `saved` run.
+    /// Restores the lesson progress of earlier visits and, after a reload, the `saved` run. Without
+    /// a saved run, reopens the path from the options at the step that the progress selects.
     pub(crate) fn with_saved_state(
         mut self,
         lesson_progress: LessonProgress,
@@ -218,7 +219,8 @@ impl Store {
         self.lab().is_interactive() && !self.view.embed.readonly
     }
 
-    /// Applies an action and leaves its effects in the queue.
+    /// Applies an action, increments the revision if the state changed, and leaves the effects in
+    /// the queue. Also requests the open lesson's translation if it is missing.
     pub(super) fn apply(&mut self, action: Action) {
         let changed = match action {
             Action::Time(Time::Elapsed(ms)) => {
@@ -249,7 +251,8 @@ impl Store {
         false
     }
 
-    /// Seeks to the requested start and begins playback if autoplay is on.
+    /// Restores a saved lesson if `pending` has one. Otherwise seeks to the requested start,
+    /// prepares a path's script, and begins playback if autoplay is on and motion is not reduced.
     fn apply_start(&mut self, pending: PendingStart) {
         if let Some(saved) = pending.saved_text {
             return self.resume_lesson(&saved);
@@ -278,7 +281,8 @@ impl Store {
         }
     }
 
-    /// Seeks to a position or lesson card. Shows a notice if it does not exist.
+    /// Seeks to a position or lesson card. Shows a notice if the mark or card does not exist. A
+    /// position past the recorded end is simulated first, up to [`MAX_START_STEPS`].
     pub(crate) fn seek_to_start(&mut self, start: &Start) {
         let found = match (start, &self.study.lesson) {
             (Start::Mark(name), Some(lesson)) => lesson.find_card(name),
@@ -315,7 +319,8 @@ impl Store {
         }
     }
 
-    /// Applies new options from the host page. Starts over if `is_new_run` is set, and otherwise
+    /// Applies new options from the host page. If `is_new_run` is set, replaces the whole store,
+    /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
     /// changes only the appearance and the speed.
     fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
         let stored = if self.view.is_standalone {
@@ -338,7 +343,8 @@ impl Store {
         true
     }
 
-    /// Updates everything that depends on the step that led to the current position.
+    /// Updates everything that depends on the step that led to the current position: the recent
+    /// steps, the Progress changes, the compared branch and the lesson's goal.
     fn record_step(&mut self) {
         let timeline = &self.run.timeline;
         let (position, events) = (timeline.position(), timeline.events());

@@ -53,7 +53,8 @@ impl Autosave {
         }
     }
 
-    /// Arranges for the run to be saved when the tab is closed or reloaded.
+    /// Arranges for the run to be saved when the tab is closed or reloaded. Does nothing in an
+    /// embed.
     pub(crate) fn save_on_page_hide(&mut self, link: &Scope<App>) {
         let window = web_sys::window().filter(|_| self.is_standalone);
         let link = link.clone();
@@ -64,8 +65,8 @@ impl Autosave {
         });
     }
 
-    /// Saves changed preferences and progress at once, and schedules saving the run. A tab crash
-    /// loses at most the changes made during that delay.
+    /// Saves changed preferences and progress at once, and schedules saving the run. An embed saves
+    /// only the progress. A tab crash loses at most the changes made since the last save.
     pub(crate) fn update(&mut self, store: &Store, link: &Scope<App>) {
         if self.is_standalone && self.prefs != store.view.prefs {
             self.prefs = store.view.prefs;
@@ -86,7 +87,8 @@ impl Autosave {
         }
     }
 
-    /// Saves the current run so that a reload can restore it. Returns whether it had changed.
+    /// Cancels the scheduled save and, if the store has changed since the last save, stores the
+    /// current run so that a reload can restore it. Returns whether the store had changed.
     pub(crate) fn save_current(&mut self, store: &Store) -> bool {
         self.timeout = None;
         let has_changed = self.revision != store.revision;
@@ -100,7 +102,7 @@ impl Autosave {
         has_changed
     }
 
-    /// Adds a run to the list of saved runs.
+    /// Adds a run to the saved runs, or overwrites its earlier version. Does nothing in an embed.
     pub(crate) fn save_run(&self, run: &RunToSave) {
         if self.is_standalone {
             effects::saved_runs::save(&format!("{}-{}", self.instance_name, run.number), run);

@@ -24,7 +24,8 @@ impl App {
     }
 
     /// Fetches an asset that an action needs, then dispatches the action. Shows a notice if the
-    /// fetch fails.
+    /// fetch fails. If the action starts a new run, its fetch supersedes any earlier fetch of a
+    /// run.
     pub(super) fn fetch_then_apply(&mut self, ctx: &Context<Self>, file: String, action: Action) {
         let url = format!("{}{file}", self.store.view.base_url);
         let request = is_new_run(&action).then(|| self.pending_fetch.begin());

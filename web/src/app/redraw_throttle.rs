@@ -27,8 +27,8 @@ impl RedrawThrottle {
         }
     }
 
-    /// Counts an animation frame during playback and returns whether it should redraw. `has_turn`
-    /// is only called if a redraw is due.
+    /// Counts an animation frame during playback and returns whether it should redraw. If so,
+    /// records `revision` as drawn. `has_turn` is only called if a redraw is due.
     pub(crate) fn should_redraw(&mut self, revision: u64, has_turn: impl FnOnce() -> bool) -> bool {
         self.frames = self.frames.saturating_add(1);
         let is_due = self.revision != revision && self.frames >= FRAMES_PER_REDRAW && has_turn();

@@ -30,7 +30,8 @@ pub(crate) enum Dropped {
     Entries(Vec<FileSystemEntry>),
 }
 
-/// Extracts the contents of a drop event. It must be called while the event is being handled.
+/// Extracts the contents of a drop event, or returns `None` if it has no files. It must be called
+/// while the event is being handled.
 pub(crate) fn from_data_transfer(data: &DataTransfer) -> Option<Dropped> {
     let items = data.items();
     let entries: Vec<FileSystemEntry> = (0..items.length())
@@ -43,7 +44,8 @@ pub(crate) fn from_data_transfer(data: &DataTransfer) -> Option<Dropped> {
     (!files.is_empty()).then_some(Dropped::Files(files))
 }
 
-/// Converts a file picker's list. The files have relative paths if a folder was chosen.
+/// Converts the first [`MAX_FILES`] files of a file picker's list. They have relative paths if a
+/// folder was chosen.
 pub(crate) fn from_file_list(list: &FileList) -> Vec<DroppedFile> {
     let named = |file: File| {
         let path = Reflect::get(&file, &JsValue::from_str("webkitRelativePath"));
@@ -58,7 +60,7 @@ pub(crate) fn from_file_list(list: &FileList) -> Vec<DroppedFile> {
     files.take(MAX_FILES).map(named).collect()
 }
 
-/// Lists all dropped files, descending into directories. Skips anything unreadable.
+/// Lists up to [`MAX_FILES`] dropped files, descending into directories. Skips anything unreadable.
 async fn list_files(dropped: Dropped) -> Vec<DroppedFile> {
     let entries = match dropped {
         Dropped::Files(files) => return files,
@@ -128,7 +130,7 @@ fn file_error(kind: FileErrorKind, file: &File) -> FileError {
     FileError { kind, name }
 }
 
-/// Reads a file and decodes it as text.
+/// Reads a file and decodes it as text. Fails if it is larger than [`MAX_TRACE_BYTES`].
 async fn read_text(file: &File) -> Result<String, FileError> {
     if file.size() > MAX_TRACE_BYTES as f64 {
         return Err(file_error(FileErrorKind::TooLarge, file));
@@ -141,8 +143,9 @@ async fn read_text(file: &File) -> Result<String, FileError> {
     }
 }
 
-/// Reads files that were dropped or chosen together. They are opened as a lesson, as the merged
-/// traces of several machines, or else as one script.
+/// Reads files that were dropped or chosen together, and returns them as a lesson, as the merged
+/// traces of several machines, or else as one script. Fails if any file is an etcd WAL, if a file
+/// of the lesson is unreadable, or if no file is readable.
 pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
     let files = list_files(dropped).await;
     // If the etcd logs page is available, it opens these files instead.

@@ -22,7 +22,7 @@ pub(crate) fn download_text(root: &Element, name: &str, mime_type: &str, text: &
     }
 }
 
-/// Downloads the contents of a URL as a file with this name.
+/// Downloads the contents of a URL as a file with this name. Returns `None` if a DOM call fails.
 pub(crate) fn download(root: &Element, name: &str, url: &str) -> Option<()> {
     let document = root.owner_document()?;
     let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
@@ -46,11 +46,12 @@ pub(crate) async fn copy(root: Option<Element>, text: String) -> bool {
     {
         return true;
     }
-    root.and_then(|root| copy_selection(&root, &text)) == Some(true)
+    root.and_then(|root| copy_via_text_area(&root, &text)) == Some(true)
 }
 
-/// Copies text by selecting it in a temporary text area.
-fn copy_selection(root: &Element, text: &str) -> Option<bool> {
+/// Copies text by selecting it in a temporary text area, then moves the focus to `root`. Returns
+/// whether the browser copied it, or `None` if a DOM call fails.
+fn copy_via_text_area(root: &Element, text: &str) -> Option<bool> {
     let document: HtmlDocument = root.owner_document()?.dyn_into().ok()?;
     let field: HtmlTextAreaElement = document.create_element("textarea").ok()?.dyn_into().ok()?;
     field.set_value(text);

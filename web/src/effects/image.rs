@@ -159,8 +159,8 @@ pub(crate) struct SvgImage {
 }
 
 impl SvgImage {
-    /// Renders the image as a PNG and passes its `data:` URL to `done`. Does not call `done` if the
-    /// browser fails to render it.
+    /// Starts rendering the image as a PNG, and later passes its `data:` URL to `done`. Returns
+    /// `None` if no canvas can be created. Does not call `done` if rendering fails.
     pub(crate) fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
         let canvas = super::document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
@@ -188,7 +188,8 @@ impl SvgImage {
     }
 }
 
-/// Recursively copies the computed styles of `shown` to attributes on `copy`.
+/// Recursively copies the computed styles of `shown` to attributes on `copy`, and removes the
+/// classes of `copy`.
 fn inline_styles(window: &Window, shown: &Element, copy: &Element) {
     for property in PROPERTIES {
         let value = computed_style(window, shown, property);

@@ -13,7 +13,7 @@ use yew::{NodeRef, TargetCast};
 
 /// Installs listeners that blur a control after a mouse click, so that a clicker or the space bar
 /// does not activate it again. A control that is activated by keyboard keeps the focus.
-pub(crate) fn release_focus(root: &NodeRef) -> Vec<EventListener> {
+pub(crate) fn blur_controls_after_clicks(root: &NodeRef) -> Vec<EventListener> {
     let Some(root) = root.cast::<Element>() else {
         return Vec::new();
     };
@@ -134,7 +134,9 @@ enum KeyOutcome {
     Unhandled,
 }
 
-/// Handles a key press on `target` within the app whose root element is `root`.
+/// Handles a key press on `target` within the app whose root element is `root`. Usually this
+/// dispatches the key's action and prevents the browser's default. A digit can instead focus the
+/// answer field, and Enter can blur a text field.
 fn handle_key(
     root: &Element,
     event: &KeyboardEvent,

@@ -39,7 +39,9 @@ pub(crate) async fn fetch(base: &str, location: LessonLocation) -> Option<Lesson
     })
 }
 
-/// Fetches a single script, or a lesson directory with its script and texts.
+/// Fetches a single script if `url` ends in `.raft`, `.txt` or `.jsonl`, and otherwise a lesson
+/// directory with its script and texts. `base` is the URL of the app's assets. Returns `None` if no
+/// script is found.
 pub(crate) async fn fetch_from(url: &str, base: &str) -> Option<Loaded> {
     let relocated = relocated_url(url, base);
     let extensions = match relocated {
@@ -103,8 +105,8 @@ fn relocated_url(url: &str, base: &str) -> Option<String> {
     }
 }
 
-/// Fetches a text file. Retries once after a network error, because a network change aborts
-/// requests.
+/// Fetches a text file. Returns `None` on an HTTP error. Retries once after a network error,
+/// because a network change aborts requests.
 pub(crate) async fn fetch_text(url: String) -> Option<String> {
     let window = web_sys::window()?;
     let request = || JsFuture::from(window.fetch_with_str(&url));

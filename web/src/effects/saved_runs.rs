@@ -50,7 +50,8 @@ pub(crate) fn instance_name() -> String {
     (Date::now() as u64).to_string()
 }
 
-/// Saves a run under `name` and deletes the saved run that it continues.
+/// Saves a run under `name` and deletes the saved run that it replaces. Also deletes the oldest
+/// runs while there are too many or the storage is full, and gives up when none is left.
 pub(crate) fn save(name: &str, run: &RunToSave) {
     let Some(storage) = storage() else {
         return;

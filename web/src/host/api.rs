@@ -197,7 +197,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
         Call::Step => store.revision += u64::from(store.step_forward(Stop::Event)),
         Call::Back => store.revision += u64::from(store.step_back(Stop::Event)),
         Call::Seek(start) => seek(store, &start)?,
-        Call::Input(text) => input(store, &text)?,
+        Call::Input(text) => run_commands(store, &text)?,
         Call::State => return Ok(Output::State(Box::new(State::from_store(store)))),
         Call::Link => {
             let link = store.share_fragment();
@@ -211,7 +211,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
     Ok(Output::Done)
 }
 
-/// Seeks to a position, mark or card. Fails if the name does not exist.
+/// Pauses and seeks to a position, mark or card. Fails if no mark or card has the given name.
 fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
     if let Start::Mark(name) = start {
         let (kind, found) = match &store.study.lesson {
@@ -229,8 +229,9 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// Runs script commands at the current position as one undoable command.
-fn input(store: &mut Store, text: &str) -> Result<(), ApiError> {
+/// Pauses and runs script commands at the current position as one undoable command. Fails if the
+/// run accepts no input or a command fails. The commands before the failing one stay applied.
+fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
     if !store.accepts_input() {
         return Err(ApiError::new("closed", "nothing can be done here"));
     }

@@ -93,7 +93,8 @@ pub(crate) struct HostEvents {
 }
 
 impl HostEvents {
-    /// Starts from the current state, except that existing errors are still reported.
+    /// Creates a reporter that treats the store's state as already reported, except for `ready` and
+    /// the errors in its visible notices.
     pub(crate) fn new(callback: Option<Function>, store: &Store) -> Self {
         let mut last = ReportedState::from_store(store);
         last.notice = 0;

@@ -52,9 +52,9 @@ impl Handle {
     }
 
     /// Applies new options and returns whether they start a new run. A new run reports `ready`
-    /// again. Otherwise only the appearance changes.
+    /// again. Otherwise only the appearance and the speed change.
     pub fn update(&mut self, options: &JsValue) -> bool {
-        let entries = entries(options);
+        let entries = option_entries(options);
         let selects_run = |(name, _): &&(String, String)| RUN_OPTIONS.contains(&name.as_str());
         let before = self.entries.iter().filter(selects_run);
         let is_new_run = before.ne(entries.iter().filter(selects_run));
@@ -91,9 +91,9 @@ pub fn mount(
     options: &JsValue,
     on_event: Option<Function>,
 ) -> Result<Handle, JsValue> {
-    let entries = entries(options);
+    let entries = option_entries(options);
     let options = Options::parse(entries.clone());
-    let prefs = prefs(&options);
+    let prefs = initial_prefs(&options);
     let locale = options.locale.unwrap_or(prefs.locale);
     let props = AppProps {
         options,
@@ -114,10 +114,10 @@ pub fn mount(
 /// scenarios. Fetch each one and pass it to `learn` before mounting.
 #[wasm_bindgen]
 pub fn needs(options: &JsValue) -> Vec<String> {
-    let options = Options::parse(entries(options));
+    let options = Options::parse(option_entries(options));
     let saved = effects::saved_runs::load_current(&options);
     let saved = saved.and_then(|text| assets::for_saved_run(&text));
-    let mut files = assets::for_options(&options, Some(prefs(&options).locale));
+    let mut files = assets::for_options(&options, Some(initial_prefs(&options).locale));
     files.extend(saved);
     files
 }
@@ -130,7 +130,7 @@ pub fn learn(name: &str, text: &str) -> bool {
 
 /// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
 /// page controls its appearance.
-fn prefs(options: &Options) -> Prefs {
+fn initial_prefs(options: &Options) -> Prefs {
     if options.is_standalone {
         effects::prefs::load()
     } else {
@@ -165,7 +165,7 @@ fn parse_argument(value: &JsValue) -> Result<Option<Argument>, ApiError> {
 }
 
 /// Returns the property names and values of an object as strings, or nothing for any other value.
-fn entries(options: &JsValue) -> Vec<(String, String)> {
+fn option_entries(options: &JsValue) -> Vec<(String, String)> {
     let Some(object) = options.dyn_ref::<Object>() else {
         return Vec::new();
     };

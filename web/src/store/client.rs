@@ -143,7 +143,9 @@ impl Store {
         }
     }
 
-    /// Sends text such as `x=1` as a put request. Text without `=` is a key with an empty value.
+    /// Sends text such as `x=1` as a put request to `via`, or else to [`Store::default_via`]. Text
+    /// without `=` is a key with an empty value. If the request is accepted, counts it and clears
+    /// the draft. Otherwise shows a notice.
     pub(super) fn propose(&mut self, via: Option<u64>, text: String) -> bool {
         let Some(node) = via.or_else(|| self.default_via()) else {
             return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
@@ -180,7 +182,8 @@ impl Store {
         }
     }
 
-    /// Sends the drafted request to the chosen node, or to the default one.
+    /// Sends the drafted request to the chosen node, or to the default one. Shows a notice if the
+    /// request is rejected or no node is running.
     pub(super) fn send_request(&mut self) -> bool {
         let Some(node) = self.client.request.via.or_else(|| self.default_via()) else {
             return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());

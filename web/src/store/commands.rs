@@ -17,11 +17,13 @@ impl Store {
             Command::Partition => self.apply_partition(),
             Command::ChangeMembership(text) => self.change_membership(&text),
             Command::Set { name, text } => self.set_from_text(name, &text),
-            Command::OnSelected(verb) => self.apply_shortcut(verb),
+            Command::OnSelected(shortcut) => self.apply_shortcut(shortcut),
         }
     }
 
-    /// Parses membership changes such as `v4 r3` and proposes them together.
+    /// Parses membership changes such as `v4 r3` and proposes them together through
+    /// [`Store::default_via`]. Shows a notice instead if the text is invalid, adds a node that does
+    /// not exist, or no node is running.
     pub(super) fn change_membership(&mut self, text: &str) -> bool {
         let Some(node) = self.default_via() else {
             return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
@@ -47,11 +49,12 @@ impl Store {
         self.apply_input(Input::Node(node, NodeInput::ProposeConfChange { change }))
     }
 
-    /// Applies a shortcut to the selected node or message. Shows a notice if nothing suitable is
-    /// selected.
-    fn apply_shortcut(&mut self, verb: Shortcut) -> bool {
+    /// Applies a shortcut to the selected node or message. `Isolate` reconnects a node that is
+    /// already isolated, and `Restart` prefers a node that is down. Shows a notice if nothing
+    /// suitable is selected.
+    fn apply_shortcut(&mut self, shortcut: Shortcut) -> bool {
         let (node, message) = (self.selection.node, self.selection.message.map(MessageId));
-        let input = match verb {
+        let input = match shortcut {
             Shortcut::Crash => node.map(|node| Input::Node(node, NodeInput::Crash)),
             Shortcut::Restart => self
                 .node_to_restart()
@@ -66,7 +69,7 @@ impl Store {
             }
             Shortcut::Drop => message.map(|message| Input::Message(message, MessageInput::Drop)),
         };
-        match (input, verb) {
+        match (input, shortcut) {
             (Some(input), _) => self.apply_input(input),
             (None, Shortcut::Deliver | Shortcut::Drop) => {
                 self.notify(keys::NOTICE_SELECT_MESSAGE, Vec::new())
@@ -97,7 +100,8 @@ impl Store {
         self.node(node).is_some_and(|view| view.isolated)
     }
 
-    /// Restores the node's links, except those to nodes that were isolated themselves.
+    /// Restores the node's links as one undoable command, except those to nodes that were isolated
+    /// themselves. Returns whether the inputs were accepted.
     fn reconnect(&mut self, node: u64) -> bool {
         let position = self.position();
         let inputs = self.run.timeline.inputs().actions();
@@ -119,7 +123,9 @@ impl Store {
         self.try_apply_inputs(restored.into_iter().map(uncut))
     }
 
-    /// Applies inputs as one undoable command and returns whether all were accepted.
+    /// Applies inputs as one undoable command and returns whether all were accepted. Stops with a
+    /// notice at the first rejected input, without reverting the earlier ones. A read-only embed
+    /// rejects every input.
     ///
     /// At an earlier position than the end, this starts a new branch and shows a notice that the
     /// old branch is kept.
@@ -154,7 +160,8 @@ impl Store {
         }
     }
 
-    /// Rejects an input that would change nothing, because there would be nothing to narrate.
+    /// Rejects a heal, campaign, partition or setting that would change nothing, because there
+    /// would be nothing to narrate.
     fn check_has_effect(&self, input: &Input) -> Result<(), NoticeText> {
         let lab = self.lab();
         let may_change_nothing = matches!(
@@ -188,7 +195,8 @@ impl Store {
         NoticeText::info(key, vec![("node", node.to_string())])
     }
 
-    /// Updates the undo stack, the notices and the display after inputs were applied. `before` and
+    /// Finishes a command whose inputs were applied: marks the run as changed by the user, records
+    /// the undo entry, expires the notices, reports a new branch and forces a redraw. `before` and
     /// `branches` are the cursor and the number of branches before the inputs.
     pub(crate) fn after_input(&mut self, before: Cursor, branches: usize) {
         (self.run.has_user_moved, self.run.has_user_input) = (true, true);

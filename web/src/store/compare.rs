@@ -41,7 +41,8 @@ pub(crate) struct ComparedBranch {
 }
 
 impl Store {
-    /// Restarts the run once per probe strategy and measures how each repairs the logs.
+    /// Measures how each probe strategy repairs the logs, each in a separate run from the current
+    /// setup, and stores the results. The current run does not move.
     pub(super) fn compare_strategies(&mut self) -> bool {
         self.run.comparison.repairs = ProbeStrategy::ALL
             .into_iter()
@@ -70,8 +71,8 @@ impl Store {
     }
 }
 
-/// Runs `setup` with one probe strategy until the logs match. Returns `None` if it cannot be
-/// started.
+/// Runs `setup` with one probe strategy until the logs match, for at most [`MAX_REPAIR_INPUTS`]
+/// inputs. Returns `None` if the run cannot be started.
 fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<RepairStats> {
     let mut setup = Setup {
         probe,
@@ -108,7 +109,8 @@ fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<RepairStats> {
     Some(repair)
 }
 
-/// Returns whether the leader's Match for every running node equals its own last index.
+/// Returns whether there is a leader and its Match for every running node equals its own last
+/// index.
 fn logs_match(lab: &Lab) -> bool {
     let nodes = lab.nodes();
     let Some(leader) = current_leader(&nodes) else {

@@ -37,8 +37,9 @@ pub(crate) const EVENT_FILTERS: &[(EventFilter, Key)] = &[
 ];
 
 impl Store {
-    /// Jumps to the next or previous event that matches the filter. Shows a notice if there is
-    /// none.
+    /// Pauses and jumps to the next or previous event that matches the filter, or shows a notice if
+    /// there is none. Without a filter, steps to a notable event. A forward search can turn the
+    /// virtual clock on.
     pub(super) fn seek_match(&mut self, direction: Direction) -> bool {
         if direction == Direction::Next {
             self.start_clock();

@@ -80,7 +80,8 @@ impl Store {
         self.history.after.clear();
     }
 
-    /// Replaces the current run. The old run is kept for undo if the user has moved in it.
+    /// Makes `run` the current run, gives it a number and clears the runs kept for redo. The old
+    /// run and its lesson are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
     pub(super) fn switch_run(&mut self, mut run: RunState) {
         self.history.runs_started += 1;
         run.number = self.history.runs_started;
@@ -94,7 +95,8 @@ impl Store {
         }
     }
 
-    /// Undoes the last command. If this run has none, returns to the previous run.
+    /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
+    /// shows a notice if there is none.
     pub(super) fn undo(&mut self) -> bool {
         self.pause();
         let done = self.run.undo_stack.done.pop();
@@ -113,7 +115,7 @@ impl Store {
         }
     }
 
-    /// Undoes all commands in this run and returns whether there were any.
+    /// Undoes all commands on this run's undo stack and returns whether there were any.
     pub(super) fn undo_all(&mut self) -> bool {
         let count = self.run.undo_stack.done.len();
         for _ in 0..count {
@@ -122,7 +124,8 @@ impl Store {
         count > 0
     }
 
-    /// Redoes the last undone command. If there is none, returns to the next run.
+    /// Pauses and redoes the last undone command. If there is none, returns to the next run, or
+    /// shows a notice if there is none.
     pub(super) fn redo(&mut self) -> bool {
         self.pause();
         if let Some(entry) = self.run.undo_stack.undone.pop() {
@@ -140,7 +143,8 @@ impl Store {
         }
     }
 
-    /// Starts a new branch at the current position. The later steps stay on the old branch.
+    /// Pauses and starts a new branch at the current position, as an undoable command. The later
+    /// steps stay on the old branch. Shows a notice if there are no later steps.
     pub(super) fn fork(&mut self) -> bool {
         self.pause();
         let before = self.cursor();
@@ -211,7 +215,8 @@ impl Store {
         self.on_timeline_changed();
     }
 
-    /// Switches to the cursor's branch, if it still exists, and seeks to its position.
+    /// Expires the notices, switches to the cursor's branch if it still exists, and seeks to the
+    /// cursor's position.
     fn move_to(&mut self, cursor: &Cursor) {
         self.view.notices.expire();
         let timeline = &mut self.run.timeline;
@@ -232,7 +237,8 @@ impl Store {
         self.show_position();
     }
 
-    /// Makes `stashed` the current run and returns the run that it replaces.
+    /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
+    /// the old run for saving, pauses, expires the notices and selects the new run's leader.
     fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
         self.save_run();
         self.pause();

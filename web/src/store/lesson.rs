@@ -114,8 +114,8 @@ impl Lesson {
         named(name).or_else(|| named(legacy_names::card(&self.id, name)?))
     }
 
-    /// Keeps only the cards in the given inclusive ranges, such as `start..committed`. Keeps all
-    /// cards if there are no ranges.
+    /// Keeps only the cards in the given inclusive ranges, such as `start..committed`, and marks
+    /// the lesson as an excerpt. Keeps all cards if the ranges select none.
     ///
     /// # Errors
     /// Returns the first name that does not match a card.

@@ -4,7 +4,7 @@
 use crate::action::Action;
 use crate::i18n::Key;
 
-/// Maximum number of visible notices. The oldest one without an offer is removed first.
+/// Maximum number of visible notices. The oldest one without a button is removed first.
 const MAX_SHOWN: usize = 2;
 
 /// Maximum number of characters of user input that a notice quotes.
@@ -64,7 +64,7 @@ impl NoticeText {
     }
 }
 
-/// A button on a notice.
+/// A button on a notice that offers the user an action, such as Undo. A notice has at most one.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Offer {
     /// The locale key of the button's label.
@@ -91,8 +91,9 @@ pub(crate) struct Notice {
     /// Additional texts that are shown in the same notice.
     pub extra_texts: Vec<NoticeText>,
     pub offer: Option<Offer>,
-    /// Whether the notice survives the next [`Notices::expire`]. Offers and option errors do.
-    survives_expiry: bool,
+    /// Whether the next [`Notices::expire`] keeps the notice instead of removing it. That call also
+    /// clears the flag. It starts as `true` for a notice with a button and for a combined notice.
+    survives_next_expire: bool,
     /// How many times in a row the same notice was shown.
     pub count: u32,
 }
@@ -110,35 +111,39 @@ impl Notices {
         &self.list
     }
 
-    /// Shows a notice. Always returns `true`, so that a reducer can return the result.
+    /// Shows a notice, replacing any with the same key and evicting an old one if there are too
+    /// many. Always returns `true`, so that a reducer can return it as "the state changed".
     pub(crate) fn show(&mut self, text: NoticeText) -> bool {
-        self.push(text, None)
+        self.add_or_replace(text, None);
+        true
     }
 
-    /// Shows an informational notice with a button, and removes earlier offers.
+    /// Shows an informational notice with a button, and removes the earlier notices that have one.
+    /// The notice survives one call of [`Notices::expire`].
     pub(crate) fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
         self.remove_offers();
-        self.push(NoticeText::info(key, args), Some(offer));
+        self.add_or_replace(NoticeText::info(key, args), Some(offer));
     }
 
-    /// Shows several texts as one notice that survives the opening of a run. This is used for
-    /// problems with the options.
+    /// Shows all `texts` in a single notice, or does nothing if there are none. The notice survives
+    /// one call of [`Notices::expire`], so it is still visible after a run has opened.
     pub(crate) fn show_combined(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some(first) = texts.next() {
-            self.push(first, None);
+            self.add_or_replace(first, None);
             if let Some(notice) = self.list.last_mut() {
                 notice.extra_texts = texts.collect();
-                notice.survives_expiry = true;
+                notice.survives_next_expire = true;
             }
         }
     }
 
-    /// Removes the notices because the user has moved on. Offers and option errors stay until the
-    /// next call.
+    /// Removes the notices that are outdated once the user does something else. A notice with a
+    /// button or from [`Notices::show_combined`] is kept the first time and removed the second
+    /// time.
     pub(crate) fn expire(&mut self) {
         self.list
-            .retain_mut(|notice| std::mem::take(&mut notice.survives_expiry));
+            .retain_mut(|notice| std::mem::take(&mut notice.survives_next_expire));
     }
 
     /// Removes the notice with this ID and returns whether it existed.
@@ -153,13 +158,15 @@ impl Notices {
         self.list.pop().is_some()
     }
 
-    /// Removes all notices with an offer, after one was accepted or when they no longer apply.
+    /// Removes all notices that have a button.
     pub(crate) fn remove_offers(&mut self) {
         self.list.retain(|notice| notice.offer.is_none());
     }
 
-    /// Adds a notice, replacing any visible notice with the same key.
-    fn push(&mut self, text: NoticeText, offer: Option<Offer>) -> bool {
+    /// Appends a notice with a new ID. It replaces any notice with the same key, and counts as a
+    /// repetition if the arguments are also the same. Beyond [`MAX_SHOWN`] notices, evicts the
+    /// oldest one without a button.
+    fn add_or_replace(&mut self, text: NoticeText, offer: Option<Offer>) {
         let NoticeText { kind, key, args } = text;
         let same = self.list.iter().position(|notice| notice.key == key);
         let count = match same.map(|at| self.list.remove(at)) {
@@ -173,7 +180,7 @@ impl Notices {
             key,
             args,
             extra_texts: Vec::new(),
-            survives_expiry: offer.is_some(),
+            survives_next_expire: offer.is_some(),
             offer,
             count,
         });
@@ -181,6 +188,5 @@ impl Notices {
             let oldest = self.list.iter().position(|notice| notice.offer.is_none());
             self.list.remove(oldest.unwrap_or(0));
         }
-        true
     }
 }

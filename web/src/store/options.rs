@@ -1,4 +1,4 @@
-//! Parses the options passed to `mount`. An invalid option keeps its default and produces a notice.
+//! Parses the options passed to `mount`. An invalid value is ignored and produces a notice.
 #[cfg(test)]
 mod tests;
 
@@ -43,7 +43,8 @@ pub(crate) struct Options {
     pub is_standalone: bool,
     /// The ID or number of a built-in lesson or challenge.
     pub lesson: Option<String>,
-    /// The name of a built-in path, or a list of steps.
+    /// The learning path to open: either the name of a built-in path, such as `hour`, or
+    /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`path::steps`].
     pub path: Option<String>,
     /// The URL of a lesson directory or a script.
     pub src: Option<String>,
@@ -94,8 +95,8 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Parses option names and values. Invalid and misspelled options keep their defaults and are
-    /// reported in [`Options::notices`].
+    /// Parses option names and values. An invalid value or a misspelled name is ignored and
+    /// reported in [`Options::notices`]. Other unknown names are ignored silently.
     pub(crate) fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut options = Options::default();
         for (name, value) in entries {
@@ -107,33 +108,37 @@ impl Options {
         options
     }
 
-    /// Sets one option, or returns the notice that explains why its name or value is invalid.
+    /// Sets one option, or returns the notice that explains why its value is invalid or its name
+    /// looks misspelled. `home`, `panes` and `controls` can also switch to the embed layout.
     fn set(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
-        let invalid = |key, used: &str| option_error(key, notice_args(name, value, used));
-        let invalid_choice = |used: &str, known: &str| invalid_choice(name, value, used, known);
+        let invalid = |key, fallback: &str| option_error(key, notice_args(name, value, fallback));
+        let invalid_choice =
+            |fallback: &str, known: &str| invalid_choice(name, value, fallback, known);
         match name {
             "nodes" => {
                 let nodes = value
                     .parse()
                     .ok()
                     .filter(|nodes| NODE_COUNTS.contains(nodes));
-                let used = DEFAULT_NODES.to_string();
-                self.nodes = nodes.ok_or_else(|| invalid(keys::OPTION_NODES, &used))?;
+                let fallback = DEFAULT_NODES.to_string();
+                self.nodes = nodes.ok_or_else(|| invalid(keys::OPTION_NODES, &fallback))?;
             }
             "seed" => {
-                let used = DEFAULT_SEED.to_string();
+                let fallback = DEFAULT_SEED.to_string();
                 self.seed = value
                     .parse()
-                    .map_err(|_| invalid(keys::OPTION_SEED, &used))?;
+                    .map_err(|_| invalid(keys::OPTION_SEED, &fallback))?;
             }
             "scenario" if setup::is_built_in_scenario(value) => {
                 self.scenario = Some(value.to_owned())
             }
             "scenario" => return Err(invalid(keys::OPTION_SCENARIO, setup::DEFAULT_SCENARIO)),
             "probe" => {
-                let used = self.probe.to_string();
+                let fallback = self.probe.to_string();
                 let known = "decrement, last-index, term-hint";
-                self.probe = value.parse().map_err(|_| invalid_choice(&used, known))?;
+                self.probe = value
+                    .parse()
+                    .map_err(|_| invalid_choice(&fallback, known))?;
             }
             "theme" => {
                 let theme = prefs::find_by_name(&Theme::ALL, Theme::as_str, value);
@@ -191,7 +196,8 @@ impl Options {
         Ok(())
     }
 
-    /// Sets the `panes` option. Keeps the known panes even if it reports an unknown one.
+    /// Sets the panes to the known names in `value`, and switches to the embed layout if there are
+    /// any. Returns a notice about the first unknown name, but still applies the known ones.
     fn set_panes(&mut self, value: &str) -> Result<(), NoticeText> {
         let (panes, unknown) = embedding::parse_panes(value);
         self.embed.is_embedded |= !panes.is_empty();
@@ -203,11 +209,13 @@ impl Options {
         Ok(())
     }
 
+    /// Sets the controls, and switches to the embed layout unless they are `full`. For an unknown
+    /// value, changes nothing and returns a notice.
     fn set_controls(&mut self, value: &str) -> Result<(), NoticeText> {
         let Some(controls) = prefs::find_by_name(&Controls::ALL, Controls::as_str, value) else {
-            let used = Controls::default().as_str();
+            let fallback = Controls::default().as_str();
             let known = Controls::ALL.map(Controls::as_str).join(", ");
-            return Err(invalid_choice("controls", value, used, &known));
+            return Err(invalid_choice("controls", value, fallback, &known));
         };
         self.embed.is_embedded |= controls != Controls::Full;
         self.embed.controls = controls;
@@ -274,12 +282,13 @@ fn option_error(key: Key, args: Args) -> NoticeText {
     NoticeText::new(NoticeKind::InvalidOption, key, args)
 }
 
-/// Returns the arguments of a notice about an invalid `value`. `used` is the fallback.
-fn notice_args(name: &str, value: &str, used: &str) -> Args {
+/// Returns the arguments of a notice which says that `value` is invalid for the option `name` and
+/// that `fallback` applies instead.
+fn notice_args(name: &str, value: &str, fallback: &str) -> Args {
     vec![
         ("name", name.to_owned()),
         ("value", shorten(value)),
-        ("used", used.to_owned()),
+        ("used", fallback.to_owned()),
     ]
 }
 
@@ -289,9 +298,10 @@ fn locale_tags() -> String {
     tags.join(", ")
 }
 
-/// Returns the notice for a value that is not one of the `known` choices.
-fn invalid_choice(name: &str, value: &str, used: &str, known: &str) -> NoticeText {
-    let mut args = notice_args(name, value, used);
+/// Returns the notice which says that `value` is not one of the `known` choices and that `fallback`
+/// applies instead.
+fn invalid_choice(name: &str, value: &str, fallback: &str, known: &str) -> NoticeText {
+    let mut args = notice_args(name, value, fallback);
     args.push(("known", known.to_owned()));
     option_error(keys::OPTION_CHOICE, args)
 }

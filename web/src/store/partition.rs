@@ -28,7 +28,8 @@ impl Sides {
 }
 
 impl Store {
-    /// Moves a minority of the nodes to side 1, unless sides have already been assigned.
+    /// Moves the nodes beyond the first majority to side 1, unless sides have already been
+    /// assigned.
     pub(super) fn preselect_sides(&mut self) {
         let nodes = self.lab().nodes();
         let sides = &mut self.selection.sides.0;

@@ -124,7 +124,9 @@ pub(crate) fn record_name(path: &str) -> String {
 }
 
 impl Store {
-    /// Opens the step of a path with this index. `None` continues where the learner stopped.
+    /// Opens the step of a path with this index, and records it in the progress if the path is
+    /// built in. With `None`, a built-in path continues where the learner stopped. In any other
+    /// case without a valid index, the first step opens. Does nothing if the path is invalid.
     pub(super) fn open_path(&mut self, path: &str, step_index: Option<usize>) -> bool {
         let Ok(steps) = steps(path) else {
             return false;
@@ -154,7 +156,8 @@ impl Store {
         self.open_step(&steps[opened_index])
     }
 
-    /// Requests the lesson or script of a step.
+    /// Requests the lesson or script of a step. For a URL, also makes the step's first card or mark
+    /// the pending start, unless there already is one.
     fn open_step(&mut self, step: &PathStep) -> bool {
         if let Some(location) = catalogue::locate(&step.target) {
             return self.reduce_study(Study::Open(location.id.to_owned()));
@@ -212,7 +215,7 @@ impl Store {
         self.open_path(path, Some(step_index));
     }
 
-    /// Opens the previous step at its end. Returns whether there is one to open.
+    /// Opens the previous step at its end. Returns `false` if there is none or a fetch is pending.
     pub(super) fn open_previous_step(&mut self) -> bool {
         let current = self.study.path_position.clone();
         let Some(current) =
@@ -224,8 +227,10 @@ impl Store {
         true
     }
 
-    /// Prepares the script of the current step after it was fetched, and seeks to `position` if
-    /// given. A script that opens at its end starts a tour from its beginning.
+    /// Records which positions of the fetched script belong to the current step, and seeks to
+    /// `position` if given. They end at the step's last mark, or else where the cluster becomes
+    /// quiet. If the step names no first mark and the script opens at that end, a tour starts from
+    /// its beginning.
     pub(super) fn begin_path_script(&mut self, position: Option<usize>) {
         let Some(step) = self
             .study

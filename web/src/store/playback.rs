@@ -185,7 +185,8 @@ impl Store {
         self.run.timeline.lab().now_ms() as f64
     }
 
-    /// Advances playback by `ms` of real time.
+    /// Advances playback by `ms` of real time, at most [`MAX_FRAME_MS`]. Returns `false` if
+    /// playback is paused, holds a headline, or waits for the next step of an etcd test script.
     pub(super) fn advance_time(&mut self, ms: f64) -> bool {
         let ms = if ms.is_finite() {
             ms.clamp(0.0, MAX_FRAME_MS)
@@ -216,23 +217,25 @@ impl Store {
             .map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS)
     }
 
-    /// Applies the steps that are due within `virtual_ms`. Stops early at a new headline.
+    /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
+    /// advances the displayed time. Stops early to hold a new headline, and pauses if no step is
+    /// left.
     fn play_for(&mut self, virtual_ms: f64) -> bool {
         if self.run.timeline.lab().is_script() {
-            return self.play_script(virtual_ms);
+            return self.play_etcd_script(virtual_ms);
         }
         let target_ms = self.playback.display_ms + virtual_ms;
         for _ in 0..INPUTS_PER_FRAME {
             match self.next_step_ms() {
                 None => {
-                    self.pause_at_end();
+                    self.pause_and_redraw();
                     return true;
                 }
                 Some(at) if at > target_ms => break,
                 Some(_) => {
                     if !self.run.timeline.step() {
                         self.notify_nothing_found();
-                        self.pause_at_end();
+                        self.pause_and_redraw();
                         return true;
                     }
                     self.record_step();
@@ -258,8 +261,8 @@ impl Store {
         self.describe_step().notable_headline()
     }
 
-    /// Holds playback briefly if the headline is new, so that the user can read it. Returns whether
-    /// it did.
+    /// Holds playback briefly if the headline is new, so that the user can read it, and returns
+    /// whether it did. It never holds at speeds above [`MAX_HOLD_SPEED`].
     fn hold_new_headline(&mut self) -> bool {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
@@ -288,7 +291,8 @@ impl Store {
         self.playback.display_ms = self.now_ms();
     }
 
-    /// Advances an animated step or card change by `ms` of real time.
+    /// Advances an animated step or card change by `ms` of real time. At the target, pauses and
+    /// shows the pending card, if any.
     fn play_toward(&mut self, target: PlayTarget, ms: f64) -> bool {
         let target_ms = self.playback.display_ms + ms * target.factor;
         let mut instant_steps = 0;
@@ -305,14 +309,14 @@ impl Store {
         }
         self.playback.display_ms = target_ms.max(self.now_ms());
         if self.run.timeline.position() >= target.position {
-            self.pause_at_end();
+            self.pause_and_redraw();
             self.show_pending_card();
         }
         true
     }
 
-    /// Advances an etcd test script by one event every [`SCRIPT_STEP_MS`].
-    fn play_script(&mut self, virtual_ms: f64) -> bool {
+    /// Advances an etcd test script by one event every [`SCRIPT_STEP_MS`], and pauses at its end.
+    fn play_etcd_script(&mut self, virtual_ms: f64) -> bool {
         self.playback.script_ms += virtual_ms;
         if self.playback.script_ms < SCRIPT_STEP_MS {
             return false;
@@ -322,7 +326,7 @@ impl Store {
             self.record_step();
             self.playback.display_ms = self.now_ms();
         } else {
-            self.pause_at_end();
+            self.pause_and_redraw();
         }
         true
     }
@@ -339,19 +343,21 @@ impl Store {
     }
 
     /// Pauses at the current position and forces a redraw.
-    fn pause_at_end(&mut self) {
+    fn pause_and_redraw(&mut self) {
         self.pause();
         self.playback.display_ms = self.now_ms();
         self.revision += 1;
     }
 
-    /// Updates the display after the position changed by any means other than playback.
+    /// Sets the displayed time to the current position's and calls [`Store::record_step`]. Call
+    /// this after the position changed by any means other than playback.
     pub(super) fn show_position(&mut self) {
         self.playback.display_ms = self.now_ms();
         self.record_step();
     }
 
-    /// Plays or pauses. At the end of a scenario that has just opened, this starts the tour.
+    /// Plays or pauses, cancels any step animation, and can turn the virtual clock on. At the end
+    /// of a scenario that has just opened, it first starts the tour.
     pub(super) fn toggle_play(&mut self) -> bool {
         if self.can_start_tour() {
             self.start_tour();
@@ -365,6 +371,7 @@ impl Store {
         true
     }
 
+    /// Stops playback and cancels the animation of a step or card change.
     pub(crate) fn pause(&mut self) {
         self.playback.playing = false;
         self.playback.target = None;

@@ -31,8 +31,8 @@ impl RecentSteps {
     }
 }
 
-/// Appends `step` if there is one. First discards the items from `position` on, because a rewind or
-/// a new branch has made them invalid.
+/// Appends `step` if there is one, and drops the oldest item beyond [`MAX_STEPS`]. First discards
+/// the items from `position` on, because a rewind or a new branch has made them invalid.
 fn record_at<T>(steps: &mut Vec<(usize, T)>, position: usize, step: Option<T>) {
     steps.retain(|(earlier, _)| *earlier < position);
     steps.extend(step.map(|step| (position, step)));

@@ -119,8 +119,8 @@ impl Store {
         (text.len() <= MAX_BYTES).then_some(text)
     }
 
-    /// Queues the run for saving if the user has applied an input. Lessons are excluded, because
-    /// their progress is saved instead.
+    /// Queues the run for saving if the user has applied an input and the run is not too long.
+    /// Lessons are excluded, because their progress is saved instead.
     pub(crate) fn save_run(&mut self) {
         let should_save = self.run.has_user_input && self.study.lesson.is_none();
         if let Some(text) = self.serialize_run().filter(|_| should_save) {
@@ -132,7 +132,9 @@ impl Store {
         }
     }
 
-    /// Restores the state from before a reload. Returns whether the text was valid.
+    /// Restores the state from before a reload, and drops the fetches that the options queued. A
+    /// lesson or a path's script is requested again and restored once it has loaded. If the user
+    /// had changed a run, a notice offers to restart it. Returns whether the text was valid.
     pub(crate) fn resume(&mut self, text: &str) -> bool {
         let Some(saved) = SavedText::parse(text) else {
             return false;
@@ -196,7 +198,8 @@ impl Store {
         true
     }
 
-    /// Opens the saved run with this name. Shows a notice if it cannot be restored.
+    /// Opens the saved run with this name and closes the open panel. The next save replaces that
+    /// saved run. Shows a notice if it cannot be restored.
     pub(super) fn reopen(&mut self, name: &str) -> bool {
         let run = self.saved_runs.iter().find(|run| run.name == name).cloned();
         let opened = run.is_some_and(|run| {
@@ -210,7 +213,8 @@ impl Store {
         true
     }
 
-    /// Replaces the current run with a saved one. Returns whether the saved text was valid.
+    /// Replaces the current run with a saved one, and keeps the old run for undo. Returns whether
+    /// the saved text was valid.
     fn restore(&mut self, saved: &SavedText) -> bool {
         let Some((mut setup, timeline)) = saved.setup().zip(saved.timeline()) else {
             return false;

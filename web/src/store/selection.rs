@@ -24,7 +24,9 @@ pub(crate) struct Selection {
 impl Store {
     pub(super) fn reduce_selection(&mut self, select: Select) -> bool {
         match select {
-            Select::Node(Some(node)) if self.asks_for_node() => self.answer(node.to_string()),
+            Select::Node(Some(node)) if self.asks_for_node() => {
+                self.submit_answer(node.to_string())
+            }
             Select::Node(node) => {
                 let existing = node.filter(|id| self.node(*id).is_some());
                 if existing.is_some() {
@@ -80,7 +82,8 @@ impl Store {
         current_leader(&self.lab().nodes()).map(|node| node.id)
     }
 
-    /// Selects the leader and clears the selected message and the hover.
+    /// Selects the leader, or no node if there is none, and marks the selection as not made by the
+    /// user. Clears the selected message and the hover.
     pub(super) fn select_leader(&mut self) {
         self.selection.node = self.leader();
         self.selection.is_user_selected = false;
@@ -88,7 +91,8 @@ impl Store {
         self.selection.hovered = None;
     }
 
-    /// Selects the message in flight with the next higher ID, wrapping around.
+    /// Selects the message in flight with the next higher ID, wrapping around. Shows a notice if no
+    /// message is in flight.
     fn select_next_message(&mut self) -> bool {
         let messages = self.lab().messages();
         let ids = messages.iter().map(|message| message.id.0);
@@ -113,14 +117,14 @@ mod tests {
     use crate::action::View;
 
     /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
-    fn press(store: &mut Store, node: u64) -> (Option<u64>, bool) {
+    fn click(store: &mut Store, node: u64) -> (Option<u64>, bool) {
         let before = store.revision;
         store.reduce(Select::ClickNode(node));
         (store.highlighted_node(), store.revision != before)
     }
 
     #[test]
-    fn the_first_click_on_the_leader_shows_its_commands() {
+    fn a_click_highlights_the_leader_and_a_second_clears_it_only_in_presentation_mode() {
         for is_presenting in [false, true] {
             let mut store = Store::fresh();
             if is_presenting {
@@ -128,10 +132,10 @@ mod tests {
             }
             let leader = store.leader().expect("the default scenario has a leader");
             assert_eq!(store.highlighted_node(), None);
-            assert_eq!(press(&mut store, leader), (Some(leader), true));
+            assert_eq!(click(&mut store, leader), (Some(leader), true));
             // In presentation mode the commands overlay the logs, so a second click hides them.
             let kept = (!is_presenting).then_some(leader);
-            assert_eq!(press(&mut store, leader).0, kept);
+            assert_eq!(click(&mut store, leader).0, kept);
         }
     }
 }

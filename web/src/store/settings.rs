@@ -134,7 +134,7 @@ fn saturate<T: TryFrom<u64>>(value: u64, max: T) -> T {
 }
 
 /// Returns a setting that applies `change` to every link.
-fn set_all_links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
+fn all_links_setting(change: impl FnOnce(&mut LinkSettings)) -> Setting {
     let (link, mut settings) = (None, LinkSettings::default());
     change(&mut settings);
     Setting::Link { link, settings }
@@ -219,22 +219,24 @@ fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
     let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
     vec![
         range(SettingInfo::DELAY, keys::UNIT_MS, link.delay_ms, |ms| {
-            set_all_links(|all| all.delay_ms = Some(ms))
+            all_links_setting(|all| all.delay_ms = Some(ms))
         }),
         number(
             SettingInfo::LOSS,
             keys::UNIT_THOUSANDTHS,
             loss,
-            |permille| set_all_links(|all| all.loss = Some(saturate(permille, u16::MAX))),
+            |permille| all_links_setting(|all| all.loss = Some(saturate(permille, u16::MAX))),
         ),
         number(
             SettingInfo::DUPLICATION,
             keys::UNIT_THOUSANDTHS,
             duplication,
-            |permille| set_all_links(|all| all.duplication = Some(saturate(permille, u16::MAX))),
+            |permille| {
+                all_links_setting(|all| all.duplication = Some(saturate(permille, u16::MAX)))
+            },
         ),
         switch(SettingInfo::REORDER, link.reorder.unwrap_or(false), |on| {
-            set_all_links(|all| all.reorder = Some(on))
+            all_links_setting(|all| all.reorder = Some(on))
         }),
     ]
 }
@@ -286,7 +288,8 @@ impl Store {
         ])
     }
 
-    /// Parses the typed value of a setting and applies it. Shows a notice if it is invalid.
+    /// Parses the typed value of a setting and applies it as an undoable command. Shows a notice if
+    /// it is invalid. Does nothing if the text is unchanged or `name` is not a text field.
     pub(super) fn set_from_text(&mut self, name: &str, text: &str) -> bool {
         let text = text.trim();
         let Some(groups) = self.settings() else {

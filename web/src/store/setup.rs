@@ -142,7 +142,8 @@ impl Setup {
     }
 
     /// Plays the script and returns its timeline. Also stores the notes and the opening position in
-    /// `self`.
+    /// `self`, and the script's seed and probe strategy if `uses_script_seed` is set. A trace is
+    /// played for at most [`INITIAL_TRACE_STEPS`] and rewound to position 0.
     pub(super) fn start(&mut self) -> Result<Timeline, ScriptError> {
         let (source, nodes) = match &self.source {
             Source::BuiltIn(id) => (
@@ -232,7 +233,7 @@ impl Store {
             }
             Run::ScriptText(text) => self.set_script_draft(text),
             Run::CopyRunToScript => self.set_script_draft(self.run_text()),
-            Run::ScriptLoaded { text, open_now } => self.script_loaded(text, open_now),
+            Run::ScriptLoaded { text, open_now } => self.on_script_loaded(text, open_now),
             Run::FileUnreadable(error) => self.report_file_error(error),
             Run::OpenSource(url) => self.queue_effect(Effect::FetchSource(url)),
             Run::SourceMissing(url) => {
@@ -245,7 +246,8 @@ impl Store {
         }
     }
 
-    /// Shows the notice that explains why a dropped or chosen file could not be opened.
+    /// Closes the open panel, ends the pending fetch, and shows the notice that explains why a
+    /// dropped or chosen file could not be opened.
     fn report_file_error(&mut self, error: FileError) -> bool {
         // Close the library, which would hide the notice.
         self.view.panel = None;
@@ -270,9 +272,10 @@ impl Store {
         true
     }
 
-    /// Handles a loaded script or trace. Shows it in the script panel unless it is opened at once
-    /// without an error.
-    fn script_loaded(&mut self, text: String, open_now: bool) -> bool {
+    /// Puts a loaded script or trace into the script panel's text and ends the pending fetch. Opens
+    /// it as a new run if `open_now` is set or it is a trace. Otherwise, or if it has an error,
+    /// shows the script panel. An oversized text only shows a notice.
+    fn on_script_loaded(&mut self, text: String, open_now: bool) -> bool {
         if self.reject_if_too_big(&text) {
             self.finish_fetch();
             return true;
@@ -307,7 +310,8 @@ impl Store {
     }
 
     /// Opens the run in a link at the link's position. Shows notices if the run diverges, comes
-    /// from another engine version, or is a challenge result.
+    /// from another engine version, or is a challenge result. If it cannot be played, shows a
+    /// notice and keeps the current run.
     pub(super) fn open_link(&mut self, link: &Link) {
         let mut opened = Setup {
             source: Source::Custom(link.script.clone()),
@@ -372,7 +376,9 @@ impl Store {
         }
     }
 
-    /// Starts a new run from the current setup with `change` applied.
+    /// Starts a new run from the current setup with `change` applied. The setup's seed and probe
+    /// strategy override the script's. If the script fails, shows a notice and keeps the current
+    /// run.
     fn restart(&mut self, change: &dyn Fn(&mut Setup)) -> bool {
         let mut setup = self.run.setup.clone();
         change(&mut setup);
@@ -387,7 +393,8 @@ impl Store {
         }
     }
 
-    /// Switches to a new run, and offers to undo that if the user had moved in the old one.
+    /// Switches to a new run and closes the lesson. If the user had moved in the old run, and it
+    /// was neither a lesson nor a path step, shows a notice with an Undo button.
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) -> bool {
         // Do not offer to return to the run of a lesson or a path step.
         let is_free_run = self.study.lesson.is_none() && self.run.path_span.is_none();
@@ -402,7 +409,8 @@ impl Store {
         true
     }
 
-    /// Opens the text in the script panel as a new run, or records its error.
+    /// Opens the text in the script panel as a new run and closes the panel. If the script fails,
+    /// records its error instead. An oversized text only shows a notice.
     fn open_script(&mut self) -> bool {
         let text = self.view.script.text.clone();
         if self.reject_if_too_big(&text) {

@@ -47,7 +47,7 @@ fn stepping_applies_a_proposal_on_every_node() {
 }
 
 #[test]
-fn stepping_back_from_anywhere_reaches_the_start() {
+fn stepping_back_after_a_proposal_reaches_the_empty_log() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
     store.repeat(10, Time::Step);
@@ -89,7 +89,7 @@ fn rejected_inputs_show_a_notice_and_keep_the_draft() {
 }
 
 #[test]
-fn a_request_to_a_crashed_node_gets_no_response() {
+fn a_request_to_a_crashed_node_ends_with_an_unknown_outcome() {
     let mut store = Store::fresh();
     store.reduce(Input::Node(2, NodeInput::Crash));
     store.reduce(Client::Propose {
@@ -222,8 +222,8 @@ fn escape_closes_one_thing_at_a_time() {
     assert!(store.selection.node.is_some());
     store.reduce(View::Escape);
     assert_eq!(store.selection.node, None);
-    for verb in [Shortcut::Crash, Shortcut::Drop] {
-        store.reduce(Command::OnSelected(verb));
+    for shortcut in [Shortcut::Crash, Shortcut::Drop] {
+        store.reduce(Command::OnSelected(shortcut));
     }
     assert_eq!(
         store.notice_keys(),
@@ -248,7 +248,7 @@ fn a_search_that_finds_nothing_shows_a_notice() {
 }
 
 #[test]
-fn no_action_on_any_node_or_message_panics() {
+fn actions_on_known_and_unknown_ids_do_not_panic() {
     let mut store = Store::fresh();
     for id in [0, 1, 3, 4, 99, u64::MAX] {
         for action in [
@@ -340,7 +340,7 @@ fn a_search_back_returns_to_the_proposal() {
 }
 
 #[test]
-fn the_node_chosen_for_requests_gets_no_proposals() {
+fn a_proposal_goes_to_the_leader_even_if_the_client_panel_names_another_node() {
     let mut store = Store::fresh();
     let leader = store.leader().expect("the default scenario has a leader");
     store.reduce(Client::Edit(RequestEdit::Via(Some(leader % 3 + 1))));
@@ -350,7 +350,7 @@ fn the_node_chosen_for_requests_gets_no_proposals() {
 }
 
 #[test]
-fn continuing_after_a_command_starts_a_stopped_clock() {
+fn continuing_after_a_command_turns_the_virtual_clock_on() {
     for action in [Time::Step, Time::TogglePlay, Time::NextMatch] {
         let mut store = Store::with_scenario("two-leaders");
         store.reduce(Client::ProposeDraft);

@@ -14,7 +14,8 @@ use timeline::lab::Lab;
 const MAX_ENTRIES: u64 = 14;
 const MAX_ROWS: usize = 4;
 
-/// Returns one row per node. If there are too many nodes, returns only rows with distinct logs.
+/// Returns one row per node. With more than [`MAX_ROWS`] nodes, returns only the first [`MAX_ROWS`]
+/// rows with distinct logs.
 pub(crate) fn rows(lab: &Lab) -> Vec<String> {
     let mut rows: Vec<String> = lab.nodes().iter().map(|node| row(lab, node)).collect();
     if rows.len() > MAX_ROWS {

@@ -106,7 +106,8 @@ impl ViewState {
         }
     }
 
-    /// Applies the options that affect only the appearance.
+    /// Applies the options that do not select a run: the overrides of the `stored` preferences, the
+    /// embed options and the base URL. Shows a notice if any option is invalid.
     pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
         self.prefs = options.override_prefs(stored);
         self.embed = options.embed.clone();
@@ -150,14 +151,15 @@ impl ViewState {
 }
 
 impl Store {
-    /// Returns whether the full app shows the default scenario and the user has not moved in it
-    /// yet.
+    /// Returns whether the full app shows the default scenario, accepts input, and the user has not
+    /// moved in the run yet.
     pub(crate) fn is_first_visit(&self) -> bool {
         let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
         opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
     }
 
-    /// Returns the level of detail: the one that the open lesson needs, or else the preferred one.
+    /// Returns the level of detail: the one that the open lesson needs, else the etcd view if the
+    /// `panes` option selects the Progress pane, else the preferred one.
     pub(crate) fn depth(&self) -> Depth {
         match &self.study.lesson {
             Some(lesson) if lesson.shows_progress() => Depth::Etcd,

@@ -113,7 +113,8 @@ fn contrast(theme: &Theme, a: &str, b: &str) -> f64 {
     (a.max(b) + 0.05) / (a.min(b) + 0.05)
 }
 
-fn check(needed: f64, name: &str, theme: &Theme, a: &str, b: &str) {
+/// Asserts that the tokens `a` and `b` have a contrast of at least `needed` in the theme `name`.
+fn assert_contrast(needed: f64, name: &str, theme: &Theme, a: &str, b: &str) {
     let found = contrast(theme, a, b);
     assert!(
         found >= needed,
@@ -125,7 +126,7 @@ fn check(needed: f64, name: &str, theme: &Theme, a: &str, b: &str) {
 fn text_is_legible_in_every_theme() {
     for (name, theme, needed) in themes() {
         for (text, background) in TEXT {
-            check(needed, name, &theme, text, background);
+            assert_contrast(needed, name, &theme, text, background);
         }
     }
 }
@@ -134,7 +135,7 @@ fn text_is_legible_in_every_theme() {
 fn graphics_are_visible_in_every_theme() {
     for (name, theme, _) in themes() {
         for (graphic, background) in GRAPHICS {
-            check(3.0, name, &theme, graphic, background);
+            assert_contrast(3.0, name, &theme, graphic, background);
         }
     }
 }
@@ -144,12 +145,12 @@ fn every_term_colour_is_legible_and_visible() {
     for (name, theme, needed) in themes() {
         for term in 1..=8 {
             let token = |part: &str| format!("term-{term}{part}");
-            check(needed, name, &theme, &token(""), &token("-fill"));
-            check(needed, name, &theme, &token(""), "card");
-            check(needed, name, &theme, "ink", &token("-fill"));
-            check(needed, name, &theme, "on-term", &token("-solid"));
-            check(3.0, name, &theme, &token("-line"), &token("-fill"));
-            check(3.0, name, &theme, &token("-line"), "card");
+            assert_contrast(needed, name, &theme, &token(""), &token("-fill"));
+            assert_contrast(needed, name, &theme, &token(""), "card");
+            assert_contrast(needed, name, &theme, "ink", &token("-fill"));
+            assert_contrast(needed, name, &theme, "on-term", &token("-solid"));
+            assert_contrast(3.0, name, &theme, &token("-line"), &token("-fill"));
+            assert_contrast(3.0, name, &theme, &token("-line"), "card");
         }
     }
 }

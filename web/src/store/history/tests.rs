@@ -77,7 +77,7 @@ fn undoing_a_command_that_started_a_branch_restores_the_old_branch() {
 }
 
 #[test]
-fn a_fork_drops_the_recorded_inputs() {
+fn a_fork_keeps_recorded_inputs_from_being_replayed() {
     let mut store = Store::fresh();
     let here = store.position();
     store.reduce(Input::Node(1, NodeInput::Crash));

@@ -27,7 +27,8 @@ impl Store {
     }
 
     /// Shows the next or previous card. Going forward first animates the steps between the cards,
-    /// and a second call skips the animation.
+    /// and a second call skips the animation. An unanswered question blocks going forward and shows
+    /// a notice. Past the first or last card, moves to the adjacent path step or lesson.
     pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> bool {
         // If the worked solution or a step is playing, jump to its end instead.
         if let Some(end) = self.step_target().filter(|_| direction == Direction::Next) {
@@ -100,7 +101,9 @@ impl Store {
         index.is_some_and(|index| self.show_card(index))
     }
 
-    /// Plays up to the position of the card with this index and then shows the card.
+    /// Plays up to the position of the card with this index and then shows the card. Shows it at
+    /// once if motion is reduced, if it is the closing card, or if its position is not ahead on
+    /// this branch.
     fn play_to_card(&mut self, index: usize) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
@@ -136,8 +139,9 @@ impl Store {
         }
     }
 
-    /// Shows the card with this index: records the progress, seeks to the card's position and
-    /// applies its selection.
+    /// Shows the card with this index and records it in the path position and, unless the lesson is
+    /// an excerpt, in the progress. Then pauses, seeks to the card's position on the lesson's
+    /// branch, and applies the card's selection.
     pub(in crate::store) fn show_card(&mut self, index: usize) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;

@@ -61,8 +61,8 @@ impl Store {
                     .is_ok()
             }
             Study::TurnCard(direction) => self.turn_card(direction),
-            Study::Answer(given) => self.answer(given),
-            Study::Hint => self.next_hint(),
+            Study::Answer(given) => self.submit_answer(given),
+            Study::Hint => self.reveal_next_hint(),
             Study::ShowSolution => self.show_solution(),
             Study::Leave => self.leave_lesson(),
             Study::Return => {
@@ -99,7 +99,7 @@ impl Store {
     }
 
     /// Requests the files of a built-in lesson or challenge, given its ID, its number or a former
-    /// name.
+    /// name. Shows a notice if there is no such lesson.
     fn open_lesson(&mut self, id: &str) -> bool {
         let current_id = self.resolve_legacy_lesson(id).unwrap_or(id);
         let Some(mut location) = catalogue::locate(current_id) else {
@@ -113,7 +113,7 @@ impl Store {
     }
 
     /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to
-    /// a card of that lesson.
+    /// a card of that lesson. Shows a notice if the number now belongs to another lesson.
     ///
     /// Returns `None` if `id` is not a former name or number. A number combined with a card that
     /// the former lesson did not have refers to the current numbering, so that also returns `None`.
@@ -147,8 +147,8 @@ impl Store {
         Some(lesson)
     }
 
-    /// Requests the lesson's text in the current language, unless it is already loaded or
-    /// requested.
+    /// Requests the open lesson's text in the current language, unless it is already loaded or
+    /// requested. Does nothing for a custom lesson or a language that the lesson lacks.
     pub(in crate::store) fn request_translation(&mut self) {
         let tag = self.view.prefs.locale.tag();
         let lesson = self.study.lesson.as_mut();
@@ -187,8 +187,8 @@ impl Store {
         true
     }
 
-    /// Resumes at the one-based `card` from an earlier visit, unless the number of cards has
-    /// changed since.
+    /// Resumes at the one-based `card` from an earlier visit, and shows a notice with a button that
+    /// goes to the first card. Does nothing if the number of cards has changed since.
     fn resume_at_card(&mut self, card: usize, earlier_count: usize) {
         let count = self.study.lesson.as_ref().map(Lesson::card_count);
         if count == Some(earlier_count) {
@@ -201,7 +201,8 @@ impl Store {
         }
     }
 
-    /// Closes the lesson but keeps its run, and offers to return in a notice.
+    /// Closes the lesson but keeps its run, and shows a notice with a button that returns to the
+    /// lesson.
     fn leave_lesson(&mut self) -> bool {
         self.study.left_lesson = self.study.lesson.take();
         let back = Offer::new(keys::NOTICE_RETURN, Study::Return);
@@ -211,8 +212,9 @@ impl Store {
         self.study.left_lesson.is_some()
     }
 
-    /// Answers the open question with a digit key: a one-based choice or a node ID. Returns `None`
-    /// if no such question is open.
+    /// Answers the open question with a digit key: a one-based choice or a node ID. Returns whether
+    /// the state changed, or `None` if no such question is open or the digit is not one of the
+    /// choices.
     pub(in crate::store) fn answer_by_digit(&mut self, digit: u64) -> Option<bool> {
         let lesson = self.study.lesson.as_ref()?;
         let question = lesson
@@ -227,10 +229,11 @@ impl Store {
             // Numeric answers are typed into the answer field instead.
             AnswerKind::Number | AnswerKind::Index => return None,
         };
-        Some(self.answer(given))
+        Some(self.submit_answer(given))
     }
 
-    /// Starts a lesson. If its files are invalid, shows a notice and keeps the current run.
+    /// Closes the open panel and starts a lesson. If its files are invalid, shows a notice and
+    /// keeps the current run.
     fn start_lesson(&mut self, files: &LessonFiles) {
         // Close the library, which would hide an error notice.
         self.view.panel = None;
@@ -311,9 +314,10 @@ impl Store {
         Ok(())
     }
 
-    /// Records an answer to the current question. Shows a notice if a numeric answer is not a
-    /// number.
-    pub(in crate::store) fn answer(&mut self, given: String) -> bool {
+    /// Records an answer to the current question in the lesson and in the progress, and expires the
+    /// notices. Ignores a blank answer. Shows a notice if the question expects a number and the
+    /// answer is not one.
+    pub(in crate::store) fn submit_answer(&mut self, given: String) -> bool {
         let given = given.trim();
         let Some(lesson) = self.study.lesson.as_mut().filter(|_| !given.is_empty()) else {
             return false;
@@ -335,7 +339,7 @@ impl Store {
         right.is_some()
     }
 
-    pub(in crate::store) fn next_hint(&mut self) -> bool {
+    pub(in crate::store) fn reveal_next_hint(&mut self) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
@@ -360,7 +364,7 @@ impl Store {
     }
 
     /// Reveals the answer to the open question and records it as wrong in the progress. Returns
-    /// `None` if no question is open.
+    /// `Some(true)`, or `None` if no question is open.
     fn reveal_answer(&mut self) -> Option<bool> {
         let lesson = self.study.lesson.as_mut()?;
         let right = lesson
@@ -375,8 +379,9 @@ impl Store {
         Some(true)
     }
 
-    /// Reveals the answer if a question is open. Otherwise plays the worked solution from the
-    /// current card.
+    /// Reveals the answer if a question is open. Otherwise replaces the run with the worked
+    /// solution and plays it from the current card. Reaching the goal then no longer counts as the
+    /// learner's result.
     pub(in crate::store) fn show_solution(&mut self) -> bool {
         if let Some(shown) = self.reveal_answer() {
             return shown;
@@ -410,8 +415,10 @@ impl Store {
         true
     }
 
-    /// Records the result if the goal is reached at the current position. A reached goal stays
-    /// reached.
+    /// If the goal card is shown and its goal is reached at the current position, records the
+    /// result and closes the open panel. The result counts in the progress unless the solution was
+    /// shown. In a challenge, also records the first forbidden input, which blocks the goal. A
+    /// reached goal stays reached.
     pub(in crate::store) fn check_goal(&mut self) {
         let Some(lesson) = &mut self.study.lesson else {
             return;

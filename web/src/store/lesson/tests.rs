@@ -36,12 +36,14 @@ fn files() -> LessonFiles {
     }
 }
 
+/// Returns a store that shows the first card of the first lesson.
 fn store() -> Store {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(files())));
     store
 }
 
+/// Returns the name of the current card, or an empty string if no lesson is open.
 fn card(store: &Store) -> String {
     store
         .study
@@ -144,7 +146,7 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
 }
 
 #[test]
-fn an_invalid_lesson_changes_nothing() {
+fn an_invalid_lesson_keeps_the_run_and_shows_a_notice() {
     for broken in [
         LessonFiles {
             is_built_in: true,
@@ -192,6 +194,7 @@ fn challenge() -> LessonFiles {
     }
 }
 
+/// Returns a store that shows the goal card of the lesson or challenge in `files`.
 fn at_the_goal(files: LessonFiles) -> Store {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(files)));
@@ -299,7 +302,7 @@ fn the_worked_solution_gives_no_result_link() {
 }
 
 #[test]
-fn only_the_first_answer_counts() {
+fn a_wrong_answer_is_recorded_and_deleting_the_progress_needs_confirmation() {
     let mut store = at_the_goal(files());
     let record = store
         .study
@@ -318,7 +321,7 @@ fn only_the_first_answer_counts() {
 }
 
 #[test]
-fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
+fn a_translation_is_requested_once_per_language_change() {
     let (mut store, mut files) = (Store::fresh(), files());
     let (tag, chinese) = files.texts.pop().expect("the lesson has two languages");
     assert_eq!(tag, "zh");
@@ -382,7 +385,7 @@ fn a_non_numeric_answer_keeps_a_numeric_question_open() {
 }
 
 #[test]
-fn a_reopened_lesson_resumes_at_its_last_card() {
+fn a_reopened_lesson_resumes_at_the_furthest_card_shown() {
     let mut store = store();
     next_until(&mut store, "whose-log");
     store.reduce(Study::Leave);
@@ -391,7 +394,7 @@ fn a_reopened_lesson_resumes_at_its_last_card() {
 }
 
 #[test]
-fn the_goal_is_reached_under_any_leader() {
+fn the_goal_can_be_reached_after_the_leader_changes() {
     let mut store = at_the_goal(files());
     store.reduce(Input::Node(2, NodeInput::Crash));
     let leader = (0..1_000).find_map(|_| {

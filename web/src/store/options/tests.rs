@@ -12,7 +12,7 @@ fn notices(name: &str, value: &str) -> Vec<String> {
 }
 
 #[test]
-fn bad_options_keep_their_defaults_and_show_a_notice() {
+fn a_bad_option_shows_a_notice_and_the_default_cluster_still_opens() {
     for (name, value, key) in [
         ("nodes", "300", keys::OPTION_NODES),
         ("nodes", "-1", keys::OPTION_NODES),
@@ -81,13 +81,13 @@ fn a_legacy_lesson_number_shows_a_notice() {
 
 #[test]
 fn selecting_panes_or_controls_switches_to_the_embed_layout() {
-    for (name, value, is_part) in [
+    for (name, value, is_embedded) in [
         ("panes", "logs", true),
         ("controls", "mini", true),
         ("controls", "full", false),
     ] {
         let store = Store::with_options(&[(name, value)]);
-        assert_eq!(store.view.embed.is_embedded, is_part, "{name}={value}");
+        assert_eq!(store.view.embed.is_embedded, is_embedded, "{name}={value}");
     }
 }
 

@@ -35,6 +35,7 @@ fn fetch(store: &mut Store, effects: Vec<Effect>) {
     }
 }
 
+/// Creates a store from options and performs the fetches that it requests.
 fn opened(options: &[(&str, &str)]) -> Store {
     let mut store = Store::with_options(options);
     let effects = store.take_effects();
@@ -57,6 +58,7 @@ fn press(store: &mut Store, direction: Direction) -> String {
     card(store)
 }
 
+/// Returns the store after a page reload with the same options.
 fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
     let mut again =
         Store::with_options(options).with_saved_state(Default::default(), store.text_for_reload());
@@ -65,7 +67,8 @@ fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
     again
 }
 
-/// Presses the clicker's forward button repeatedly and returns the distinct cards shown.
+/// Presses the clicker's forward button repeatedly and returns the cards shown, without consecutive
+/// duplicates.
 fn advance(store: &mut Store, times: usize) -> Vec<String> {
     let mut cards = Vec::new();
     for _ in 0..times {

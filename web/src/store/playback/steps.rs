@@ -11,7 +11,8 @@ use timeline::{Direction, INPUT_LIMIT, Stop};
 use trace::recording::Recording;
 
 impl Store {
-    /// Animates forward to the next new headline. If an animation is in progress, jumps to its end.
+    /// Animates forward to the next new headline, or to the next stop during a tour. If an
+    /// animation is in progress, jumps to its end. Shows a notice if no step is left.
     pub(super) fn step_to_headline(&mut self) -> bool {
         if let Some(target) = self.playback.target {
             return self.seek(target.position);
@@ -46,7 +47,8 @@ impl Store {
         true
     }
 
-    /// Steps back to the position at which the previous headline first appeared.
+    /// Steps back to the position at which the previous headline first appeared, or to the previous
+    /// stop during a tour. Right after a user's input, steps back over only that input.
     pub(super) fn back_to_headline(&mut self) -> bool {
         if let Some(changed) = self.seek_previous_tour_stop() {
             return changed;
@@ -78,8 +80,9 @@ impl Store {
         true
     }
 
-    /// Turns the virtual clock on when the user continues past the end of a run that they have
-    /// changed. Without the clock, nothing would happen in response to their input.
+    /// Turns the virtual clock on, as an undoable command, if it is off and the position is at the
+    /// end of a run to which the user has applied an input. Without the clock, nothing would happen
+    /// in response to that input.
     pub(in crate::store) fn start_clock(&mut self) {
         let timeline = &self.run.timeline;
         let is_at_end = timeline.position() == timeline.len();
@@ -89,7 +92,8 @@ impl Store {
         }
     }
 
-    /// Steps forward by the preferred step size.
+    /// Steps forward by the preferred step size, and can turn the virtual clock on. At the end of a
+    /// scenario that has just opened, starts the tour instead.
     pub(in crate::store) fn step_by_preference(&mut self) -> bool {
         if self.can_start_tour() {
             return self.start_tour();
@@ -101,7 +105,7 @@ impl Store {
         if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
             let here = self.run.timeline.position();
             if self.run.timeline.lab().is_script() {
-                return self.play_to_output();
+                return self.step_to_output();
             }
             let next = (here < self.run.setup.notes_valid_until).then(|| {
                 let command = self.run.setup.notes.next_command(here);
@@ -132,8 +136,9 @@ impl Store {
         self.step_back(self.view.prefs.stop.to_stop())
     }
 
-    /// Advances an etcd test script until a command prints output.
-    pub(super) fn play_to_output(&mut self) -> bool {
+    /// Pauses and steps through an etcd test script until a command prints output. Shows a notice
+    /// if none does.
+    pub(super) fn step_to_output(&mut self) -> bool {
         self.pause();
         self.run.has_user_moved = true;
         let mut found = false;
@@ -157,7 +162,7 @@ impl Store {
         true
     }
 
-    /// Steps forward to the next `stop`. Shows a notice if there is none.
+    /// Pauses and steps forward to the next `stop`. Shows a notice if there is none.
     pub(crate) fn step_forward(&mut self, stop: Stop) -> bool {
         self.pause();
         self.run.has_user_moved = true;
@@ -169,8 +174,9 @@ impl Store {
         true
     }
 
-    /// Runs until the node's host has completed the stage, without replaying recorded user inputs.
-    /// If the host never completes it, keeps the position and shows a notice.
+    /// Pauses and runs until the node's host has completed the stage. If user inputs are recorded
+    /// ahead, starts a new branch so that they are not replayed. If the host never completes the
+    /// stage, keeps the position and shows a notice.
     pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) -> bool {
         self.pause();
         self.run.has_user_moved = true;
@@ -197,7 +203,8 @@ impl Store {
     }
 
     /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
-    /// path or steps.
+    /// path or steps. If a panel is open, it only closes the panel. If the user has moved away from
+    /// the current card, it only returns there.
     pub(super) fn handle_clicker(&mut self, direction: Direction) -> bool {
         // Close an open panel first, because it would hide the result.
         if self.view.panel.take().is_some() {
@@ -239,7 +246,7 @@ impl Store {
         self.notify(key, Vec::new());
     }
 
-    /// Steps back to the previous `stop`.
+    /// Pauses and steps back to the previous `stop`.
     pub(crate) fn step_back(&mut self, stop: Stop) -> bool {
         self.pause();
         self.run.has_user_moved = true;
@@ -248,7 +255,8 @@ impl Store {
         true
     }
 
-    /// Pauses and jumps to `position`, clamped to the end of the run.
+    /// Pauses and jumps to `position`, clamped to the end of the run. A trace is played beyond its
+    /// recorded steps if necessary.
     pub(in crate::store) fn seek(&mut self, position: usize) -> bool {
         self.pause();
         self.run.has_user_moved = true;

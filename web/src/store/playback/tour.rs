@@ -23,8 +23,9 @@ impl Store {
         self.seek(first)
     }
 
-    /// Returns the positions at which the tour stops: one for each new headline. Routine headlines,
-    /// which every election or entry repeats, count only if they have a new caption.
+    /// Returns the positions at which the tour stops, starting with `first`: one for each new
+    /// headline. Routine headlines, which every election or entry repeats, count only if they have
+    /// a new caption. Leaves the timeline at the end of the scenario.
     fn find_tour_stops(&mut self, first: usize) -> Vec<usize> {
         let (mut stops, mut last_headline, mut last_caption) = (vec![first], None, None);
         let (mut current_caption, mut first_event) = (None, None);
@@ -64,7 +65,8 @@ impl Store {
         self.run.tour_stops.iter().copied().find(is_next)
     }
 
-    /// Animates to the tour's next stop. Returns `None` if no tour is in progress.
+    /// Animates to the tour's next stop, or jumps there if motion is reduced. Returns `Some(true)`,
+    /// or `None` if there is no next stop.
     pub(super) fn play_to_next_tour_stop(&mut self) -> Option<bool> {
         let next = self.next_tour_stop()?;
         if self.playback.has_reduced_motion() {
@@ -74,8 +76,8 @@ impl Store {
         Some(true)
     }
 
-    /// Jumps to the tour's previous stop. Returns `None` if there is none or the run has left the
-    /// scenario.
+    /// Jumps to the tour's previous stop. Returns `Some(true)`, or `None` if there is no such stop
+    /// or the position is past the scenario's own steps.
     pub(super) fn seek_previous_tour_stop(&mut self) -> Option<bool> {
         let here = self.run.timeline.position();
         let stops = self.run.tour_stops.iter().rev().copied();

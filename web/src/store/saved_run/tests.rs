@@ -6,7 +6,7 @@ use crate::store::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 
 /// Returns a store with a proposal and a crash, rewound a little from the end.
-fn played() -> Store {
+fn store_with_commands() -> Store {
     let mut store = Store::fresh();
     store.reduce(Run::LoadScenario("split-vote".to_owned()));
     store.reduce(Client::ProposeDraft);
@@ -23,12 +23,14 @@ fn text(store: &Store) -> String {
         .expect("the run is short enough to save")
 }
 
+/// Returns a new store that has resumed from the serialized run of `store`.
 fn reloaded(store: &Store) -> Store {
     let mut after = Store::fresh();
     assert!(after.resume(&text(store)));
     after
 }
 
+/// Takes the queued effects and returns the runs that they would save.
 fn runs_to_save(store: &mut Store) -> Vec<RunToSave> {
     let effects = store.take_effects().into_iter();
     let runs = effects.filter_map(|effect| match effect {
@@ -40,7 +42,7 @@ fn runs_to_save(store: &mut Store) -> Vec<RunToSave> {
 
 #[test]
 fn a_reload_restores_the_run_and_its_position() {
-    let before = played();
+    let before = store_with_commands();
     let mut after = reloaded(&before);
     let (old, new) = (&before.run, &after.run);
     assert_eq!(new.timeline.position(), old.timeline.position());
@@ -183,8 +185,8 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
 }
 
 #[test]
-fn foreign_and_truncated_texts_change_nothing() {
-    let text = self::text(&played());
+fn a_rejected_saved_text_keeps_the_run_and_shows_no_notice() {
+    let text = self::text(&store_with_commands());
     let mut bad = vec![String::new(), "x".repeat(3_000_000), "{}".to_owned()];
     for cut in (1..text.len()).step_by(37) {
         if text.is_char_boundary(cut) {
@@ -206,7 +208,7 @@ fn foreign_and_truncated_texts_change_nothing() {
 
 #[test]
 fn a_restored_scenario_can_be_restarted() {
-    let mut after = reloaded(&played());
+    let mut after = reloaded(&store_with_commands());
     let notices = after.view.notices.list();
     let offer = notices.last().and_then(|notice| notice.offer.clone());
     after.reduce(offer.expect("a restart is offered").action);

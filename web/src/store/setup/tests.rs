@@ -33,7 +33,7 @@ fn a_non_numeric_seed_is_rejected() {
 }
 
 #[test]
-fn the_strategy_can_be_switched_before_the_run() {
+fn switching_the_probe_strategy_keeps_the_scenario() {
     let mut store = Store::with_scenario("figure-7");
     let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
@@ -58,7 +58,7 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
 }
 
 #[test]
-fn scripts_of_both_kinds_open() {
+fn scenarios_and_etcd_test_scripts_open() {
     let mut store = Store::fresh();
     store.open_script_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
     assert_eq!(store.lab().nodes().len(), 5);
@@ -68,7 +68,7 @@ fn scripts_of_both_kinds_open() {
 }
 
 #[test]
-fn no_script_text_panics() {
+fn empty_and_malformed_scripts_do_not_panic() {
     for text in [
         "",
         "\n\n",
@@ -91,7 +91,7 @@ fn no_script_text_panics() {
 }
 
 #[test]
-fn scenarios_with_a_disabled_rule_violate_safety_with_any_seed_and_strategy() {
+fn scenarios_with_a_disabled_rule_violate_safety_after_the_seed_and_strategy_change() {
     for rule in cluster::rule::Rule::ALL {
         let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/../sim/scenarios/modified");
         let script = std::fs::read_to_string(format!("{directory}/{rule}.raft"))

@@ -54,7 +54,7 @@ fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
 }
 
 #[test]
-fn a_run_stops_at_the_same_steps_in_every_language() {
+fn stepping_by_headline_has_the_same_stops_in_every_language() {
     for id in script::library::ALL {
         let stops = Locale::all().map(|locale| {
             let mut store = Store::with_options(&[("scenario", id)]);
@@ -77,7 +77,7 @@ fn a_run_stops_at_the_same_steps_in_every_language() {
 }
 
 #[test]
-fn figure_7_steps_by_headline_after_the_depth_changes() {
+fn figure_7_becomes_quiet_within_35_clicks_after_switching_to_the_etcd_view() {
     let mut store = Store::with_options(&[("scenario", "figure-7"), ("depth", "paper")]);
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
