@@ -1,6 +1,6 @@
 //! Detects the encoding of one extracted file, and decodes it to lines of text.
 use super::export::{self, ExportFormat, MAX_EXPORT_SIZE, TooLarge};
-use super::{Emit, Part, Unreadable};
+use super::part::{Emit, Part, Unreadable};
 use std::ops::{ControlFlow, RangeInclusive};
 
 /// The number of bytes that holds every magic number and byte order mark.
@@ -82,7 +82,8 @@ impl TextDecoder {
         }
     }
 
-    /// Chooses the format from the bytes that were held for detection, and decodes them.
+    /// Chooses the format from the bytes that were held for detection, and decodes them. If the
+    /// file is not text, reports it as unreadable and returns `Break`.
     fn start(&mut self, emit: Emit) -> ControlFlow<()> {
         let Self::Detecting(head) = std::mem::take(self) else {
             return ControlFlow::Continue(());
