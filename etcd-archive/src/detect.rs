@@ -54,6 +54,7 @@ pub(crate) fn detect_short(file: &[u8]) -> Format {
     }
 }
 
+/// Returns the unsupported format whose magic number starts `head`, or else [`Format::Plain`].
 fn plain_or_unsupported(head: &[u8]) -> Format {
     find_magic(&UNSUPPORTED_MAGIC_NUMBERS, head).map_or(Format::Plain, Format::Unsupported)
 }

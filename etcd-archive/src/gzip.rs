@@ -26,7 +26,7 @@ impl Decoder for GzipDecoder {
             };
             // One call decompresses at most 32 KiB, however well the data is compressed.
             let written = member.write(bytes);
-            deliver(member, to, out);
+            deliver_output(member, to, out);
             match written.map_err(|_| Error::Corrupt)? {
                 0 => self.finish_member(to, out)?,
                 count => bytes = &bytes[count..],
@@ -34,7 +34,7 @@ impl Decoder for GzipDecoder {
         }
         if let Some(member) = &mut self.member {
             let flushed = member.flush();
-            deliver(member, to, out);
+            deliver_output(member, to, out);
             flushed.map_err(|_| Error::Corrupt)?;
         }
         Ok(())
@@ -52,19 +52,20 @@ impl Decoder for GzipDecoder {
 }
 
 impl GzipDecoder {
-    /// Delivers the rest of the current member, and verifies its checksum and length.
+    /// Ends the current member, if any: delivers its remaining data, and verifies its checksum and
+    /// length.
     fn finish_member(&mut self, to: &mut Contents, out: &mut Output) -> Result<(), Error> {
         let Some(mut member) = self.member.take() else {
             return Ok(());
         };
         let verified = member.try_finish();
-        deliver(&mut member, to, out);
+        deliver_output(&mut member, to, out);
         verified.map_err(|_| Error::Corrupt)
     }
 }
 
-/// Passes on what has been decompressed so far.
-fn deliver(member: &mut GzDecoder<Vec<u8>>, to: &mut Contents, out: &mut Output) {
+/// Moves the bytes that have been decompressed so far from the member's buffer to `to`.
+fn deliver_output(member: &mut GzDecoder<Vec<u8>>, to: &mut Contents, out: &mut Output) {
     to.push(member.get_ref(), out);
     member.get_mut().clear();
 }

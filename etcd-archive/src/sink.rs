@@ -119,7 +119,8 @@ impl<'a> Output<'a> {
         self.sink.end_entry(completeness);
     }
 
-    /// Reports an error, unless another layer of the same file has just reported one.
+    /// Reports an error, unless one has already been reported since an entry last started or ended.
+    /// Nested layers would otherwise report the same damage several times.
     pub(crate) fn error(&mut self, error: Error) {
         if !std::mem::replace(&mut self.state.has_reported, true) {
             self.sink.error(error);

@@ -53,14 +53,19 @@ impl Stream {
         }
     }
 
+    /// Returns whether further input would be ignored.
     pub(crate) fn is_done(&self) -> bool {
         matches!(self.state, State::Done)
     }
 
+    /// Returns whether the file has been recognized as compressed or as an archive, even in an
+    /// unsupported format.
     pub(crate) fn is_container(&self) -> bool {
         self.is_container
     }
 
+    /// Detects the format if necessary, then decodes `bytes`. If the decoder fails, reports the
+    /// error and ignores the rest of the file.
     pub(crate) fn push(&mut self, bytes: &[u8], out: &mut Output) {
         match &mut self.state {
             _ if bytes.is_empty() => {}
@@ -111,7 +116,8 @@ impl Stream {
         }
     }
 
-    /// Sets up the decoder for `format`, and passes it the bytes that were held for detection.
+    /// Sets up the decoder for `format`, and passes it the bytes that were held for detection. If
+    /// the file cannot be decoded, reports why and ignores the file.
     fn start(&mut self, format: Format, head: &[u8], out: &mut Output) {
         self.is_container = format != Format::Plain;
         self.state = self.state_for(format, out).unwrap_or_else(|error| {
@@ -121,6 +127,8 @@ impl Stream {
         self.push(head, out);
     }
 
+    /// Returns the state that reads a file in `format`, or an error if the format is unsupported or
+    /// nested too deeply.
     fn state_for(&self, format: Format, out: &Output) -> Result<State, Error> {
         let decoder: Box<dyn Decoder + Send + Sync> = match format {
             Format::Plain => return Ok(State::Plain),
@@ -164,6 +172,7 @@ impl Contents {
         Ok(())
     }
 
+    /// Passes bytes to the current file, or discards them if there is none.
     pub(crate) fn push(&mut self, bytes: &[u8], out: &mut Output) {
         if let Some(file) = &mut self.file {
             file.push(bytes, out);

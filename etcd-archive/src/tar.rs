@@ -53,7 +53,8 @@ pub(crate) fn is_truncated_header(file: &[u8]) -> bool {
         && is_zero(&field[name.len()..])
 }
 
-/// Returns whether the checksum of a header is correct, or `None` if it does not have one.
+/// Returns whether the checksum of a header is correct, or `None` if `head` is shorter than a
+/// header or its checksum field is not a number.
 fn checksum_matches(head: &[u8]) -> Option<bool> {
     let block = head.get(..BLOCK_SIZE)?;
     let stored = Header::from_byte_slice(block).cksum().ok()?;
@@ -155,10 +156,13 @@ impl Decoder for TarDecoder {
 }
 
 impl TarDecoder {
-    /// Handles a block at a position where a header is expected.
+    /// Handles a block at a position where a header is expected, and sets up the decoder for the
+    /// data that follows. A zero block marks the end of the archive.
     ///
-    /// Other blocks are skipped until the next header, as GNU tar does with `--ignore-zeros`. This
-    /// reads concatenated archives, and the entries after a corrupt one.
+    /// Any other block that is not a header is skipped, as GNU tar does with `--ignore-zeros`, so
+    /// that concatenated archives and the entries after a corrupt one are read. Such a block is
+    /// reported as corrupt unless it follows the end marker. A header with a wrong checksum is
+    /// reported but still used.
     fn read_header(
         &mut self,
         block: &[u8],
@@ -193,7 +197,8 @@ impl TarDecoder {
         Ok(())
     }
 
-    /// Starts the entry of a header that is not an extension, and returns the next state.
+    /// Handles a header that is not an extension, and returns the next state. Consumes the path and
+    /// size that extensions have set. Opens an entry only for a regular or sparse file.
     fn start_entry(
         &mut self,
         header: &Header,
@@ -222,7 +227,8 @@ impl TarDecoder {
         }
     }
 
-    /// Adds the regions in the buffered block to the map of the current sparse file.
+    /// Moves the regions in the buffered block to the map of the current sparse file. After the
+    /// last such block, switches to reading the file's data.
     fn read_sparse_map_block(&mut self) -> Result<(), Error> {
         let mut block = GnuExtSparseHeader::new();
         block.as_mut_bytes().copy_from_slice(&self.buffer);
@@ -233,7 +239,7 @@ impl TarDecoder {
         self.sparse.add_regions(block.sparse())
     }
 
-    /// Stores the path and size of the buffered extension, if any, for the next entry.
+    /// Empties the buffer. If it held an extension, stores its path and size for the next entry.
     fn apply_extension(&mut self) {
         let extension = std::mem::take(&mut self.buffer);
         if self.state == State::LongName {
@@ -268,6 +274,8 @@ struct SparseRegion {
 }
 
 impl SparseMap {
+    /// Appends the regions that `headers` describe. Fails if a header is invalid, or if the regions
+    /// overlap, are out of order or are too many.
     fn add_regions(&mut self, headers: &[GnuSparseHeader]) -> Result<(), Error> {
         for header in headers.iter().filter(|header| !header.is_empty()) {
             let offset = header.offset().map_err(|_| Error::Corrupt)?;
@@ -283,7 +291,8 @@ impl SparseMap {
         Ok(())
     }
 
-    /// Passes on stored data, with zeros inserted for the holes before and after it.
+    /// Passes on stored data, with zeros inserted for the holes before and after it, and removes
+    /// the finished regions. Fails if there is more data than the regions describe.
     fn expand(
         &mut self,
         mut data: &[u8],

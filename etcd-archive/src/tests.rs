@@ -57,6 +57,7 @@ impl Sink for Recorder {
     }
 }
 
+/// Extracts `input` in chunks, asserts that every entry was closed, and returns the recorder.
 fn extract_into(mut recorder: Recorder, input: &[u8], chunk_size: usize) -> Recorder {
     let mut extractor = Extractor::default();
     for chunk in input.chunks(chunk_size) {
@@ -71,6 +72,7 @@ fn extract(input: &[u8]) -> Recorder {
     extract_into(Recorder::default(), input, usize::MAX)
 }
 
+/// Asserts that `input` yields exactly `files` and no error, for several chunk sizes.
 #[track_caller]
 fn assert_extracts(input: &[u8], files: &[File]) {
     for chunk_size in [1, 7, 512, usize::MAX] {
@@ -84,7 +86,9 @@ fn file(path: &str, data: impl AsRef<[u8]>) -> File {
     (path.to_owned(), data.as_ref().to_vec())
 }
 
-fn input_error(error: Error) -> [(String, Error); 1] {
+/// Returns the recorded errors of an input that itself has `error`, as opposed to one of its
+/// entries.
+fn errors_of_input(error: Error) -> [(String, Error); 1] {
     [(String::new(), error)]
 }
 
@@ -223,13 +227,13 @@ fn a_stored_zip_entry_without_a_size_ends_at_its_own_descriptor() {
     let (before, descriptor) = inner.split_at(at.expect("there is a descriptor"));
     assert_extracts(&[before, &descriptor[4..]].concat(), &[file("a", "log")]);
     let without_descriptor = extract(&[before, &descriptor[16..]].concat());
-    assert_eq!(without_descriptor.errors, input_error(Error::Truncated));
+    assert_eq!(without_descriptor.errors, errors_of_input(Error::Truncated));
 }
 
 /// Asserts that a truncated input gives one error, and that every short file is marked.
 #[track_caller]
 fn assert_truncated(result: &Recorder, files: &[File]) {
-    assert_eq!(result.errors, input_error(Error::Truncated));
+    assert_eq!(result.errors, errors_of_input(Error::Truncated));
     for ((path, data), (full_path, full_data)) in result.files.iter().zip(files) {
         assert!(path == full_path && full_data.starts_with(data), "{path}");
         assert!(
@@ -267,7 +271,7 @@ fn reports_truncation_at_every_position() {
     ] {
         for length in 1..input.len() {
             let errors = extract(&input[..length]).errors;
-            assert_eq!(errors, input_error(Error::Truncated), "{length} bytes");
+            assert_eq!(errors, errors_of_input(Error::Truncated), "{length} bytes");
         }
     }
 }
@@ -300,12 +304,12 @@ fn distinguishes_corruption_from_truncation() {
     let mut bad_header = tar(TarFormat::Gnu, &logs());
     bad_header[1024..1536].fill(b'x');
     for input in [wrong_crc, trailing_text, bad_header] {
-        assert_eq!(extract(&input).errors, input_error(Error::Corrupt));
+        assert_eq!(extract(&input).errors, errors_of_input(Error::Corrupt));
     }
 }
 
 #[test]
-fn names_what_it_cannot_decode() {
+fn reports_why_an_input_cannot_be_decoded() {
     let zip_with = |offset: usize, value: u8| {
         let mut archive = zip(ZipOptions::default(), &logs());
         archive[offset] = value;
@@ -322,7 +326,7 @@ fn names_what_it_cannot_decode() {
         ),
         (nested(MAX_DEPTH + 1), Error::TooDeep),
     ] {
-        assert_eq!(extract(&input).errors, input_error(error));
+        assert_eq!(extract(&input).errors, errors_of_input(error));
     }
 }
 
@@ -389,7 +393,7 @@ fn delivers_highly_compressed_input_in_small_chunks_before_it_ends() {
 }
 
 #[test]
-fn stops_at_an_endless_list_of_entries() {
+fn reports_too_many_entries_once() {
     let archive = zip(ZipOptions::default(), &[file(&"n".repeat(60_000), "")]);
     let entry = &archive[..30 + 60_000];
     let (mut extractor, mut counter) = (Extractor::default(), Counter::default());

@@ -274,8 +274,9 @@ impl Inflater {
 /// Passes on the data of a stored entry of unknown size. Returns whether the entry is complete.
 ///
 /// The entry ends at a data descriptor that is followed by another header, and whose sizes equal
-/// the number of bytes before it. `pending` holds back the bytes that may belong to the descriptor.
-/// When the entry is complete, it holds the signature of the next header.
+/// the number of bytes before it. `pending` holds back the bytes that may belong to the descriptor,
+/// and `delivered` counts the bytes passed on by earlier calls. When the entry is complete,
+/// `pending` holds the signature of the next header.
 fn read_until_descriptor(
     pending: &mut Vec<u8>,
     delivered: &mut u64,

@@ -128,7 +128,8 @@ impl Collector {
         unmixed.flat_map(|source| &source.blocks)
     }
 
-    /// Parses and records a message. Returns `false` if the message is not recognized.
+    /// Parses a message and records its event, identity information and quote. Returns whether the
+    /// message is recognized. The lines of k3s's temporary etcd are recognized but not recorded.
     pub(crate) fn add(&mut self, message: &Message, context: &Context) -> bool {
         let parsed = match message.text {
             b"" => Parsed::Irrelevant,
@@ -269,6 +270,7 @@ impl Collector {
         }
     }
 
+    /// Appends a record for the line that is being read, and updates the source's `last_record`.
     fn push_record(&mut self, source: u32, at: Time, author: Author, kind: EventKind) {
         self.sources[source as usize].last_record = at;
         let location = self.location;
@@ -284,11 +286,11 @@ impl Collector {
     fn current_author(&self, source: u32) -> Author {
         Author::Block {
             source,
-            block: self.last_block(source),
+            block: self.current_block_index(source),
         }
     }
 
-    fn last_block(&self, source: u32) -> u32 {
+    fn current_block_index(&self, source: u32) -> u32 {
         self.sources[source as usize].blocks.len() as u32 - 1
     }
 
@@ -301,7 +303,7 @@ impl Collector {
         });
         Author::Named {
             source,
-            block: self.last_block(source),
+            block: self.current_block_index(source),
             name: index as u32,
         }
     }
@@ -313,8 +315,9 @@ impl Collector {
             .expect("every source has at least one block")
     }
 
-    /// Records that the source's current line is from the member `id`. A new id begins a block, and
-    /// the return of an earlier id flags the source as mixed.
+    /// Records that the source's current line is from the member `id`. A different id begins a new
+    /// block, unless it appeared earlier in this source. In that case the source is flagged as
+    /// mixed, and no further id begins a block.
     fn set_current_id(&mut self, source: u32, id: u64) {
         match self.current_block(source).id {
             Some(known) if known == id => {}

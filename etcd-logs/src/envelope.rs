@@ -48,7 +48,8 @@ impl Unwrapper<'_> {
     }
 
     /// Consumes the prefix of a text word by word, until the rest is a known message or an object.
-    /// `depth` is the number of envelopes that may still be opened.
+    /// Passes the message to the callback, and returns who wrote the line. `depth` is the number of
+    /// envelopes that may still be opened.
     fn read_text(&mut self, line: &[u8], mut context: Context, depth: usize) -> LineOrigin {
         let mut prefix = Prefix::new(line);
         for _ in 0..MAX_PREFIX_WORDS {
@@ -88,8 +89,9 @@ impl Unwrapper<'_> {
         self.classify_unknown(line, &prefix, &context)
     }
 
-    /// Reads a panic or a flag error, which Go prints without etcd's log format. Returns `None` for
-    /// any other line.
+    /// Passes a panic or a flag error, which Go prints without etcd's log format, to the callback
+    /// as a fatal message, and returns [`LineOrigin::Other`]. Returns `None` for any other line,
+    /// and for a line from another program.
     fn read_go_failure(&mut self, prefix: &Prefix, context: &Context) -> Option<LineOrigin> {
         let after = |start: &str| prefix.rest.strip_prefix(start.as_bytes());
         let crash = after("panic: ").or(after("fatal error: "));
@@ -125,8 +127,9 @@ impl Unwrapper<'_> {
         (self.on_message)(&message, context)
     }
 
-    /// Determines the origin of a line without a recognized message. Also reports the kernel's
-    /// out-of-memory lines about etcd.
+    /// Determines the origin of a line without a recognized message. Also calls the callback: with
+    /// [`Message::EMPTY`] for a line from etcd, and with `out of memory` for a kernel line about
+    /// etcd.
     fn classify_unknown(&mut self, line: &[u8], prefix: &Prefix, context: &Context) -> LineOrigin {
         if prefix.is_kernel && memmem::find(line, b"(etcd)").is_some() {
             let fatal = memmem::find(line, b"Killed process").is_some();

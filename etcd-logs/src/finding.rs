@@ -182,7 +182,8 @@ pub struct Finding {
     /// The affected member, as an index into [`Analysis::members`](crate::Analysis::members).
     /// `None` if it is unknown or the finding concerns the whole cluster.
     pub member: Option<usize>,
-    /// The start time. If there were several occurrences, this is the start of the longest.
+    /// The start time. If there were several occurrences, this is the start of the longest outage
+    /// or, if there was no outage, usually of the first occurrence.
     pub from: Time,
     /// The end time, or `None` if the condition lasts until the logs end.
     pub until: Option<Time>,
@@ -213,6 +214,7 @@ impl Finding {
         stored.map(|(_, value)| value)
     }
 
+    /// Appends a template value. An earlier value for the same placeholder takes precedence.
     pub(crate) fn push_value(&mut self, placeholder: Placeholder, value: Value) {
         self.values.push((placeholder.name(), value));
     }
@@ -222,8 +224,9 @@ impl Finding {
         self.value(Placeholder::Quote).is_some()
     }
 
-    /// Returns how long the cluster or the affected member had no leader, whichever is longer. An
-    /// outage that never ends counts as `i64::MAX`.
+    /// Returns how long the cluster had no leader, or how much longer the affected member had none,
+    /// whichever is greater. An outage that never ends counts as `i64::MAX`, unless it is the clean
+    /// shutdown of one member.
     fn outage_duration(&self) -> i64 {
         let member_only = match self.value(Placeholder::ExtraOutage) {
             Some(Value::Duration(micros)) => *micros,
@@ -241,7 +244,8 @@ impl Finding {
 
 const MAX_EVIDENCE_LINES: usize = 8;
 
-/// Merges findings with the same kind, member and certainty, and sorts the result by severity.
+/// Merges findings with the same kind, member and certainty, and sorts the result by severity. A
+/// merged finding describes its longest outage and cites at most [`MAX_EVIDENCE_LINES`] lines.
 ///
 /// Findings that quote a log message come first, then cluster-wide outages, then outages of a
 /// single member, each with the longest first. Harmless findings come last.

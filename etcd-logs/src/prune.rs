@@ -16,7 +16,7 @@ pub(crate) fn prune(collector: &mut Collector) {
     }
 }
 
-/// Drops records until at most `max` remain.
+/// Drops records until at most `max` remain, and adds their number to `dropped_records`.
 fn reduce_to(collector: &mut Collector, max: usize) {
     let before = collector.records.len();
     for distance in KEEP_DISTANCES {
@@ -82,7 +82,7 @@ mod tests {
     use crate::event::LineLocation;
 
     #[test]
-    fn folds_and_counts_repeated_elections() {
+    fn merges_and_counts_repeated_elections() {
         let record = |second: i64, kind| Record {
             at: Time(second * SECOND),
             author: Author::Id(1),

@@ -78,6 +78,7 @@ impl Reader {
         self.begin_file(name, self.file_inputs.last().map_or(0, |last| last + 1));
     }
 
+    /// Adds a file of the given input to the list, and restarts the line count for it.
     fn begin_file(&mut self, name: &str, input: u32) {
         self.collector.location.file = self.files.len() as u32;
         self.collector.location.line = 0;
@@ -93,8 +94,8 @@ impl Reader {
         (input, self.converted_inputs.contains(&input))
     }
 
-    /// Reads a chunk of the current file. Lines may span chunks. Compressed files, archives and log
-    /// database exports are converted to text.
+    /// Reads a chunk of the current file, or of a new file named `-` if none has been opened. Lines
+    /// may span chunks. Compressed files, archives and log database exports are converted to text.
     pub fn push(&mut self, bytes: &[u8]) {
         if self.files.is_empty() {
             self.open("-", None);
@@ -108,6 +109,8 @@ impl Reader {
         self.unpacker = unpacker;
     }
 
+    /// Handles one piece of the unpacker's output: reads text, switches to the next archive entry,
+    /// or records that the current file is unreadable.
     fn add_part(&mut self, part: Part) {
         match part {
             Part::Text(text) => self.read_text(text),
@@ -129,7 +132,8 @@ impl Reader {
         }
     }
 
-    /// Closes the current file, reading its last line even if that has no line break.
+    /// Closes the current file. Reads the text that is still buffered, such as an export or a last
+    /// line without a line break, and records whether a compressed file or an archive is truncated.
     pub fn close(&mut self) {
         let mut unpacker = std::mem::take(&mut self.unpacker);
         unpacker.close(&mut |part| self.add_part(part));
@@ -153,7 +157,8 @@ impl Reader {
         }
     }
 
-    /// Analyzes everything that has been read so far.
+    /// Analyzes everything that has been read so far. An export or a last line without a line break
+    /// is included only after [`close`](Self::close).
     pub fn analysis(&self) -> Analysis {
         let others = (0..).zip(&self.files);
         let others = others.filter(|(file, _)| !self.recognized_files.contains(file));
@@ -198,6 +203,8 @@ impl Reader {
         self.truncated_bytes += (rest.len() - kept) as u64;
     }
 
+    /// Reads one complete line, advances the location past it, and prunes the records if there are
+    /// too many.
     fn read_line(&mut self, line: &[u8]) {
         self.progress.lines += 1;
         self.collector.location.line = self.collector.location.line.saturating_add(1);
@@ -227,7 +234,8 @@ impl Reader {
     }
 
     /// Collects a multi-line JSON object as `journalctl -o json-pretty` writes it, and reads the
-    /// object once it is complete. Returns whether the line belongs to such an object.
+    /// object once it is complete. Returns whether the line belongs to such an object. An object
+    /// that is interrupted or too large is dropped and counted as unparsed.
     fn continue_multiline_object(&mut self, line: &[u8]) -> bool {
         let line = line.trim_ascii();
         let Some(object) = &mut self.object else {

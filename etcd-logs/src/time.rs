@@ -100,8 +100,9 @@ fn is_one_of(text: &[u8], at: usize, allowed: &[u8]) -> bool {
     text.get(at).is_some_and(|found| allowed.contains(found))
 }
 
-/// Parses the timestamp at the start of a text, and returns it with its length. A date without a
-/// year resolves to the latest such date up to `modified`, the file's modification time.
+/// Parses the timestamp at the start of a text, and returns it with its length. A Unix time counts
+/// only if it has a fraction. A date without a year resolves to the latest such date up to a day
+/// after `modified`, the file's modification time.
 pub(crate) fn parse_leading_timestamp(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
     match text.first()? {
         b'0'..=b'9' => parse_date_and_time(text)
@@ -117,7 +118,7 @@ pub(crate) fn parse_leading_timestamp(text: &[u8], modified: Time) -> Option<(Ti
 }
 
 /// Parses the value of a timestamp field, which is either a date with a time or a Unix time.
-pub(crate) fn field_timestamp(text: &[u8]) -> Option<Timestamp> {
+pub(crate) fn parse_timestamp_field(text: &[u8]) -> Option<Timestamp> {
     parse_date_and_time(text)
         .or_else(|| parse_unix_time(text))
         .map(|(timestamp, _)| timestamp)
@@ -199,8 +200,9 @@ fn parse_fraction(text: &[u8], at: usize) -> (i64, usize) {
     (micros, end)
 }
 
-/// Parses `Z`, `+08:00`, `-0300`, `+08`, ` +08:00` or ` UTC`. Returns the difference from UTC in
-/// microseconds, if there is a time zone, and the offset after it.
+/// Parses `Z`, `+08:00`, `-0300`, `+08`, ` +08:00` or ` UTC` at position `at`. Returns the
+/// difference from UTC in microseconds and the position after the time zone, or `(None, at)` if
+/// there is no time zone.
 fn parse_utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
     if is_one_of(text, at, b"Z") {
         return (Some(0), at + 1);
@@ -332,6 +334,7 @@ pub(crate) fn parse_go_duration(text: &[u8]) -> Option<i64> {
 mod tests {
     use super::*;
 
+    /// Returns the parsed time followed by the unparsed rest of `text`, or `nothing`.
     fn parse_and_format(text: &str) -> String {
         let modified = Time(start_of_day(2026, 12, 18));
         match parse_leading_timestamp(text.as_bytes(), modified) {
@@ -341,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_every_timestamp_format() {
+    fn parses_leading_timestamps_and_rejects_lookalikes() {
         for (text, expected) in [
             ("2026-12-17T14:57:04.092Z", "2026-12-17T14:57:04.092Z "),
             ("2026-12-17T14:57:04.092+0800", "2026-12-17T06:57:04.092Z "),
@@ -377,7 +380,7 @@ mod tests {
     #[test]
     fn reads_unix_time_in_fields() {
         for text in ["1772600767.891234", "1772600767891", "1772600767891234"] {
-            let at = field_timestamp(text.as_bytes())
+            let at = parse_timestamp_field(text.as_bytes())
                 .expect("the text should parse")
                 .at;
             assert_eq!(at.to_string(), "2026-03-04T05:06:07.891Z", "{text}");

@@ -75,7 +75,7 @@ fn line(second: u32, level: &str, message: &str) -> String {
 }
 
 /// Returns the start of a member's log, in which `a1` is elected. `voters` lists decimal ids.
-fn election(id: &str, voters: &str) -> String {
+fn election_lines(id: &str, voters: &str) -> String {
     let role = if id == "a1" { "leader" } else { "follower" };
     let messages = [
         format!("{id} switched to configuration voters=({voters})"),
@@ -86,22 +86,22 @@ fn election(id: &str, voters: &str) -> String {
 }
 
 /// Returns the log of a member that is still running at second 30.
-fn healthy(id: &str, voters: &str) -> String {
-    election(id, voters) + &line(30, "info", "saved snapshot")
+fn healthy_log(id: &str, voters: &str) -> String {
+    election_lines(id, voters) + &line(30, "info", "saved snapshot")
 }
 
 /// Returns the log of a member that exits at second 20 because its WAL is damaged.
-fn damaged(id: &str, voters: &str) -> String {
-    election(id, voters) + &line(20, "fatal", "walpb: crc mismatch")
+fn damaged_log(id: &str, voters: &str) -> String {
+    election_lines(id, voters) + &line(20, "fatal", "walpb: crc mismatch")
 }
 
 /// Returns the log of a cluster's only member, which is stopped and then fails to start twice.
-fn damaged_single_member() -> String {
+fn damaged_single_member_log() -> String {
     let failed_start = |second| {
         line(second, "info", "starting an etcd server")
             + &line(second, "fatal", "walpb: crc mismatch")
     };
-    election("a1", "161") + &line(10, "info", STOP) + &failed_start(20) + &failed_start(25)
+    election_lines("a1", "161") + &line(10, "info", STOP) + &failed_start(20) + &failed_start(25)
 }
 
 fn analyze(logs: &[String]) -> Analysis {
@@ -110,15 +110,16 @@ fn analyze(logs: &[String]) -> Analysis {
 }
 
 /// Returns the logs of a cluster of three in which only `a3` is damaged.
-fn healthy_majority() -> [String; 3] {
+fn healthy_majority_logs() -> [String; 3] {
     [
-        healthy("a1", THREE_VOTERS),
-        healthy("a2", THREE_VOTERS),
-        damaged("a3", THREE_VOTERS),
+        healthy_log("a1", THREE_VOTERS),
+        healthy_log("a2", THREE_VOTERS),
+        damaged_log("a3", THREE_VOTERS),
     ]
 }
 
-fn find(analysis: &Analysis, kind: FindingKind) -> &Finding {
+/// Returns the first finding of a kind, and panics if there is none.
+fn finding_of_kind(analysis: &Analysis, kind: FindingKind) -> &Finding {
     let finding = analysis
         .findings
         .iter()
@@ -155,8 +156,10 @@ fn assert_keeps_data(analysis: &Analysis) {
         assert!(!is_destructive(analysis, finding), "{finding:?}");
     }
     for phrases in PHRASES {
-        let explanation =
-            analysis.explain(find(analysis, FindingKind::DamagedLog), phrases.language);
+        let explanation = analysis.explain(
+            finding_of_kind(analysis, FindingKind::DamagedLog),
+            phrases.language,
+        );
         let advice = explanation.remedy.to_lowercase();
         assert!(advice.contains(phrases.backup), "{advice}");
     }
@@ -164,26 +167,26 @@ fn assert_keeps_data(analysis: &Analysis) {
 
 #[test]
 fn keeps_the_data_of_a_single_member_cluster() {
-    assert_keeps_data(&analyze(&[damaged_single_member()]));
+    assert_keeps_data(&analyze(&[damaged_single_member_log()]));
 }
 
 #[test]
 fn replaces_a_member_after_a_backup_if_a_majority_is_healthy() {
-    let analysis = analyze(&healthy_majority());
+    let analysis = analyze(&healthy_majority_logs());
     assert!(is_destructive(
         &analysis,
-        find(&analysis, FindingKind::DamagedLog)
+        finding_of_kind(&analysis, FindingKind::DamagedLog)
     ));
     let analysis = read(&recording("founded-anew")).analysis();
     assert!(is_destructive(
         &analysis,
-        find(&analysis, FindingKind::WrongCluster)
+        finding_of_kind(&analysis, FindingKind::WrongCluster)
     ));
 }
 
 #[test]
 fn keeps_the_data_if_logs_of_the_majority_are_missing() {
-    let [a1, _, a3] = healthy_majority();
+    let [a1, _, a3] = healthy_majority_logs();
     assert_keeps_data(&analyze(std::slice::from_ref(&a3)));
     assert_keeps_data(&analyze(&[a1, a3]));
 }
@@ -199,7 +202,7 @@ fn keeps_the_data_if_another_member_is_unhealthy() {
         line(31, "fatal", "walpb: crc mismatch"),
         line(31, "info", "raft.node: a2 lost leader a1 at term 2"),
     ] {
-        let [a1, a2, a3] = healthy_majority();
+        let [a1, a2, a3] = healthy_majority_logs();
         assert_keeps_data(&analyze(&[a1, a2 + &end, a3]));
     }
 }
@@ -207,27 +210,27 @@ fn keeps_the_data_if_another_member_is_unhealthy() {
 #[test]
 fn keeps_the_data_if_the_healthy_members_are_a_minority() {
     for voters in ["161 162 163 164", "161 162 163 164 165"] {
-        let (a1, a2) = (healthy("a1", voters), healthy("a2", voters));
-        assert_keeps_data(&analyze(&[a1, a2, damaged("a3", voters)]));
+        let (a1, a2) = (healthy_log("a1", voters), healthy_log("a2", voters));
+        assert_keeps_data(&analyze(&[a1, a2, damaged_log("a3", voters)]));
     }
 }
 
 #[test]
 fn does_not_count_a_learner_towards_the_majority() {
-    let [a1, _, a3] = healthy_majority();
-    assert_keeps_data(&analyze(&[a1, healthy("a4", THREE_VOTERS), a3]));
+    let [a1, _, a3] = healthy_majority_logs();
+    assert_keeps_data(&analyze(&[a1, healthy_log("a4", THREE_VOTERS), a3]));
 }
 
 #[test]
 fn keeps_the_data_if_the_cluster_size_is_unknown() {
-    let logs = healthy_majority().map(|log| log.replace("switched to", "ignored"));
+    let logs = healthy_majority_logs().map(|log| log.replace("switched to", "ignored"));
     assert_keeps_data(&analyze(&logs));
 }
 
 #[test]
 fn keeps_the_data_if_the_other_logs_end_too_early() {
-    let [a1, a2, a3] = healthy_majority();
-    let ends_before_the_failure = election("a2", THREE_VOTERS);
+    let [a1, a2, a3] = healthy_majority_logs();
+    let ends_before_the_failure = election_lines("a2", THREE_VOTERS);
     assert_keeps_data(&analyze(&[a1.clone(), ends_before_the_failure, a3.clone()]));
     let fails_again_much_later = a3 + &line(600, "fatal", "walpb: crc mismatch");
     assert_keeps_data(&analyze(&[a1, a2, fails_again_much_later]));
@@ -240,13 +243,13 @@ fn keeps_the_data_if_the_whole_cluster_has_stopped() {
 
 #[test]
 fn no_kind_of_finding_discards_data_without_a_majority_and_a_backup() {
-    let healthy = analyze(&healthy_majority());
-    let single = analyze(&[damaged_single_member()]);
+    let healthy = analyze(&healthy_majority_logs());
+    let single = analyze(&[damaged_single_member_log()]);
     let mut destructive_kinds = Vec::new();
     for kind in ALL_KINDS {
         let with_kind = |analysis: &Analysis| Finding {
             kind,
-            ..find(analysis, FindingKind::DamagedLog).clone()
+            ..finding_of_kind(analysis, FindingKind::DamagedLog).clone()
         };
         if is_destructive(&healthy, &with_kind(&healthy)) {
             destructive_kinds.push(kind);

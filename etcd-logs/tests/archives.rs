@@ -5,7 +5,8 @@ use etcd_archive::builders::{File, TarFormat, ZipOptions, gzip, tar, xz, zip};
 use etcd_logs::{Language, Reader, unpack};
 use support::{read_named, recording, texts};
 
-/// Returns the logs of a recording as archive entries. `path` is given `m1`, `m2` and so on.
+/// Returns the logs of the `paused` recording as archive entries. `path` maps each member name
+/// (`m1`, `m2` and so on) to the entry's path.
 fn logs(path: impl Fn(&str) -> String) -> Vec<File> {
     let texts = (1..).zip(texts(&recording("paused")));
     let file = |(number, text): (u32, String)| (path(&format!("m{number}")), text.into_bytes());
@@ -121,7 +122,7 @@ fn reads_a_compressed_zip_archive_before_its_end_has_arrived() {
 }
 
 #[test]
-fn refuses_an_export_that_expands_without_bound() {
+fn rejects_an_export_that_expands_to_gigabytes() {
     // The name of the stream is copied into every line, which would give 4 GB.
     let (stream, values) = ("s".repeat(4 << 20), r#"["1","x"],"#.repeat(1000));
     let export =

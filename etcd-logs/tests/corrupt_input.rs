@@ -16,6 +16,7 @@ struct Recording {
     leaders: BTreeSet<(u64, u64)>,
 }
 
+/// Returns the leaders as pairs of term and member id.
 fn leaders(analysis: &Analysis) -> BTreeSet<(u64, u64)> {
     let leaderships = analysis.leaders.iter();
     leaderships
@@ -114,7 +115,7 @@ proptest! {
     }
 
     #[test]
-    fn reads_arbitrary_bytes(bytes in prop::collection::vec(any::<u8>(), 0..3_000)) {
+    fn arbitrary_bytes_cause_no_panic(bytes in prop::collection::vec(any::<u8>(), 0..3_000)) {
         let mut reader = Reader::default();
         reader.push(&bytes);
         reader.close();

@@ -2,9 +2,9 @@
 mod support;
 
 use etcd_logs::{Analysis, Certainty, FindingKind};
-use support::{field, kinds, quoted, read_named, recording, texts};
+use support::{field, json_escaped, kinds, read_named, recording, texts};
 
-/// Returns the original lines of each member in a recording.
+/// Returns the lines of each member in a recording, except those that start with `[`.
 fn member_lines(name: &str) -> Vec<Vec<String>> {
     let lines = |text: &String| {
         let lines = text.lines().filter(|line| !line.starts_with('['));
@@ -14,7 +14,7 @@ fn member_lines(name: &str) -> Vec<Vec<String>> {
 }
 
 /// Analyzes one log per member, and asserts that every line could be parsed.
-fn read(name: &str, logs: &[Vec<String>]) -> Analysis {
+fn analyze_logs(name: &str, logs: &[Vec<String>]) -> Analysis {
     let names = (1..).map(|number| format!("m{number}.log"));
     let reader = read_named(names.zip(logs.iter().map(|log| log.join("\n") + "\n")));
     assert_eq!(reader.progress().unread, 0, "{name}");
@@ -37,7 +37,7 @@ fn facts(analysis: &Analysis) -> Facts {
 fn facts_with_envelope((name, wrap): &Envelope, logs: &[Vec<String>]) -> Facts {
     let numbered = logs.iter().enumerate();
     let wrapped = numbered.map(|(at, log)| log.iter().map(|line| wrap(line, at + 1)).collect());
-    facts(&read(name, &wrapped.collect::<Vec<_>>()))
+    facts(&analyze_logs(name, &wrapped.collect::<Vec<_>>()))
 }
 
 /// The name of a log format, and a function that wraps a line given its member's number.
@@ -50,7 +50,7 @@ const ENVELOPES: [Envelope; 20] = [
     ("k0s", |line, _| {
         format!(
             r#"time="2026-12-18 16:54:47" level=info msg="{}" component=etcd stream=stderr"#,
-            quoted(line)
+            json_escaped(line)
         )
     }),
     ("journald, short", |line, _| {
@@ -62,25 +62,25 @@ const ENVELOPES: [Envelope; 20] = [
     ("journald, json", |line, _| {
         format!(
             r#"{{"__REALTIME_TIMESTAMP":"1797612885000000","_PID":"1188","MESSAGE":"{}"}}"#,
-            quoted(line)
+            json_escaped(line)
         )
     }),
     ("journald, json-pretty", |line, _| {
         format!(
             "{{\n\t\"_PID\" : \"1188\",\n\t\"MESSAGE\" : \"{}\"\n}}",
-            quoted(line)
+            json_escaped(line)
         )
     }),
     ("docker", |line, _| {
         format!(
             r#"{{"log":"{}\n","stream":"stderr","time":"2026-12-18T16:54:47.1Z"}}"#,
-            quoted(line)
+            json_escaped(line)
         )
     }),
     ("go test -json", |line, _| {
         format!(
             r#"{{"Time":"2026-12-18T16:54:47.1Z","Action":"output","Output":"{}\n"}}"#,
-            quoted(line)
+            json_escaped(line)
         )
     }),
     ("CRI", |line, _| {
@@ -110,7 +110,7 @@ fn reads_every_envelope() {
     for recording in ["paused", "slow-disk", "killed-5-old"] {
         let old = recording.ends_with("old");
         let logs = member_lines(recording);
-        let expected = facts(&read(recording, &logs));
+        let expected = facts(&analyze_logs(recording, &logs));
         // Old lines have timestamps in whole seconds. The first ten envelopes would replace them
         // with their fixed but more precise timestamps.
         for envelope in ENVELOPES.iter().skip(if old { 10 } else { 0 }) {
@@ -164,7 +164,7 @@ fn reads_every_line_format() {
     ];
     for recording in ["paused", "slow-disk"] {
         let logs = member_lines(recording);
-        let expected = facts(&read(recording, &logs));
+        let expected = facts(&analyze_logs(recording, &logs));
         for form in &forms {
             assert_eq!(
                 facts_with_envelope(form, &logs),
@@ -188,7 +188,7 @@ fn reads_a_mixed_stream() {
         "quorum-lost",
     ] {
         let logs = member_lines(recording);
-        let expected = facts(&read(recording, &logs));
+        let expected = facts(&analyze_logs(recording, &logs));
         for names in [["etcd-0 | ", "etcd-1 | ", "etcd-2 | "], [""; 3]] {
             let mut stream = Vec::new();
             for (at, log) in logs.iter().enumerate() {
@@ -196,7 +196,7 @@ fn reads_a_mixed_stream() {
                 stream.extend(lines.map(|line| format!("{}{line}", names[at])));
             }
             stream.sort_by_cached_key(|line| field(line, "ts").to_owned());
-            let found = facts(&read(recording, &[stream]));
+            let found = facts(&analyze_logs(recording, &[stream]));
             assert_eq!(found, expected, "{recording}, {names:?}");
         }
     }
@@ -207,7 +207,7 @@ fn reads_a_mixed_stream() {
 fn unattributable_lines_prove_nothing() {
     let mut all = member_lines("killed-5-old").concat();
     all.sort();
-    let analysis = read("killed-5-old", &[all]);
+    let analysis = analyze_logs("killed-5-old", &[all]);
     assert_eq!(analysis.unreadable.len(), 1);
     let sure = analysis.findings.iter().map(|finding| finding.sure);
     let sure = sure.chain(analysis.gaps.iter().map(|gap| gap.sure));
@@ -226,13 +226,13 @@ fn aligns_clocks_by_votes() {
         ("slow-timers", &[(1, "T19:", "T22:"), (2, "T19:", "T17:")]),
     ] {
         let mut logs = member_lines(name);
-        let expected = read(name, &logs);
+        let expected = analyze_logs(name, &logs);
         for &(log, from, to) in shifts {
             for line in &mut logs[log] {
                 *line = line.replacen(from, to, 1);
             }
         }
-        let analysis = read(name, &logs);
+        let analysis = analyze_logs(name, &logs);
         assert_eq!(facts(&analysis), facts(&expected), "{shifts:?}");
         for (leadership, original) in analysis.leaders.iter().zip(&expected.leaders) {
             let difference = leadership.from.millis() - original.from.millis();

@@ -112,7 +112,7 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
 ];
 
 #[test]
-fn reports_the_true_cause_of_each_case() {
+fn each_report_has_the_required_and_no_forbidden_phrases() {
     let Some(directory) = external_directory("cases/logs") else {
         return;
     };

@@ -2,16 +2,16 @@
 mod support;
 
 use etcd_logs::{Language, Reader, unpack};
-use support::{field, quoted, read_named, recording, summary, texts};
+use support::{field, json_escaped, read_named, recording, summary, texts};
 
-/// Returns the name and text of each file of a recording.
+/// Returns the name and text of each file of the `paused` recording.
 fn logs() -> Vec<(String, String)> {
     let names = (1..).map(|number| format!("m{number}.log"));
     names.zip(texts(&recording("paused"))).collect()
 }
 
-/// Returns a summary of the analysis of `files`, without file names.
-fn analyze(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
+/// Reads `files` in small chunks, and returns a summary of the analysis without line locations.
+fn summarize(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
     let mut reader = Reader::default();
     for (name, bytes) in files {
         reader.open(name.as_ref(), Some(1_797_620_000_000));
@@ -68,7 +68,11 @@ fn tar(files: &[(String, String)]) -> Vec<u8> {
 fn reads_archives() {
     let logs = logs();
     for (name, bytes) in [("logs.zip", zip(&logs)), ("must-gather.tar", tar(&logs))] {
-        assert_eq!(analyze(&[(name, bytes.clone())]), analyze(&logs), "{name}");
+        assert_eq!(
+            summarize(&[(name, bytes.clone())]),
+            summarize(&logs),
+            "{name}"
+        );
         // The logs page finds a line by its offset in the concatenated text.
         let all: String = logs.iter().map(|(_, text)| &**text).collect();
         assert!(unpack(&bytes) == all.as_bytes(), "{name}");
@@ -87,13 +91,13 @@ fn reads_xz() {
 }
 
 #[test]
-fn reads_the_line_ends_of_any_system() {
+fn reads_crlf_and_cr_line_endings() {
     for (end, last) in [("\r\n", ""), ("\r", ""), ("\r", "\n")] {
         let mut files = logs();
         for (_, text) in &mut files {
             *text = text.replace('\n', end) + last;
         }
-        assert_eq!(analyze(&files), analyze(&logs()), "{end:?}");
+        assert_eq!(summarize(&files), summarize(&logs()), "{end:?}");
     }
 }
 
@@ -113,7 +117,7 @@ fn reads_utf16_in_both_byte_orders() {
             .iter()
             .map(|(name, text)| (&**name, utf16(&format!("{bom}{text}"), big_endian)))
             .collect();
-        assert_eq!(analyze(&files), analyze(&logs), "{bom:?} {big_endian}");
+        assert_eq!(summarize(&files), summarize(&logs), "{bom:?} {big_endian}");
     }
 }
 
@@ -141,19 +145,19 @@ fn reads_exports_of_log_databases() {
     let grafana = format_lines(&|time, host, line| {
         format!(
             "{{\n  \"line\": \"{}\",\n  \"timestamp\": \"{time}\",\n  \"labels\": {{\"pod\": \"{host}\"}}\n}}",
-            quoted(line)
+            json_escaped(line)
         )
     });
     let elasticsearch = format_lines(&|time, host, line| {
         format!(
             r#"{{"_index":"logs","_source":{{"@timestamp":"{time}","host":{{"name":"{host}"}},"message":"{}"}}}}"#,
-            quoted(line)
+            json_escaped(line)
         )
     });
     let stream = |host: &str| {
         let own = lines.iter().rev().filter(|line| line.1 == host);
         let values: Vec<_> = own
-            .map(|(time, _, line)| format!("[\"{time}\",\"{}\"]", quoted(line)))
+            .map(|(time, _, line)| format!("[\"{time}\",\"{}\"]", json_escaped(line)))
             .collect();
         format!(
             r#"{{"stream":{{"pod":"{host}"}},"values":[{}]}}"#,
@@ -179,14 +183,14 @@ fn reads_exports_of_log_databases() {
             format!(r#"{{"status":"success","data":{{"result":[{loki}]}}}}"#),
         ),
     ] {
-        assert_eq!(analyze(&[("export", text)]), analyze(&logs), "{name}");
+        assert_eq!(summarize(&[("export", text)]), summarize(&logs), "{name}");
     }
 }
 
 #[test]
 fn a_deeply_nested_export_does_not_overflow_the_stack() {
     let nested = "[".repeat(60_000) + &"]".repeat(60_000);
-    assert_eq!(analyze(&[("export", nested)]), "");
+    assert_eq!(summarize(&[("export", nested)]), "");
 }
 
 #[test]

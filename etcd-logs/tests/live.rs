@@ -20,6 +20,7 @@ struct Cluster {
 }
 
 impl Cluster {
+    /// Starts three members on free loopback ports, after deleting the files of any earlier run.
     fn start() -> Self {
         let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("live");
         let _ = fs::remove_dir_all(&directory);
@@ -47,6 +48,7 @@ impl Cluster {
         cluster
     }
 
+    /// Starts or restarts a member, which appends to its log file.
     fn start_member(&mut self, index: usize) {
         let name = format!("m{}", index + 1);
         let log = self.directory.join("logs").join(format!("{name}.log"));
@@ -76,6 +78,7 @@ impl Cluster {
         self.processes[index] = Some(process.expect("etcd should start"));
     }
 
+    /// Sends a signal such as `-KILL` to a member's process.
     fn signal(&self, index: usize, signal: &str) {
         let process = self.processes[index]
             .as_ref()
@@ -91,6 +94,7 @@ impl Cluster {
     }
 
     /// Waits for a leader with a higher term than `term`, and returns its member index and term.
+    /// Panics after a minute.
     fn wait_for_leader_after(&self, term: u64) -> (usize, u64) {
         let started = Instant::now();
         loop {

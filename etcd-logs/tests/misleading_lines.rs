@@ -4,7 +4,7 @@ mod support;
 use etcd_logs::{Analysis, EventKind, FindingKind, Language, Reader};
 use support::{kinds, read_named, summary};
 
-fn read(text: &str) -> Analysis {
+fn analyze(text: &str) -> Analysis {
     read_named([("a.log", text)]).analysis()
 }
 
@@ -35,7 +35,7 @@ fn ignores_the_temporary_etcd_of_k3s() {
         + &start(10, "etcd")
         + &zap_message(11, "a1 switched to configuration voters=(161 162 163)")
         + &zap_message(12, "a1 became leader at term 8");
-    let analysis = read(&text);
+    let analysis = analyze(&text);
     assert_eq!(analysis.leaders.len(), 1, "{}", summary(&analysis));
     assert_eq!(analysis.leaders[0].term, 8);
 }
@@ -47,7 +47,7 @@ fn ignores_elections_of_other_programs() {
         Mar  4 05:06:08 n1 kube-controller-manager[7]: leaderelection lost\n\
         Mar  4 05:06:09 n1 kubelet[99]: received signal; shutting down\n\
         time=\"2026-03-04T05:06:07Z\" level=info msg=\"stopped leading\"\n";
-    let analysis = read(text);
+    let analysis = analyze(text);
     assert!(analysis.members.is_empty() && analysis.leaders.is_empty());
 }
 
@@ -59,7 +59,7 @@ fn a_cluster_of_one_has_no_gap() {
         r#""msg":"starting an etcd server","name":"a","data-dir":"x""#,
     ) + &zap_message(1, "a1 switched to configuration voters=(161)")
         + &zap_message(2, "a1 became leader at term 2");
-    assert_eq!(read(&text).gaps, []);
+    assert_eq!(analyze(&text).gaps, []);
 }
 
 /// Only the kernel's log contains the cause.
@@ -70,7 +70,7 @@ fn finds_a_process_that_the_kernel_killed() {
         Mar  4 05:06:09 n1 kernel: Out of memory: Killed process 7 (etcd) total-vm:1kB\n\
         Mar  4 05:06:20 n1 etcd[8]: newRaft a1 [peers: [], term: 2, commit: 5, applied: 0, lastindex: 5, lastterm: 2]\n\
         Mar  4 05:06:21 n1 etcd[8]: raft.node: a1 elected leader a2 at term 3\n";
-    let kinds = kinds(&read(text));
+    let kinds = kinds(&analyze(text));
     assert!(kinds.contains(&FindingKind::OutOfMemory), "{kinds:?}");
 }
 
@@ -79,7 +79,7 @@ fn finds_a_process_that_the_kernel_killed() {
 fn a_truncated_term_yields_no_leader() {
     let line = |text: &str| format!("2026-03-04 05:06:07.891234 I | raft: {text}\n");
     let text = line("a1 became candidate at term 12") + &line("a1 became leader at term 1");
-    assert!(read(&text).leaders.is_empty());
+    assert!(analyze(&text).leaders.is_empty());
 }
 
 /// The input is an excerpt from the middle of one member's log.
@@ -94,7 +94,7 @@ fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
         )
         + &zap_message(9, "raft.node: a1 lost leader a2 at term 3")
         + &zap_message(10, "a1 became leader at term 3");
-    let analysis = read(&text);
+    let analysis = analyze(&text);
     assert_eq!(analysis.members.len(), 3, "{:?}", analysis.members);
     assert_eq!(analysis.missing_logs().count(), 2);
     assert_eq!(analysis.leaders[0].term, 2);
@@ -107,7 +107,7 @@ fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
 
 /// At level `warn`, a log shows symptoms but no elections.
 #[test]
-fn shows_no_leader_without_elections() {
+fn a_log_without_elections_yields_no_leader() {
     let text = zap_line(
         1,
         r#""msg":"slow fdatasync","took":"3.2s","expected-duration":"1s""#,
@@ -115,7 +115,7 @@ fn shows_no_leader_without_elections() {
         2,
         r#""msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream Message","local-member-id":"a1","remote-peer-id":"a2","error":"unexpected EOF""#,
     );
-    let analysis = read(&text);
+    let analysis = analyze(&text);
     assert!(analysis.leaders.is_empty(), "{}", summary(&analysis));
     assert!(
         analysis
@@ -129,13 +129,13 @@ fn shows_no_leader_without_elections() {
 
 /// The Raft library logs this line without a member id.
 #[test]
-fn reads_that_a_follower_truncates_its_log() {
+fn attributes_a_log_truncation_to_the_author_of_the_file() {
     let text = zap_message(1, "a1 became follower at term 4")
         + &zap_message(
             2,
             "found conflict at index 30 [existing term: 2, conflicting term: 4]",
         );
-    let analysis = read(&text);
+    let analysis = analyze(&text);
     let truncated = EventKind::Truncated { index: 30 };
     let event = analysis.events.iter().find(|event| event.kind == truncated);
     assert_eq!(event.and_then(|event| event.member), Some(0));
@@ -163,7 +163,7 @@ fn a_crash_dump_does_not_count_as_unparsed() {
 fn finds_why_a_process_failed_in_the_console_format() {
     let text = "2026-03-04T05:06:07.000Z\tinfo\traft/raft.go:765\ta1 became follower at term 2\n\
         2026-03-04T05:06:08.000Z\tfatal\tetcdmain/etcd.go:271\tdiscovery failed\t{\"error\": \"walpb: crc mismatch\"}\n";
-    let analysis = read(text);
+    let analysis = analyze(text);
     assert_eq!(kinds(&analysis), [FindingKind::DamagedLog]);
 }
 
@@ -176,7 +176,7 @@ fn finds_that_all_members_were_paused() {
             r#""msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"a2","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"9.8s""#,
         )
         + &zap_message(21, "a1 became follower at term 2");
-    let analysis = read(&text);
+    let analysis = analyze(&text);
     let finding = &analysis.findings[0];
     assert_eq!(
         (finding.kind, finding.times),
@@ -202,7 +202,7 @@ fn quotes_an_exit_message_without_an_envelope() {
         ),
     ] {
         let text = zap_message(1, "a1 became follower at term 2") + line;
-        let analysis = read(&text);
+        let analysis = analyze(&text);
         let headline = analysis.summary(Language::English);
         assert!(headline.contains(&format!("“{quote}”")), "{headline}");
         assert!(analysis.summary(Language::Chinese).contains(quote));
@@ -211,17 +211,18 @@ fn quotes_an_exit_message_without_an_envelope() {
 
 /// Since 3.6, etcd does not log that it raises an alarm. Since 3.7, trace messages have no number.
 #[test]
-fn reads_the_messages_of_etcd_3_6_and_3_7() {
+fn reads_the_alarm_and_trace_messages_of_etcd_3_6_and_3_7() {
     let full = [
         r#""msg":"serving /health false due to an alarm","alarm":"memberID:161 alarm:NOSPACE ""#,
         r#""msg":"failed to apply request","error":"etcdserver: no space""#,
     ];
     for line in full {
-        let analysis = read(&(zap_message(1, "a1 became leader at term 2") + &zap_line(2, line)));
+        let analysis =
+            analyze(&(zap_message(1, "a1 became leader at term 2") + &zap_line(2, line)));
         assert_eq!(kinds(&analysis), [FindingKind::SpaceExceeded], "{line}");
     }
     let trace = r#""msg":"trace","trace_id":"7","operation":"put","duration":"3.5s""#;
-    let analysis = read(&(zap_message(1, "a1 became leader at term 2") + &zap_line(5, trace)));
+    let analysis = analyze(&(zap_message(1, "a1 became leader at term 2") + &zap_line(5, trace)));
     let slow = EventKind::SlowRequest { took: 3_500_000 };
     assert!(analysis.events.iter().any(|event| event.kind == slow));
 }
@@ -236,7 +237,7 @@ fn finds_a_member_that_fails_during_startup() {
         r#""msg":"discovery failed","error":"walpb: crc mismatch""#,
     );
     let fail = fail.replacen("info", "fatal", 1);
-    let analysis = read(&(start + &close + &fail).repeat(3));
+    let analysis = analyze(&(start + &close + &fail).repeat(3));
     let names: Vec<String> = analysis
         .members
         .iter()

@@ -48,7 +48,7 @@ fn a_time_range_of_the_logs_yields_no_false_claim() {
 
 /// Duplicates occur when a directory contains copies of the logs.
 #[test]
-fn duplicate_files_do_not_change_the_result() {
+fn duplicate_files_do_not_change_the_leaders_or_gaps() {
     for directory in recordings() {
         let once = files(&directory);
         let facts = |files: &[std::path::PathBuf]| {
@@ -99,7 +99,7 @@ fn advises_pre_votes_only_where_they_are_off() {
 
 /// The member that rejoins and disrupts the leader had been cut off first.
 #[test]
-fn reports_a_cause_before_its_consequence() {
+fn ranks_a_partition_before_the_disruption_that_follows_it() {
     let analysis = read(&recording("partition")).analysis();
     assert_eq!(
         kinds(&analysis)[..2],

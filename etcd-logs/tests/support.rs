@@ -73,10 +73,11 @@ pub(crate) fn field<'a>(line: &'a str, name: &str) -> &'a str {
 }
 
 /// Escapes a line for use inside a JSON string.
-pub(crate) fn quoted(line: &str) -> String {
+pub(crate) fn json_escaped(line: &str) -> String {
     line.replace('\\', "\\\\").replace('"', "\\\"")
 }
 
+/// Returns the kind of each finding, from the most severe to the harmless.
 pub(crate) fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
     analysis
         .findings

@@ -57,6 +57,7 @@ impl Args {
         self
     }
 
+    /// Returns the first argument with this name.
     pub(crate) fn get(&self, name: &str) -> Option<&Arg> {
         self.0.iter().find(|arg| arg.name == name)
     }

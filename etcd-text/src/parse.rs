@@ -20,7 +20,8 @@ pub(crate) fn parse(mut template: &str) -> Option<Vec<Node<'_>>> {
     parse_until(&mut template, None)
 }
 
-/// Consumes `rest` up to and including `terminator`, or to its end if there is no terminator.
+/// Parses and consumes `rest` up to and including `terminator`, or to its end if `terminator` is
+/// `None`. Returns `None` if the syntax is invalid or the terminator is missing.
 fn parse_until<'a>(rest: &mut &'a str, terminator: Option<char>) -> Option<Vec<Node<'a>>> {
     let is_special = |c| matches!(c, '{' | '}' | '[' | ']' | '\\') || Some(c) == terminator;
     let mut nodes = Vec::new();

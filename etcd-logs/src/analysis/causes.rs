@@ -74,15 +74,16 @@ impl<'s> LeaderLoss<'s> {
     }
 
     /// Returns whether so many followers started an election that the leader and the rest are not a
-    /// majority. A follower without a log is assumed to have started one too.
+    /// majority. At least one election must be logged. A follower without a log is then assumed to
+    /// have started one too.
     fn has_lost_majority(&self) -> bool {
         let voters = self.history.voters(self.until);
-        let silent = voters
+        let without_log = voters
             .iter()
             .filter(|voter| **voter != self.leader() && !self.history.has_log(**voter));
         let rest = voters
             .len()
-            .saturating_sub(self.elections.len() + silent.count());
+            .saturating_sub(self.elections.len() + without_log.count());
         !self.elections.is_empty() && rest <= voters.len() / 2
     }
 
@@ -128,8 +129,9 @@ impl<'s> LeaderLoss<'s> {
         exits
     }
 
-    /// Checks whether all processes exited within a short time. Skips a single-member cluster that
-    /// restarts later, because the cause of its exit is more informative.
+    /// Checks whether all processes exited within a short time. Does not apply if a voter's log is
+    /// missing or the quorum had been lost before. Also skips a single-member cluster that restarts
+    /// later, because the cause of its exit is more informative.
     fn check_all_stopped(&self) -> Option<Finding> {
         let is_single_member = self.history.voters(self.leadership.from).len() == 1;
         if !self.all_voters_have_logs() || (is_single_member && self.next.is_some()) {
@@ -152,7 +154,7 @@ impl<'s> LeaderLoss<'s> {
             self.leader_process_events().last()?.at
         };
         let from = self
-            .step_down()
+            .step_down_event()
             .map_or(leader_end, |event| event.at.min(leader_end));
         let is_earlier = leader_exit.until.since(from) > self.history.max_failover_time();
         if is_earlier && leader_exit.until >= self.leadership.from {
@@ -251,7 +253,7 @@ impl<'s> LeaderLoss<'s> {
         let (from, line) = change_points
             .into_iter()
             .find(|(at, _)| lacks_quorum(*at))?;
-        let step_down = self.step_down().filter(|event| event.at >= from);
+        let step_down = self.step_down_event().filter(|event| event.at >= from);
         let threshold = self.history.max_failover_time();
         let is_lasting = self.until.since(from) >= threshold && lacks_quorum(from.plus(threshold));
         if !is_lasting && !step_down.is_some_and(|event| lacks_quorum(event.at)) {
@@ -294,7 +296,7 @@ impl<'s> LeaderLoss<'s> {
     fn check_process_exit(&self) -> Option<Finding> {
         // If the leader's log is missing, `check_peer_reports` handles this case.
         let has_log = self.has_leader_log();
-        let end = self.step_down().map_or(self.until, |event| event.at);
+        let end = self.step_down_event().map_or(self.until, |event| event.at);
         let process = self
             .leader_process()
             .filter(|process| has_log && process.until <= end)?;
@@ -310,8 +312,8 @@ impl<'s> LeaderLoss<'s> {
         Some(cause.with_quote(self.history))
     }
 
-    /// Checks whether rejected certificates are the real cause, because they make members look
-    /// disconnected or down.
+    /// Returns a finding about rejected certificates that replaces `cause`, if they are the real
+    /// cause. They make members look disconnected or down.
     fn check_certificates(&self, cause: &Finding) -> Option<Finding> {
         let looks_disconnected = matches!(
             cause.kind,

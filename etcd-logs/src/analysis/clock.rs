@@ -80,9 +80,9 @@ pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i6
     offsets
 }
 
-/// Returns the two groups whose clock difference is best known. Prefers tight bounds, then
-/// two-sided bounds that allow equal clocks, then bounds that rule them out. Ties go to the
-/// narrowest bounds.
+/// Returns the two groups whose clock difference is best known, with that difference, or `None` if
+/// no bounds connect two groups. Prefers tight bounds, then two-sided bounds that allow equal
+/// clocks, then bounds that rule them out. Ties go to the narrowest bounds.
 fn most_certain_pair(
     bounds: &Bounds,
     tolerance: i64,
@@ -96,7 +96,7 @@ fn most_certain_pair(
             min.saturating_add(if min == i64::MIN { 0 } else { shift }),
             max.saturating_add(if max == i64::MAX { 0 } else { shift }),
         );
-        narrow(&mut group_bounds, groups[a], groups[b], min, max);
+        tighten_bounds(&mut group_bounds, groups[a], groups[b], min, max);
     }
     let uncertainty = |Interval { min, max }| {
         let is_closed = min > i64::MIN && max < i64::MAX;
@@ -122,7 +122,7 @@ fn most_certain_pair(
 
 /// Tightens the bounds on how far the second clock is ahead of the first. Each pair is stored once,
 /// with the smaller index first.
-fn narrow(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) {
+fn tighten_bounds(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) {
     let negated = |bound: i64| match bound {
         i64::MIN => i64::MAX,
         i64::MAX => i64::MIN,
@@ -214,7 +214,7 @@ fn bounds_from_votes(collector: &Collector, roster: &Roster) -> Bounds {
             let min = received
                 .get(vote)
                 .map_or(i64::MIN, |received| at.since(*received));
-            narrow(
+            tighten_bounds(
                 &mut bounds,
                 vote.candidate,
                 vote.voter,
@@ -250,13 +250,13 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
         .collect();
     // A member cannot follow a leader before that leader is elected.
     for &(leader, member, difference) in &followers {
-        narrow(&mut bounds, leader, member, i64::MIN, difference);
+        tighten_bounds(&mut bounds, leader, member, i64::MIN, difference);
     }
     // A member that was removed and added again has a new id but the same clock.
     for (second, member) in roster.members.iter().enumerate() {
         for (first, other) in roster.members[..second].iter().enumerate() {
             if member.name.is_some() && other.name == member.name {
-                narrow(&mut bounds, first, second, 0, 0);
+                tighten_bounds(&mut bounds, first, second, 0, 0);
             }
         }
     }
@@ -269,7 +269,7 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
         let is_other_zone = zone != 0 && difference.abs_diff(zone) < TIME_ZONE_TOLERANCE;
         if is_other_zone && known.is_none_or(|known| known.min == i64::MIN || known.max == i64::MAX)
         {
-            narrow(&mut bounds, leader, member, zone - SECOND, zone + SECOND);
+            tighten_bounds(&mut bounds, leader, member, zone - SECOND, zone + SECOND);
         }
     }
     bounds

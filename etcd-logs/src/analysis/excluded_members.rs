@@ -95,7 +95,8 @@ fn find_removed_members(history: &History) -> Vec<Finding> {
     found
 }
 
-/// Returns a finding for each member's first process failure that did not end a leadership.
+/// Returns a finding for each member's first process failure that did not end a leadership. The
+/// finding lasts until a later process of that member stays up.
 fn find_failed_members(history: &History) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {

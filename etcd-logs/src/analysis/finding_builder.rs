@@ -27,7 +27,7 @@ impl Finding {
         }
     }
 
-    /// Sets the affected member.
+    /// Sets the affected member, and also adds it as the template value [`Placeholder::Member`].
     pub(super) fn with_member(mut self, member: impl Into<Option<usize>>) -> Self {
         let member = member.into();
         self.member = member;
@@ -38,6 +38,7 @@ impl Finding {
         Self { sure, ..self }
     }
 
+    /// Sets the member whose missing log would confirm or refute the finding.
     pub(super) fn with_missing_log(self, missing: Option<usize>) -> Self {
         Self { missing, ..self }
     }
@@ -65,12 +66,14 @@ impl Finding {
         self.with_value(placeholder, (count > 1).then_some(Value::Count(count)))
     }
 
+    /// Returns the processes of the affected member, or none if the finding has no member.
     fn member_processes<'h>(&self, history: &'h History) -> &'h [Process] {
         self.member.map_or(&[], |member| &history.processes[member])
     }
 
-    /// Quotes the first supporting line if its message explains the problem. Also adds the etcd
-    /// version, and how often the member exited with the same message.
+    /// Quotes the message of the first supporting line, if it gives the reason for an exit or a
+    /// rejected certificate. If the member's processes exited with that message, also adds the etcd
+    /// version and, for repeated exits, their number.
     pub(super) fn with_quote(self, history: &History) -> Self {
         let Some(quote) = self.lines.first().and_then(|line| history.quotes.get(line)) else {
             return self;

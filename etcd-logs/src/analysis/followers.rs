@@ -12,8 +12,8 @@ const SHUTDOWN_TIMEOUTS: i64 = 10;
 const ASSUMED_CLUSTER_SIZE: usize = 3;
 
 impl LeaderLoss<'_> {
-    /// Returns whether a voter lost its leader soon after the cause. A follower waits for up to two
-    /// election timeouts before it reacts.
+    /// Returns whether a voter started an election, granted a vote or logged a leader change soon
+    /// after the cause. A follower waits for up to two election timeouts before it reacts.
     fn loses_leader(&self, voter: usize, cause: &Finding) -> bool {
         let mut events =
             self.history
@@ -47,6 +47,9 @@ impl LeaderLoss<'_> {
 
     /// Returns whether the whole cluster had no leader between the cause and the next election.
     /// That is the case if the voters not shown to lack a leader are too few to form a majority.
+    ///
+    /// Always `true` for a harmless cause. Always `false` if the leader was stopped just before the
+    /// logs end, which may be part of a planned shutdown.
     pub(super) fn is_leaderless(&self, cause: &Finding) -> bool {
         if cause.kind.is_harmless() {
             return true;

@@ -9,7 +9,8 @@ use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::Time;
 
-/// Returns a finding for each gap, and sets the end of each leadership.
+/// Returns a finding for each period without a leader that the logs confirm. Also sets `until` and
+/// `ended` of each leadership.
 pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Vec<Finding> {
     let mut found = Vec::new();
     let first = leaderships.first();
@@ -77,8 +78,8 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
     found
 }
 
-/// Returns whether so many voters are shown to be down or leaderless that the rest cannot have
-/// elected a leader.
+/// Returns whether so many voters are down at `at`, or logged a start or the lack of a leader by
+/// then, that the rest cannot have elected a leader.
 fn is_majority_leaderless(history: &History, at: Time) -> bool {
     let voters = history.voters(at);
     let is_known = |voter: &&usize| {
@@ -93,6 +94,7 @@ fn is_majority_leaderless(history: &History, at: Time) -> bool {
 }
 
 /// Returns why there was no leader before the first one, or in the whole log if `first` is `None`.
+/// Returns `None` if the logs show no such gap, or if process failures explain it.
 fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Finding> {
     let until = first.map_or(history.end(), |leadership| leadership.from);
     let voters = history.voters(until);
@@ -170,6 +172,7 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
     Some(Finding::new(kind, from, vec![events.first()?.place]).with_certainty(Certainty::Likely))
 }
 
+/// Returns whether an event shows that its author has no leader.
 fn shows_no_leader(kind: &EventKind) -> bool {
     matches!(
         kind,
@@ -179,7 +182,7 @@ fn shows_no_leader(kind: &EventKind) -> bool {
     )
 }
 
-/// Returns the member that started the most elections, and how many it started.
+/// Returns the member that started the most elections, if any did, and how many it started.
 fn most_active_candidate(history: &History, from: Time, until: Time) -> (Option<usize>, u64) {
     let mut counts = vec![0_u64; history.members.len()];
     for event in history.events_between(from, until) {
@@ -201,7 +204,8 @@ struct Unreachable {
     peers: Vec<usize>,
 }
 
-/// Returns the unreachable voters if the rest are not a majority, or a cluster id mismatch.
+/// Returns evidence that no majority could form between the two times: either a cluster id
+/// mismatch, or so many unreachable voters that the rest are not a majority.
 fn find_unreachable_peers(
     history: &History,
     from: Time,

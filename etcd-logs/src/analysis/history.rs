@@ -50,7 +50,8 @@ struct Configuration {
 
 impl History {
     /// Resolves the author of each record, corrects clock skew, and sorts and deduplicates the
-    /// events.
+    /// events. Drops the election events of other clusters, and derives the timer settings and the
+    /// configurations. Leaves `leaderships` and `processes` empty.
     pub(super) fn new(collector: &Collector) -> Self {
         let mut roster = Roster::new(collector);
         let offsets = clock::estimate_offsets(collector, &roster);
@@ -109,9 +110,9 @@ impl History {
         history
     }
 
-    /// Attributes late-heartbeat lines in a mixed log to their sender. Such a line names only the
-    /// receiver, but the leader writes one per follower, so the sender is the only member not
-    /// named.
+    /// Attributes late-heartbeat lines in a mixed log to their sender, along with a slow sync
+    /// directly before them. Such a line names only the receiver, but the leader writes one per
+    /// follower, so the sender is the only member not named.
     fn attribute_late_heartbeats(&mut self) {
         let all = self.cluster_members();
         let is_late = |event: &Event| {
@@ -146,6 +147,7 @@ impl History {
         }
     }
 
+    /// Fills `configurations` with the non-empty voter lists that the cluster's members logged.
     fn collect_configurations(&mut self, roster: &Roster) {
         for event in &self.events {
             if let (EventKind::Voters(ids), Some(member)) = (&event.kind, event.member) {
@@ -181,12 +183,12 @@ impl History {
         5 * self.election_timeout + 2 * SECOND
     }
 
-    /// Returns the time of the first event.
+    /// Returns the time of the first event, or time 0 if there are no events.
     pub(super) fn start(&self) -> Time {
         self.events.first().map_or(Time(0), |event| event.at)
     }
 
-    /// Returns the time of the last event.
+    /// Returns the time of the last event, or time 0 if there are no events.
     pub(super) fn end(&self) -> Time {
         self.events.last().map_or(Time(0), |event| event.at)
     }
@@ -279,8 +281,9 @@ impl History {
     }
 }
 
-/// Returns whether pre-vote is enabled. It is assumed to be, unless a startup line says otherwise
-/// or a member becomes a candidate without a pre-vote.
+/// Returns whether pre-vote is enabled. It is if any line says so or shows a pre-candidate.
+/// Otherwise it is assumed to be, unless a startup line turns it off or a member becomes a
+/// candidate in logs without a leadership transfer.
 fn uses_pre_vote(timers: &[Timers], events: &[Event]) -> bool {
     let is_configured = |on| timers.iter().any(|timers| timers.pre_vote == Some(on));
     let has_role = |wanted| {

@@ -99,7 +99,8 @@ pub(super) fn find_leaderless(
     found
 }
 
-/// Returns the periods in which a running member knew no leader.
+/// Returns the periods in which a running member knew no leader. If a period begins with an
+/// election or a step-down, its start is moved back by one election timeout.
 fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<LeaderlessPeriod> {
     let mut all: Vec<LeaderlessPeriod> = Vec::new();
     let is_leaderless = |span: &Span| span.role.is_some() && span.leader.is_none();
@@ -153,7 +154,9 @@ fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<LeaderlessPeriod
     all
 }
 
-/// Builds the finding for a member's leaderless period. Returns `None` if no line supports it.
+/// Builds the finding for a member's leaderless period, which lasts until `end`. The cause is lost
+/// contact, or rejected certificates if the period never ends and a line shows them. Returns `None`
+/// if no line supports the finding.
 fn build_finding(
     history: &History,
     spans: &[Span],

@@ -21,7 +21,8 @@ struct TermState {
     stepped_down: Option<Time>,
 }
 
-/// Returns the leaderships sorted by term. Their ends are not set yet.
+/// Returns the leaderships sorted by term. `until` and `ended` have default values, which
+/// `find_gaps` replaces.
 pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
     let mut leaderships: BTreeMap<u64, Leadership> = BTreeMap::new();
     let mut states = vec![TermState::default(); history.members.len()];
@@ -87,8 +88,8 @@ pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
     leaderships.into_values().collect()
 }
 
-/// Records the leader of a term. The leader's own line takes precedence over the lines of other
-/// members, and otherwise the first line wins.
+/// Records the leader of a term, and returns the term's leadership. The leader's own line takes
+/// precedence over the lines of other members, and otherwise the first line wins.
 fn record_leader<'l>(
     leaderships: &'l mut BTreeMap<u64, Leadership>,
     event: &Event,

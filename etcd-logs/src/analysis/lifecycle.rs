@@ -40,7 +40,8 @@ pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
     processes
 }
 
-/// Updates a member's processes with its next event, starting a new process if necessary.
+/// Updates a member's processes with its next event, starting a new process if necessary. If the
+/// previous process logged no exit, a new one marks its exit as sudden.
 fn add_event(processes: &mut Vec<Process>, event: &Event) {
     let is_new = match event.kind {
         // A process can log its start twice.
@@ -126,7 +127,8 @@ fn processes_reported_by_peers(history: &History, member: usize) -> Vec<Process>
     processes
 }
 
-/// Uses the peers' connection errors to determine the exit of a process that did not log one.
+/// Marks a process that logged no exit as having exited suddenly, if a peer reports a broken or
+/// refused connection to it. That report then provides the exit's line and time.
 fn apply_peer_reports(history: &History, member: usize, process: &mut Process) {
     if process.logged_its_exit() {
         return;

@@ -22,10 +22,12 @@ pub(super) struct LeaderLoss<'s> {
     /// The first of `elections` whose candidate could still reach a majority. If the leader's log
     /// is missing, an isolated candidate's election is the fallback.
     pub first_election: Option<&'s Event>,
+    /// The members that logged that they follow this leader in its term.
     followers: Vec<usize>,
 }
 
 impl<'s> LeaderLoss<'s> {
+    /// Collects the followers of `leadership`, and the elections that they started before `next`.
     pub(super) fn new(
         history: &'s History,
         leadership: &'s Leadership,
@@ -139,13 +141,14 @@ impl<'s> LeaderLoss<'s> {
     }
 
     /// Returns the event in which the leader stepped down because it lost contact with a quorum.
-    pub(super) fn step_down(&self) -> Option<&'s Event> {
+    pub(super) fn step_down_event(&self) -> Option<&'s Event> {
         self.leader_process_events()
             .find(|event| event.kind == EventKind::SteppedDown)
     }
 
-    /// Returns whether a member had lost contact with a majority when it started its first
-    /// election, or else when the leader was lost.
+    /// Returns whether a member of a cluster with at least three voters had lost contact with a
+    /// majority. Looks at the time of the member's own first election, or else at the time when the
+    /// leader was lost.
     pub(super) fn is_isolated(&self, member: usize) -> bool {
         let own = self
             .elections

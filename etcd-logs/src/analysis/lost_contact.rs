@@ -44,7 +44,8 @@ impl LeaderLoss<'_> {
         events.take_while(|event| event.kind.elected_term() <= Some(self.leadership.term))
     }
 
-    /// Checks whether the leader logged a late heartbeat or slow sync of about an election timeout.
+    /// Checks whether the leader logged a late heartbeat or slow sync of at least about an election
+    /// timeout when it was lost. The finding is a slow disk or a paused process.
     pub(super) fn check_stall(&self) -> Option<Finding> {
         let threshold = self.history.min_election_delay();
         let mut leader_events = self.leader_events(self.leadership.from, self.until);
@@ -76,7 +77,10 @@ impl LeaderLoss<'_> {
         let (from, event) = slow_sync.or(stalls.first())?;
         // A process that keeps logging is not paused, so only its writes and heartbeats are
         // blocked.
-        let (kind, sure) = match (slow_sync.is_some(), self.logs_between(*from, event.at)) {
+        let (kind, sure) = match (
+            slow_sync.is_some(),
+            self.leader_logged_between(*from, event.at),
+        ) {
             (true, _) => (FindingKind::SlowDisk, Certainty::Proved),
             (false, true) => (FindingKind::SlowDisk, Certainty::Likely),
             (false, false) => (FindingKind::StoodStill, Certainty::Proved),
@@ -96,8 +100,9 @@ impl LeaderLoss<'_> {
         )
     }
 
-    /// Returns whether the leader logged anything between two times, ignoring a margin at each end.
-    fn logs_between(&self, from: Time, until: Time) -> bool {
+    /// Returns whether the leader logged anything between two times, ignoring the first and last
+    /// tenth of that period.
+    fn leader_logged_between(&self, from: Time, until: Time) -> bool {
         let margin = until.since(from) / 10;
         let mut events = self.leader_events(from.plus(margin), until.plus(-margin));
         events.next().is_some()
@@ -120,7 +125,7 @@ impl LeaderLoss<'_> {
             return self.check_disruptive_member_without_leader_log();
         };
         if self
-            .step_down()
+            .step_down_event()
             .is_some_and(|event| event.at < higher_term.at)
         {
             return None;
@@ -198,6 +203,9 @@ impl LeaderLoss<'_> {
 
     /// Checks whether the streams to or from the leader went silent, or the leader stepped down
     /// because it could not reach a quorum.
+    ///
+    /// The finding blames the network only if the leader's log shows that it kept running. It
+    /// blames the disk instead if no stream went silent and a slow sync preceded the step-down.
     pub(super) fn check_network(&self) -> Option<Finding> {
         let end = self.until.plus(2 * READ_TIMEOUT);
         let stepped_down = self
@@ -343,7 +351,9 @@ impl LeaderLoss<'_> {
         let from = first_election.at.plus(-self.history.election_timeout);
         let missed_step_down =
             reaction.at.since(first_election.at) >= 2 * self.history.election_timeout;
-        if kind == FindingKind::StoodStill && self.logs_between(first_election.at, reaction.at) {
+        if kind == FindingKind::StoodStill
+            && self.leader_logged_between(first_election.at, reaction.at)
+        {
             return None;
         }
         let sure = Certainty::proved_if(kind == FindingKind::StoodStill && missed_step_down);

@@ -47,12 +47,12 @@ impl Analysis {
     /// Returns whether a member wrote a line at or after `since`, and nothing suggests that its
     /// latest process has exited or is excluded from the cluster.
     fn is_running_at_end(&self, member: usize, since: Time) -> bool {
-        let leader_events = || {
+        let member_events = || {
             self.events
                 .iter()
                 .filter(|event| event.member == Some(member))
         };
-        let last_start = leader_events().rfind(|event| {
+        let last_start = member_events().rfind(|event| {
             matches!(
                 event.kind,
                 EventKind::ProcessStarted | EventKind::RaftStarted { .. }
@@ -73,7 +73,7 @@ impl Analysis {
         let went_down = spans.any(|span| span.role.is_none() && is_after_start(span.from));
         let mut gaps = self.gaps.iter().filter(|gap| gap.member == Some(member));
         let has_open_gap = gaps.any(|gap| gap.until.is_none());
-        leader_events().any(|event| event.at >= since)
+        member_events().any(|event| event.at >= since)
             && !logged_exit
             && !went_down
             && !has_open_gap

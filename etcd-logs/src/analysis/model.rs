@@ -173,7 +173,8 @@ impl Analysis {
         format!("{}:{}", self.short_file_name(location.file), location.line)
     }
 
-    /// Returns the shortest suffix of a file's path that is unique among the files.
+    /// Returns the shortest suffix of a file's path that is unique among the files. Falls back to
+    /// the whole path, or to `-` if there is no such file.
     fn short_file_name(&self, file: u32) -> &str {
         let Some(path) = self.files.get(file as usize) else {
             return "-";

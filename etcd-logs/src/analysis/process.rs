@@ -71,6 +71,7 @@ impl Process {
         !matches!(self.exit, Exit::None | Exit::Sudden)
     }
 
+    /// Returns whether the process was running at `at`. Without a known exit, it never stops.
     pub(super) fn is_running(&self, at: Time) -> bool {
         let has_started = self.from.is_none_or(|from| from <= at);
         has_started && (at <= self.until || self.exit == Exit::None)

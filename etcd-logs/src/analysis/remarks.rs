@@ -17,7 +17,8 @@ const MAX_CLOCK_SKEW: i64 = 100 * MS;
 const NEARBY_LINES: u32 = 8;
 
 /// Returns the findings about snapshots, quota, slow operations, certificates, crashed followers
-/// and clock skew, except those that `known` already explains.
+/// and clock skew. Omits the late heartbeats, slow syncs, certificate errors and crashes that
+/// `known` already explains.
 pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
 
@@ -97,7 +98,8 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
     found
 }
 
-/// Returns a finding for each process that died silently and that no known finding cites.
+/// Returns a finding for each process that died silently and that no known finding cites. Skips
+/// members without a log, and processes that appear only in the first second of their log.
 fn find_crashes(history: &History, known: &[Finding]) -> Vec<Finding> {
     let mut crashes = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
@@ -122,7 +124,7 @@ fn find_crashes(history: &History, known: &[Finding]) -> Vec<Finding> {
     crashes
 }
 
-/// Classifies a leader's silence that no known finding explains.
+/// Returns the kind of finding for a leader that sent no heartbeat between the two times.
 fn classify_late_heartbeat(history: &History, from: Time, until: Time) -> FindingKind {
     let timeout = history.election_timeout;
     let has_election = || {

@@ -91,8 +91,9 @@ impl Roster {
         }
     }
 
-    /// Returns whether a record concerns an election in a different cluster. A member that lost its
-    /// data can bootstrap a new cluster and keep its id.
+    /// Returns whether a record is an election or configuration event that a member of the main
+    /// cluster wrote while it belonged to a different cluster. A member that lost its data can
+    /// bootstrap a new cluster and keep its id.
     pub(super) fn is_from_other_cluster(&self, collector: &Collector, record: &Record) -> bool {
         let is_election_event = matches!(
             record.kind,
@@ -128,7 +129,8 @@ impl Roster {
     }
 }
 
-/// Adds the members whose process fails before it logs an id. They get synthetic ids from 0 up.
+/// Adds the members whose process fails before it logs an id to `members` and `names`. They get
+/// synthetic ids from 0 up.
 fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, names: &mut Names) {
     for record in &collector.records {
         let (EventKind::ProcessFailed(_), Author::Block { source, block }) =
@@ -172,7 +174,8 @@ fn main_cluster(collector: &Collector) -> Option<u64> {
     clusters.rev().max_by_key(|cluster| size(*cluster))
 }
 
-/// Counts the lines of each member id. Skips ids that lost their first digits in a truncated line.
+/// Counts the records of each member id, using 1 for an id that only identifies a block. Skips id
+/// 0, and ids that lost their first digits in a truncated line.
 fn count_lines_by_id(collector: &Collector) -> BTreeMap<u64, u64> {
     let mut lines = BTreeMap::new();
     for record in &collector.records {

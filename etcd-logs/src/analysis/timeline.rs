@@ -65,7 +65,8 @@ fn push_span(member_spans: &mut Vec<Span>, next: Span) {
     member_spans.push(next);
 }
 
-/// Inserts a span without a role, starting when a process exited.
+/// Ends the span that was current at `at`, when a process exited, and gives the rest of its time to
+/// a new span without a role. Does nothing if no span had started by then.
 fn insert_downtime(member_spans: &mut Vec<Span>, at: Time) {
     let Some(index) = member_spans.iter().rposition(|span| span.from <= at) else {
         return;

@@ -1,7 +1,7 @@
 //! Reads the envelope fields of a log line that is a JSON object.
 use super::context::Context;
 use crate::json::Value;
-use crate::time::{Timestamp, field_timestamp};
+use crate::time::{Timestamp, parse_timestamp_field};
 
 /// The fields of a JSON log line that describe its envelope.
 #[derive(Default)]
@@ -29,7 +29,9 @@ impl<'a> Header<'a> {
                 self.fatal = matches!(value.raw(), b"fatal" | b"panic" | b"dpanic");
             }
             b"ts" | b"time" | b"timestamp" | b"@timestamp" | b"__REALTIME_TIMESTAMP" => {
-                self.timestamp = self.timestamp.or_else(|| field_timestamp(value.raw()));
+                self.timestamp = self
+                    .timestamp
+                    .or_else(|| parse_timestamp_field(value.raw()));
             }
             b"msg" if is_text => self.message = Some(value),
             b"log" | b"MESSAGE" | b"message" | b"line" | b"_raw" | b"body" | b"textPayload"

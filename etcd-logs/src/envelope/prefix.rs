@@ -51,13 +51,15 @@ impl<'a> Prefix<'a> {
         }
     }
 
+    /// Skips a timestamp of `length` bytes, and treats the next word as the first one after it.
     pub(super) fn skip_timestamp(&mut self, length: usize) {
         self.rest = &self.rest[length..];
         self.after_timestamp = true;
         self.previous_word = b"";
     }
 
-    /// Skips capnslog's level and package, such as `I | raft: `. Returns whether they were present.
+    /// Skips capnslog's level and package, such as `I | raft: `, and returns whether they were
+    /// present. If so, attributes the line to etcd, and sets `context.fatal` for level `C`.
     pub(super) fn skip_capnslog_header(&mut self, context: &mut Context) -> bool {
         let [level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..] = self.rest else {
             return false;
@@ -74,8 +76,9 @@ impl<'a> Prefix<'a> {
         true
     }
 
-    /// Skips the opening of a timestamp or a quoted message, such as `msg="`. Returns whether one
-    /// was present.
+    /// Skips the opening of a timestamp or a quoted message, such as `msg="`, and returns whether
+    /// one was present. A quoted message sets `is_quoted`, and the `raft` before a date sets
+    /// `is_etcd`.
     pub(super) fn skip_opening(&mut self) -> bool {
         let openings = [b"time=\"".as_slice(), b"msg=\"", b"[\"", b"raft2", b"[2"];
         let Some(opening) = openings
@@ -107,7 +110,8 @@ impl<'a> Prefix<'a> {
         (self.rest, Fields::None)
     }
 
-    /// Consumes one word. If a JSON object begins inside the word, returns the line from there on.
+    /// Consumes one word or a file name that grep added, and records what it reveals in `self` and
+    /// `context`. If a JSON object begins inside the word, returns the line from there on instead.
     pub(super) fn read_word(&mut self, context: &mut Context) -> Option<&'a [u8]> {
         let end = memchr::memchr2(b' ', b'\t', self.rest).unwrap_or(self.rest.len());
         let word = &self.rest[..end];
@@ -136,7 +140,8 @@ impl<'a> Prefix<'a> {
         None
     }
 
-    /// Classifies a prefix word as a log level, a stream name or a program name.
+    /// Records a prefix word as a log level, a stream name or a program name, and ignores any other
+    /// word. The levels `panic` and `fatal` set `context.fatal`.
     fn interpret_word(&mut self, word: &[u8], context: &mut Context) {
         let plain = word.trim_ascii_end();
         let plain = plain.strip_prefix(b"[").unwrap_or(plain);
@@ -161,7 +166,9 @@ impl<'a> Prefix<'a> {
         }
     }
 
-    /// Interprets the program name in a syslog or journald prefix, such as `host etcd[15030]:`.
+    /// Records which program wrote a line with a syslog or journald prefix, such as
+    /// `host etcd[15030]:`, and adds the host to the stream hash. Only the first name after a host
+    /// counts, and a Go source location is not a name.
     fn interpret_program_name(&mut self, name: &[u8], context: &mut Context) {
         const ETCD_HOSTING_PROGRAMS: [&[u8]; 10] = [
             b"etcd",

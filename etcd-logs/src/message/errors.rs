@@ -10,7 +10,7 @@ const MAX_BRACED_BYTES: usize = 40;
 const MAX_QUOTE_CHARS: usize = 240;
 
 /// Returns the text to quote for a message: the message followed by its error. For a certificate
-/// error, returns only the reason for the rejection.
+/// error, returns only the reason for the rejection. Long text is shortened with `…`.
 pub(crate) fn extract_quote(message: &Message) -> String {
     let error = message.fields.text("error").unwrap_or_default();
     let text = match message.fields {
@@ -72,6 +72,7 @@ pub(super) fn contains(text: &[u8], phrase: &str) -> bool {
     memmem::find(text, phrase.as_bytes()).is_some()
 }
 
+/// Classifies the text of a connection error by the first listed phrase that it contains.
 pub(super) fn classify_connection_error(error: &[u8]) -> ConnectionError {
     const PHRASES: [(&str, ConnectionError); 14] = [
         ("context canceled", ConnectionError::ShuttingDown),

@@ -255,7 +255,7 @@ stepped down to follower since quorum is not active => SteppedDown
 ";
 
     #[test]
-    fn reads_the_lines_of_all_versions() {
+    fn parses_messages_in_current_and_old_wording() {
         for line in LINES.trim().lines() {
             let (text, expected) = line
                 .split_once(" => ")

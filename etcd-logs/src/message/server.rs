@@ -12,6 +12,7 @@ const SLOW_REQUEST: i64 = 1_000_000;
 
 const STREAM_LOST: &[u8] = b"lost TCP streaming connection with remote peer";
 
+/// Parses a server message with structured fields. Returns `None` if it is not recognized.
 pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;
     match message.text {
@@ -168,7 +169,8 @@ fn parse_local_event(message: &Message) -> Option<EventKind> {
     })
 }
 
-/// Parses the messages that have a fixed prefix and a variable rest.
+/// Parses the messages that have a fixed prefix and a variable rest: late heartbeats, log
+/// conflicts, slow requests and panics about lost entries.
 fn parse_by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let (text, fields) = (message.text, message.fields);
     if text.starts_with(b"leader failed to send out heartbeat on time") {

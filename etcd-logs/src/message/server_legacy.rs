@@ -8,6 +8,7 @@ use crate::time::parse_go_duration;
 use memchr::memmem;
 use std::borrow::Cow;
 
+/// Parses a server message that is a plain sentence. Returns `None` if it is not recognized.
 pub(super) fn parse<'a>(text: &'a [u8]) -> Option<Parsed<'a>> {
     let line = Scanner(text);
     let parsers = [
@@ -30,7 +31,8 @@ fn parse_transfer_failure<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
 }
 
 /// Parses the settings logged at startup: `name = m1`, `initial cluster =
-/// m1=http://10.0.0.1:2380`, `heartbeat = 100ms` and `election = 1000ms`.
+/// m1=http://10.0.0.1:2380`, `heartbeat = 100ms` and `election = 1000ms`. The name line counts as
+/// the start of a process.
 fn parse_settings<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     let timers = |heartbeat, election| {
         Parsed::Timers(Timers {

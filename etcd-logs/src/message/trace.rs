@@ -10,6 +10,8 @@ fn parse_number(value: Value) -> Option<u64> {
     Scanner(value.raw()).final_number()
 }
 
+/// Parses the `event` object of a trace line. A step that does not concern startup, elections or
+/// membership is irrelevant. Returns `None` if a required field is missing or invalid.
 pub(super) fn parse(event: &[u8]) -> Option<Parsed<'static>> {
     let (mut name, mut node, mut index) = (&b""[..], None, 0);
     let (mut state, mut message, mut properties) = (&b""[..], &b""[..], &b""[..]);
@@ -50,7 +52,8 @@ fn parse_voters(properties: &[u8]) -> Option<EventKind> {
     voters.map(EventKind::Voters)
 }
 
-/// Parses a vote request or response. `index` is the last index of the node's own log.
+/// Parses a vote request or response. `index` is the last index of the node's own log. The response
+/// that a node sends to itself shows only that it is alive.
 fn parse_vote(name: &[u8], message: &[u8], index: u64) -> Option<EventKind> {
     let field = |key| parse_number(find(message, key)?);
     let (from, to, term) = (field("from")?, field("to")?, field("term")?);

@@ -1,7 +1,7 @@
 //! Converts exports from log databases (Kibana, Loki, Grafana, Splunk, Google Cloud) to JSON lines,
 //! oldest first.
 use crate::json::{Pairs, Value, elements};
-use crate::time::{Time, field_timestamp};
+use crate::time::{Time, parse_timestamp_field};
 use csv_core::{ReadFieldResult, ReaderBuilder};
 
 /// The names of fields that hold the log line itself.
@@ -108,7 +108,8 @@ impl Lines {
         parts.iter().try_for_each(append)
     }
 
-    /// Appends `text` to the current line, escaped for use in a JSON string.
+    /// Appends `text` to the current line, escaped for use in a JSON string. Control characters
+    /// other than a line feed become spaces.
     fn append_escaped(&mut self, text: &[u8]) -> Result<(), TooLarge> {
         for run in text.split_inclusive(|byte| matches!(byte, b'"' | b'\\' | 0..0x20)) {
             match run {
@@ -136,12 +137,16 @@ impl Lines {
         &self.text[start as usize..self.ends[index] as usize]
     }
 
-    /// Passes the text to `emit`, reversing the lines if the export lists the newest one first.
+    /// Passes the text to `emit`, reversing the lines if the export lists the newest one first. An
+    /// export without lines yields one empty line.
     pub(super) fn emit_oldest_first(&self, mut emit: impl FnMut(&[u8])) {
         let Some(last) = self.ends.len().checked_sub(1) else {
             return emit(b"\n");
         };
-        match (timestamp(self.line(0)), timestamp(self.line(last))) {
+        match (
+            first_timestamp(self.line(0)),
+            first_timestamp(self.line(last)),
+        ) {
             (Some(first_time), Some(last_time)) if first_time > last_time => {
                 (0..=last).rev().for_each(|index| emit(self.line(index)));
             }
@@ -151,9 +156,9 @@ impl Lines {
 }
 
 /// Returns the first timestamp among the values of a JSON object.
-fn timestamp(object: &[u8]) -> Option<Time> {
+fn first_timestamp(object: &[u8]) -> Option<Time> {
     let mut values = Pairs::new(object).map(|(_, value)| value.raw());
-    Some(values.find_map(field_timestamp)?.at)
+    Some(values.find_map(parse_timestamp_field)?.at)
 }
 
 fn without_byte_order_mark(text: &[u8]) -> &[u8] {
