@@ -11,6 +11,7 @@ pub(crate) mod measured;
 pub(crate) mod memo;
 pub(crate) mod menu;
 pub(crate) mod messages;
+pub(crate) mod narration;
 pub(crate) mod network;
 pub(crate) mod node;
 pub(crate) mod notices;
@@ -27,7 +28,6 @@ pub(crate) mod segmented_control;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shortcuts;
-pub(crate) mod story;
 pub(crate) mod trace;
 
 pub(crate) mod badge;
@@ -37,8 +37,8 @@ pub(crate) mod lesson;
 pub(crate) mod library;
 pub(crate) mod logs;
 pub(crate) mod message_layer;
+pub(crate) mod network_diagram;
 pub(crate) mod px;
-pub(crate) mod ring;
 pub(crate) mod timeline_pane;
 
 #[cfg(test)]

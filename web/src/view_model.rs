@@ -13,21 +13,21 @@ pub(crate) mod library;
 pub(crate) mod logs;
 pub(crate) mod menu;
 pub(crate) mod message;
+pub(crate) mod narration;
 pub(crate) mod network;
+pub(crate) mod network_diagram;
 pub(crate) mod node;
 pub(crate) mod notices;
 pub(crate) mod playback_controls;
 pub(crate) mod progress;
 pub(crate) mod quorum;
 pub(crate) mod requests;
-pub(crate) mod ring;
 pub(crate) mod script;
 pub(crate) mod sections;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod source;
 pub(crate) mod speaker;
-pub(crate) mod story;
 pub(crate) mod style;
 pub(crate) mod text;
 pub(crate) mod timeline_pane;
@@ -36,4 +36,7 @@ pub(crate) mod trace;
 #[cfg(test)]
 pub(crate) mod fixture;
 
-pub(crate) use ::story::{narration, rich_text};
+pub(crate) use ::story::rich_text;
+/// The former name of [`narration`], which `store/tests.rs` still uses.
+#[cfg(test)]
+pub(crate) use narration as story;

@@ -13,7 +13,8 @@ use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::segmented_control::segmented_control;
 use crate::components::{
-    client, header, legend, logs, node, notices, playback_controls, ring, story, timeline_pane,
+    client, header, legend, logs, narration, network_diagram, node, notices, playback_controls,
+    timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
 use crate::i18n::{Locale, args, keys};
@@ -25,10 +26,10 @@ use crate::store::view::Section;
 use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
+use crate::view_model::narration::{NarrationVm, welcome};
 use crate::view_model::playback_controls::ControlOptions;
 use crate::view_model::rich_text::plain;
 use crate::view_model::script;
-use crate::view_model::story::{StoryVm, welcome};
 use crate::view_model::{self, timeline_pane::tracks};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,7 +44,7 @@ const MAX_FULL_SIZE_LANES: usize = 5;
 struct Layout<'a> {
     store: &'a Store,
     logs: Rc<LogsVm>,
-    story: Rc<StoryVm>,
+    narration: Rc<NarrationVm>,
     card: Option<Rc<CardVm>>,
     dispatch: &'a Callback<Action>,
     dropped: &'a Callback<Dropped>,
@@ -61,7 +62,7 @@ pub(crate) fn render(
     let layout = Layout {
         store,
         logs: Rc::new(view_model::logs::logs(store, store.view.sizes.logs)),
-        story: Rc::new(view_model::story::story(store)),
+        narration: Rc::new(view_model::narration::narration(store)),
         card: lesson::card(store).map(Rc::new),
         dispatch,
         dropped: &dropped,
@@ -99,11 +100,11 @@ fn drop_handlers(dropped: &Callback<Dropped>) -> (Callback<DragEvent>, Callback<
 impl Layout<'_> {
     /// Wraps a view model in component properties.
     fn props<T: PartialEq>(&self, vm: T) -> Props<T> {
-        self.shared(&Rc::new(vm))
+        self.shared_props(&Rc::new(vm))
     }
 
     /// Wraps a shared view model in component properties.
-    fn shared<T: PartialEq>(&self, vm: &Rc<T>) -> Props<T> {
+    fn shared_props<T: PartialEq>(&self, vm: &Rc<T>) -> Props<T> {
         Props {
             vm: vm.clone(),
             locale: self.locale,
@@ -111,6 +112,7 @@ impl Layout<'_> {
         }
     }
 
+    /// Returns whether `pane` is enabled. An embed can switch panes off.
     fn shows(&self, pane: Pane) -> bool {
         self.store.view.embed.shows(pane)
     }
@@ -136,7 +138,7 @@ impl Layout<'_> {
 
     /// Returns the text of the app's only ARIA live region.
     fn live_region_text(&self) -> String {
-        let headline = plain(&self.story.headline);
+        let headline = plain(&self.narration.headline);
         match &self.card {
             Some(card) => lesson::announcement(self.store, card, headline),
             None => headline,
@@ -170,9 +172,9 @@ impl Layout<'_> {
                 { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
                 { self.logs() }
                 if let Some(card) = self.card.as_ref().filter(|_| self.store.study.lesson.is_some()) {
-                    <LessonCard ..self.shared(card) />
+                    <LessonCard ..self.shared_props(card) />
                 } else {
-                    { story::caption(&self.story, script::caption(self.store), None, self.dispatch) }
+                    { narration::caption(&self.narration, script::caption(self.store), None, self.dispatch) }
                 }
                 <footer class="time">{ self.timeline() }</footer>
             </>
@@ -197,17 +199,17 @@ impl Layout<'_> {
                 { self.notices() }
                 { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
                 <div class="bench">
-                    if let Some(ring) = self.ring() { <section class="network-pane" aria-label={self.store.text(keys::APP_NETWORK)}>{ ring }</section> }
+                    if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={self.store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
                     if self.shows(Pane::Logs) { { self.logs() } }
                     if let Some(card) = &self.card {
-                        <LessonCard ..self.shared(card) />
+                        <LessonCard ..self.shared_props(card) />
                     }
                     if self.shows(Pane::Progress) && !self.store.view.embed.panes.is_empty() {
                         <div class="beliefs scrolls" tabindex="0">{ for self.section_content(Section::Quorum) }{ for self.section_content(Section::Progress) }</div>
                     }
                 </div>
                 if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
-                    { story::caption(&self.story, None, propose, self.dispatch) }
+                    { narration::caption(&self.narration, None, propose, self.dispatch) }
                 }
                 if controls != Controls::None || self.shows(Pane::Time) {
                     <footer class="time">
@@ -226,11 +228,12 @@ impl Layout<'_> {
     }
 
     /// Renders the network diagram, if it is visible.
-    fn ring(&self) -> Option<Html> {
+    fn network_diagram(&self) -> Option<Html> {
         let (is_shown, size) = (self.store.shows_network(), self.store.view.sizes.ring);
-        let vm = is_shown.then(|| view_model::ring::ring(self.store, size))?;
+        let vm =
+            is_shown.then(|| view_model::network_diagram::network_diagram(self.store, size))?;
         Some(html! {
-            <Measured pane={MeasuredPane::Ring} class="ring-pane" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), ring::ring) }</Measured>
+            <Measured pane={MeasuredPane::Ring} class="ring-pane" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), network_diagram::network_diagram) }</Measured>
         })
     }
 
@@ -241,7 +244,7 @@ impl Layout<'_> {
 
     /// Renders the logs with the toolbar above them and the legend below.
     fn logs_section(&self) -> Html {
-        let in_lesson = self.card.is_some() && !self.is_task();
+        let in_lesson = self.card.is_some() && !self.is_on_goal_card();
         let view_choices = menu::view_choices(self.store);
         let small = self.store.view.is_small();
         let first = self.store.is_first_visit();
@@ -270,15 +273,17 @@ impl Layout<'_> {
     }
 
     /// Returns whether the current lesson card is the task.
-    fn is_task(&self) -> bool {
+    fn is_on_goal_card(&self) -> bool {
         let lesson = self.store.study.lesson.as_ref();
         lesson.is_some_and(|lesson| lesson.is_on_goal_card())
     }
 
+    /// Renders the logs pane. If the page has no node toolbar, the actions for the selected node or
+    /// message float above the logs.
     fn logs(&self) -> Html {
         html! {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
-                { memo(self.shared(&self.logs), logs::pane) }
+                { memo(self.shared_props(&self.logs), logs::pane) }
                 if !self.store.has_node_toolbar() && self.store.accepts_input() && view_model::node::node(self.store).title.is_some() {
                     <div class="floating-actions">{ self.node() }</div>
                 }
@@ -292,24 +297,24 @@ impl Layout<'_> {
             (Some(panel), _) => {
                 html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div> }
             }
-            (None, Some(card)) => html! { <LessonCard ..self.shared(card) /> },
-            (None, None) => self.story(),
+            (None, Some(card)) => html! { <LessonCard ..self.shared_props(card) /> },
+            (None, None) => self.narration(),
         };
         html! { <div class="column">{ self.notices() }{ inner }</div> }
     }
 
     /// Renders the narration and its sections, or the welcome text on a first visit.
-    fn story(&self) -> Html {
+    fn narration(&self) -> Html {
         if let Some(vm) = welcome(self.store) {
-            return story::welcome(&self.props(vm));
+            return narration::welcome(&self.props(vm));
         }
         html! {
             <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
-                { memo(self.shared(&self.story), story::story) }
+                { memo(self.shared_props(&self.narration), narration::narration) }
                 { self.output() }
                 if self.store.view.is_small() { { self.node() } }
                 <div class="collapsibles">
-                    { for view_model::network::fault_summary(self.store).iter().map(|faults| story::faults(faults, self.locale, self.dispatch)) }
+                    { for view_model::network::fault_summary(self.store).iter().map(|faults| narration::faults(faults, self.locale, self.dispatch)) }
                     { for self.sections() }
                 </div>
             </div>
@@ -331,7 +336,7 @@ impl Layout<'_> {
         let options = ControlOptions {
             shows_clock,
             step_is_primary: shows_clock
-                && self.story.suggests_step
+                && self.narration.suggests_step
                 && welcome(self.store).is_none(),
         };
         let vm = view_model::playback_controls::playback_controls(self.store, options);
@@ -352,7 +357,7 @@ impl Layout<'_> {
         }
     }
 
-    fn is_deep(&self) -> bool {
+    fn is_etcd_view(&self) -> bool {
         self.store.depth() == Depth::Etcd
     }
 }

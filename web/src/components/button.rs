@@ -40,6 +40,7 @@ impl Button {
         }
     }
 
+    /// Sets whether this is the primary button.
     pub(crate) fn primary(self, is_primary: bool) -> Self {
         Button { is_primary, ..self }
     }

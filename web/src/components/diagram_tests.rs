@@ -5,7 +5,7 @@ use crate::store::sizes::Size;
 use crate::view_model::fixture::{
     cluster_with_proposal, diagram_context, elected_cluster, figure_7,
 };
-use crate::view_model::{logs, ring, timeline_pane};
+use crate::view_model::{logs, network_diagram, timeline_pane};
 use script::{self, OpenOptions};
 use std::path::Path;
 use timeline::{Stop, Timeline};
@@ -16,8 +16,8 @@ async fn logs_markup(run: &Timeline) -> String {
 }
 
 async fn diagrams_markup(run: &Timeline) -> String {
-    let vm = ring::from_context(&diagram_context(run), Size::new(266.0, 250.0));
-    let ring = markup(vm, super::ring::ring).await;
+    let vm = network_diagram::from_context(&diagram_context(run), Size::new(266.0, 250.0));
+    let network_diagram = markup(vm, super::network_diagram::network_diagram).await;
     let vm = timeline_pane::from_timeline(
         run,
         (900, 92),
@@ -25,7 +25,7 @@ async fn diagrams_markup(run: &Timeline) -> String {
         timeline_pane::TimelineOptions::default(),
     );
     let timeline = markup(vm, super::timeline_pane::pane).await;
-    format!("{}{ring}{timeline}", logs_markup(run).await)
+    format!("{}{network_diagram}{timeline}", logs_markup(run).await)
 }
 
 fn count(text: &str, part: &str) -> usize {

@@ -23,7 +23,7 @@ pub(crate) fn focus_page(element: &HtmlElement) {
 
 /// Focuses `heading` when `shown` changes, or when the focused control disappears. A screen reader
 /// then continues from the heading, and keyboard shortcuts keep working. Focus outside the app is
-/// left alone.
+/// left alone, and the first rendering takes the focus only if it is already inside the app.
 #[hook]
 pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, shown: T) {
     // Check this now, before the rendering replaces the old content.

@@ -5,7 +5,7 @@ use super::node::fields;
 use super::props::Props;
 use crate::action::{Action, View};
 use crate::i18n::{Key, Locale, args, keys};
-use crate::view_model::node::{DiskVm, HostVm, RecordVm, RowVm, StageProgress, StageVm};
+use crate::view_model::node::{DiskVm, HostVm, RecordVm, StageProgress, StageVm, ThreadRowVm};
 use yew::prelude::*;
 
 /// Renders the internals of a node.
@@ -13,8 +13,8 @@ pub(crate) fn host(props: &Props<HostVm>) -> Html {
     let (vm, locale, dispatch) = (&*props.vm, props.locale, &props.dispatch);
     html! {
         <div class="inside" data-name="inside">
-            { for vm.stages.iter().map(|row| stages(row, dispatch)) }
-            if vm.accepts_input && !vm.stages.is_empty() {
+            { for vm.threads.iter().map(|row| thread_row(row, dispatch)) }
+            if vm.accepts_input && !vm.threads.is_empty() {
                 { crash_mode_switch(vm.crash_mode, locale, dispatch) }
             }
             { message_queue(keys::NODE_OUTBOX, &vm.outbox, locale) }
@@ -34,8 +34,8 @@ pub(crate) fn host(props: &Props<HostVm>) -> Html {
     }
 }
 
-/// Renders the checkbox that switches a click on a stage between running to it and crashing after
-/// it.
+/// Renders the checkbox for crash mode. While it is checked, clicking a stage makes the node crash
+/// after that stage. Otherwise the click runs the simulation up to that stage.
 fn crash_mode_switch(crash: bool, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let onchange = dispatch.reform(move |_: Event| Action::View(View::SetCrashMode { on: !crash }));
     html! {
@@ -43,7 +43,9 @@ fn crash_mode_switch(crash: bool, locale: Locale, dispatch: &Callback<Action>) -
     }
 }
 
-fn stages(row: &RowVm, dispatch: &Callback<Action>) -> Html {
+/// Renders one thread of the host: its name and its queued work, followed by its stages. The main
+/// loop has only the stages.
+fn thread_row(row: &ThreadRowVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <>
             if !row.title.is_empty() {
@@ -54,6 +56,8 @@ fn stages(row: &RowVm, dispatch: &Callback<Action>) -> Html {
     }
 }
 
+/// Renders one stage, as a button if it can be clicked. A cross shows that the node will crash
+/// after it.
 fn stage(stage: &StageVm, dispatch: &Callback<Action>) -> Html {
     let (class, current) = match stage.progress {
         StageProgress::Unused => ("stage is-unused", None),

@@ -99,6 +99,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
     }
 }
 
+/// Draws a sample log entry. `class` is the CSS class of its durability.
 fn cell(class: &'static str) -> Html {
     let fill = (class == "cell--unstable").then(|| hatch_fill(0));
     html! { <g class={classes!("cell", class)}><rect class="cell__box" x="1" y="1" width="22" height="14" rx="4" {fill} /></g> }

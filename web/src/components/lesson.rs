@@ -212,6 +212,7 @@ fn blocks_kept_after_answer(body: &[Block]) -> Vec<Block> {
     blocks.map(|(_, block)| block.clone()).collect()
 }
 
+/// Renders the paragraphs, code blocks and lists of a lesson text.
 fn blocks(list: &[Block]) -> Html {
     let block = |block: &Block| match block {
         Block::Paragraph(spans) => html! { <p>{ for spans.iter().map(inline) }</p> },

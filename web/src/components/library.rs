@@ -6,7 +6,7 @@ use super::props::Props;
 use crate::action::{Action, Export, Panel, Run, Study, View};
 use crate::effects::dropped::DroppedFile;
 use crate::i18n::{Key, keys};
-use crate::view_model::library::thumbnail::RowVm;
+use crate::view_model::library::thumbnail::ThumbnailRowVm;
 use crate::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
 use crate::view_model::style::{RoleStyle, hue_class};
 use yew::prelude::*;
@@ -67,6 +67,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
     with_focus("library", focus_target, panel)
 }
 
+/// Renders a learning path with a button for each of its steps.
 fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
     let step = |(at, item): (usize, &ItemVm)| {
         let open = Study::OpenPath {
@@ -104,9 +105,9 @@ const THUMBNAIL_ENTRY_WIDTH: usize = 17;
 const THUMBNAIL_NODE_WIDTH: usize = 18;
 
 /// Renders a thumbnail with a disc for each node and a rectangle for each entry.
-fn thumbnail(rows: &[RowVm]) -> Html {
+fn thumbnail(rows: &[ThumbnailRowVm]) -> Html {
     let longest = rows.iter().map(|row| row.entries.len()).max().unwrap_or(0);
-    let row = |(at, row): (usize, &RowVm)| {
+    let row = |(at, row): (usize, &ThumbnailRowVm)| {
         let y = at * THUMBNAIL_ROW_HEIGHT + THUMBNAIL_ROW_HEIGHT / 2;
         let class = match row.role {
             RoleStyle::Leader => "is-leader",

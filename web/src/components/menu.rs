@@ -76,7 +76,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { props.panel_header(props.text(keys::MENU_TITLE)) }
             <h3>{ props.text(keys::MENU_RUN) }</h3>
             { picker(nodes) }
-            { seed(vm.seed, props.locale, dispatch) }
+            { seed_field(vm.seed, props.locale, dispatch) }
             { picker(Picker::new("probe", props.text(keys::MENU_PROBE), &vm.probes, dispatch)) }
             <div class="deeds">{ Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::Reset).render(dispatch) }</div>
             <h3>{ props.text(keys::MENU_LOOK) }</h3>
@@ -89,7 +89,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
     }
 }
 
-fn seed(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {
+fn seed_field(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let current = seed.to_string();
     let onchange =
         dispatch.reform(move |event| Run::SeedText(take_input_value(&event, &current)).into());

@@ -66,6 +66,8 @@ impl Component for MessageLayer {
         Self::default()
     }
 
+    /// Decides whether this update is animated, remembers the previous messages, and animates the
+    /// delivery of those that are gone. Returns whether the layer has to be rendered again.
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
         let Props { vm, timing, .. } = ctx.props();
         let elapsed = timing.now_ms.checked_sub(before.timing.now_ms);
@@ -96,6 +98,8 @@ impl Component for MessageLayer {
         }
     }
 
+    /// Positions every marker and, if this update is animated, moves the new ones in from their
+    /// senders.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let Props { vm, timing, .. } = ctx.props();
         for (marker, element) in vm.markers.iter().zip(self.marker_elements()) {
@@ -111,6 +115,7 @@ impl Component for MessageLayer {
 }
 
 impl MessageLayer {
+    /// Returns the DOM element of each marker, in the order in which they were rendered.
     fn marker_elements(&self) -> Vec<HtmlElement> {
         let layer = self.layer.cast::<Element>();
         let children = layer.map(|layer| layer.children());

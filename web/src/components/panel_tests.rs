@@ -7,7 +7,7 @@ use crate::keyboard::bindings;
 use crate::store::Store;
 use crate::store::options::Options;
 use crate::store::prefs::{Motion, Prefs};
-use crate::view_model::{lesson, node, notices, progress, script, story};
+use crate::view_model::{lesson, narration, node, notices, progress, script};
 use cluster::input::{Input, NodeInput};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -35,9 +35,10 @@ fn props<T: PartialEq>(vm: T) -> Props<T> {
 
 #[tokio::test]
 async fn the_headline_has_its_paper_section_and_function() {
-    let vm = story::story(&store_after(&[Action::Client(Client::ProposeDraft)]));
-    let facts = super::story::facts(&vm.facts);
-    let html = memo::markup(html! { <>{ super::story::story(&props(vm)) }{ facts }</> }).await;
+    let vm = narration::narration(&store_after(&[Action::Client(Client::ProposeDraft)]));
+    let facts = super::narration::facts(&vm.facts);
+    let html =
+        memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
     assert!(html.contains("takes <code>x=1</code> as entry 2"), "{html}");
     let source =
         html.contains("paper, section 8") && html.contains("<code>RawNode::propose</code>");

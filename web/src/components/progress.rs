@@ -4,17 +4,17 @@ use super::node::fields;
 use super::px::SMALL_TEXT_BASELINE;
 use crate::i18n::{Key, Locale, args, keys};
 use crate::tenths::Tenths;
-use crate::view_model::progress::{DetailVm, ProgressVm, RowVm, TRANSITIONS};
+use crate::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm, TRANSITIONS};
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<ProgressVm>>;
 
 /// Renders a table of followers for each leader.
 pub(crate) fn panel(props: &Props) -> Html {
-    html! { <>{ for props.vm.iter().map(|vm| leader(vm, props)) }</> }
+    html! { <>{ for props.vm.iter().map(|vm| leader_table(vm, props)) }</> }
 }
 
-fn leader(vm: &ProgressVm, props: &Props) -> Html {
+fn leader_table(vm: &ProgressVm, props: &Props) -> Html {
     let locale = props.locale;
     let text = |key: Key| locale.get(key).into_owned();
     html! {
@@ -34,14 +34,14 @@ fn leader(vm: &ProgressVm, props: &Props) -> Html {
                         <th scope="col" title={text(keys::PROGRESS_REJECTED)}>{ text(keys::PROGRESS_REJECTED_SHORT) }</th>
                     </tr>
                 </thead>
-                <tbody>{ for vm.rows.iter().map(|row| self::row(row, props)) }</tbody>
+                <tbody>{ for vm.rows.iter().map(|row| follower_row(row, props)) }</tbody>
             </table>
         </section>
     }
 }
 
 /// Renders the table row of a follower and, if it is expanded, a row with its details.
-fn row(row: &RowVm, props: &Props) -> Html {
+fn follower_row(row: &FollowerRowVm, props: &Props) -> Html {
     let locale = props.locale;
     let onclick = on_click(&props.dispatch, row.toggle.clone());
     let state = format!("chip {}", row.state.to_ascii_lowercase());
@@ -78,6 +78,8 @@ fn row(row: &RowVm, props: &Props) -> Html {
     }
 }
 
+/// Renders the expanded part of a `Progress`: the state diagram, the `Inflights` slots and all
+/// fields.
 fn details(vm: &DetailVm, locale: Locale) -> Html {
     html! {
         <div class="progress-details" data-name="belief">

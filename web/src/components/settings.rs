@@ -4,7 +4,7 @@ use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Command};
 use crate::i18n::keys;
-use crate::view_model::settings::{Control, GroupVm, RowVm};
+use crate::view_model::settings::{Control, GroupVm, SettingRowVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<GroupVm>>;
@@ -33,7 +33,7 @@ fn group(vm: &GroupVm, dispatch: &Callback<Action>) -> Html {
 }
 
 /// Renders one setting with its control and its explanation.
-pub(crate) fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn row(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
     let name = format!("set-{}", vm.name);
     let control = match &vm.control {
         Control::Switch { on, action } => {

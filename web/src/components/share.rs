@@ -2,7 +2,7 @@
 use super::button::{Button, on_click};
 use crate::action::Export;
 use crate::i18n::keys;
-use crate::view_model::share::{QrCodeVm, RowVm, ShareVm};
+use crate::view_model::share::{QrCodeVm, ShareVm, SnippetVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<ShareVm>;
@@ -31,7 +31,7 @@ pub(crate) fn panel(props: &Props) -> Html {
     props.panel("share", "share-dialog", keys::SHARE_TITLE, body)
 }
 
-fn row(row: &RowVm, props: &Props) -> Html {
+fn row(row: &SnippetVm, props: &Props) -> Html {
     let copy = on_click(&props.dispatch, row.export);
     let label = row.label.clone();
     let copy_label = format!("{}: {label}", props.locale.get(keys::SHARE_COPY));

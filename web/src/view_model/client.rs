@@ -1,4 +1,4 @@
-//! The proposal field: what to propose, and the outcome of the last request.
+//! The proposal field: what to propose, and the outcome of the last write.
 use super::labels::{self, Choice};
 use super::style::Tone;
 use crate::action::{Action, Client};
@@ -19,7 +19,7 @@ pub(crate) struct ClientVm {
     pub button: String,
     /// The outcome of the last write; `None` if there has been no write.
     pub last_write_outcome: Option<OutcomeVm>,
-    /// Whether the user can propose. False while an etcd test script or a trace is playing.
+    /// Whether the user can propose. False for an etcd test script, a trace or a read-only embed.
     pub accepts_input: bool,
 }
 
@@ -32,7 +32,8 @@ pub(crate) struct OutcomeVm {
     pub tone: Tone,
 }
 
-/// Returns the outcome of the most recent write, if there is one.
+/// Returns the outcome of the most recent write among the pending requests and the last
+/// [`MAX_FINISHED_REQUESTS`] finished ones.
 fn last_write_outcome(store: &Store) -> Option<OutcomeVm> {
     let lab = store.lab();
     let is_write = |request: &&RequestView| !matches!(request.request, Request::Get { .. });

@@ -3,11 +3,11 @@
 pub(crate) mod mini_log;
 
 use super::labels::{self, Choice, time};
-use super::narration;
 use crate::action::{Action, Run, Time};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::view_model::menu::branch_name;
+use ::story::narration;
 use cluster::view::NodeView;
 use mini_log::{IndexWindow, MiniLogVm};
 use timeline::Timeline;
@@ -36,12 +36,12 @@ pub(crate) struct BranchVm {
     /// The virtual time of the branch.
     pub other_run_time: String,
     pub window: IndexWindow,
-    pub rows: Vec<RowVm>,
+    pub rows: Vec<NodeComparisonVm>,
 }
 
 /// One node in both runs.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowVm {
+pub(crate) struct NodeComparisonVm {
     pub node: String,
     /// The node's state in the current run.
     pub current: String,
@@ -101,14 +101,14 @@ pub(crate) fn compare(store: &Store) -> CompareVm {
 fn compare_with_branch(store: &Store, branch: &Timeline) -> BranchVm {
     let locale = store.locale();
     let (current, other_run) = (store.lab(), branch.lab());
-    let mut rows: Vec<RowVm> = Vec::new();
+    let mut rows: Vec<NodeComparisonVm> = Vec::new();
     let (nodes, others) = (current.nodes(), other_run.nodes());
     let window = IndexWindow::covering(nodes.iter().chain(&others));
     for node in nodes {
         let other = others.iter().find(|other| other.id == node.id);
         let left = describe_node(locale, &node);
         let right = other.map_or_else(|| "–".to_owned(), |other| describe_node(locale, other));
-        rows.push(RowVm {
+        rows.push(NodeComparisonVm {
             node: labels::node(node.id),
             differs: left != right,
             current: left,

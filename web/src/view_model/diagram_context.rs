@@ -16,7 +16,8 @@ pub(crate) trait EntrySource {
     /// Returns the entries of a node's log within `range`, in order.
     fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView>;
 
-    /// Returns the highest index that is committed anywhere in the cluster.
+    /// Returns the highest index that is committed anywhere in the cluster, or 0 if that is
+    /// unknown.
     fn committed(&self) -> Index {
         0
     }
@@ -157,17 +158,17 @@ impl<'a> DiagramContext<'a> {
         Some((fraction.min(1.0) * 100.0).round() as i32)
     }
 
-    /// Returns the last index above a node's commit index at which it holds a committed entry, or 0
-    /// if there is none.
-    pub(crate) fn last_committed_entry_held(&self, node: &NodeView) -> Index {
+    /// Returns the highest index at which a node has a committed entry without knowing that it is
+    /// committed. Returns 0 if there is no such entry above the node's commit index.
+    pub(crate) fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
         let last = node.log.last.min(self.entries.committed());
-        let is_held = |index: &Index| {
+        let is_committed = |index: &Index| {
             let term = self.term_at(node.id, *index);
             term.is_some() && term == self.entries.committed_term(*index)
         };
         (node.log.committed + 1..=last)
             .rev()
-            .find(is_held)
+            .find(is_committed)
             .unwrap_or(0)
     }
 

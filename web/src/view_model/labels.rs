@@ -25,8 +25,8 @@ pub(crate) fn votes(locale: Locale, view: &NodeView) -> String {
     )
 }
 
-/// Returns whether a node is not a voter in its own configuration. A node without a configuration
-/// does not count.
+/// Returns whether a node is missing from the voters of its own configuration, including the
+/// outgoing ones. Returns `false` if the node has no configuration yet.
 fn is_non_member(view: &NodeView) -> bool {
     let config = &view.config;
     let mut members = config.voters.iter().chain(&config.voters_outgoing);

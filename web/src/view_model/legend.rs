@@ -249,7 +249,7 @@ pub(crate) fn visible(
         .collect()
 }
 
-/// Returns whether a message is drawn as `symbol`, which is one of [`LINE_ITEMS`].
+/// Returns whether any message marker is drawn as `symbol`. Only `Append` and `Response` can match.
 fn is_in_flight(symbol: LegendSymbol, messages: &MessageLayerVm) -> bool {
     let style = match symbol {
         LegendSymbol::Append => MessageStyle::Request,
@@ -260,19 +260,19 @@ fn is_in_flight(symbol: LegendSymbol, messages: &MessageLayerVm) -> bool {
     markers.any(|marker| marker.style == style && !marker.tags.is_empty())
 }
 
-/// Returns whether a lane shows `symbol`, which is one of [`LINE_ITEMS`].
+/// Returns whether a lane shows `symbol`. This is false for symbols that are not in [`LINE_ITEMS`].
 fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
     let has_entry = |durability| lane.cells.iter().any(|cell| cell.durability == durability);
-    let has_node_toolbar = |kind| lane.prefix_bars.iter().any(|bar| bar.kind == kind);
+    let has_bar = |kind| lane.prefix_bars.iter().any(|bar| bar.kind == kind);
     let (carets, removed) = (lane.carets.as_ref(), lane.removed.as_ref());
     match symbol {
         LegendSymbol::Unstable => has_entry(Durability::Unstable),
         LegendSymbol::Written => has_entry(Durability::Written),
         LegendSymbol::Stored => has_entry(Durability::Stored),
         LegendSymbol::QuorumDots => !lane.dots.is_empty(),
-        LegendSymbol::Committed => has_node_toolbar(PrefixKind::Committed),
-        LegendSymbol::CommittedElsewhere => has_node_toolbar(PrefixKind::CommittedElsewhere),
-        LegendSymbol::Applied => has_node_toolbar(PrefixKind::Applied),
+        LegendSymbol::Committed => has_bar(PrefixKind::Committed),
+        LegendSymbol::CommittedElsewhere => has_bar(PrefixKind::CommittedElsewhere),
+        LegendSymbol::Applied => has_bar(PrefixKind::Applied),
         // Carets that have their own labels need no legend.
         LegendSymbol::Match | LegendSymbol::Next => {
             carets.is_some_and(|carets| carets.labels.is_empty())

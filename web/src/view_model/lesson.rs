@@ -187,10 +187,11 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
     })
 }
 
-/// Returns the text that a screen reader announces: the result of an answer or an input.
+/// Returns the text that a screen reader announces: the explanation of an answer, the closing text
+/// of a solved task, or `headline` followed by the status of an unsolved task.
 ///
-/// The text is empty during and just after a card change, because the new card takes the focus and
-/// is read anyway.
+/// The text is empty in all other cases, and during and just after a card change, because the new
+/// card takes the focus and is read anyway.
 pub(crate) fn announcement(store: &Store, card: &CardVm, headline: String) -> String {
     let explanation = card
         .question
@@ -299,8 +300,9 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
     }
 }
 
-/// Returns the status of an unreached goal: first a prompt to act, then the unmet conditions. The
-/// text also mentions that playback is paused, if it is.
+/// Returns the status of an unreached goal. Before the learner's first input this is a prompt to
+/// act, which is only shown while playback is paused. Afterwards it lists the unmet conditions, and
+/// mentions if playback is paused.
 fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
     let locale = store.view.prefs.locale;
     let timeline = &store.run.timeline;
@@ -336,7 +338,8 @@ fn progress_text(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) ->
     }
 }
 
-/// Returns the title of the card or, once its question is answered, whether the answer is correct.
+/// Returns the title of the card or, once the learner has answered its question, a text that says
+/// whether the answer is correct. A revealed answer keeps the title.
 fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     let locale = store.view.prefs.locale;
     let Some((question, given)) = lesson.question().zip(lesson.given_answer()) else {
@@ -358,7 +361,8 @@ fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     }
 }
 
-/// Returns how many inputs the learner has used in a challenge; `None` in a lesson.
+/// Returns a text that compares the number of inputs used in a challenge with the par; `None` in a
+/// lesson.
 fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
     let locale = store.view.prefs.locale;
     let par = lesson.solution_inputs;

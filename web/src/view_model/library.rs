@@ -97,7 +97,7 @@ pub(crate) struct PathVm {
     pub title: String,
     /// The audience and the duration.
     pub description: String,
-    pub thumbnail: Vec<thumbnail::RowVm>,
+    pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
     pub steps: Vec<ItemVm>,
 }
 
@@ -113,7 +113,7 @@ pub(crate) struct RunVm {
     pub title: String,
     /// How long ago the run was saved.
     pub note: String,
-    pub thumbnail: Vec<thumbnail::RowVm>,
+    pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
 }
 
 /// A group of related scenarios.
@@ -154,8 +154,9 @@ const MINUTES_PER_DAY: u64 = 24 * MINUTES_PER_HOUR;
 /// Ages from this many minutes on are shown in days.
 const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 
-/// Returns the path to continue and its next lesson. Among the unfinished paths it prefers the one
-/// being followed, then one that was started, then the first.
+/// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
+/// prefers the one being followed, then one that was started, then the first. If all are finished,
+/// it returns the first path and the first lesson of the course.
 pub(crate) fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
     let progress = &store.study.lesson_progress;
     let unfinished = path::names().filter_map(|name| {
@@ -256,6 +257,8 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
     }
 }
 
+/// Builds a learning path. A step is done if its lesson is finished, or if the step is an excerpt
+/// and the learner has opened a later step.
 fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = path::steps(name).unwrap_or_default();
     let record = store.study.lesson_progress.get(&path::record_name(name));

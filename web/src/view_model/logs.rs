@@ -26,7 +26,7 @@ pub(crate) use vm::{
 
 use super::diagram_context::DiagramContext;
 use super::legend;
-use super::ring::partition_sides;
+use super::network_diagram::partition_sides;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::sizes::Size as PaneSize;
@@ -92,7 +92,7 @@ pub(crate) fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
         0
     };
     let wanted =
-        columns::last_index(context).max(MIN_COLUMNS - spare) as i32 * geometry::MAX_COLUMN;
+        columns::last_needed_index(context).max(MIN_COLUMNS - spare) as i32 * geometry::MAX_COLUMN;
     let geometry = Geometry::new(size, count, context.depth, wanted, zooms);
     let columns = Columns::choose(context, geometry.width, geometry.column_widths(chars));
     let geometry = geometry.for_columns(columns.column_width);
@@ -148,8 +148,9 @@ fn longest_value_chars(context: &DiagramContext) -> usize {
     chars.max().unwrap_or(0)
 }
 
-/// Returns the nodes in lane order, which is normally by id. If the network has exactly two sides,
-/// the nodes are grouped by side and the first row of the second side is returned too.
+/// Returns the nodes in lane order, and the row of the divider if there is one. Lanes are ordered
+/// by id, unless the network has exactly two sides. They are then grouped by side, and the divider
+/// is above the returned row.
 fn nodes_by_side<'m>(context: &'m DiagramContext) -> (Vec<&'m NodeView>, Option<usize>) {
     let sides = partition_sides(context);
     match &sides[..] {

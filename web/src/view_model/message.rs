@@ -1,10 +1,10 @@
 //! The list of messages in flight, and the details of the selected one.
 use super::labels::{self, Field, node, time};
-use super::narration::message_fields;
 use super::node::ActionVm;
 use crate::action::Action;
 use crate::i18n::{Key, keys};
 use crate::store::Store;
+use ::story::narration::message_fields;
 use cluster::input::{Input, MessageInput};
 use cluster::view::MessageView;
 

@@ -1,8 +1,8 @@
 //! The network panel: a partition editor, every directed link, and all network faults.
 use super::diagram_context::DiagramContext;
 use super::labels;
-use super::ring::partition_sides;
-use super::settings::RowVm;
+use super::network_diagram::partition_sides;
+use super::settings::SettingRowVm;
 use crate::action::{Action, Select};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
@@ -15,8 +15,8 @@ const LINK_SETTINGS: [&str; 4] = ["delay", "loss", "duplication", "reorder"];
 /// The content of the network panel.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NetworkVm {
-    /// Whether the user can change the network. False while an etcd test script or a trace is
-    /// playing.
+    /// Whether the user can change the network. False for an etcd test script, a trace or a
+    /// read-only embed.
     pub accepts_input: bool,
     pub sides: Vec<SideVm>,
     /// The partition that the user has composed, such as `n1, n2 | n3`.
@@ -25,7 +25,7 @@ pub(crate) struct NetworkVm {
     pub rows: Vec<LinkRowVm>,
     pub faults: Vec<FaultVm>,
     /// The settings for delay, loss, duplication and reordering on all links.
-    pub settings: Vec<RowVm>,
+    pub settings: Vec<SettingRowVm>,
 }
 
 /// The side of the partition to which a node is assigned.

@@ -6,7 +6,7 @@ mod stages;
 
 pub(crate) use actions::ActionVm;
 pub(crate) use disk::{DiskVm, RecordVm};
-pub(crate) use stages::{RowVm, StageProgress, StageVm};
+pub(crate) use stages::{StageProgress, StageVm, ThreadRowVm};
 
 use super::labels::{self, Field, node_or_none};
 use super::message;
@@ -47,7 +47,7 @@ pub(crate) struct NodePanelVm {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HostVm {
     /// The stages of the host, with a row for each thread.
-    pub stages: Vec<RowVm>,
+    pub threads: Vec<ThreadRowVm>,
     /// Whether clicking a stage crashes the node after that stage, instead of running up to it.
     pub crash_mode: bool,
     /// Whether the stages can be clicked.
@@ -67,7 +67,8 @@ pub(crate) struct HostVm {
     pub state: Vec<Field>,
 }
 
-/// Builds the action bar for the selected message or, if there is none, for the selected node.
+/// Builds the action bar for the selected message or, if there is none or the run accepts no input,
+/// for the highlighted node.
 pub(crate) fn node(store: &Store) -> NodeVm {
     let help = if store.is_first_visit() {
         keys::WELCOME_NETWORK
@@ -131,8 +132,8 @@ pub(crate) fn host(store: &Store) -> Option<HostVm> {
     let id = store.selection.node.or_else(|| store.leader())?;
     let view = store.node(id)?;
     Some(HostVm {
-        stages: if view.up {
-            stages::rows(store, &view)
+        threads: if view.up {
+            stages::thread_rows(store, &view)
         } else {
             Vec::new()
         },
@@ -153,10 +154,13 @@ pub(crate) fn host(store: &Store) -> Option<HostVm> {
     })
 }
 
+/// Returns a message's type and receiver, such as `MsgApp → n2`.
 fn message_label(message: &MessageView) -> String {
     format!("{:?} → {}", message.kind, labels::node(message.to))
 }
 
+/// Lists a node's term, vote, log indexes, fsynced `HardState` and unstable range. A running node
+/// also has its leader and, unless it is the leader, its election timer.
 fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
     let mut fields = vec![
         Field::new("Term", view.term),

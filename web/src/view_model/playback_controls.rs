@@ -83,12 +83,12 @@ pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
                 action: Action::View(View::StepSize(stop)),
             })
             .to_vec(),
-        event_filter: event_filter(store),
+        event_filter: event_filter_choices(store),
         branches: super::menu::branch_choices(store),
     }
 }
 
-fn event_filter(store: &Store) -> Vec<Choice> {
+fn event_filter_choices(store: &Store) -> Vec<Choice> {
     let choice = |filter: Option<EventFilter>, key: Key| Choice {
         label: store.text(key),
         selected: store.playback.event_filter == filter,
@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_counter_moves_with_every_step() {
+    fn the_position_text_changes_with_every_step_when_stepping_by_input() {
         let mut store = Store::fresh();
         store.reduce(View::StepSize(StopAt::Input));
         for _ in 0..14 {

@@ -13,7 +13,7 @@ use raft_core::{ProgressState, StateType};
 pub(crate) struct ProgressVm {
     /// The heading, which names the leader.
     pub title: String,
-    pub rows: Vec<RowVm>,
+    pub rows: Vec<FollowerRowVm>,
     /// The name of the probe strategy.
     pub strategy: String,
     /// Rejections received in this term from all followers.
@@ -22,7 +22,7 @@ pub(crate) struct ProgressVm {
 
 /// The `Progress` for one follower.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowVm {
+pub(crate) struct FollowerRowVm {
     pub node: String,
     pub state: &'static str,
     pub matched: u64,
@@ -113,10 +113,10 @@ fn panel(store: &Store, node: &NodeView) -> ProgressVm {
     }
 }
 
-fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
+fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> FollowerRowVm {
     let is_open = store.selection.follower == Some(row.follower);
     let used = row.inflights.slots.len() as u64;
-    RowVm {
+    FollowerRowVm {
         node: labels::node(row.follower),
         state: labels::progress_state(row.state),
         matched: row.matched,
@@ -133,6 +133,7 @@ fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
     }
 }
 
+/// Builds the expanded part of a follower's row.
 fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
     let change = store.run.progress_changes.last(leader, row.follower);
     let change = change.filter(|change| change.to == row.state);

@@ -136,7 +136,8 @@ fn majority_size(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// Returns the majorities of a configuration and its learners. `member` describes each node.
+/// Returns one majority for the voters, or two in joint consensus, and separately the current and
+/// future learners. `member` builds the view model of each node.
 fn majorities(
     locale: Locale,
     config: &ConfState,
@@ -306,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn a_candidate_counts_its_own_vote_first() {
+    fn an_election_meter_starts_with_pending_votes() {
         let counts_votes = |meter: &MeterVm| meter.majorities[0].members[0].value.is_empty();
         let shown = play_until("first-light", counts_votes);
         let members = &shown.meters[0].majorities[0].members;

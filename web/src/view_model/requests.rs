@@ -18,7 +18,8 @@ const MAX_LISTED: usize = 12;
 /// The content of the requests panel.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RequestsVm {
-    /// Whether the user can send requests. False while an etcd test script or a trace is playing.
+    /// Whether the user can send requests. False for an etcd test script, a trace or a read-only
+    /// embed.
     pub accepts_input: bool,
     pub operations: Vec<Choice>,
     /// The nodes to choose from.
@@ -148,7 +149,7 @@ fn guarantee_key(mode: ReadMode) -> Key {
 }
 
 /// Returns whether a linearizability violation names this request.
-fn contradicts_history(lab: &Lab, request: &RequestView) -> bool {
+fn violates_linearizability(lab: &Lab, request: &RequestView) -> bool {
     let prefix = format!("request {} (", request.id.0);
     lab.violations()
         .iter()
@@ -176,7 +177,7 @@ fn row(store: &Store, request: &RequestView) -> RequestVm {
 }
 
 fn status_and_outcome(store: &Store, request: &RequestView) -> (Status, String) {
-    if contradicts_history(store.lab(), request) {
+    if violates_linearizability(store.lab(), request) {
         return (Status::Stale, store.text(keys::REQUESTS_BROKEN));
     }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
@@ -270,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stale_read_is_flagged_in_every_read_mode() {
+    fn a_stale_read_is_flagged_if_the_read_quorum_round_is_disabled() {
         let script = include_str!("../../../sim/scenarios/modified/read-quorum-round.raft");
         let mut store = Store::fresh();
         store.reduce(crate::action::Run::ScriptLoaded {

@@ -44,7 +44,8 @@ pub(crate) struct SourceLineVm {
     pub has_error: bool,
 }
 
-/// Returns the most recent command of the script or scenario that is playing.
+/// Returns the most recent command of the script or scenario that is playing, with its caption and
+/// output. Returns `None` for a trace, for the default scenario and past the end of a scenario.
 pub(crate) fn output(store: &Store) -> Option<OutputVm> {
     if store.lab().is_interactive() {
         return scenario_output(store);

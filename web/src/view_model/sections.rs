@@ -2,13 +2,13 @@
 //! content are omitted.
 
 use super::labels::{self, progress_state};
-use super::narration;
 use super::progress::followers;
 use super::style::Tone;
 use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::view::Section;
+use ::story::narration;
 use ::story::running_nodes_by_term;
 use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView};
 use raft_core::StateType;
@@ -105,8 +105,8 @@ pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
     sections
 }
 
-/// Returns the section of the paper that explains the step. The text is empty if no section does,
-/// and `None` means that the step has no narration.
+/// Returns a reference to the section of the paper that explains the step, or an empty text if no
+/// section does. Returns `None` if the step has no event to describe.
 fn source_summary(store: &Store) -> Option<String> {
     let events = store.run.timeline.events();
     let first = narration::describe_events(store.locale(), events)
@@ -119,7 +119,8 @@ fn source_summary(store: &Store) -> Option<String> {
     })
 }
 
-/// Summarizes the replication of a leader's first uncommitted entry, or a candidate's votes.
+/// Counts a candidate's votes, or the voters that have fsynced a leader's first uncommitted entry.
+/// If the leader has no uncommitted entry, the text gives its commit index.
 fn quorum_summary(store: &Store, lab: &Lab, node: &NodeView) -> String {
     let all = node.config.voters.len();
     if node.role != StateType::Leader {

@@ -14,12 +14,12 @@ pub(crate) struct GroupVm {
     pub title: String,
     /// A note that applies to the whole group.
     pub note: Option<String>,
-    pub rows: Vec<RowVm>,
+    pub rows: Vec<SettingRowVm>,
 }
 
 /// One setting or Raft rule.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowVm {
+pub(crate) struct SettingRowVm {
     /// A stable name for tests and actions.
     pub name: &'static str,
     /// The label, which is etcd's name for the setting if there is one.
@@ -46,7 +46,8 @@ pub(crate) enum Control {
     },
 }
 
-/// Builds the groups of settings. There are none while an etcd test script is playing.
+/// Builds the groups of settings, followed by the group of Raft rules. There are none for an etcd
+/// test script or a trace.
 pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
     let group = |title: Key, note: Option<Key>, rows| GroupVm {
         title: store.text(title),
@@ -78,7 +79,7 @@ pub(crate) fn disabled_rules_warning(store: &Store) -> Option<String> {
     (!disabled.is_empty()).then(|| store.fill(keys::SETTINGS_MODIFIED, args![rules]))
 }
 
-fn row(store: &Store, setting: SettingControl) -> RowVm {
+fn row(store: &Store, setting: SettingControl) -> SettingRowVm {
     let info = setting.info;
     let control = match setting.kind {
         ControlKind::Switch { on, toggle } => Control::Switch {
@@ -100,7 +101,7 @@ fn row(store: &Store, setting: SettingControl) -> RowVm {
             },
         },
     };
-    RowVm {
+    SettingRowVm {
         name: info.name,
         label: store.text(info.label),
         help: store.text(info.help),
@@ -109,10 +110,10 @@ fn row(store: &Store, setting: SettingControl) -> RowVm {
     }
 }
 
-fn rule_row(store: &Store, rule: Rule, on: bool) -> RowVm {
+fn rule_row(store: &Store, rule: Rule, on: bool) -> SettingRowVm {
     let (name, locale) = (rule.name(), store.locale());
     let script = format!("{}scenarios/modified/{name}.raft", store.view.base_url);
-    RowVm {
+    SettingRowVm {
         name,
         label: name.to_owned(),
         help: ::story::rule_key(rule).map_or_else(String::new, |key| store.text(key)),
@@ -133,7 +134,7 @@ mod tests {
     use crate::i18n::Locale;
     use ::story::setting_text;
 
-    fn rows(store: &Store) -> Vec<RowVm> {
+    fn rows(store: &Store) -> Vec<SettingRowVm> {
         let groups = settings(store);
         groups.into_iter().flat_map(|group| group.rows).collect()
     }

@@ -16,7 +16,7 @@ const QUIET_ZONE: i32 = 4;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ShareVm {
     /// Empty if the run does not fit into a link.
-    pub rows: Vec<RowVm>,
+    pub rows: Vec<SnippetVm>,
     /// What the link contains, or why there is none.
     pub note: String,
     /// The QR code of the link; `None` if the URL is too long.
@@ -25,7 +25,7 @@ pub(crate) struct ShareVm {
 
 /// A text that the user can copy.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowVm {
+pub(crate) struct SnippetVm {
     /// The suffix of the row's `data-name` attributes.
     pub name: &'static str,
     pub label: String,
@@ -119,7 +119,7 @@ pub(crate) fn share(store: &Store) -> ShareVm {
         code: qr_code(&url),
         rows: texts
             .into_iter()
-            .map(|(shared, text)| RowVm {
+            .map(|(shared, text)| SnippetVm {
                 name: label(shared).0,
                 label: store.text(label(shared).1),
                 text,

@@ -23,7 +23,8 @@ pub(crate) fn is_loaded() -> bool {
     SOURCES.get().is_some()
 }
 
-/// Parses and stores the content of [`FILE`]. Returns `false` if it is invalid.
+/// Parses and stores the content of [`FILE`], unless it is already loaded. Returns `false` if the
+/// content is invalid.
 pub(crate) fn load(file: &str) -> bool {
     let sources = serde_json::from_str(file);
     sources.is_ok_and(|sources| {

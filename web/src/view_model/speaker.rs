@@ -69,7 +69,7 @@ pub(crate) fn speaker(store: &Store) -> SpeakerVm {
         title: store.text(keys::PRESENT_SPEAKER_TITLE),
         lang: store.locale().lang(),
         place: super::text::position_text(store),
-        now: super::story::headline(store),
+        now: super::narration::headline(store),
         notes_title: store.text(keys::PRESENT_NOTES),
         notes: notes.unwrap_or_else(|| store.text(keys::PRESENT_NO_NOTES)),
         next_title: store.text(keys::PRESENT_NEXT),
@@ -99,8 +99,9 @@ fn lesson_notes(store: &Store) -> Option<String> {
     Some(lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// Returns the titles of the next cards in a lesson, and otherwise the next headlines. These are
-/// found by stepping a copy of the run, first through its recorded inputs and then without input.
+/// Returns the virtual time and the text of the next headlines. They are found by stepping a copy
+/// of the run, first through its recorded inputs and then without input. In a lesson it returns the
+/// titles of the next cards instead, with empty times.
 fn upcoming(store: &Store) -> Vec<(String, String)> {
     let locale = store.locale();
     if let Some(lesson) = &store.study.lesson {
@@ -165,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn the_captions_of_a_scenario_are_the_notes() {
+    fn the_notes_of_a_scenario_are_not_empty() {
         let mut store = Store::fresh();
         store.reduce(Run::LoadScenario("split-vote".to_owned()));
         let notes = speaker(&store).notes;
@@ -173,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn every_button_does_something() {
+    fn every_button_has_an_action() {
         for (name, _) in BUTTONS.into_iter().chain(LESSON_BUTTONS) {
             assert!(action(name).is_some(), "{name}");
         }

@@ -1,5 +1,5 @@
 //! The current state as plain text, for an email, a bug report or a note.
-use super::{labels, story};
+use super::{labels, narration};
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use cluster::view::{Durability, NodeView};
@@ -8,7 +8,8 @@ use raft_core::Index;
 /// Number of entries that are listed per log. Earlier entries are only counted.
 const MAX_ENTRIES: Index = 24;
 
-/// Returns the caption lines for an exported diagram.
+/// Returns the caption lines for an exported diagram: the run and its position, any warning about
+/// disabled rules, and the headline.
 pub(crate) fn caption(store: &Store) -> Vec<String> {
     let text = describe_state(store);
     let lines = text.lines().take_while(|line| !line.is_empty());
@@ -22,7 +23,7 @@ pub(crate) fn describe_state(store: &Store) -> String {
     if let Some(warning) = super::settings::disabled_rules_warning(store) {
         text.push_str(&format!("{warning}\n"));
     }
-    let headline = story::headline(store);
+    let headline = narration::headline(store);
     if !headline.is_empty() {
         text.push_str(&format!("{headline}\n"));
     }

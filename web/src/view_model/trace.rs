@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn events_that_are_left_out_are_named() {
+    fn a_skipped_line_is_listed_and_makes_the_verdict_doubtful() {
         let misspelt = example().replacen("\"what\":\"vote\"", "\"what\":\"Vote\"", 1);
         let vm = trace(&store_with_trace(&misspelt)).expect("a trace is played");
         assert_eq!(vm.left_out.len(), 1);

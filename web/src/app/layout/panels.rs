@@ -4,8 +4,9 @@ use super::Layout;
 use crate::action::Panel;
 use crate::components::memo::memo;
 use crate::components::{
-    checks, compare, host, legend, library, menu, messages, network, node, playback_controls,
-    present, progress, quorum, requests, script, settings, share, shortcuts, story, trace,
+    checks, compare, host, legend, library, menu, messages, narration, network, node,
+    playback_controls, present, progress, quorum, requests, script, settings, share, shortcuts,
+    trace,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
 use crate::store::view::Section;
@@ -14,12 +15,15 @@ use yew::prelude::*;
 
 impl Layout<'_> {
     /// Returns the callback for files chosen in a file picker.
-    fn files(&self) -> Callback<Vec<DroppedFile>> {
+    fn on_files_chosen(&self) -> Callback<Vec<DroppedFile>> {
         self.dropped.reform(Dropped::Files)
     }
 
     pub(super) fn library(&self) -> Html {
-        library::library(&self.props(vm::library::library(self.store)), &self.files())
+        library::library(
+            &self.props(vm::library::library(self.store)),
+            &self.on_files_chosen(),
+        )
     }
 
     /// Renders the open panel. Returns `None` if none is open or the library is.
@@ -36,7 +40,10 @@ impl Layout<'_> {
                 legend::panel(&self.props(vm::legend::all(&DiagramContext::from_store(store))))
             }
             Panel::Keys => memo(self.props(()), shortcuts::panel),
-            Panel::Script => script::panel(&self.props(vm::script::panel(store)), &self.files()),
+            Panel::Script => script::panel(
+                &self.props(vm::script::panel(store)),
+                &self.on_files_chosen(),
+            ),
             Panel::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
             Panel::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),
             Panel::Present => {
@@ -50,7 +57,7 @@ impl Layout<'_> {
             Panel::Compare => memo(self.props(vm::compare::compare(store)), compare::panel),
             Panel::Network => {
                 let panel = memo(self.props(vm::network::network(store)), network::panel);
-                html! { <>{ for self.ring() }{ panel }</> }
+                html! { <>{ for self.network_diagram() }{ panel }</> }
             }
             Panel::Share => memo(self.props(vm::share::share(store)), share::panel),
         })
@@ -70,7 +77,7 @@ impl Layout<'_> {
                 } else {
                     None
                 };
-                story::section(&line, body, self.dispatch)
+                narration::section(&line, body, self.dispatch)
             })
     }
 
@@ -78,7 +85,7 @@ impl Layout<'_> {
     pub(super) fn section_content(&self, section: Section) -> Option<Html> {
         let store = self.store;
         Some(match section {
-            Section::Source => story::facts(&self.story.facts),
+            Section::Source => narration::facts(&self.narration.facts),
             Section::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
             Section::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
             Section::Host => host::host(&self.props(vm::node::host(store)?)),
@@ -88,12 +95,13 @@ impl Layout<'_> {
         })
     }
 
-    /// Renders the output of the script or trace that is being played.
+    /// Renders the trace panel or the output of a script, if there is one. Only the etcd view shows
+    /// the output of a scenario.
     pub(super) fn output(&self) -> Html {
         let is_script = self.store.lab().is_script();
         html! {
             <>
-                if let Some(output) = vm::script::output(self.store).filter(|_| is_script || self.is_deep()) {
+                if let Some(output) = vm::script::output(self.store).filter(|_| is_script || self.is_etcd_view()) {
                     { memo(self.props(output), script::output) }
                 }
                 if let Some(trace) = vm::trace::trace(self.store) {

@@ -60,7 +60,7 @@ pub(super) fn lane(props: &LaneProps) -> Html {
     }
 }
 
-/// Returns the index of the entry at `x`.
+/// Returns the log index of the cell at `x`, or `None` if there is no cell.
 fn index_at(lane: &LaneVm, x: i32) -> Option<u64> {
     let is_under = |cell: &&CellVm| (cell.x..cell.x + lane.column_width).contains(&x);
     lane.cells.iter().find(is_under).map(|cell| cell.index)
@@ -102,7 +102,7 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
             if let Some(block) = &lane.snapshot {
                 { snapshot(block, geometry) }
             }
-            <g>{ for lane.sections.iter().map(|range| fold(range, geometry)) }</g>
+            <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
             <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g>
             { for lane.highlights.iter().map(|highlight| html! {
                 <rect class={classes!("highlight", highlight.kind.class())} x={px(highlight.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />

@@ -38,7 +38,7 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
                 { for ruler.highlights.iter().map(|highlight| html! {
                     <text class={classes!("highlight__symbol", highlight.kind.class())} x={px(highlight.x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
                 }) }
-                { for ruler.sections.iter().map(|FoldLabelVm { x, text }| html! {
+                { for ruler.folds.iter().map(|FoldLabelVm { x, text }| html! {
                     <text class="ruler__index" x={px(*x)} y={y.clone()}>{ text }</text>
                 }) }
             </svg>
@@ -46,6 +46,7 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
     }
 }
 
+/// Returns a handler that submits `index` as the answer, if a question asks for an index.
 fn on_answer_click(props: &RulerProps, index: &str) -> Option<Callback<MouseEvent>> {
     let (answer, index) = (props.answer.clone()?, index.to_owned());
     Some(answer.reform(move |_| Action::Study(Study::Answer(index.clone()))))

@@ -21,6 +21,7 @@ pub(crate) fn tracks(props: &Props<TracksVm>) -> Html {
     }
 }
 
+/// Renders a track. A click, Enter or Space switches to its branch.
 fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Html {
     let (x1, x2) = (track.left, track.right);
     let y = track.y;

@@ -4,7 +4,7 @@ use crate::view_model::style::{Hue, RoleStyle, hue};
 
 /// One node in a thumbnail.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowVm {
+pub(crate) struct ThumbnailRowVm {
     pub role: RoleStyle,
     /// The highest hue among the node's entries.
     pub hue: Hue,
@@ -19,11 +19,11 @@ pub(crate) struct EntryVm {
 }
 
 /// Parses the text form of a thumbnail, which `store::thumbnail` writes, such as `*122 o12b x11`.
-pub(crate) fn parse(rows: &str) -> Vec<RowVm> {
+pub(crate) fn parse(rows: &str) -> Vec<ThumbnailRowVm> {
     rows.split(' ').map(parse_row).collect()
 }
 
-fn parse_row(text: &str) -> RowVm {
+fn parse_row(text: &str) -> ThumbnailRowVm {
     let mut symbols = text.chars();
     let role = match symbols.next() {
         Some('*') => RoleStyle::Leader,
@@ -45,5 +45,5 @@ fn parse_row(text: &str) -> RowVm {
     };
     let entries: Vec<EntryVm> = symbols.map(entry).collect();
     let hue = entries.iter().map(|entry| entry.hue).fold(1, Hue::max);
-    RowVm { role, hue, entries }
+    ThumbnailRowVm { role, hue, entries }
 }

@@ -58,7 +58,7 @@ impl Columns {
     /// Chooses the columns that fit in `width` pixels, folding ranges of indexes if necessary.
     pub(super) fn choose(context: &DiagramContext, width: i32, widths: ColumnWidths) -> Self {
         let available = (width - GUTTER - RIGHT_MARGIN).max(widths.min * MIN_VISIBLE_COLUMNS);
-        let end = last_index(context);
+        let end = last_needed_index(context);
         let reserved = reserved_columns(end, available, widths);
         let fits = (available / widths.min) as Index;
         let tight = ColumnWidths {
@@ -93,10 +93,10 @@ impl Columns {
         columns
     }
 
-    /// Appends a column or a folded range, `width` pixels wide, that ends at index `last`. Does
-    /// nothing if `last` is already covered.
+    /// Appends a column or a folded range, `width` pixels wide, that ends at index `last`. Adjacent
+    /// columns are merged into one span. Does nothing if `last` is already covered.
     fn extend_to(&mut self, last: Index, width: i32, folded: bool) {
-        let first = self.last() + 1;
+        let first = self.last_covered_index() + 1;
         let x = self.spans.last().map_or(GUTTER, |span| span.x + span.width);
         match self.spans.last_mut() {
             _ if first > last => {}
@@ -147,7 +147,7 @@ impl Columns {
     pub(super) fn centre(&self, index: Index) -> i32 {
         match index {
             0 => GUTTER / 2,
-            _ if index > self.last() => self.left(index),
+            _ if index > self.last_covered_index() => self.left(index),
             _ => (self.left(index) + self.right(index)) / 2,
         }
     }
@@ -167,8 +167,8 @@ impl Columns {
         self.spans.iter().filter(|span| span.folded)
     }
 
-    /// Returns the last index that a span covers.
-    pub(super) fn last(&self) -> Index {
+    /// Returns the last index that has a column or is folded, or 0 if there are no spans.
+    pub(super) fn last_covered_index(&self) -> Index {
         self.spans.last().map_or(0, |span| span.last)
     }
 }
@@ -195,8 +195,9 @@ fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
     found.map_or(end, |(columns, _)| columns)
 }
 
-/// Returns the highest index that any node has, compares or would send next.
-pub(super) fn last_index(context: &DiagramContext) -> Index {
+/// Returns the highest index that the diagram must cover: the free slot after the longest log, any
+/// leader's Next, and the indexes that this step rejected or truncated.
+pub(super) fn last_needed_index(context: &DiagramContext) -> Index {
     let progresses = context.nodes.iter().flat_map(|node| &node.progress);
     let next = progresses.map(|progress| progress.next);
     let logs = context.nodes.iter().map(|node| node.log.last + 1);
@@ -219,8 +220,9 @@ fn divergences(context: &DiagramContext) -> Vec<Index> {
     differences.collect()
 }
 
-/// Returns the first index at which two logs have different terms. By the Log Matching Property
-/// (section 5.3), they agree before it and differ after it, so a binary search finds it.
+/// Returns the first index at which two logs have different terms, or `None` if they agree wherever
+/// both have entries. By the Log Matching Property (section 5.3), they agree before that index and
+/// differ after it, so a binary search finds it.
 fn first_difference(context: &DiagramContext, a: &NodeView, b: &NodeView) -> Option<Index> {
     let differ = |index| context.term_at(a.id, index) != context.term_at(b.id, index);
     let mut low = a.log.first.max(b.log.first);
@@ -341,12 +343,12 @@ fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, widths: ColumnWidt
 /// Counts the gaps that `chosen` leaves in the indexes from 1 to `end`.
 fn fold_count(chosen: &BTreeSet<Index>, end: Index) -> i32 {
     let mut previous = 0;
-    let mut sections = 0;
+    let mut folds = 0;
     for &index in chosen {
-        sections += i32::from(index > previous + 1);
+        folds += i32::from(index > previous + 1);
         previous = index;
     }
-    sections + i32::from(previous < end)
+    folds + i32::from(previous < end)
 }
 
 /// Returns the width that the chosen columns and the folds between them need.

@@ -193,7 +193,8 @@ fn disc_radius(lane_height: i32) -> i32 {
 
 impl Geometry {
     /// Returns the dimensions for a pane of this size. It uses the largest zoom within `zooms` at
-    /// which the lanes stay tall and the log is at least `wanted_width` wide.
+    /// which the lanes stay tall and the log is at least `wanted_width` wide, or else the smallest
+    /// zoom.
     pub(crate) fn new(
         size: Size,
         count: LaneCount,
@@ -288,7 +289,7 @@ impl Geometry {
         }
     }
 
-    /// Returns the radius of a disc including its election timer.
+    /// Returns the radius of a disc including its election timer or, in a tight lane, its padding.
     pub(crate) fn disc_rim(&self) -> i32 {
         self.radius
             + if self.is_tight() {

@@ -33,7 +33,8 @@ const MAX_OUTBOX_LINES: usize = 6;
 /// Builds the ruler. If the columns are too narrow for their indexes, only every n-th is labelled.
 pub(super) fn ruler(context: &DiagramContext, columns: &Columns) -> RulerVm {
     let highlighted = highlighted_index(context);
-    let label_width = text_width(&columns.last().to_string(), FONT_SIZE) + TICK_SPACING;
+    let label_width =
+        text_width(&columns.last_covered_index().to_string(), FONT_SIZE) + TICK_SPACING;
     let stride = ((label_width + columns.column_width - 1) / columns.column_width).max(1) as Index;
     let ticks = columns
         .expanded()
@@ -44,7 +45,7 @@ pub(super) fn ruler(context: &DiagramContext, columns: &Columns) -> RulerVm {
         text: index.to_string(),
         highlighted: highlighted == Some(index),
     });
-    let sections = columns.folded().map(|span| {
+    let folds = columns.folded().map(|span| {
         let count = span.last - span.first + 1;
         let text = context.fill(keys::PICTURE_LOGS_FOLD, args![count]);
         FoldLabelVm {
@@ -55,7 +56,7 @@ pub(super) fn ruler(context: &DiagramContext, columns: &Columns) -> RulerVm {
     RulerVm {
         height: RULER_HEIGHT,
         ticks: ticks.collect(),
-        sections: sections.collect(),
+        folds: folds.collect(),
         highlighted_column: highlighted_column(context, columns),
         highlights: context
             .highlights
@@ -119,7 +120,7 @@ pub(super) fn lane(
         asks_index: context.highlights.asks_index,
         column_width: columns.column_width,
         snapshot: snapshot(context, node, columns),
-        sections: columns
+        folds: columns
             .folded()
             .filter_map(|span| fold(context, node, span, columns))
             .collect(),
@@ -324,7 +325,8 @@ pub(super) fn display_value(cell: &EntryView) -> &str {
     }
 }
 
-/// Returns as much of an entry's value as fits in a cell.
+/// Returns as much of the first line of an entry's value as fits in a cell. A value that is too
+/// long is shortened with an ellipsis in a stacked cell, and omitted in any other.
 pub(super) fn truncated_value(cell: &EntryView, columns: &Columns, geometry: &Geometry) -> String {
     let value = display_value(cell).lines().next().unwrap_or_default();
     let room = (geometry.value_width(columns.column_width) / geometry.char_width()).max(0) as usize;
@@ -385,7 +387,7 @@ fn prefix_bars(context: &DiagramContext, node: &NodeView, columns: &Columns) -> 
     };
     // A running leader has quorum dots in place of this bar.
     if !node.up || node.role != StateType::Leader {
-        let actual = context.last_committed_entry_held(node);
+        let actual = context.last_unknowingly_committed_index(node);
         add(
             CommittedElsewhere,
             node.log.committed,

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::i18n::{Key, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
-use crate::view_model::ring::partition_sides;
+use crate::view_model::network_diagram::partition_sides;
 use crate::view_model::style::{hue, text_width};
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
@@ -110,7 +110,8 @@ struct TagBand {
     height: i32,
 }
 
-/// Lays out the messages in flight and those lost in this step. Identical messages share a marker.
+/// Lays out the messages in flight and those lost in this step, up to [`MAX_MARKERS`]. Identical
+/// messages share a marker, and heartbeat responses have none.
 pub(super) fn message_layer(layout: &MessageLayout) -> MessageLayerVm {
     let mut placed_messages: Vec<PlacedMessage> = Vec::new();
     let context = layout.context;
@@ -167,7 +168,8 @@ fn tag(x: i32, width: i32, term: u64, text: String) -> TagVm {
     }
 }
 
-/// Returns whether two messages have the same sender, receiver and content.
+/// Returns whether two messages can share a marker, because they have the same type, sender,
+/// receiver, term, indexes and flags.
 fn is_duplicate(a: &MessageView, b: &MessageView) -> bool {
     (a.kind, a.from, a.to, a.term, a.index, a.entries, a.commit)
         == (b.kind, b.from, b.to, b.term, b.index, b.entries, b.commit)
@@ -175,6 +177,7 @@ fn is_duplicate(a: &MessageView, b: &MessageView) -> bool {
 }
 
 impl MessageLayout<'_> {
+    /// Returns the row of a node's lane, counted from the top.
     fn row_of(&self, id: NodeId) -> Option<usize> {
         self.nodes.iter().position(|node| node.id == id)
     }
@@ -229,10 +232,12 @@ impl MessageLayout<'_> {
         row as i32 * self.geometry.lane_height + i32::from(divider) * DIVIDER_HEIGHT
     }
 
+    /// Returns the y coordinate of the top edge of a lane's cells.
     fn cells_top(&self, row: usize) -> i32 {
         self.lane_top(row) + self.geometry.cell_top
     }
 
+    /// Returns the x coordinate of a cell's left edge, measured from the left of the lane's head.
     fn cell_left(&self, index: Index) -> i32 {
         self.geometry.head_width + self.columns.left(index) + CELL_GAP / 2
     }
@@ -434,7 +439,8 @@ impl MessageLayout<'_> {
     }
 
     /// Lays out a heartbeat or a message about votes, leadership or reads next to a node's disc.
-    /// `slot` is the number of markers already there. Returns the marker and its connector, if any.
+    /// `slot` is the number of markers already there. Returns the marker and the path of its
+    /// connector, which only the first marker has, and a heartbeat never.
     fn marker_at_disc(
         &self,
         placed: &PlacedMessage,

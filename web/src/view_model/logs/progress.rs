@@ -27,7 +27,8 @@ const LABEL_BESIDE: i32 = 9;
 const EDGE_MARGIN: i32 = 2;
 
 /// Returns the selected leader, or else the leader with the highest term, and its `Progress` for
-/// `node`. Returns `None` if `node` is that leader.
+/// `node`. Returns `None` if there is no leader, if `node` is that leader, or if the leader has no
+/// `Progress` for it.
 fn shown_progress<'m>(
     context: &'m DiagramContext,
     node: &NodeView,

@@ -26,6 +26,8 @@ pub(super) fn summary(context: &DiagramContext, node: &NodeView) -> String {
     context.fill(keys::PICTURE_LANE_SENTENCE, args)
 }
 
+/// Describes the first and last index of a log, counting a snapshot as part of it, or says that the
+/// log is empty.
 fn describe_range(context: &DiagramContext, log: &LogView) -> String {
     if log.last < log.first && log.snapshot.0 == 0 {
         return context.text(keys::PICTURE_LANE_EMPTY);

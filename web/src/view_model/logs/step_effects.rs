@@ -55,6 +55,7 @@ pub(super) fn rejection(
         .or_else(|| rejection_in_flight(context, node, columns))
 }
 
+/// Returns the horizontal extent of an index, at least [`MIN_OUTLINE_WIDTH`] wide.
 fn column_extent(columns: &Columns, index: Index) -> Extent {
     let left = columns.left(index);
     Extent {
@@ -125,7 +126,8 @@ fn handled_by_leader(
     })
 }
 
-/// Returns a rejection from `node` that is still in its outbox or in flight.
+/// Returns a rejection from `node` that is still in its outbox or in flight. Returns `None` if any
+/// node issued or handled a rejection in this step.
 fn rejection_in_flight(
     context: &DiagramContext,
     node: &NodeView,

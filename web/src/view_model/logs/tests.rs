@@ -150,7 +150,7 @@ fn a_crash_shows_the_lost_unstable_tail() {
 }
 
 #[test]
-fn a_rejection_highlights_the_compared_index() {
+fn a_rejection_shows_the_compared_terms() {
     let mut run = figure_7();
     step_until_event(&mut run, |event| {
         matches!(event, Event::Log(LogEvent::AppRejected { follower: 7, .. }))
@@ -246,7 +246,7 @@ fn the_paper_view_hides_the_progress() {
 }
 
 #[test]
-fn an_unaffected_lane_stays_equal() {
+fn a_follower_crash_changes_only_its_own_lane() {
     let mut run = elected_cluster(3);
     let node = leader(&run) % 3 + 1;
     step_until_event(&mut run, |event| {
@@ -280,10 +280,10 @@ fn long_logs_read_few_entries_and_show_the_important_ones() {
     for index in [59_980, 59_990, 60_000, 100_000, 100_001] {
         assert!(columns.shows(index), "{index} in {:?}", columns.spans);
     }
-    let right = columns.left(columns.last() + 1);
+    let right = columns.left(columns.last_covered_index() + 1);
     assert!(right <= geometry.width, "{right} of {}", geometry.width);
     for lane in from_context(&context, SIZE).lanes {
-        assert!(lane.cells.len() + lane.sections.len() < 24);
+        assert!(lane.cells.len() + lane.folds.len() < 24);
     }
     let read = logs.entries_read.get();
     assert!(read < 1_000, "{read} entries were read");
@@ -296,7 +296,7 @@ fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
     let vm = from_context(&diagram_context(&run), size);
     assert_eq!(vm.geometry.text, CellText::TermOnly);
     let leader = &vm.lanes[0];
-    assert!(leader.sections.is_empty() && leader.cells.len() >= 10);
+    assert!(leader.folds.is_empty() && leader.cells.len() >= 10);
     assert!(leader.cells.iter().all(|cell| cell.text.is_empty()));
 }
 

@@ -193,7 +193,7 @@ pub(crate) struct RulerVm {
     pub height: i32,
     pub ticks: Vec<TickVm>,
     /// The labels of the folded ranges.
-    pub sections: Vec<FoldLabelVm>,
+    pub folds: Vec<FoldLabelVm>,
     pub highlighted_column: Option<Extent>,
     pub highlights: Vec<HighlightVm>,
 }
@@ -236,7 +236,7 @@ pub(crate) struct LaneVm {
     pub column_width: i32,
     /// The entries covered by the snapshot.
     pub snapshot: Option<SnapshotVm>,
-    pub sections: Vec<FoldVm>,
+    pub folds: Vec<FoldVm>,
     pub cells: Vec<CellVm>,
     pub prefix_bars: Vec<PrefixBarVm>,
     /// The quorum dots under a leader's uncommitted entries.

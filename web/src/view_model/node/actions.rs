@@ -45,8 +45,9 @@ impl ActionBuilder<'_> {
         self.action(button, Input::Node(self.node, input).into())
     }
 
-    /// Returns a button that proposes a membership change through the leader.
-    fn change(&self, button: &ButtonInfo, changes: Vec<ConfChangeSingle>) -> ActionVm {
+    /// Returns a button that proposes a membership change through the leader, or through a running
+    /// node if there is no leader. An empty list of `changes` leaves the joint configuration.
+    fn membership_change(&self, button: &ButtonInfo, changes: Vec<ConfChangeSingle>) -> ActionVm {
         let change = ConfChangeV2 {
             changes,
             ..ConfChangeV2::default()
@@ -56,12 +57,13 @@ impl ActionBuilder<'_> {
         self.action(button, input.into())
     }
 
+    /// Returns a button that proposes one change to this node's membership.
     fn single_change(&self, button: &ButtonInfo, change_type: ConfChangeType) -> ActionVm {
         let change = ConfChangeSingle {
             change_type,
             node_id: self.node,
         };
-        self.change(button, vec![change])
+        self.membership_change(button, vec![change])
     }
 }
 
@@ -159,7 +161,7 @@ pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm
         ));
     }
     if !config.voters_outgoing.is_empty() {
-        actions.push(builder.change(&buttons::LEAVE_JOINT, Vec::new()));
+        actions.push(builder.membership_change(&buttons::LEAVE_JOINT, Vec::new()));
     }
     actions.push(builder.action(&buttons::ADD_MACHINE, Input::AddNode.into()));
     actions

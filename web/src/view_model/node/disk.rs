@@ -53,6 +53,8 @@ pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
     }
 }
 
+/// Describes a WAL record. The value of an entry is read from the node's current log, so it is
+/// empty if the entry has been overwritten or compacted.
 fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, bool)) -> RecordVm {
     let term_label = |term: u64| store.fill(keys::PICTURE_HEAD_TERM, args![term]);
     let (name, term, value) = match record {

@@ -19,7 +19,7 @@ const COMMON_STAGES: [HostStage; 7] = [
 
 /// The stages of one thread.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RowVm {
+pub(crate) struct ThreadRowVm {
     /// The name of the thread; empty for the main loop.
     pub title: String,
     /// The queued work, or empty.
@@ -53,7 +53,7 @@ pub(crate) enum StageProgress {
 }
 
 /// Returns a row for the host's main loop, followed by one for each storage thread.
-pub(super) fn rows(store: &Store, view: &NodeView) -> Vec<RowVm> {
+pub(super) fn thread_rows(store: &Store, view: &NodeView) -> Vec<ThreadRowVm> {
     let host = &view.host;
     let asynchronous = !host.threads.is_empty();
     let stages = HostStage::ALL.into_iter().filter(|stage| {
@@ -61,7 +61,7 @@ pub(super) fn rows(store: &Store, view: &NodeView) -> Vec<RowVm> {
         is_needed
             || (COMMON_STAGES.contains(stage) && !(asynchronous && runs_on_storage_thread(*stage)))
     });
-    let main = RowVm {
+    let main = ThreadRowVm {
         title: String::new(),
         queue: String::new(),
         stages: stages
@@ -83,7 +83,8 @@ fn runs_on_storage_thread(stage: HostStage) -> bool {
     )
 }
 
-fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
+/// Builds the row of a storage thread. Its queue omits the write that is in progress.
+fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> ThreadRowVm {
     let key = match thread.thread {
         HostThread::Append => keys::NODE_THREAD_APPEND,
         HostThread::Apply => keys::NODE_THREAD_APPLY,
@@ -94,7 +95,7 @@ fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
         .skip(1)
         .map(|range| range.map_or_else(|| "–".to_owned(), labels::range))
         .collect();
-    RowVm {
+    ThreadRowVm {
         title: store.text(key),
         queue: if waiting.is_empty() {
             String::new()
@@ -110,6 +111,8 @@ fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
     }
 }
 
+/// Builds one stage of a thread. `current` is the stage that the thread runs next, or `None` if it
+/// is idle, and `needed` lists the stages of its current work.
 fn stage_vm(
     store: &Store,
     view: &NodeView,

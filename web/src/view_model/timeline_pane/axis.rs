@@ -37,7 +37,7 @@ pub(crate) struct Axis {
     /// The first event of the window.
     pub first: usize,
     pub last: usize,
-    /// The last event of the run.
+    /// The ordinal of the last event of the run, which is also the number of events.
     pub all: usize,
     /// The position of each event of the window.
     positions: Vec<usize>,
@@ -161,8 +161,9 @@ fn overview_stops(summaries: &StepSummaries, all: usize) -> Vec<usize> {
         .collect()
 }
 
-/// Returns the first position of each event from `first` to `last`. An event that shares a step
-/// with others gets the position of that step.
+/// Returns the first position of each event from `first` to `last`. `ordinals` has the event of
+/// each position, starting at position `from`. An event that shares a step with others gets the
+/// position of that step.
 fn event_positions(ordinals: &[usize], from: usize, first: usize, last: usize) -> Vec<usize> {
     let mut stops: Vec<usize> = Vec::with_capacity(last - first + 1);
     for (at, ordinal) in ordinals.iter().enumerate() {

@@ -96,7 +96,7 @@ struct LaneLayout {
     /// The distance between the centres of two lanes.
     pitch: i32,
     /// The height of a leader's band.
-    highlighted_column: i32,
+    band_height: i32,
     has_names: bool,
     /// If the lanes are close together, only one in this many has a name.
     stride: usize,
@@ -105,6 +105,8 @@ struct LaneLayout {
 }
 
 impl LaneLayout {
+    /// Spreads the lanes down to the y coordinate `bottom`. A `tall` timeline also gets a lane for
+    /// client requests, if the run has any.
     fn new(chronicle: &Chronicle, bottom: i32, tall: bool) -> Self {
         let ids: Vec<NodeId> = chronicle.nodes().collect();
         let has_requests = tall && chronicle.requests().next().is_some();
@@ -118,7 +120,7 @@ impl LaneLayout {
             }),
             ids,
             pitch,
-            highlighted_column: (pitch * 3 / 4).clamp(MIN_BAND_HEIGHT, MAX_BAND_HEIGHT),
+            band_height: (pitch * 3 / 4).clamp(MIN_BAND_HEIGHT, MAX_BAND_HEIGHT),
             has_names: bottom >= MIN_HEIGHT_FOR_NAMES,
             stride: (NAME_HEIGHT / pitch) as usize + 1,
         }
@@ -156,7 +158,7 @@ fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> La
     }
     LaneVm {
         y: rows.y(id).unwrap_or(TOP_MARGIN),
-        height: rows.highlighted_column,
+        height: rows.band_height,
         name: if rows.has_names && row.is_multiple_of(rows.stride) {
             format!("n{id}")
         } else {
@@ -232,7 +234,7 @@ fn message_lines(
                 text: short_name(flight.kind),
             };
             let fits = label_right(&label) <= axis.max_right + LABEL_OVERHANG;
-            if fits && labels.iter().all(|other| are_apart(&label, other)) {
+            if fits && labels.iter().all(|other| labels_are_apart(&label, other)) {
                 labels.push(label);
             }
         }
@@ -250,7 +252,7 @@ fn label_right(label: &MessageLabelVm) -> i32 {
 }
 
 /// Returns whether two labels do not overlap.
-fn are_apart(a: &MessageLabelVm, b: &MessageLabelVm) -> bool {
+fn labels_are_apart(a: &MessageLabelVm, b: &MessageLabelVm) -> bool {
     (a.y - b.y).abs() >= LABEL_HEIGHT || label_right(a) <= b.x || label_right(b) <= a.x
 }
 
@@ -315,6 +317,7 @@ fn is_heartbeat(kind: MessageType) -> bool {
     )
 }
 
+/// Returns whether a message responds to an append, a vote or a pre-vote.
 fn is_response(kind: MessageType) -> bool {
     matches!(
         kind,

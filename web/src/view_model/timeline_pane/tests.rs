@@ -31,7 +31,7 @@ fn has_class(paths: &[PathVm], class: &str) -> bool {
 }
 
 #[test]
-fn lanes_show_the_roles_and_terms_of_their_node() {
+fn the_bands_of_a_lane_do_not_overlap_and_end_with_the_current_role_and_term() {
     let run = figure_7();
     let vm = timeline_of(&run);
     assert_eq!(vm.drawing.lanes.len(), 7);

@@ -81,6 +81,7 @@ pub(crate) fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
     })
 }
 
+/// Lays out the track in `row` for the branch with index `number`.
 fn track(store: &Store, axis: &Axis, row: i32, (number, branch): (usize, &Branch)) -> TrackVm {
     let (from, to) = axis.position_range();
     let x1 = axis.x(branch.at.clamp(from, to));

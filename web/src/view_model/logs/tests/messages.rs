@@ -86,7 +86,7 @@ fn a_message_lost_on_a_cut_link_is_crossed_out_with_the_reason() {
 }
 
 #[test]
-fn every_message_except_heartbeat_responses_is_drawn_within_the_pane() {
+fn messages_in_flight_have_markers_that_stay_within_the_height_of_the_lanes() {
     for mut run in [elected_cluster(5), figure_7()] {
         for step in 0..400 {
             if step % 40 == 0 {

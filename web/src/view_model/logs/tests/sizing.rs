@@ -45,7 +45,7 @@ fn a_pane_that_is_too_short_for_its_lanes_scrolls() {
 }
 
 #[test]
-fn each_caret_has_its_own_label() {
+fn no_caret_label_names_both_match_and_next() {
     let mut run = figure_7();
     for _ in 0..60 {
         run.step_until(timeline::Stop::Event);

@@ -6,7 +6,7 @@ use timeline::Timeline;
 
 const SIZE: Size = Size::new(266.0, 250.0);
 
-fn ring_of(run: &Timeline) -> RingVm {
+fn diagram_of(run: &Timeline) -> NetworkDiagramVm {
     from_context(&diagram_context(run), SIZE)
 }
 
@@ -19,7 +19,7 @@ fn nodes_stay_inside_the_pane_and_do_not_overlap() {
         (160.0, 400.0),
     ] {
         for count in 1..=9 {
-            let layout = RingLayout::new(count, Size { width, height }, NODE_RADIUS);
+            let layout = CircleLayout::new(count, Size { width, height }, NODE_RADIUS);
             for (position, at) in layout.at.iter().enumerate() {
                 let r = layout.radius;
                 assert!(
@@ -40,7 +40,7 @@ fn nodes_stay_inside_the_pane_and_do_not_overlap() {
 
 #[test]
 fn the_two_directions_of_a_link_do_not_overlap() {
-    let layout = RingLayout::new(3, SIZE, NODE_RADIUS);
+    let layout = CircleLayout::new(3, SIZE, NODE_RADIUS);
     let there = layout.directed_link(0, 1).expect("the nodes have a link");
     let back = layout.directed_link(1, 0).expect("the nodes have a link");
     let (a, b) = (there.point_at(0.5), back.point_at(0.5));
@@ -55,7 +55,7 @@ fn a_one_way_cut_leaves_the_other_direction_open() {
         &mut run,
         Input::Network(NetworkInput::Cut { from: 1, to: 3 }),
     );
-    let links = ring_of(&run).links;
+    let links = diagram_of(&run).links;
     let toggles = links
         .directions
         .iter()
@@ -79,14 +79,17 @@ fn only_nodes_that_can_time_out_have_an_election_timer() {
     context.display_ms -= 60.0;
     assert_ne!(timers(&context), now);
     push_input(&mut run, Input::Node(node, NodeInput::Crash));
-    assert_eq!(ring_of(&run).nodes[node as usize - 1].timer, None);
-    assert_eq!(ring_of(&run).nodes[node as usize - 1].role, RoleStyle::Down);
+    assert_eq!(diagram_of(&run).nodes[node as usize - 1].timer, None);
+    assert_eq!(
+        diagram_of(&run).nodes[node as usize - 1].role,
+        RoleStyle::Down
+    );
 }
 
 #[test]
 fn many_nodes_fill_their_pane() {
     for (count, side) in [(5, 190.0), (7, 194.0), (9, 230.0)] {
-        let layout = RingLayout::new(count, Size::new(side, side), NODE_RADIUS);
+        let layout = CircleLayout::new(count, Size::new(side, side), NODE_RADIUS);
         let top = layout.at.iter().map(|at| at.y).fold(side, f64::min);
         let bottom = layout.at.iter().map(|at| at.y).fold(0.0, f64::max);
         let used = bottom - top + 2.0 * layout.radius;

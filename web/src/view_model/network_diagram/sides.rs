@@ -1,6 +1,6 @@
 //! The sides of a partition: nodes that can reach each other, directly or through others, are on
 //! the same side.
-use super::layout::RingLayout;
+use super::layout::CircleLayout;
 use super::{Point, SideVm};
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
@@ -8,7 +8,7 @@ use raft_core::NodeId;
 
 /// Returns the outline of each side of a partition, ordered by lowest node. The list is empty while
 /// all nodes are connected.
-pub(super) fn sides(context: &DiagramContext, layout: &RingLayout) -> Vec<SideVm> {
+pub(super) fn sides(context: &DiagramContext, layout: &CircleLayout) -> Vec<SideVm> {
     let groups = partition_sides(context);
     if groups.len() < 2 {
         return Vec::new();
@@ -17,7 +17,7 @@ pub(super) fn sides(context: &DiagramContext, layout: &RingLayout) -> Vec<SideVm
         let at = |position: &usize| layout.at[(*position).min(layout.at.len() - 1)];
         let args = args![number = number + 1, nodes = context.node_names(group)];
         SideVm {
-            // The nodes are on a ring, so in order they form a convex shape. The path is closed
+            // The nodes are on a circle, so in order they form a convex shape. The path is closed
             // because a zero-length path gets round caps only then.
             outline: polyline(group.iter().map(at)) + "Z",
             width: layout.radius * 2.0 + 2.0 * SIDE_PADDING,
@@ -29,7 +29,7 @@ pub(super) fn sides(context: &DiagramContext, layout: &RingLayout) -> Vec<SideVm
 
 /// Returns the path of a zigzag line between two sides, or `None` unless there are exactly two
 /// sides with several nodes each.
-pub(super) fn divider(context: &DiagramContext, layout: &RingLayout) -> Option<String> {
+pub(super) fn divider(context: &DiagramContext, layout: &CircleLayout) -> Option<String> {
     let groups = partition_sides(context);
     let [first, second] = &groups[..] else {
         return None;
@@ -80,6 +80,7 @@ pub(crate) fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
 }
 
 /// Groups the nodes that are connected in at least one direction, directly or through other nodes.
+/// The groups contain indexes into `ids`.
 fn connected_groups(ids: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<Vec<usize>> {
     let connected = |a: NodeId, b: NodeId| !cuts.contains(&(a, b)) || !cuts.contains(&(b, a));
     let mut groups: Vec<Vec<usize>> = Vec::new();

@@ -1,4 +1,4 @@
-//! A node in the ring with its election timer.
+//! A node in the network diagram, with its election timer.
 use crate::action::{Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::on_click;
@@ -6,7 +6,7 @@ use crate::components::handlers::on_hover;
 use crate::components::props::Props;
 use crate::components::px::px;
 use crate::tenths::Tenths;
-use crate::view_model::ring::NodeVm;
+use crate::view_model::network_diagram::NodeVm;
 use crate::view_model::style::hue_class;
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The network diagram: nodes on a ring, and links that can be cut.
+//! The network diagram: nodes on a circle, and links that can be cut.
 mod links;
 mod node;
 
@@ -7,11 +7,11 @@ use super::message_layer::MessageLayer;
 use super::props::Props;
 use crate::components::px::px;
 use crate::tenths::Tenths;
-use crate::view_model::ring::{RingVm, SideVm};
+use crate::view_model::network_diagram::{NetworkDiagramVm, SideVm};
 use yew::prelude::*;
 
 /// Renders the network diagram.
-pub(crate) fn ring(props: &Props<RingVm>) -> Html {
+pub(crate) fn network_diagram(props: &Props<NetworkDiagramVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
         <div class="ring">

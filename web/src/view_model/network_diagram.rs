@@ -1,4 +1,4 @@
-//! The network diagram: the nodes on a ring, and the links between them. Messages are drawn here
+//! The network diagram: the nodes on a circle, and the links between them. Messages are drawn here
 //! only if the logs pane is hidden.
 mod layout;
 mod sides;
@@ -19,7 +19,7 @@ use crate::store::sizes::Size;
 use crate::tenths::Tenths;
 use crate::view_model::labels;
 use cluster::view::NodeView;
-use layout::{LARGE_TYPE_SCALE, MAX_NODES, NODE_RADIUS, RingLayout};
+use layout::{CircleLayout, LARGE_TYPE_SCALE, MAX_NODES, NODE_RADIUS};
 use raft_core::NodeId;
 use std::fmt;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ impl fmt::Display for Point {
 
 /// The content of the network diagram.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RingVm {
+pub(crate) struct NetworkDiagramVm {
     pub width: i32,
     pub height: i32,
     pub links: Rc<LinksVm>,
@@ -111,7 +111,7 @@ pub(crate) struct DirectionVm {
     pub toggle: Action,
 }
 
-/// A node on the ring.
+/// A node in the network diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NodeVm {
     pub id: u64,
@@ -134,7 +134,7 @@ pub(crate) struct NodeVm {
 }
 
 /// Builds the network diagram for a pane of this size.
-pub(crate) fn ring(store: &Store, size: Size) -> RingVm {
+pub(crate) fn network_diagram(store: &Store, size: Size) -> NetworkDiagramVm {
     let context = DiagramContext::from_store(store);
     let mut vm = from_context(&context, size);
     if !store.view.embed.shows(Pane::Logs) {
@@ -145,11 +145,11 @@ pub(crate) fn ring(store: &Store, size: Size) -> RingVm {
 }
 
 /// Lays out the network diagram for `context`, without messages.
-pub(crate) fn from_context(context: &DiagramContext, size: Size) -> RingVm {
-    let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
+pub(crate) fn from_context(context: &DiagramContext, size: Size) -> NetworkDiagramVm {
+    let layout = CircleLayout::new(context.nodes.len(), size, max_node_radius(context));
     let nodes = context.nodes.iter().enumerate();
     let nodes = nodes.map(|(position, node)| Rc::new(node_vm(context, node, position, &layout)));
-    RingVm {
+    NetworkDiagramVm {
         width: size.width as i32,
         height: size.height as i32,
         links: Rc::new(links(context, &layout)),
@@ -173,7 +173,7 @@ fn max_node_radius(context: &DiagramContext) -> f64 {
 
 /// Returns a dot for each message in flight, placed just before its receiver.
 fn message_dots(context: &DiagramContext, size: Size) -> MessageLayerVm {
-    let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
+    let layout = CircleLayout::new(context.nodes.len(), size, max_node_radius(context));
     let position = |id: NodeId| context.nodes.iter().position(|node| node.id == id);
     let top_left = |at: Point| logs::Point {
         x: at.x as i32 - HEARTBEAT_SIZE / 2,
@@ -207,7 +207,7 @@ fn node_vm(
     context: &DiagramContext,
     node: &NodeView,
     position: usize,
-    layout: &RingLayout,
+    layout: &CircleLayout,
 ) -> NodeVm {
     let (role, term) = (labels::role(context.locale, node), node.term);
     NodeVm {
@@ -225,7 +225,9 @@ fn node_vm(
     }
 }
 
-fn links(context: &DiagramContext, layout: &RingLayout) -> LinksVm {
+/// Sorts the links into healthy ones and ones with a cut. Links between two sides of a partition
+/// are not drawn, but they can still be clicked.
+fn links(context: &DiagramContext, layout: &CircleLayout) -> LinksVm {
     let mut links = LinksVm::default();
     let sides = partition_sides(context);
     let side_of = |position| sides.iter().position(|side| side.contains(&position));
@@ -248,9 +250,11 @@ fn links(context: &DiagramContext, layout: &RingLayout) -> LinksVm {
     links
 }
 
+/// Builds the direction from position `a` to position `b` in `context.nodes`. Returns `None` if the
+/// layout has no link between them.
 fn direction(
     context: &DiagramContext,
-    layout: &RingLayout,
+    layout: &CircleLayout,
     (a, b): (usize, usize),
 ) -> Option<DirectionVm> {
     let link = layout.directed_link(a, b)?;

@@ -12,7 +12,7 @@ use crate::i18n::{Sentence, args, keys};
 use crate::store::prefs::Depth;
 use crate::store::{Store, catalogue};
 use ::script::library::DEFAULT_NODES;
-use ::story::narration::{self, DETAIL_THRESHOLD, EventDescription};
+use ::story::narration::{DETAIL_THRESHOLD, EventDescription, describe_events};
 use ::story::rich_text::{RichText, Segment};
 
 /// Number of earlier steps that are listed.
@@ -22,7 +22,7 @@ const MAX_TRIVIAL_WEIGHT: u8 = 5;
 
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct StoryVm {
+pub(crate) struct NarrationVm {
     pub headline: RichText,
     pub explanation: RichText,
     /// A suggestion for what to try next.
@@ -61,7 +61,8 @@ pub(crate) struct LessonOfferVm {
     pub details: String,
 }
 
-/// Builds the welcome page. Returns `None` once the user has done anything.
+/// Builds the welcome page. Returns `None` once the user has done anything, and in an embed or any
+/// run other than the default one.
 pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
     let locale = store.view.prefs.locale;
     let title = match store.run.setup.nodes {
@@ -74,7 +75,7 @@ pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
             keys::WELCOME_PROPOSE,
             args![value = store.suggested_proposal()],
         ),
-        lesson: next_lesson(store),
+        lesson: lesson_offer(store),
         run: store
             .saved_runs
             .first()
@@ -83,7 +84,7 @@ pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
 }
 
 /// Returns the offer for the first lesson or for the one that the learner should continue with.
-fn next_lesson(store: &Store) -> LessonOfferVm {
+fn lesson_offer(store: &Store) -> LessonOfferVm {
     let locale = store.view.prefs.locale;
     let (path, next) = library::next_lesson(store);
     let (id, minutes) = next.map_or(("", 0), |entry| (entry.id, entry.minutes));
@@ -138,7 +139,7 @@ pub(crate) struct RecentStepVm {
 }
 
 /// Builds the narration for the current position.
-pub(crate) fn story(store: &Store) -> StoryVm {
+pub(crate) fn narration(store: &Store) -> NarrationVm {
     let (mut description, locale) = (store.describe_step(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
     if store.can_start_tour() {
@@ -163,7 +164,7 @@ pub(crate) fn story(store: &Store) -> StoryVm {
         Some(caption) => vec![Segment::Plain(caption)],
         None => description.render_reasons(locale),
     };
-    StoryVm {
+    NarrationVm {
         headline: render(description.headline),
         explanation,
         next: next.map(render).unwrap_or_default(),
@@ -186,10 +187,12 @@ pub(crate) fn headline(store: &Store) -> String {
     store.describe_step().headline_text(store.view.prefs.locale)
 }
 
+/// Collects the details behind the headline. Only the etcd view has the source code and the minor
+/// events.
 fn facts(store: &Store) -> FactsVm {
     let locale = store.view.prefs.locale;
     let is_etcd_view = store.depth() == Depth::Etcd;
-    let mut events = narration::describe_events(locale, store.run.timeline.events()).into_iter();
+    let mut events = describe_events(locale, store.run.timeline.events()).into_iter();
     let Some(first) = events.next() else {
         return FactsVm::default();
     };

@@ -12,14 +12,15 @@ fn store(options: &[(&str, &str)]) -> Store {
     Store::with_options(options)
 }
 
+/// Returns the current headline, explanation and suggestion as one line.
 fn sentences(store: &Store) -> String {
-    text(&story(store))
+    text(&narration(store))
 }
 
 /// Joins the headline, the explanation and the suggestion.
-fn text(story: &StoryVm) -> String {
-    let parts =
-        [&story.headline, &story.explanation, &story.next].map(|part| rich_text::plain(part));
+fn text(narration: &NarrationVm) -> String {
+    let parts = [&narration.headline, &narration.explanation, &narration.next]
+        .map(|part| rich_text::plain(part));
     parts
         .into_iter()
         .filter(|part| !part.is_empty())
@@ -195,7 +196,7 @@ fn a_caption_belongs_to_its_own_events() {
     let is_stale = |line: &String| line.contains("That is stale");
     let stale = positions.find(|position| {
         store.reduce(Time::Seek(*position));
-        story(&store).facts.others.iter().any(is_stale)
+        narration(&store).facts.others.iter().any(is_stale)
     });
     assert!(stale.is_some(), "the scenario has a stale answer");
     let output = crate::view_model::script::output(&store).expect("a scenario is played");
@@ -207,7 +208,7 @@ fn a_caption_belongs_to_its_own_events() {
 
 /// This includes inputs that change neither roles nor logs.
 #[test]
-fn every_input_is_the_headline() {
+fn a_user_input_becomes_the_headline() {
     use cluster::input::Setting;
     let mut store = store(&[("depth", "paper")]);
     let leader = store.leader().expect("the page opens with a leader");
@@ -285,7 +286,7 @@ fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
 }
 
 #[test]
-fn a_candidate_without_a_reachable_majority_is_said_not_to_win() {
+fn says_that_a_candidate_without_a_reachable_majority_cannot_win() {
     let mut store = store(&[]);
     store.reduce(Input::Node(2, NodeInput::Crash));
     store.reduce(Input::Node(3, NodeInput::Crash));
@@ -337,7 +338,8 @@ fn names_the_actual_cause_of_an_election() {
     );
 }
 
-/// Seeks through a recorded run until `predicate` is true. Returns whether it ever was.
+/// Seeks through a recorded run from its start, and stops where `predicate` is true. Returns
+/// `false` if it never is.
 fn seek_until(store: &mut Store, predicate: impl Fn(&Store) -> bool) -> bool {
     (0..=store.run.timeline.len()).any(|position| {
         store.reduce(Time::Seek(position));
@@ -360,7 +362,7 @@ fn a_safety_violation_names_the_committed_entry() {
         text: script.to_owned(),
         open_now: true,
     });
-    let is_bad = |store: &Store| story(store).is_violation;
+    let is_bad = |store: &Store| narration(store).is_violation;
     assert!(seek_until(&mut store, is_bad));
     assert_text(
         sentences(&store),

@@ -1,14 +1,14 @@
-//! Computes the positions of the nodes on the ring and of the links between them.
+//! Computes the positions of the nodes on their circle and of the links between them.
 use super::Point;
 use crate::store::sizes::Size;
 
-/// The number of nodes for which the ring has positions.
+/// The number of nodes for which the diagram has positions.
 pub(crate) const MAX_NODES: usize = 9;
 /// The radius of a node if there is enough room.
 pub(crate) const NODE_RADIUS: f64 = 27.0;
 /// The factor by which nodes grow with large type.
 pub(crate) const LARGE_TYPE_SCALE: f64 = 1.2;
-/// The radius of a node in the most crowded ring.
+/// The radius of a node in the most crowded diagram.
 const MIN_NODE_RADIUS: f64 = 8.0;
 /// The smallest radius from which fitting starts.
 const MIN_INITIAL_RADIUS: f64 = 10.0;
@@ -18,13 +18,13 @@ const RADII_PER_PANE: f64 = 7.0;
 const MARGIN_X: f64 = 14.0;
 /// The vertical space between the nodes and the edge of the pane.
 const MARGIN_Y: f64 = 12.0;
-/// The minimum radius of the ring, relative to that of a node.
-const MIN_RING_RADIUS_RATIO: f64 = 1.5;
+/// The minimum radius of the circle of nodes, relative to that of a node.
+const MIN_CIRCLE_RADIUS_RATIO: f64 = 1.5;
 /// The vertical extent of three nodes on the unit circle. Fewer nodes are scaled like three.
 const MIN_VERTICAL_SPAN: f64 = 1.5;
-/// How much wider than tall the ring can be.
+/// How much wider than tall the circle of nodes can be stretched.
 const MAX_WIDTH_RATIO: f64 = 1.3;
-/// How much taller than wide the ring can be.
+/// How much taller than wide the circle of nodes can be stretched.
 const MAX_HEIGHT_RATIO: f64 = 1.15;
 /// The space between a node's disc and the end of a link.
 const LINK_GAP: f64 = 9.0;
@@ -97,15 +97,15 @@ const FITTING_ROUNDS: usize = 6;
 /// overlap.
 pub(super) const LINK_OFFSET: f64 = 6.0;
 
-/// The layout of the ring in a pane.
+/// The positions and the radius of the nodes in a pane.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct RingLayout {
+pub(super) struct CircleLayout {
     /// The centres of the nodes, in order.
     pub at: Vec<Point>,
     pub radius: f64,
 }
 
-impl RingLayout {
+impl CircleLayout {
     /// Lays out `count` nodes, with a radius of at most `max_radius`, in a pane of this size. Only
     /// the first [`MAX_NODES`] nodes get their own position.
     pub(super) fn new(count: usize, Size { width, height }: Size, max_radius: f64) -> Self {
@@ -133,7 +133,7 @@ impl RingLayout {
         let bottom = table.iter().map(|position| position.1).max().unwrap_or(0);
         let span = f64::from((bottom - top).max(1)) / UNIT;
         let half_extent = |length: f64, margin: f64| {
-            (length / 2.0 - radius - margin).max(radius * MIN_RING_RADIUS_RATIO)
+            (length / 2.0 - radius - margin).max(radius * MIN_CIRCLE_RADIUS_RATIO)
         };
         let radius_y = half_extent(height, MARGIN_Y) * 2.0 / span.max(MIN_VERTICAL_SPAN);
         let radius_x = half_extent(width, MARGIN_X).min(radius_y * MAX_WIDTH_RATIO);
@@ -144,7 +144,7 @@ impl RingLayout {
             y: middle + f64::from(*y) / UNIT * radius_y,
         });
         let at = at.collect();
-        RingLayout { at, radius }
+        CircleLayout { at, radius }
     }
 
     /// Returns the link from the edge of one node to the edge of another, offset to its right-hand
@@ -166,7 +166,7 @@ impl RingLayout {
     }
 }
 
-/// Returns the smallest distance between any two points.
+/// Returns the smallest distance between any two points, or infinity if there are fewer than two.
 fn min_distance(at: &[Point]) -> f64 {
     let pairs = at
         .iter()

@@ -13,10 +13,10 @@ fn every_step_of_every_scenario_has_a_sentence(locale: &str) {
         let mut store = store(&[("scenario", id), ("locale", locale)]);
         store.reduce(Time::Seek(0));
         for _ in 0..400 {
-            let story = story(&store);
-            let text = text(&story);
+            let narration = narration(&store);
+            let text = text(&narration);
             assert!(!text.is_empty(), "{id}");
-            for sentence in story.facts.others.iter().chain([&text]) {
+            for sentence in narration.facts.others.iter().chain([&text]) {
                 let is_raw = RAW.iter().any(|raw| sentence.contains(raw));
                 assert!(!is_raw && !sentence.is_empty(), "{id}: {sentence}");
             }
@@ -61,7 +61,7 @@ fn all_runs() -> Vec<(String, Store)> {
 
 /// Returns a word that the headline must contain for the most important change between two states.
 /// It is derived from the nodes alone, independently of the narration.
-fn most_important(before: &[NodeView], after: &[NodeView]) -> Option<&'static str> {
+fn expected_headline_word(before: &[NodeView], after: &[NodeView]) -> Option<&'static str> {
     let leads = |nodes: &[NodeView], id| {
         let found = nodes.iter().find(|node| node.id == id);
         found.is_some_and(|node| node.up && node.role == StateType::Leader)
@@ -97,14 +97,14 @@ fn the_headline_is_the_most_important_change() {
                         | Input::Message(_, MessageInput::Deliver)
                 )
             );
-            let expected = most_important(&before, &after).filter(|_| is_spontaneous);
+            let expected = expected_headline_word(&before, &after).filter(|_| is_spontaneous);
             before = after;
             let Some(word) = expected else { continue };
-            let story = story(&store);
-            let headline = rich_text::plain(&story.headline);
+            let narration = narration(&store);
+            let headline = rich_text::plain(&narration.headline);
             checked += 1;
             // A violated invariant outranks everything.
-            if !story.is_violation && !headline.contains(word) {
+            if !narration.is_violation && !headline.contains(word) {
                 wrong.push(format!(
                     "{name}, event {position}: {headline:?} without {word:?}"
                 ));

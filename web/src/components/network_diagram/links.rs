@@ -2,7 +2,7 @@
 use crate::action::Action;
 use crate::components::button::on_click;
 use crate::components::props::Props;
-use crate::view_model::ring::{DirectionVm, LinksVm, Point};
+use crate::view_model::network_diagram::{DirectionVm, LinksVm, Point};
 use yew::prelude::*;
 
 /// Renders a healthy link as a thin line, and a link with a cut as two separate directions.
@@ -22,6 +22,8 @@ fn line(a: Point, b: Point) -> String {
     format!("M{a}L{b}")
 }
 
+/// Renders one direction of a link: crossed by two bars if it is cut, and otherwise with an
+/// arrowhead.
 fn direction(vm: &DirectionVm) -> Html {
     let transform = format!("translate({}) rotate({})", vm.middle, vm.degrees);
     if vm.cut {

@@ -7,15 +7,15 @@ use super::props::Props;
 use super::rich_text::rich_text;
 use crate::action::{Action, Client, Command, Panel, Run, Study, View};
 use crate::i18n::{Key, Locale, keys};
+use crate::view_model::narration::{FactsVm, NarrationVm, WelcomeVm};
 use crate::view_model::rich_text::Segment;
 use crate::view_model::sections::SectionVm;
 use crate::view_model::source::SourceVm;
-use crate::view_model::story::{FactsVm, StoryVm, WelcomeVm};
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Renders the headline, its explanation, a suggestion and the earlier steps.
-pub(crate) fn story(props: &Props<StoryVm>) -> Html {
+pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text(keys::STORY_TITLE)}>
@@ -150,7 +150,7 @@ fn SourceCode(props: &SourceCodeProps) -> Html {
 /// Renders the headline in large type. A presentation adds the scenario author's caption, and an
 /// embed adds a button labelled `propose`.
 pub(crate) fn caption(
-    vm: &StoryVm,
+    vm: &NarrationVm,
     author_caption: Option<String>,
     propose: Option<String>,
     dispatch: &Callback<Action>,
