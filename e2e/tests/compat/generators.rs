@@ -17,13 +17,13 @@ const README: &str = include_str!("../../../examples/README.md");
 /// README requires, and EMBED by its script and element. MkDocs has highlighting switched off,
 /// because its theme would fetch it from another host.
 const SITES: &str = r#"
-Jekyll | jekyll build | _site | index.md ---\n---\n# Week 5\n\nBOX
-MkDocs | mkdocs build | site | mkdocs.yml {site_name: x, theme: {name: mkdocs, highlightjs: false}} | docs/index.md # Week 5\n\nBOX
-mdBook | mdbook build | book | book.toml [book] | src/SUMMARY.md - [Week 5](index.md) | src/index.md # Week 5\n\nBOX
-Quarto | quarto render | _site | _quarto.yml project: {type: website, SETTING} | index.qmd # Week 5\n\nBOX
-Hugo | hugo --quiet | public | hugo.toml SETTING | layouts/index.html {{ .Content }} | content/_index.md # Week 5\n\nBOX
+Jekyll | jekyll build | _site | index.md ---\n---\n# Week 5\n\nEMBED
+MkDocs | mkdocs build | site | mkdocs.yml {site_name: x, theme: {name: mkdocs, highlightjs: false}} | docs/index.md # Week 5\n\nEMBED
+mdBook | mdbook build | book | book.toml [book] | src/SUMMARY.md - [Week 5](index.md) | src/index.md # Week 5\n\nEMBED
+Quarto | quarto render | _site | _quarto.yml project: {type: website, SETTING} | index.qmd # Week 5\n\nEMBED
+Hugo | hugo --quiet | public | hugo.toml SETTING | layouts/index.html {{ .Content }} | content/_index.md # Week 5\n\nEMBED
 Sphinx | sphinx-build . site | site | conf.py SETTING | embed.html EMBED | index.rst Week 5\n======\n\n.. raw:: html\n   :file: embed.html\n
-Jupyter Book 1 | jupyter-book build . | _build/html | _config.yml SETTING | _toc.yml {format: jb-book, root: index} | index.md # Week 5\n\nBOX
+Jupyter Book 1 | jupyter-book build . | _build/html | _config.yml SETTING | _toc.yml {format: jb-book, root: index} | index.md # Week 5\n\nEMBED
 VitePress | vitepress build | .vitepress/dist | .vitepress/config.mjs export default { SETTING } | index.md <raft-glass v-pre lesson="08"></raft-glass>
 Docusaurus | docusaurus build | build | src/pages/index.mdx <raft-glass lesson="08"></raft-glass> | docusaurus.config.js export default { SETTING, title: 'x', url: 'https://course.example', baseUrl: '/', plugins: ['@docusaurus/plugin-content-pages'], themes: ['@docusaurus/theme-classic'] }
 "#;
