@@ -37,6 +37,3 @@ pub(crate) mod trace;
 pub(crate) mod fixture;
 
 pub(crate) use ::story::rich_text;
-/// The former name of [`narration`], which `store/tests.rs` still uses.
-#[cfg(test)]
-pub(crate) use narration as story;

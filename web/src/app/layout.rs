@@ -229,11 +229,14 @@ impl Layout<'_> {
 
     /// Renders the network diagram, if it is visible.
     fn network_diagram(&self) -> Option<Html> {
-        let (is_shown, size) = (self.store.shows_network(), self.store.view.sizes.ring);
+        let (is_shown, size) = (
+            self.store.shows_network(),
+            self.store.view.sizes.network_diagram,
+        );
         let vm =
             is_shown.then(|| view_model::network_diagram::network_diagram(self.store, size))?;
         Some(html! {
-            <Measured pane={MeasuredPane::Ring} class="ring-pane" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), network_diagram::network_diagram) }</Measured>
+            <Measured pane={MeasuredPane::NetworkDiagram} class="ring-pane" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), network_diagram::network_diagram) }</Measured>
         })
     }
 

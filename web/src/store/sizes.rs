@@ -5,7 +5,7 @@
 pub(crate) enum MeasuredPane {
     Page,
     Logs,
-    Ring,
+    NetworkDiagram,
     Timeline,
 }
 
@@ -27,7 +27,7 @@ impl Size {
 pub(crate) struct Sizes {
     pub page: Size,
     pub logs: Size,
-    pub ring: Size,
+    pub network_diagram: Size,
     pub timeline: Size,
 }
 
@@ -38,7 +38,7 @@ impl Default for Sizes {
         Sizes {
             page: Size::new(1440.0, 900.0),
             logs: Size::new(780.0, 620.0),
-            ring: Size::new(276.0, 260.0),
+            network_diagram: Size::new(276.0, 260.0),
             timeline: Size::new(820.0, 92.0),
         }
     }
@@ -51,7 +51,7 @@ impl Sizes {
         let slot = match pane {
             MeasuredPane::Page => &mut self.page,
             MeasuredPane::Logs => &mut self.logs,
-            MeasuredPane::Ring => &mut self.ring,
+            MeasuredPane::NetworkDiagram => &mut self.network_diagram,
             MeasuredPane::Timeline => &mut self.timeline,
         };
         let size = Size::new(size.width.floor(), size.height.floor());

@@ -278,7 +278,7 @@ fn actions_on_known_and_unknown_ids_do_not_panic() {
 fn stepping_by_headline_has_the_same_stops_both_ways() {
     let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
     store.reduce(Client::ProposeDraft);
-    let headline = |store: &Store| crate::view_model::story::headline(store);
+    let headline = |store: &Store| crate::view_model::narration::headline(store);
     let mut stops = vec![(store.position(), headline(&store))];
     while !stops.iter().any(|(_, text)| text.contains("the client")) {
         store.reduce(Time::Step);
