@@ -162,12 +162,7 @@ impl Options {
                 self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
             }
             "lesson" => self.lesson = Some(value.to_owned()),
-            "path" => {
-                let found = path::steps(value);
-                let known = path::names().collect::<Vec<_>>().join(", ");
-                found.map_err(|part| self::invalid_choice(name, &part, "none", &known))?;
-                self.path = Some(value.to_owned());
-            }
+            "path" => self.path = Some(parse_path(value)?),
             "present" => self.presenting = parse_bool(name, value)?,
             "src" => self.src = Some(value.to_owned()),
             "link" => self.link = Some(parse_link(value)?),
@@ -231,6 +226,13 @@ impl Options {
             ..stored
         }
     }
+}
+
+/// Returns the value of the `path` option if every step of it names a lesson or a URL.
+fn parse_path(value: &str) -> Result<String, NoticeText> {
+    let known = path::names().collect::<Vec<_>>().join(", ");
+    path::steps(value).map_err(|part| invalid_choice("path", &part, "none", &known))?;
+    Ok(value.to_owned())
 }
 
 fn parse_link(value: &str) -> Result<Link, NoticeText> {
