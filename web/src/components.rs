@@ -28,6 +28,7 @@ pub(crate) mod segmented_control;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shortcuts;
+pub(crate) mod start;
 pub(crate) mod trace;
 
 pub(crate) mod badge;

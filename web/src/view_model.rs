@@ -28,6 +28,7 @@ pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod source;
 pub(crate) mod speaker;
+pub(crate) mod start;
 pub(crate) mod style;
 pub(crate) mod text;
 pub(crate) mod timeline_pane;

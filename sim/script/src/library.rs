@@ -11,6 +11,12 @@ pub const FIRST_LIGHT: &str = "first-light";
 /// The source text of the scenario [`FIRST_LIGHT`].
 pub const FIRST_LIGHT_SCRIPT: &str = include_str!("../../scenarios/first-light.raft");
 
+/// The id of the scenario on the start page, in which a partitioned follower has a stale tail.
+pub const STALE_TAIL: &str = "stale-tail";
+
+/// The source text of the scenario [`STALE_TAIL`].
+pub const STALE_TAIL_SCRIPT: &str = include_str!("../../scenarios/stale-tail.raft");
+
 /// The default number of nodes for [`FIRST_LIGHT`], whose script does not specify it.
 pub const DEFAULT_NODES: u64 = 3;
 
@@ -42,6 +48,7 @@ scenarios! {
     "crash-at"
     "torn-tail"
     "inflights"
+    "stale-tail"
     "figure-7"
     "figure-8"
     "compaction"

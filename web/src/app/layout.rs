@@ -14,7 +14,7 @@ use crate::components::props::Props;
 use crate::components::segmented_control::segmented_control;
 use crate::components::{
     client, header, legend, logs, narration, network_diagram, node, notices, playback_controls,
-    timeline_pane,
+    start, timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
 use crate::i18n::{Locale, args, keys};
@@ -26,7 +26,7 @@ use crate::store::view::Section;
 use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
-use crate::view_model::narration::{NarrationVm, welcome};
+use crate::view_model::narration::NarrationVm;
 use crate::view_model::playback_controls::ControlOptions;
 use crate::view_model::rich_text::plain;
 use crate::view_model::script;
@@ -308,8 +308,8 @@ impl Layout<'_> {
 
     /// Renders the narration and its sections, or the welcome text on a first visit.
     fn narration(&self) -> Html {
-        if let Some(vm) = welcome(self.store) {
-            return narration::welcome(&self.props(vm));
+        if let Some(vm) = view_model::start::start(self.store) {
+            return start::page(&self.props(vm));
         }
         html! {
             <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
@@ -340,7 +340,7 @@ impl Layout<'_> {
             shows_clock,
             step_is_primary: shows_clock
                 && self.narration.suggests_step
-                && welcome(self.store).is_none(),
+                && view_model::start::start(self.store).is_none(),
         };
         let vm = view_model::playback_controls::playback_controls(self.store, options);
         memo(self.props(vm), playback_controls::playback_controls)

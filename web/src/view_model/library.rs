@@ -17,7 +17,13 @@ const TOPICS: [(Key, &[&str]); 9] = [
     ),
     (
         keys::LIBRARY_REPLICATION,
-        &["life-of-an-entry", "inflights", "figure-7", "figure-8"],
+        &[
+            "life-of-an-entry",
+            "inflights",
+            "stale-tail",
+            "figure-7",
+            "figure-8",
+        ],
     ),
     (
         keys::LIBRARY_STORAGE,
