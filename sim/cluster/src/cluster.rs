@@ -20,9 +20,12 @@ use crate::host::Host;
 use crate::input::{Input, InputError, MessageId};
 use crate::invariants::Checker;
 use crate::network::Network;
+use crate::observe::storage_view;
 use crate::prng::Prng;
 use crate::rule::Rules;
-use crate::view::{EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
+use crate::view::{
+    EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
+};
 use checker_state::Hosts;
 use raft_core::{ConfState, Entry, Index, NodeId, ProbeStrategy, ReadState, StateType};
 use std::ops::RangeInclusive;
@@ -189,6 +192,11 @@ impl Cluster {
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         self.existing_host(node)
             .map_or_else(|_| Vec::new(), |host| host.entry_views(range))
+    }
+
+    /// Returns the contents of a node's `Storage`, or `None` if the node is down or does not exist.
+    pub fn storage(&self, node: NodeId) -> Option<StorageView> {
+        self.existing_host(node).ok()?.raw().map(storage_view)
     }
 
     /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.

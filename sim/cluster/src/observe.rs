@@ -10,7 +10,7 @@ mod views;
 pub(crate) use views::{describe_readable, shared_message_view};
 pub use views::{
     entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,
-    payload_text,
+    payload_text, storage_view,
 };
 
 #[allow(deprecated)]

@@ -94,6 +94,19 @@ pub struct LogView {
     pub unstable_offset: Index,
 }
 
+/// The contents of raft's `Storage`. They overlap the unstable entries from the moment that the
+/// host appends those until it calls Advance, and after a conflict until the host overwrites them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StorageView {
+    /// The first index that is not compacted.
+    pub first: Index,
+    /// The last index, which is `first - 1` if there is no entry.
+    pub last: Index,
+    /// The entries that the log has replaced or truncated but `Storage` still holds, in order. A
+    /// long run of them is cut off.
+    pub stale: Vec<EntryView>,
+}
+
 /// How durably an entry is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]

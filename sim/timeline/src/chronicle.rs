@@ -3,12 +3,12 @@
 use crate::lab::Lab;
 use crate::requests::{RequestSpan, RequestSpans};
 use crate::step_summaries::partition_point;
-use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::log_tail::truncate;
 use cluster::view::MessageView;
 use imbl::Vector;
-use raft_core::{MessageType, NodeId, StateType, Term};
+use raft_core::{Index, MessageType, NodeId, ProgressState, StateType, Term};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -53,6 +53,25 @@ pub struct Flight {
     /// The position at which the message was delivered or lost, and which of the two happened.
     /// `None` if the message is still in flight at the end of the recorded run.
     pub end: Option<(usize, MessageOutcome)>,
+}
+
+/// A rejected append that made a leader lower a follower's `Next`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Backoff {
+    /// The position of the step in which the leader handled the rejection.
+    pub position: usize,
+    /// The leader that handled the rejection.
+    pub leader: NodeId,
+    /// The follower that rejected the append.
+    pub follower: NodeId,
+    /// The `RejectHint` of the response.
+    pub hint: Index,
+    /// The state of the follower's `Progress` before the rejection.
+    pub state: ProgressState,
+    /// `Next` before the rejection.
+    pub next_before: Index,
+    /// `Next` after the rejection.
+    pub next_after: Index,
 }
 
 /// The messages of a run, in the order in which they were sent.
@@ -101,6 +120,8 @@ pub struct Chronicle {
     /// The index in `flights` of each message that is still in flight.
     in_flight: BTreeMap<MessageId, usize>,
     requests: RequestSpans,
+    /// All backoffs, oldest first.
+    backoffs: Vec<Backoff>,
 }
 
 impl Chronicle {
@@ -135,6 +156,12 @@ impl Chronicle {
     /// Iterates over the client requests, in the order in which they were sent.
     pub fn requests(&self) -> impl DoubleEndedIterator<Item = RequestSpan> + '_ {
         self.requests.iter()
+    }
+
+    /// Returns the backoffs up to and including `position`, oldest first.
+    pub fn backoffs_until(&self, position: usize) -> &[Backoff] {
+        let count = (self.backoffs).partition_point(|backoff| backoff.position <= position);
+        &self.backoffs[..count]
     }
 
     /// Records the events of the step that led to `position`.
@@ -173,6 +200,24 @@ impl Chronicle {
                 Event::Network(NetworkEvent::Lost { message, reason }) => {
                     self.record_end(position, message, MessageOutcome::Lost(*reason));
                 }
+                &Event::Log(LogEvent::RejectHandled {
+                    leader,
+                    follower,
+                    hint,
+                    state,
+                    next_before,
+                    next_after,
+                    stale: false,
+                    ..
+                }) => self.backoffs.push(Backoff {
+                    position,
+                    leader,
+                    follower,
+                    hint,
+                    state,
+                    next_before,
+                    next_after,
+                }),
                 _ => {}
             }
         }
@@ -182,6 +227,7 @@ impl Chronicle {
     /// again.
     pub(super) fn truncate(&mut self, position: usize) {
         self.requests.truncate(position);
+        self.backoffs.truncate(self.backoffs_until(position).len());
         self.spans.retain(|_, spans| {
             spans.retain(|span| span.from <= position);
             !spans.is_empty()

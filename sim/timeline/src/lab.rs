@@ -5,7 +5,9 @@ use cluster::input::{Input, InputError};
 use cluster::invariants;
 use cluster::observe::payload_text;
 use cluster::rule::Rules;
-use cluster::view::{EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
+use cluster::view::{
+    EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
+};
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{ConfState, Index, NodeId, ProbeStrategy, Term};
 use rafttest::interaction::Interaction;
@@ -70,6 +72,16 @@ impl Lab {
             Self::Cluster(cluster) => cluster.entries(node, range),
             Self::Interaction(script) => script.cells(node, range),
             Self::Recording(recording) => recording.entries(node, range),
+        }
+    }
+
+    /// Returns the contents of a node's `Storage`. Returns `None` if the node is down or does not
+    /// exist, and for a trace, which does not record them.
+    pub fn storage(&self, node: NodeId) -> Option<StorageView> {
+        match self {
+            Self::Cluster(cluster) => cluster.storage(node),
+            Self::Interaction(script) => script.storage(node),
+            Self::Recording(_) => None,
         }
     }
 

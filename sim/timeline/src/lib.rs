@@ -22,7 +22,7 @@ mod timeline;
 mod trace_export;
 
 pub use branch::Branch;
-pub use chronicle::{Chronicle, Flight, Flights, MessageOutcome, Span};
+pub use chronicle::{Backoff, Chronicle, Flight, Flights, MessageOutcome, Span};
 #[allow(deprecated)]
 pub use compat::{Fate, Kind, Kinds, Marks, RequestFate, StepMark};
 pub use event_kinds::EventKinds;

@@ -75,6 +75,18 @@ impl Timeline {
         &self.lab
     }
 
+    /// Returns the simulator as it was before the last step, or `None` at position 0. This replays
+    /// the steps since the nearest checkpoint, so it costs as much as a seek.
+    pub fn previous_lab(&self) -> Option<Lab> {
+        let target = self.position.checked_sub(1)?;
+        let (at, lab) = self.checkpoints.nearest(target);
+        let mut lab = lab.clone();
+        for position in at..target {
+            lab.apply(&self.inputs.get(position)?);
+        }
+        Some(lab)
+    }
+
     /// Returns the number of applied inputs, from 0 at the start to [`len`](Self::len) at the end.
     pub fn position(&self) -> usize {
         self.position

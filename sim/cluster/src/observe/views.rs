@@ -4,7 +4,7 @@ use crate::input::MessageId;
 use crate::kv::Command;
 use crate::view::{
     Durability, EntryView, HostView, InflightsView, LogView, MessageText, MessageView, NodeView,
-    ProgressView, TimersView,
+    ProgressView, StorageView, TimersView,
 };
 use raft_core::describe::describe_message;
 use raft_core::{
@@ -18,6 +18,9 @@ use std::sync::Arc;
 const CONTROL_PICTURES_START: u32 = 0x2400;
 /// The Unicode symbol for DEL.
 const DELETE_PICTURE: char = '\u{2421}';
+
+/// The maximum number of stale entries in a [`StorageView`].
+const MAX_STALE_ENTRIES: Index = 32;
 
 /// Converts bytes to text. Invalid UTF-8 becomes replacement characters.
 pub fn lossy_text(bytes: &[u8]) -> Arc<str> {
@@ -97,6 +100,24 @@ pub fn entry_views<S: Storage>(
         .iter()
         .map(|entry| entry_view(entry, durability(entry)))
         .collect()
+}
+
+/// Returns the view of a node's `Storage`.
+pub fn storage_view<S: Storage>(raw: &RawNode<S>) -> StorageView {
+    let log = raw.raft().log();
+    let storage = log.storage();
+    let first = storage.first_index().unwrap_or(1);
+    let last = storage.last_index().unwrap_or(0);
+    let start = log.unstable().offset().max(first);
+    let end = (last + 1).min(start + MAX_STALE_ENTRIES);
+    let mut stale = Vec::new();
+    if start < end {
+        let overlap = storage.entries(start, end, NO_LIMIT).unwrap_or_default();
+        let is_stale = |entry: &&Entry| log.term(entry.index).ok() != Some(entry.term);
+        let entries = overlap.iter().filter(is_stale);
+        stale.extend(entries.map(|entry| entry_view(entry, Durability::Stored)));
+    }
+    StorageView { first, last, stale }
 }
 
 /// Returns the index after the last readable entry.

@@ -3,7 +3,7 @@ use super::Interaction;
 use super::env::Node;
 use cluster::input::MessageId;
 use cluster::observe;
-use cluster::view::{EntryView, HostStage, HostView, MessageView, NodeView};
+use cluster::view::{EntryView, HostStage, HostView, MessageView, NodeView, StorageView};
 use raft_core::{ConfState, Index, Message, NodeId, Storage, is_local_msg_target};
 use std::ops::RangeInclusive;
 
@@ -22,6 +22,12 @@ impl Interaction {
             }
             Err(_) => Vec::new(),
         }
+    }
+
+    /// Returns the contents of the `Storage` of `node`, or `None` if the node does not exist.
+    pub fn storage(&self, node: NodeId) -> Option<StorageView> {
+        let idx = self.env.node_index(node).ok()?;
+        Some(observe::storage_view(&self.env.nodes[idx].raw))
     }
 
     /// Returns the active configuration of `node`, or `None` if the node does not exist.
