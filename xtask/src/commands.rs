@@ -2,21 +2,22 @@
 
 use std::{
     ffi::OsString,
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::{Command, ExitCode},
 };
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use pico_args::Arguments;
 
 use crate::{
     HELP,
     browser::Browser,
     dist,
-    page::{self, root},
+    page::root,
     process::{Binaries, cargo, exit_code, output, run as run_command},
     serve, single_file,
     suite::{self, Scope},
+    trunk,
 };
 
 /// Runs a command. Unknown arguments are an error.
@@ -45,13 +46,11 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
         "build" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
             reject_extra_args(args)?;
-            dist::build(to, Binaries::BuildOnDemand)?;
+            let dir = dist::build(to, Binaries::BuildOnDemand)?;
+            println!("The site is in {}.", dir.display());
         }
         // Called by trunk, see Trunk.toml.
-        "complete-trunk" => {
-            let dir = std::env::var_os("TRUNK_STAGING_DIR").context("this is for trunk")?;
-            page::complete_trunk(&PathBuf::from(dir))?;
-        }
+        "trunk-hook" => trunk::run_hook()?,
         "single-file" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
             reject_extra_args(args)?;
@@ -60,8 +59,12 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
         "conformance" => return conformance(args.finish()),
         "shots" => shots(args.finish())?,
         "bench" => {
+            let baseline = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
             reject_extra_args(args)?;
-            bench()?;
+            match baseline {
+                Some(dir) => compare_frames(&dir)?,
+                None => bench()?,
+            }
         }
         "fuzz" => {
             let seconds = args.opt_free_from_str()?.unwrap_or(60);
@@ -111,6 +114,24 @@ fn bench() -> Result<()> {
     }
     dist::build(None, Binaries::BuildOnDemand)?;
     run_command(browser.set_env(&mut e2e_binary("figures")))
+}
+
+/// Measures the frames of the web app side by side with those of the built site in `baseline`.
+fn compare_frames(baseline: &Path) -> Result<()> {
+    // Report a wrong directory now, not after minutes of compiling.
+    ensure!(
+        baseline.join("index.html").is_file(),
+        "{}: expected a site from `cargo xtask build`, found no index.html",
+        baseline.display()
+    );
+    let baseline = baseline.canonicalize()?;
+    ensure!(
+        root().join("dist").canonicalize().ok().as_ref() != Some(&baseline),
+        "the benchmark rebuilds dist/, so copy the baseline to another directory first"
+    );
+    let browser = Browser::find_or_install()?;
+    dist::build(None, Binaries::BuildOnDemand)?;
+    run_command(browser.set_env(e2e_binary("figures").arg(baseline)))
 }
 
 /// Returns a command that runs a binary of the `e2e` crate.

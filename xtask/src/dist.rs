@@ -59,7 +59,6 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
     add_policy(&dir)?;
     add_content_hash(&dir)?;
     complete_service_worker(&dir)?;
-    println!("The page is in {}.", dir.display());
     Ok(dir)
 }
 

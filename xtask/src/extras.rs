@@ -8,6 +8,7 @@ use anyhow::Result;
 
 use crate::{
     browser::{Browser, install},
+    output_dir,
     page::{root, target_dir},
     process::{cargo, is_installed, run},
     released_sources,
@@ -63,18 +64,20 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
     })
 }
 
-/// Builds the site with trunk and runs one browser test against it.
+/// Builds the site with trunk in both profiles, and tests the app and the logs page of each build.
 fn test_trunk_build(browser: &Browser) -> Result<()> {
     let dist = target_dir().join("trunk");
-    let mut build = Command::new("trunk");
-    build.args(["build", "--release", "--dist"]).arg(&dist);
-    run(build.current_dir(root()))?;
-    browser_tests(
-        browser,
-        "chromium",
-        "one_entry",
-        &[("RAFTGLASS_DIST", dist.into())],
-    )
+    for flag in [None, Some("--release")] {
+        let mut build = Command::new("trunk");
+        build.arg("build").args(flag).arg("--dist").arg(&dist);
+        run(build.current_dir(root()))?;
+        output_dir::check(&dist)?;
+        let variables = [("RAFTGLASS_DIST", dist.clone().into())];
+        for filter in ["one_entry::", "logs::"] {
+            browser_tests(browser, "chromium", filter, &variables)?;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the directory for optional tools. It is cargo's `CARGO_TARGET_TMPDIR`, so the sites that

@@ -17,6 +17,7 @@ mod single_file;
 mod suite;
 #[cfg(test)]
 mod tidy;
+mod trunk;
 
 use std::{env, process::ExitCode};
 
@@ -29,6 +30,7 @@ cargo xtask single-file [PATH]   the page as one file that opens from a disk: di
 cargo xtask conformance PATH...  runs etcd's test scripts (files or folders) and shows the first difference of each
 cargo xtask shots [MOMENT...]    pictures of the page at its named moments, at four sizes, in target/shots
 cargo xtask bench                instructions per proposal, seeks, and frames of the page
+cargo xtask bench BASELINE       frames of the page, side by side with those of the built site in the directory BASELINE
 cargo xtask fuzz [SECONDS]       steps arbitrary messages through raft-core, guided by coverage";
 
 fn main() -> ExitCode {

@@ -11,6 +11,10 @@ use crate::page::{APP, MODULE, root};
 /// The top-level files that a build generates instead of copying them from `static/`.
 const GENERATED: [&str; 2] = ["index.html", "raftglass.html"];
 
+/// The directory in which trunk assembles a build. It stays behind if that build fails or is
+/// interrupted.
+const TRUNK_STAGE: &str = ".stage";
+
 /// Succeeds if `dir` is missing, is empty, or contains nothing but an earlier build.
 pub(crate) fn check(dir: &Path) -> Result<()> {
     if !dir.exists() {
@@ -21,11 +25,18 @@ pub(crate) fn check(dir: &Path) -> Result<()> {
         bail!("{shown}: expected a directory, found a file");
     }
     let build = EarlierBuild::find(dir);
+    let staged = EarlierBuild::Unlisted {
+        app_dir: APP.to_owned(),
+    };
     for entry in WalkDir::new(dir).min_depth(1).sort_by_file_name() {
         let entry = entry.with_context(|| format!("cannot read {shown}"))?;
         let name = entry.relative_path().to_string_lossy().replace('\\', "/");
         let is_dir = entry.file_type().is_dir();
-        if !build.contains(&name, is_dir) {
+        let is_built = match name.split_once('/') {
+            Some((TRUNK_STAGE, rest)) => staged.contains(rest, is_dir),
+            _ => (is_dir && name == TRUNK_STAGE) || build.contains(&name, is_dir),
+        };
+        if !is_built {
             bail!(
                 "{shown} contains {name}, which is not part of an earlier build. A build replaces \
                  the whole directory, so choose a new or empty one. Nothing was changed."
@@ -132,8 +143,10 @@ mod tests {
         "app-01/posters/07.svg",
     ];
 
-    const FROM_TRUNK: [&str; 4] = [
+    const FROM_TRUNK: [&str; 6] = [
+        ".stage/index.html",
         "index.html",
+        "logs.html",
         "embed.html",
         "app/raftglass-web_bg.wasm",
         "app/base.css",
@@ -154,7 +167,7 @@ mod tests {
 
     #[test]
     fn an_empty_directory_or_an_earlier_build_is_cleared() -> Result<()> {
-        for names in [&[][..], &FINISHED, &FROM_TRUNK] {
+        for names in [&[][..], &[".stage/"], &FINISHED, &FROM_TRUNK] {
             let dir = dir_with("cleared", names)?;
             clear(&dir.join("missing"))?;
             clear(&dir)?;
@@ -175,6 +188,7 @@ mod tests {
             (&FINISHED, "CNAME"),
             (&FINISHED, "app-01/mine.raft"),
             (&FINISHED, "app-01/posters/notes.txt"),
+            (&[], ".stage/notes.txt"),
             (&FROM_TRUNK, "my-lesson/en.md"),
         ] {
             let names = [build, &[other]].concat();

@@ -172,24 +172,48 @@ fn needs_stable_url(name: &str) -> bool {
     endings.iter().any(|end| name.ends_with(end)) || ["package.json", "sw.js"].contains(&name)
 }
 
-/// Writes `index.html` without the elements that only trunk reads.
+/// Copies `index.html` into the site `dir`.
 pub(crate) fn copy_index(dir: &Path) -> Result<()> {
-    let html = fs::read_to_string(root().join("index.html"))?;
-    let lines = html.lines().filter(|line| !line.contains("data-trunk"));
-    let html: String = lines.map(|line| format!("{line}\n")).collect();
-    Ok(fs::write(dir.join("index.html"), html)?)
+    fs::copy(root().join("index.html"), dir.join("index.html"))?;
+    Ok(())
 }
 
-/// Completes a trunk build: moves the module from the top level into [`APP`] and adds the static
-/// files.
-pub(crate) fn complete_trunk(dir: &Path) -> Result<()> {
+/// Writes the site into `dir` without minifying it, and without posters, policy or service worker.
+/// Adds the HTML in `reload_script` to the app and the logs page.
+pub(crate) fn build_unpublished(profile: Profile, dir: &Path, reload_script: &str) -> Result<()> {
     fs::create_dir_all(dir.join(APP))?;
-    for name in files_in(dir)? {
-        if name.starts_with(MODULE) {
-            fs::rename(dir.join(&name), dir.join(APP).join(&name))?;
+    for name in [MODULE, LOGS] {
+        let bound = bind_if_changed(&compile(profile, name)?)?;
+        for file in files_in(&bound)? {
+            fs::copy(bound.join(&file), dir.join(&file))?;
         }
     }
-    copy_static(dir)
+    copy_static(dir)?;
+    copy_index(dir)?;
+    for page in ["index.html", "logs.html"].map(|name| dir.join(name)) {
+        let html = fs::read_to_string(&page)?;
+        fs::write(
+            page,
+            html.replace("</body>", &format!("{reload_script}\n</body>")),
+        )?;
+    }
+    Ok(())
+}
+
+/// Returns a directory with the output of [`bind`] for `module`. Reuses the output while neither
+/// the module nor xtask has changed, so that editing a style sheet rebuilds the site at once.
+fn bind_if_changed(module: &Path) -> Result<PathBuf> {
+    let modified = |file: &Path| fs::metadata(file).and_then(|data| data.modified()).ok();
+    let (dir, stamp) = (
+        module.with_extension("bound"),
+        module.with_extension("stamp"),
+    );
+    let inputs = format!("{:?}", [modified(module), modified(&env::current_exe()?)]);
+    if !dir.is_dir() || fs::read_to_string(&stamp).ok().as_ref() != Some(&inputs) {
+        bind(module, &dir)?;
+        fs::write(stamp, inputs)?;
+    }
+    Ok(dir)
 }
 
 /// Copies a directory of the repository, mapping each relative file name with `rename`. Inserts an

@@ -18,12 +18,13 @@ use crate::page::{self, Profile, files_in, root, target_dir};
 pub(crate) const PORT: u16 = 8080;
 
 /// The files and directories that the web app is built from.
-const SOURCES: [&str; 13] = [
+pub(crate) const SOURCES: [&str; 14] = [
     "Cargo.toml",
     "index.html",
     "static",
     "lessons",
     "challenges",
+    "raft-core/Cargo.toml",
     "raft-core/src",
     "sim",
     "web",
@@ -37,7 +38,7 @@ const SOURCES: [&str; 13] = [
 /// A script that reloads the page after the next build, when the server responds to `changed`. It
 /// also reloads after the server restarts.
 const RELOAD: &str = "\
-const wait = (answer) => fetch('changed').then(() => location.reload(), () => setTimeout(wait, 1000));
+const wait = () => fetch('changed').then(({ ok }) => ok && location.reload(), () => setTimeout(wait, 1000));
 wait();
 ";
 
@@ -54,14 +55,13 @@ pub(crate) fn serve(port: u16) -> Result<()> {
     })?;
     println!("Building the page: about three minutes the first time, seconds after a change.");
     let dir = target_dir().join("served");
-    let mut build = Build::default();
     page::ensure_target()?;
-    build.run(&dir)?;
+    build(&dir)?;
     println!("\n  Raftglass is at  http://127.0.0.1:{port}/\n  Ctrl-C stops it.\n");
     let builds = Builds::default();
     let watched = builds.clone();
     let served = dir.clone();
-    thread::spawn(move || watch(&mut build, &served, &watched));
+    thread::spawn(move || watch(&served, &watched));
     for request in server.incoming_requests() {
         let (dir, builds) = (dir.clone(), builds.clone());
         // Ignore errors of closed connections.
@@ -70,37 +70,15 @@ pub(crate) fn serve(port: u16) -> Result<()> {
     Ok(())
 }
 
-/// An incremental development build.
-#[derive(Default)]
-struct Build {
-    /// The modification time of each module when its bindings were last generated.
-    bound: [Option<SystemTime>; 2],
-}
-
-impl Build {
-    /// Compiles the modules and writes the site into `dir`, with a script that reloads the page
-    /// after each build.
-    fn run(&mut self, dir: &Path) -> Result<()> {
-        for (name, bound) in [page::MODULE, page::LOGS].iter().zip(&mut self.bound) {
-            let module = page::compile(Profile::Dev, name)?;
-            let compiled = fs::metadata(&module)?.modified()?;
-            if *bound != Some(compiled) {
-                page::bind(&module, dir)?;
-                *bound = Some(compiled);
-            }
-        }
-        page::copy_static(dir)?;
-        page::copy_index(dir)?;
-        let index = dir.join("index.html");
-        let reload = "<script type=\"module\" src=\"reload.js\"></script>\n</head>";
-        let html = fs::read_to_string(&index)?.replace("</head>", reload);
-        fs::write(index, html)?;
-        Ok(fs::write(dir.join("reload.js"), RELOAD)?)
-    }
+/// Writes the development site into `dir`, with a script that reloads it after each build.
+fn build(dir: &Path) -> Result<()> {
+    let script = "<script type=\"module\" src=\"reload.js\"></script>";
+    page::build_unpublished(Profile::Dev, dir, script)?;
+    Ok(fs::write(dir.join("reload.js"), RELOAD)?)
 }
 
 /// Polls the sources forever, and rebuilds the site in `dir` after each change.
-fn watch(build: &mut Build, dir: &Path, builds: &Builds) {
+fn watch(dir: &Path, builds: &Builds) {
     let mut seen = source_fingerprint();
     loop {
         thread::sleep(Duration::from_millis(300));
@@ -109,7 +87,7 @@ fn watch(build: &mut Build, dir: &Path, builds: &Builds) {
             continue;
         }
         seen = now;
-        match build.run(dir) {
+        match build(dir) {
             Ok(()) => {
                 println!("The page was rebuilt.");
                 *builds.0.lock().expect("the lock is not poisoned") += 1;
