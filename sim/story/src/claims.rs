@@ -11,7 +11,7 @@ use crate::keys::Sentence;
 use Claim::*;
 use cluster::rule::Rule::{self, PersistBeforeSend, PersistVote, Raft};
 use raft_core::Rule::{
-    JointQuorum, OneVotePerTerm, OwnTermCommit, QuorumSize, ReadQuorumRound,
+    JointQuorum, LogMatchingCheck, OneVotePerTerm, OwnTermCommit, QuorumSize, ReadQuorumRound,
     TruncateOnlyOnConflict, UpToDateVote,
 };
 
@@ -167,6 +167,9 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::RefusesTerm | Sentence::RefusesShort => &[RuleEnabled(Raft(UpToDateVote))],
         Sentence::VotesUncheckedWhy => &[Not(&RuleEnabled(Raft(UpToDateVote)))],
         Sentence::Drops | Sentence::DeposedDrops => &[RuleEnabled(Raft(TruncateOnlyOnConflict))],
+        Sentence::ProbeSent | Sentence::ProbeWhy | Sentence::DropsWithoutBackoff => {
+            &[RuleEnabled(Raft(LogMatchingCheck))]
+        }
         Sentence::RefusesVoted => &[RuleEnabled(Raft(OneVotePerTerm))],
         Sentence::ReadAskedWhy => &[
             RuleEnabled(Raft(ReadQuorumRound)),
@@ -189,7 +192,10 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::BackHint
         | Sentence::BackOne
         | Sentence::BackOnePaper
+        | Sentence::BackOneWhy
         | Sentence::BackSearched
+        | Sentence::BackStale
+        | Sentence::BackStaleWhy
         | Sentence::BackSure
         | Sentence::BackSureWhy
         | Sentence::Believes
@@ -242,6 +248,8 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::HealedTerm
         | Sentence::HealedTwo
         | Sentence::Hint
+        | Sentence::HintLast
+        | Sentence::HintTip
         | Sentence::Ignores
         | Sentence::IgnoresWhy
         | Sentence::InMemoryWhy
@@ -290,6 +298,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::PreStandsWhy
         | Sentence::Prepares
         | Sentence::PreparesWhy
+        | Sentence::ProbeBeforeNext
         | Sentence::Quiet
         | Sentence::QuietBroken
         | Sentence::QuietBrokenNext
@@ -310,8 +319,16 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::RefusedUntold
         | Sentence::Refuses
         | Sentence::RefusesAppend
+        | Sentence::RefusesAppendWhy
         | Sentence::RefusesVotedWhy
         | Sentence::RefusesWhy
+        | Sentence::RejectionHint
+        | Sentence::RejectionHintIndex
+        | Sentence::RejectionNoHint
+        | Sentence::RejectionSent
+        | Sentence::RejectionSentPaper
+        | Sentence::RejectsAndStepsDown
+        | Sentence::RejectsInNewTerm
         | Sentence::Replicates
         | Sentence::RestartAnyNext
         | Sentence::Restarted

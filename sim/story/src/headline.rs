@@ -34,6 +34,8 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     clients::response_received,
     clients::request_retried_or_failed,
     clients::request_received,
+    repair::append_rejected,
+    repair::next_lowered,
     leaders::leader_elected,
     leaders::leader_steps_down,
     leaders::transfer_started,
@@ -47,8 +49,8 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     elections::starts_following,
     membership::snapshot_event,
     membership::membership_change,
-    repair::append_rejected,
-    repair::next_lowered,
+    repair::rejection_sent,
+    repair::probe_sent,
 ];
 
 /// The rules for routine replication, which rank below [`HEADLINE_RULES`]. They are skipped while

@@ -3,7 +3,7 @@
 use crate::oracle::{EntryId, Oracle, voters};
 use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
-use cluster::view::{Durability, MessageView, NodeView};
+use cluster::view::{Durability, MessageView, NodeView, ProgressView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 use story::Sentence;
 
@@ -53,6 +53,11 @@ fn granted_votes(node: &NodeView, pending: u64) -> u64 {
     voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + pending
 }
 
+/// Returns the `Progress` that `leader` keeps for `follower`.
+fn progress(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
+    leader.progress.iter().find(|row| row.follower == follower)
+}
+
 impl Judge<'_> {
     /// Returns the text of the placeholder `name`, or `""` if it is missing.
     fn arg(&self, name: &str) -> &str {
@@ -99,6 +104,26 @@ impl Judge<'_> {
         self.oracle.events.iter().any(|event| {
             matches!(event, Event::Client(ClientEvent::RequestSent { text, .. }) if test(text))
         })
+    }
+
+    /// Returns the messages of one type that the node in the placeholder `from` sent in this step
+    /// to the node in the placeholder `to`.
+    fn sent_messages(
+        &self,
+        from: &str,
+        to: &str,
+        kind: MessageType,
+    ) -> impl Iterator<Item = &MessageView> {
+        let wanted = (self.id(from), self.id(to), kind);
+        self.oracle
+            .events
+            .iter()
+            .filter_map(move |event| match event {
+                Event::Network(NetworkEvent::Sent { message }) => {
+                    ((message.from, message.to, message.kind) == wanted).then_some(message)
+                }
+                _ => None,
+            })
     }
 
     /// Returns what a sentence predicts, if anything.
@@ -425,6 +450,53 @@ impl Judge<'_> {
                 let mut rows = self.node("leader")?.progress.iter();
                 let row = rows.find(|row| row.follower == self.id("node"))?;
                 row.next == self.number("next") || !row.inflights.slots.is_empty()
+            }
+            Sentence::ProbeSent => {
+                let previous = (self.number("index"), self.number("theirs"));
+                let mut sent = self.sent_messages("leader", "node", MessageType::MsgApp);
+                sent.any(|message| (message.index, message.log_term) == previous)
+                    && oracle.entry(self.id("node"), previous).is_none()
+            }
+            Sentence::ProbeBeforeNext => {
+                let next = self.number("next");
+                progress(self.node("leader")?, self.id("node"))?.next == next
+                    && next == self.number("index") + 1
+            }
+            Sentence::TooShortWhy => self.node("node")?.log.last < self.number("index"),
+            // The hint is the last entry up to the rejected index whose term is low enough.
+            Sentence::Hint => {
+                let (hint, theirs) = (self.number("hint"), self.number("theirs"));
+                let term_at = |index| oracle.entry_at(self.id("node"), index).map(|e| e.term);
+                let mut skipped = (hint + 1..=self.number("index")).filter_map(term_at);
+                skipped.all(|term| term > theirs) && term_at(hint)? == self.number("hint_term")
+            }
+            Sentence::HintLast => self.node("node")?.log.last == self.number("hint"),
+            Sentence::RejectsInNewTerm => self.node_before("node")?.term < self.number("term"),
+            Sentence::RejectsAndStepsDown => {
+                let sender = (self.id("leader"), self.number("term"));
+                self.node_before("node")?.role == StateType::Leader
+                    && oracle
+                        .delivered_messages()
+                        .any(|m| (m.from, m.term) == sender)
+            }
+            Sentence::RejectionSent | Sentence::RejectionSentPaper => {
+                let hint = (self.number("hint"), self.number("hint_term"));
+                let mut sent = self.sent_messages("node", "leader", MessageType::MsgAppResp);
+                sent.any(|m| m.reject && (m.reject_hint, m.log_term) == hint)
+            }
+            Sentence::BackSearched => {
+                let skipped = self.number("search") + 1..=self.number("hint");
+                let mut skipped = skipped.filter_map(|at| oracle.entry_at(self.id("leader"), at));
+                skipped.all(|entry| entry.term > self.number("hint_term"))
+            }
+            Sentence::BackOneWhy => self.number("hint") + 1 >= self.number("index"),
+            Sentence::BackSureWhy => {
+                progress(self.node("leader")?, self.id("node"))?.matched >= self.number("matched")
+            }
+            // A resumed process handles its whole inbox in one step, which can move `Next`.
+            Sentence::BackStaleWhy if oracle.delivered_messages().count() == 1 => {
+                let next = |leader| progress(leader, self.id("node")).map(|row| row.next);
+                next(self.node_before("leader")?) == next(self.node("leader")?)
             }
             // A node that is not the leader forwards the change instead.
             Sentence::Change => self.node_before("leader")?.role == StateType::Leader,

@@ -1,16 +1,21 @@
 //! Headline rules for log repair: a follower rejects a `MsgApp`, and the leader searches for the
 //! last index at which both logs match.
+//!
+//! A rejection has four headlines: [`probe_sent`], [`append_rejected`], [`rejection_sent`] and
+//! [`next_lowered`].
 
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
+use crate::format::{self, Depth};
+use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, TruncateReason};
-use raft_core::{ProbeStrategy, ProgressState};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::view::{MessageView, ProgressView};
+use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState, StateType};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
-pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft> {
+pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Truncated {
         node,
         removed,
@@ -26,7 +31,14 @@ pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft
     };
     let args = typed_args![node = Node(*node), value, leader = Node(*leader), index];
     let reason = [uncommitted_reason, Sentence::DropsCommittedWhy];
-    let draft = Draft::new(Sentence::Drops, args).first_true_reason(&reason);
+    let is_first_try = step.lab.is_interactive()
+        && progress(step, *leader, *node).is_some_and(|progress| {
+            progress.state == ProgressState::Probe && progress.rejections == 0
+        });
+    let draft = Draft::new(Sentence::Drops, args)
+        .first_true_reason(&reason)
+        .reason_if(is_first_try, Sentence::DropsWithoutBackoff)
+        .reason_if(is_first_try, Sentence::HintTip);
     Some(
         draft
             .fall_back_to(Sentence::DropsUnchecked)
@@ -34,7 +46,56 @@ pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft
     )
 }
 
-/// Describes a follower that rejects a `MsgApp`.
+/// Describes a `MsgApp` in flight whose previous entry is not in the follower's log.
+pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Sent { message }) = event else {
+        return None;
+    };
+    if message.kind != MessageType::MsgApp || !is_headed_for_rejection(step, message) {
+        return None;
+    }
+    let next = message.index + 1;
+    let is_at_next = progress(step, message.from, message.to).is_some_and(|row| row.next == next);
+    let args = typed_args![
+        leader = Node(message.from),
+        node = Node(message.to),
+        index = message.index,
+        theirs = message.log_term,
+        next
+    ];
+    Some(
+        draft(step, Sentence::ProbeSent, args)
+            .reason_if(is_at_next, Sentence::ProbeBeforeNext)
+            .reason(Sentence::ProbeWhy)
+            .suggest_step(Sentence::Forward),
+    )
+}
+
+/// Returns whether the receiver of a `MsgApp` will reject it, unless something intervenes.
+fn is_headed_for_rejection(step: &StepContext, append: &MessageView) -> bool {
+    let Some(follower) = step.node(append.to) else {
+        return false;
+    };
+    let is_checked = step.can_receive(follower, append.from)
+        && append.term >= follower.term
+        && append.index > follower.log.committed.max(follower.log.snapshot.0);
+    if !is_checked || step.term_at(follower.id, append.index) == Some(append.log_term) {
+        return false;
+    }
+    // In the Replicate state, the previous entry is usually in a message that is still in flight.
+    let supplies_entry = |earlier: &MessageView| {
+        let has_entry = |(first, last)| (first..=last).contains(&append.index);
+        (earlier.from, earlier.to) == (append.from, append.to)
+            && (earlier.kind == MessageType::MsgSnap || earlier.entries.is_some_and(has_entry))
+    };
+    let in_flight = step.lab.messages();
+    !in_flight
+        .iter()
+        .chain(&follower.host.inbox)
+        .any(supplies_entry)
+}
+
+/// Describes a follower that rejects a `MsgApp`, and mentions a term that the message made it adopt.
 pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
@@ -48,33 +109,80 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     else {
         return None;
     };
+    let view = step.node(*follower);
+    let last = view.map_or(*hint, |node| node.log.last);
     let args = typed_args![
         node = Node(*follower),
         leader = Node(*leader),
         index,
         theirs = leader_term,
         own = follower_term.unwrap_or(0),
-        last = step.node(*follower).map_or(*hint, |node| node.log.last),
+        term = view.map_or(0, |node| node.term),
+        last,
         hint,
         hint_term
     ];
-    let draft = match follower_term {
-        Some(_) => Draft::new(Sentence::RefusesAppend, args),
-        None => Draft::new(Sentence::TooShort, args).reason(Sentence::TooShortWhy),
+    let (headline, reason) = match follower_term {
+        Some(_) => (Sentence::RefusesAppend, Sentence::RefusesAppendWhy),
+        None => (Sentence::TooShort, Sentence::TooShortWhy),
     };
-    let hinted = *hint_term > 0;
+    let steps_down = step.any_event(|event| {
+        matches!(event, Event::Node(NodeEvent::RoleChanged { node, from: StateType::Leader, .. })
+            if node == follower)
+    });
+    let has_new_term = step.any_event(
+        |event| matches!(event, Event::Node(NodeEvent::TermChanged { node, .. }) if node == follower),
+    );
+    let hints_last_index = *hint_term == 0 && *hint > 0 && *hint == last;
     Some(
-        draft
-            .reason_if(hinted, Sentence::Hint)
+        draft(step, headline, args)
+            .reason(reason)
+            .reason_if(*hint_term > 0, Sentence::Hint)
+            .reason_if(hints_last_index, Sentence::HintLast)
+            .reason_if(steps_down, Sentence::RejectsAndStepsDown)
+            .reason_if(has_new_term && !steps_down, Sentence::RejectsInNewTerm)
+            .suggest_step(Sentence::Forward),
+    )
+}
+
+/// Describes a `MsgAppResp` in flight that reports a rejection.
+pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Sent { message }) = event else {
+        return None;
+    };
+    if message.kind != MessageType::MsgAppResp || !message.reject {
+        return None;
+    }
+    let args = typed_args![
+        node = Node(message.from),
+        leader = Node(message.to),
+        hint = message.reject_hint,
+        hint_term = message.log_term
+    ];
+    let headline = match step.depth {
+        Depth::Etcd => Sentence::RejectionSent,
+        Depth::Paper => Sentence::RejectionSentPaper,
+    };
+    let reason = match (message.reject_hint, message.log_term) {
+        (0, 0) if step.lab.probe() == ProbeStrategy::Decrement => Sentence::RejectionNoHint,
+        (_, 0) => Sentence::RejectionHintIndex,
+        _ => Sentence::RejectionHint,
+    };
+    // A trace can come from an implementation whose hints mean something else.
+    let has_etcd_hints = step.lab.recording().is_none();
+    Some(
+        draft(step, headline, args)
+            .reason_if(has_etcd_hints, reason)
             .suggest_step(Sentence::RefusesNext),
     )
 }
 
-/// Describes a leader that lowers a follower's `Next` after a rejection.
-pub(super) fn next_lowered(_: &StepContext, event: &Event) -> Option<Draft> {
+/// Describes a leader that lowers a follower's `Next` after a rejection, or ignores a stale one.
+pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::RejectHandled {
         leader,
         follower,
+        rejected,
         hint,
         hint_term,
         search,
@@ -82,7 +190,7 @@ pub(super) fn next_lowered(_: &StepContext, event: &Event) -> Option<Draft> {
         next_before,
         next_after,
         strategy,
-        stale: false,
+        stale,
         ..
     }) = event
     else {
@@ -91,25 +199,63 @@ pub(super) fn next_lowered(_: &StepContext, event: &Event) -> Option<Draft> {
     let args = typed_args![
         leader = Node(*leader),
         node = Node(*follower),
+        index = rejected,
+        before = next_before,
         next = next_after,
         matched = next_after.saturating_sub(1),
         hint,
         hint_term,
         search
     ];
+    let draft = |headline| draft(step, headline, args);
+    if *stale {
+        return Some(draft(Sentence::BackStale).reason(Sentence::BackStaleWhy));
+    }
     let by_one = next_before.saturating_sub(*next_after) == 1;
+    let can_act = step.lab.is_interactive();
     let draft = match () {
-        () if *state == ProgressState::Replicate => {
-            Draft::new(Sentence::BackSure, args).reason(Sentence::BackSureWhy)
-        }
+        () if *state == ProgressState::Replicate => draft(Sentence::BackSure)
+            .reason(Sentence::BackSureWhy)
+            .reason_if(can_act, Sentence::HintTip),
         () if *strategy == ProbeStrategy::Decrement => {
-            Draft::new(Sentence::BackOne, args).reason(Sentence::BackOnePaper)
+            draft(Sentence::BackOne).reason(Sentence::BackOnePaper)
         }
-        () if by_one => Draft::new(Sentence::BackOne, args),
-        () if search < hint && *search > 0 => {
-            Draft::new(Sentence::Back, args).reason(Sentence::BackSearched)
-        }
-        () => Draft::new(Sentence::Back, args).reason(Sentence::BackHint),
+        () if by_one => draft(Sentence::BackOne)
+            .reason_if(search + 1 >= *rejected, Sentence::BackOneWhy)
+            .reason_if(can_act, Sentence::HintTip),
+        () if search < hint => draft(Sentence::Back).reason(Sentence::BackSearched),
+        () => draft(Sentence::Back).reason(Sentence::BackHint),
     };
     Some(draft.suggest_step(Sentence::BackNext))
+}
+
+/// Starts a draft whose sentences can name messages and fields in the vocabulary of the view.
+fn draft(step: &StepContext, headline: Sentence, args: &[(&'static str, Arg)]) -> Draft {
+    let name = |etcd: &str, paper: &str| match step.depth {
+        Depth::Etcd => etcd.into_arg(),
+        Depth::Paper => paper.into_arg(),
+    };
+    // Figure 2 has no hint, so the Paper view uses the plain word.
+    let hint_name = match step.depth {
+        Depth::Etcd => "RejectHint".into_arg(),
+        Depth::Paper => Arg::Localized(keys::WORD_HINT),
+    };
+    Draft::new(headline, args).with_args(typed_args![
+        append = format::message(step.depth, MessageType::MsgApp),
+        index_name = name("Index", "prevLogIndex"),
+        term_name = name("LogTerm", "prevLogTerm"),
+        next_name = name("Next", "nextIndex"),
+        match_name = name("Match", "matchIndex"),
+        hint_name
+    ])
+}
+
+/// Returns the `Progress` that `leader` keeps for `follower`.
+fn progress<'a>(
+    step: &'a StepContext,
+    leader: NodeId,
+    follower: NodeId,
+) -> Option<&'a ProgressView> {
+    let mut rows = step.node(leader)?.progress.iter();
+    rows.find(|row| row.follower == follower)
 }
