@@ -25,6 +25,7 @@ mod chromedriver;
 mod compat;
 mod error;
 mod keys;
+mod labels;
 mod page;
 mod page_checks;
 mod page_input;

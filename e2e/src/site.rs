@@ -36,12 +36,16 @@ impl Site {
     /// worker. The real worker, which [`Site::directory`] serves, would fetch every file on the
     /// first visit.
     pub async fn dist(prefix: &str) -> Result<Self> {
-        let dir = dist_dir();
+        Self::built(&dist_dir(), prefix).await
+    }
+
+    /// Serves the built web app in `dir` as [`Site::dist`] does.
+    pub async fn built(dir: &Path, prefix: &str) -> Result<Self> {
         if !dir.join("index.html").is_file() {
             return Err(not_built_error(&dir.join("index.html"), "build"));
         }
         let worker = ([(header::CONTENT_TYPE, "text/javascript")], "");
-        let files = file_router(&dir).route("/sw.js", get(async move || worker));
+        let files = file_router(dir).route("/sw.js", get(async move || worker));
         Self::with_policy(files, prefix).await
     }
 

@@ -1,7 +1,10 @@
 //! Measures the built web app: frame times during playback, and first visits over a slow network.
-//! `cargo xtask bench` runs it.
+//! `cargo xtask bench` runs it. Given the directory of another built site, it compares the frame
+//! times of the two sites instead.
 
 #![forbid(unsafe_code)]
+
+use std::{env, path::Path};
 
 use e2e::{Page, Result, Site, Size};
 use serde_json::{Value, json};
@@ -14,7 +17,7 @@ const BUSY: &str = include_str!("busy.raft");
 const FAST_3G: [u32; 3] = [200_000, 93_750, 150];
 
 /// Measures for six seconds how long each animation frame occupies the main thread, from its first
-/// callback to the next task. Returns the median and p99 in ms, and the frames per second.
+/// callback to the next task. Returns the median, p99 and mean in ms, and the frames per second.
 const MEASURE_FRAMES: &str = "
   const took = [];
   const channel = new MessageChannel();
@@ -28,7 +31,8 @@ const MEASURE_FRAMES: &str = "
     channel.port2.postMessage(0);
   }));
   took.sort((a, b) => a - b);
-  return [took[took.length >> 1], took[Math.floor(took.length * 0.99)], took.length / 6];";
+  const mean = took.reduce((sum, ms) => sum + ms) / took.length;
+  return [took[took.length >> 1], took[Math.floor(took.length * 0.99)], mean, took.length / 6];";
 
 /// Records when the poster and the logs first appear. Runs before any script of the page.
 const RECORD_LOAD_TIMES: &str = "const look = () => {
@@ -40,19 +44,97 @@ const RECORD_LOAD_TIMES: &str = "const look = () => {
 };
 look();";
 
+/// The values of the `depth` option: the etcd view and the Paper view.
+const VIEWS: [&str; 2] = ["etcd", "paper"];
+
+/// How often a comparison measures each site in each view. It is odd, so there is a middle value.
+const ROUNDS: usize = 5;
+
+/// The cost of animation frames during one measurement. Times are in ms.
+#[derive(Clone, Copy, Debug)]
+struct Frames {
+    median: f64,
+    p99: f64,
+    /// Most frames only move messages, so the mean reflects the cost of rendering better than the
+    /// median.
+    mean: f64,
+    per_second: f64,
+}
+
 #[tokio::main]
 async fn main() -> Result {
-    let site = Site::compressed().await?;
-    println!("frames while time runs, ms: median, p99; frames per second");
-    for rate in [1, 4] {
-        let page = Page::open(Size::DESKTOP).await?;
-        page.visit(&site.url("?locale=en&nodes=7")).await?;
-        play_busy_scenario(&page).await?;
-        slow_down(&page, rate).await?;
-        let [median, p99, frame_rate] = numbers(page.js(MEASURE_FRAMES).await?);
-        println!("  processor 1/{rate}: {median:.1}, {p99:.1}; {frame_rate:.0}");
-        page.close().await?;
+    if let Some(baseline) = env::args_os().nth(1) {
+        return compare_frames(Path::new(&baseline)).await;
     }
+    let site = Site::dist("/").await?;
+    println!("frames while time runs, ms: median, p99; frames per second");
+    for view in VIEWS {
+        for rate in [1, 4] {
+            let frames = measure_frames(&site, view, rate).await?;
+            println!(
+                "  {view} view, processor 1/{rate}: {:.1}, {:.1}; {:.0}",
+                frames.median, frames.p99, frames.per_second
+            );
+        }
+    }
+    measure_first_visits().await
+}
+
+/// Measures the site in `baseline` and the current site alternately, so that a change in the load
+/// of the machine affects both. Prints the middle value of all rounds for each figure.
+async fn compare_frames(baseline: &Path) -> Result {
+    let sites = [Site::built(baseline, "/").await?, Site::dist("/").await?];
+    println!("frames while time runs, middle of {ROUNDS} rounds: baseline, current, change");
+    for view in VIEWS {
+        let mut rounds = [Vec::new(), Vec::new()];
+        for round in 0..ROUNDS {
+            // The sites take turns at going first.
+            for at in [round % 2, 1 - round % 2] {
+                rounds[at].push(measure_frames(&sites[at], view, 1).await?);
+            }
+        }
+        let print = |name: &str, figure: fn(&Frames) -> f64| {
+            let [old, new] = rounds.each_ref().map(|frames| middle(frames, figure));
+            let change = (new / old - 1.0) * 100.0;
+            println!("  {view} view, {name}: {old:.2}, {new:.2}, {change:+.0}%");
+        };
+        print("median ms", |frames| frames.median);
+        print("mean ms", |frames| frames.mean);
+        print("p99 ms", |frames| frames.p99);
+        print("frames per second", |frames| frames.per_second);
+    }
+    Ok(())
+}
+
+/// Returns the median of one figure over several measurements.
+fn middle(rounds: &[Frames], figure: fn(&Frames) -> f64) -> f64 {
+    let mut values: Vec<f64> = rounds.iter().map(figure).collect();
+    values.sort_by(f64::total_cmp);
+    values[values.len() / 2]
+}
+
+/// Plays the busy scenario in a view, on a processor that is `rate` times slower.
+async fn measure_frames(site: &Site, view: &str, rate: u32) -> Result<Frames> {
+    let page = Page::open(Size::DESKTOP).await?;
+    // Every round starts without the preferences and runs that the previous one saved.
+    page.add_init_script("localStorage.clear()").await?;
+    page.visit(&site.url(&format!("?locale=en&nodes=7&depth={view}")))
+        .await?;
+    play_busy_scenario(&page).await?;
+    slow_down(&page, rate).await?;
+    let [median, p99, mean, per_second] = numbers(page.js(MEASURE_FRAMES).await?);
+    page.close().await?;
+    Ok(Frames {
+        median,
+        p99,
+        mean,
+        per_second,
+    })
+}
+
+/// Prints how long first visits take over a slow network.
+async fn measure_first_visits() -> Result {
+    let site = Site::compressed().await?;
     println!("first visits over fast 3G, processor 1/4, ms: something to look at, ready");
     for query in [
         "?locale=en",
@@ -86,8 +168,8 @@ async fn play_busy_scenario(page: &Page) -> Result {
     ))
     .await?;
     page.click("[data-name=open-script]").await?;
-    // Fail if the scenario did not open.
-    page.until("document.querySelectorAll('.message-marker').length >= 12")
+    // Fail if the scenario did not open. Earlier versions use the class `letter`.
+    page.until("document.querySelectorAll('.message-marker, .letter').length >= 12")
         .await?;
     page.keys("End").await?;
     page.click("[data-name=play]").await
