@@ -8,10 +8,9 @@ use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
-use crate::store::prefs::{Depth, StopAt, Theme};
+use crate::store::prefs::{Depth, StopAt, Tab, Theme};
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
-use crate::store::view::Section;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
@@ -87,6 +86,9 @@ pub(crate) enum Select {
     Digit(u64),
     /// Selects the message with this ID, or clears the selection.
     Message(Option<u64>),
+    /// Selects a message in the sequence diagram. Unless it is in flight, first seeks to the
+    /// position at which it was `sent`.
+    SentMessage { id: u64, sent: usize },
     /// Selects the next message in flight, in the order of sending, and wraps around.
     NextMessage,
     /// The pointer entered or left something that can be highlighted.
@@ -238,6 +240,8 @@ pub(crate) enum Study {
     Leave,
     /// Returns to the lesson that was closed last.
     Return,
+    /// Restores the current card's position after the user has left it.
+    ReturnToCard,
     /// Shows the first card.
     FirstCard,
     /// Deletes the lesson progress and the saved runs. The first time, it only asks for
@@ -258,8 +262,14 @@ pub(crate) enum View {
     Open(Panel),
     /// Closes the open panel.
     Close,
-    /// Expands or collapses a section below the narration.
-    ToggleSection(Section),
+    /// Opens a tab of the side panel.
+    OpenTab(Tab),
+    /// Shows or hides the tabs in an embed.
+    ToggleEmbeddedTabs,
+    /// Sets the width of the side panel in CSS pixels. `None` restores the default.
+    ResizePanel(Option<u16>),
+    /// Shows the source code in the Details tab, which is fetched first if necessary.
+    ShowSource,
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.
@@ -366,8 +376,7 @@ pub(crate) enum Shortcut {
     Drop,
 }
 
-/// A panel. It replaces the narration, the selected node's details or, in the case of the library,
-/// the main area.
+/// A panel. It replaces the tabs of the side panel or, in the case of the library, the main area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Panel {
     /// Run options, appearance, and links to the less common panels.
@@ -390,7 +399,7 @@ pub(crate) enum Panel {
     Network,
     /// The less common commands for the selected node.
     Node,
-    /// Speed, step size and event filter.
+    /// The event filter and the branches.
     Playback,
     /// The list of lessons, scenarios and saved runs.
     Library,

@@ -7,7 +7,6 @@ use crate::store::options::Options;
 use crate::store::saved_run::SavedText;
 use crate::store::scripts;
 use crate::store::setup::is_built_in_scenario;
-use crate::store::view::Section;
 use crate::view_model::source;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
@@ -15,9 +14,7 @@ pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => unfetched_locale_file(*locale),
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
-        Action::View(View::ToggleSection(Section::Source)) => {
-            (!source::is_loaded()).then(|| source::FILE.to_owned())
-        }
+        Action::View(View::ShowSource) => (!source::is_loaded()).then(|| source::FILE.to_owned()),
         Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;

@@ -262,6 +262,7 @@ pub(crate) fn is_applicable(store: &Store, action: &Action) -> bool {
             view.presentation != Presentation::default()
                 || selection.node.is_some()
                 || selection.message.is_some()
+                || view.shows_embedded_tabs
                 || !view.notices.list().is_empty()
         }
         Action::Study(_) => store.study.lesson.is_some(),

@@ -1,43 +1,41 @@
 //! Arranges the components: the logs with the selected node, the narration or lesson card, and the
 //! timeline.
 //!
-//! An open panel replaces the narration. The library replaces everything below the header.
+//! An open panel replaces the tabs under the narration. The library replaces everything below the header.
 
+mod embedded;
 mod panels;
+mod presentation;
+mod side_panel;
 
-use crate::action::{Action, Export, Panel, View};
-use crate::components::button::{Button, on_click};
-use crate::components::lesson::LessonCard;
+use crate::action::{Action, Panel, View};
+use crate::components::button::on_click;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::segmented_control::segmented_control;
 use crate::components::{
-    client, header, legend, logs, narration, network_diagram, node, notices, playback_controls,
-    start, timeline_pane,
+    client, header, legend, logs, network_diagram, node, notices, playback_controls, start,
+    timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
-use crate::i18n::{Locale, args, keys};
+use crate::i18n::{Locale, keys};
 use crate::store::Store;
-use crate::store::embedding::{Controls, Pane};
+use crate::store::embedding::Pane;
 use crate::store::prefs::Depth;
 use crate::store::sizes::MeasuredPane;
-use crate::store::view::Section;
 use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
 use crate::view_model::narration::NarrationVm;
 use crate::view_model::playback_controls::ControlOptions;
 use crate::view_model::rich_text::plain;
-use crate::view_model::script;
 use crate::view_model::{self, timeline_pane::tracks};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Up to this width in CSS pixels, the app uses tighter spacing.
 const COMPACT_WIDTH: f64 = 1100.0;
-/// With more nodes than this, the root element gets a class that makes more room for the logs.
-const MAX_FULL_SIZE_LANES: usize = 5;
 
 /// The inputs and view models that several parts of the layout share. Other view models are built
 /// where they are rendered.
@@ -70,7 +68,7 @@ pub(crate) fn render(
     };
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
-        <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} lang={prefs.locale.lang()}
+        <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} data-lanes={layout.logs.lanes.len().to_string()} lang={prefs.locale.lang()}
             role="group" aria-label={store.text(keys::APP_LABEL)} tabindex="-1">
             <Measured pane={MeasuredPane::Page} class="measured-page" dispatch={dispatch.clone()} />
             { layout.content() }
@@ -128,7 +126,8 @@ impl Layout<'_> {
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
             (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
-            (self.logs.lanes.len() > MAX_FULL_SIZE_LANES).then_some("many-nodes"),
+            self.is_etcd_view().then_some("etcd-view"),
+            view.panel.is_some().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
             self.store.pending.is_some().then_some("is-loading"),
@@ -164,62 +163,9 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders presentation mode: the logs, the headline or lesson card, and the timeline.
-    fn presentation(&self) -> Html {
-        html! {
-            <>
-                { self.notices() }
-                { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
-                { self.logs() }
-                if let Some(card) = self.card.as_ref().filter(|_| self.store.study.lesson.is_some()) {
-                    <LessonCard ..self.shared_props(card) />
-                } else {
-                    { narration::caption(&self.narration, script::caption(self.store), None, self.dispatch) }
-                }
-                <footer class="time">{ self.timeline() }</footer>
-            </>
-        }
-    }
-
-    /// Renders an embed: the selected panes, the headline or lesson card, and one row of controls.
-    fn embedded(&self) -> Html {
-        let controls = self.store.view.embed.controls;
-        let open_full_app = Button::new(
-            "open-whole",
-            self.store.text(keys::TIME_WHOLE),
-            "↗",
-            Export::OpenFullApp,
-        );
-        let can_propose =
-            controls == Controls::Full && self.store.accepts_input() && self.shows(Pane::Client);
-        let value = can_propose.then(|| self.store.suggested_proposal());
-        let propose = value.map(|value| self.locale.format(keys::WELCOME_PROPOSE, args![value]));
-        html! {
-            <>
-                { self.notices() }
-                { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
-                <div class="bench">
-                    if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={self.store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
-                    if self.shows(Pane::Logs) { { self.logs() } }
-                    if let Some(card) = &self.card {
-                        <LessonCard ..self.shared_props(card) />
-                    }
-                    if self.shows(Pane::Progress) && !self.store.view.embed.panes.is_empty() {
-                        <div class="beliefs scrolls" tabindex="0">{ for self.section_content(Section::Quorum) }{ for self.section_content(Section::Progress) }</div>
-                    }
-                </div>
-                if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
-                    { narration::caption(&self.narration, None, propose, self.dispatch) }
-                }
-                if controls != Controls::None || self.shows(Pane::Time) {
-                    <footer class="time">
-                        if controls != Controls::None { { self.playback_controls() } }
-                        if self.shows(Pane::Time) { { self.timeline() } }
-                        if controls != Controls::None { <span class="open-full-page">{ open_full_app.render(self.dispatch) }</span> }
-                    </footer>
-                }
-            </>
-        }
+    fn disabled_rules_warning(&self) -> Html {
+        let warning = view_model::settings::disabled_rules_warning(self.store);
+        header::disabled_rules_warning(warning.as_deref(), self.locale)
     }
 
     fn notices(&self) -> Html {
@@ -249,22 +195,18 @@ impl Layout<'_> {
     fn logs_section(&self) -> Html {
         let in_lesson = self.card.is_some() && !self.is_on_goal_card();
         let view_choices = menu::view_choices(self.store);
-        let small = self.store.view.is_small();
-        let first = self.store.is_first_visit();
         html! {
-            <section class="sheet" aria-label={self.store.text(keys::APP_LOGS)}>
-                if !(in_lesson || small && first) {
+            <section class={classes!("sheet", (!in_lesson).then_some("has-toolbar"))} aria-label={self.store.text(keys::APP_LOGS)}>
+                if !in_lesson {
                     <div class="sheet-bar">
-                        if !small { { self.node() } }
-                        if !first {
-                            { memo(self.props(view_model::client::client(self.store)), client::client) }
-                        }
+                        { self.node() }
+                        { memo(self.props(view_model::client::client(self.store)), client::client) }
                     </div>
                 }
                 { self.logs() }
                 <div class="marks-line">
                     { memo(self.logs.legend.clone(), legend::line) }
-                    if !in_lesson {
+                    if !in_lesson && !self.store.view.is_small() {
                         { segmented_control("depth", self.store.text(keys::DEPTH_LABEL), &view_choices, self.dispatch) }
                         <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
                             <u>{ self.store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
@@ -281,47 +223,24 @@ impl Layout<'_> {
         lesson.is_some_and(|lesson| lesson.is_on_goal_card())
     }
 
-    /// Renders the logs pane. If the page has no node toolbar, the actions for the selected node or
-    /// message float above the logs.
+    /// Renders the logs pane. If neither a toolbar nor the presenter's controls have the actions for
+    /// the selected node, they float above the logs.
     fn logs(&self) -> Html {
+        let store = self.store;
+        let has_bar = store.has_node_toolbar() || store.view.presentation.presenting;
         html! {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { memo(self.shared_props(&self.logs), logs::pane) }
-                if !self.store.has_node_toolbar() && self.store.accepts_input() && view_model::node::node(self.store).title.is_some() {
+                if !has_bar && store.accepts_input() && store.highlighted_node().is_some() {
                     <div class="floating-actions">{ self.node() }</div>
                 }
             </Measured>
         }
     }
 
-    /// Renders the side column: the open panel, else the lesson card, else the narration.
-    fn side_column(&self) -> Html {
-        let inner = match (self.panel(), &self.card) {
-            (Some(panel), _) => {
-                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div> }
-            }
-            (None, Some(card)) => html! { <LessonCard ..self.shared_props(card) /> },
-            (None, None) => self.narration(),
-        };
-        html! { <div class="column">{ self.notices() }{ inner }</div> }
-    }
-
-    /// Renders the narration and its sections, or the welcome text on a first visit.
-    fn narration(&self) -> Html {
-        if let Some(vm) = view_model::start::start(self.store) {
-            return start::page(&self.props(vm));
-        }
-        html! {
-            <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
-                { memo(self.shared_props(&self.narration), narration::narration) }
-                { self.output() }
-                if self.store.view.is_small() { { self.node() } }
-                <div class="collapsibles">
-                    { for view_model::network::fault_summary(self.store).iter().map(|faults| narration::faults(faults, self.locale, self.dispatch)) }
-                    { for self.sections() }
-                </div>
-            </div>
-        }
+    /// Renders the start page, if it is shown.
+    fn start_page(&self) -> Option<Html> {
+        view_model::start::start(self.store).map(|vm| start::page(&self.props(vm)))
     }
 
     /// Renders the footer with the playback controls and the timeline.
@@ -329,13 +248,16 @@ impl Layout<'_> {
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
+                { memo(self.props(view_model::playback_controls::pace(self.store)), playback_controls::pace) }
                 { self.timeline() }
             </footer>
         }
     }
 
     fn playback_controls(&self) -> Html {
-        let shows_clock = !self.store.view.embed.is_embedded && self.card.is_none();
+        let view = &self.store.view;
+        let shows_clock =
+            !view.embed.is_embedded && !view.presentation.presenting && self.card.is_none();
         let options = ControlOptions {
             shows_clock,
             step_is_primary: shows_clock
@@ -391,8 +313,15 @@ mod tests {
                 if is_inconsistent || store.position().is_multiple_of(16) {
                     store.selection.node = nodes.first().map(|node| node.id);
                     store.selection.follower = nodes.last().map(|node| node.id);
-                    let root = NodeRef::default();
-                    let _ = render(&store, &Callback::noop(), &root, Callback::noop());
+                    for tab in crate::store::prefs::Tab::ALL {
+                        store.view.prefs.tab = tab;
+                        let _ = render(
+                            &store,
+                            &Callback::noop(),
+                            &NodeRef::default(),
+                            Callback::noop(),
+                        );
+                    }
                     view_model::text::describe_state(&store);
                 }
             }

@@ -2,6 +2,7 @@
 
 use super::button::on_click;
 use super::props::Props;
+use super::segmented_control::segmented_control;
 use crate::action::{Panel, Run, Study, View};
 use crate::i18n::{Key, Locale, keys};
 use crate::view_model::header::HeaderVm;
@@ -28,6 +29,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
             </h1>
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
             <nav aria-label={props.text(keys::HEADER_LABEL)}>
+                if !vm.view_choices.is_empty() { { segmented_control("depth", props.text(keys::DEPTH_LABEL), &vm.view_choices, dispatch) } }
                 if vm.in_lesson {
                     <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(keys::LESSON_LEAVE) }</button>
                     <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
@@ -37,6 +39,8 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                     { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
                     <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 }
+                <button type="button" class="top" data-name="language" lang={vm.other_locale.lang()} title={props.text(keys::HEADER_LANGUAGE)}
+                    onclick={on_click(dispatch, View::Locale(vm.other_locale))}>{ vm.other_locale.name() }</button>
                 <button type="button" class={classes!("top", "dots", (vm.open_panel == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
                     aria-label={props.text(keys::MENU_TITLE)} aria-pressed={(vm.open_panel == Some(Panel::Menu)).to_string()}
                     onclick={on_click(dispatch, View::Open(Panel::Menu))}>{ "⋯" }</button>

@@ -19,7 +19,8 @@ pub(crate) fn host(props: &Props<HostVm>) -> Html {
             }
             { message_queue(keys::NODE_OUTBOX, &vm.outbox, locale) }
             { message_queue(keys::NODE_INBOX, &vm.inbox, locale) }
-            { disk(&vm.disk, locale) }
+            { fields(&vm.state) }
+            { for vm.disk.iter().map(|vm| disk(vm, locale)) }
             <h3>{ props.text(keys::NODE_KV) }<span class="note">{ vm.applied.clone() }</span></h3>
             if vm.pairs.is_empty() {
                 <p class="note">{ props.text(keys::NODE_KV_EMPTY) }</p>
@@ -29,7 +30,6 @@ pub(crate) fn host(props: &Props<HostVm>) -> Html {
             if vm.more_pairs > 0 {
                 <p class="note">{ locale.format(keys::NODE_MORE_PAIRS, args![count = vm.more_pairs]) }</p>
             }
-            { fields(&vm.state) }
         </div>
     }
 }

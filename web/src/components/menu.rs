@@ -58,9 +58,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             <li><button type="button" data-name={link.name} onclick={on_click(dispatch, View::Open(link.panel))}>{ props.text(link.label) }<kbd aria-hidden="true">{ link.shortcut }</kbd></button></li>
         }
     };
-    let narrow = NARROW_PAGE_LINKS
-        .iter()
-        .filter(|_| !vm.view_choices.is_empty());
+    let narrow = NARROW_PAGE_LINKS.iter().filter(|_| vm.is_small);
     let nodes = Picker {
         title: vm.nodes_fixed.clone(),
         disabled: vm.nodes_fixed.is_some(),
@@ -80,7 +78,6 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { picker(Picker::new("probe", props.text(keys::MENU_PROBE), &vm.probes, dispatch)) }
             <div class="deeds">{ Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::Reset).render(dispatch) }</div>
             <h3>{ props.text(keys::MENU_LOOK) }</h3>
-            if !vm.view_choices.is_empty() { { segmented_control("depth", props.text(keys::DEPTH_LABEL), &vm.view_choices, dispatch) } }
             { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
             <h3>{ props.text(keys::MENU_MORE) }</h3>

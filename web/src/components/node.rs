@@ -1,4 +1,4 @@
-//! The action bar for the selected node or message, and the node panel.
+//! The action bar for the selected node, and the node panel.
 
 use super::button::{Button, on_click, shortcut_hint};
 use super::handlers::input_value;

@@ -35,8 +35,9 @@ fn props<T: PartialEq>(vm: T) -> Props<T> {
 
 #[tokio::test]
 async fn the_headline_has_its_paper_section_and_function() {
-    let vm = narration::narration(&store_after(&[Action::Client(Client::ProposeDraft)]));
-    let facts = super::narration::facts(&vm.facts);
+    let store = store_after(&[Action::Client(Client::ProposeDraft)]);
+    let vm = narration::narration(&store);
+    let facts = super::details::details(&props(crate::view_model::details::details(&store)));
     let html =
         memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
     assert!(html.contains("takes <code>x=1</code> as entry 2"), "{html}");
@@ -70,7 +71,7 @@ async fn a_probed_follower_is_paused_with_a_cause() {
     let store = Store::with_scenario("figure-7");
     let html = markup(progress::progress(&store), super::progress::panel).await;
     let paused = "aria-label=\"paused: a probe is under way\"";
-    for part in ["What n1 believes", "class=\"chip probe\"", paused] {
+    for part in ["n1’s Progress", "class=\"chip probe\"", paused] {
         assert!(html.contains(part), "{html}");
     }
 }

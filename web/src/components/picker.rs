@@ -1,12 +1,11 @@
 //! A drop-down list.
 use super::handlers::filter_map_event;
 use crate::action::Action;
-use crate::components::memo::memo;
 use crate::view_model::labels::Choice;
 use yew::prelude::*;
 
 /// A labelled `<select>` whose options dispatch actions.
-#[derive(Default, PartialEq)]
+#[derive(Default, PartialEq, Properties)]
 pub(crate) struct Picker {
     /// The `data-name` attribute and the suffix of a CSS class.
     pub name: &'static str,
@@ -39,10 +38,22 @@ impl Picker {
 
 /// Renders a drop-down list, memoized.
 pub(crate) fn picker(props: Picker) -> Html {
-    memo(props, render)
+    html! { <PickerView ..props /> }
 }
 
-fn render(props: &Picker) -> Html {
+#[component]
+fn PickerView(props: &Picker) -> Html {
+    let list = use_node_ref();
+    // Once the user has picked an option, the browser ignores changes to its `selected` attribute,
+    // for example when a key changes the speed.
+    use_effect_with(props.choices.iter().position(|choice| choice.selected), {
+        let list = list.clone();
+        move |selected| {
+            if let (Some(list), Some(at)) = (list.cast::<web_sys::HtmlSelectElement>(), selected) {
+                list.set_value(&at.to_string());
+            }
+        }
+    });
     let choices = props.choices.clone();
     let onchange = filter_map_event(&props.dispatch, move |event: Event| {
         let list: web_sys::HtmlSelectElement = event.target_unchecked_into();
@@ -54,7 +65,7 @@ fn render(props: &Picker) -> Html {
     html! {
         <label class={classes!("picker", format!("picker-{}", props.name))} title={props.title.clone()}>
             <span class="picker-label">{ props.label.clone() }</span>
-            <select {onchange} disabled={props.disabled} data-name={props.name}>
+            <select ref={list} {onchange} disabled={props.disabled} data-name={props.name}>
                 if let Some(text) = placeholder {
                     <option value="" selected=true>{ text }</option>
                 }

@@ -5,7 +5,7 @@ use super::picker::{Picker, picker};
 use super::props::Props;
 use crate::action::{Panel, Time, View};
 use crate::i18n::{Key, keys};
-use crate::view_model::playback_controls::{PlaybackControlsVm, PlaybackPanelVm};
+use crate::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
 /// Renders the back, play and step buttons, and the clock.
@@ -41,7 +41,28 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     }
 }
 
-/// Renders the playback panel: speed, step size, event filter and branches.
+/// Renders the controls for speed, step size and the sequence diagram.
+pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    let list = |name, label: Key, choices| {
+        picker(Picker {
+            title: Some(props.text(label)),
+            ..Picker::new(name, props.text(label), choices, dispatch)
+        })
+    };
+    html! {
+        <>
+            <div class="pace-controls">
+                { list("speed", keys::TIME_SPEED, &vm.speeds) }
+                { list("step-size", keys::STOP_LABEL, &vm.step_sizes) }
+            </div>
+            <button type="button" class="button sequence-toggle" data-name="sequence-diagram" aria-pressed={vm.shows_sequence_diagram.to_string()}
+                onclick={on_click(dispatch, View::ToggleTallTimeline)}>{ props.text(keys::TIME_SEQUENCE) }<kbd aria-hidden="true">{ "Z" }</kbd></button>
+        </>
+    }
+}
+
+/// Renders the playback panel: the event filter and the branches.
 pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: Key, hint, action: Time| {
@@ -50,8 +71,6 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     html! {
         <section class="panel pace" data-name="pace-dialog" aria-label={props.text(keys::TIME_PACE)}>
             { props.panel_header(props.text(keys::TIME_PACE)) }
-            { picker(Picker::new("speed", props.text(keys::TIME_SPEED), &vm.speeds, dispatch)) }
-            { picker(Picker::new("stop", props.text(keys::STOP_LABEL), &vm.stops, dispatch)) }
             { picker(Picker { title: Some(props.text(keys::SOUGHT_HELP)), ..Picker::new("sought", props.text(keys::SOUGHT_LABEL), &vm.event_filter, dispatch) }) }
             <div class="deeds">
                 { seek_button("prev", keys::TIME_PREV, "[", Time::PrevMatch) }

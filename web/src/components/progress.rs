@@ -3,6 +3,7 @@ use super::button::on_click;
 use super::node::fields;
 use super::px::SMALL_TEXT_BASELINE;
 use crate::i18n::{Key, Locale, args, keys};
+use crate::store::prefs::Depth;
 use crate::tenths::Tenths;
 use crate::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm, TRANSITIONS};
 use yew::prelude::*;
@@ -11,14 +12,41 @@ type Props = super::props::Props<Vec<ProgressVm>>;
 
 /// Renders a table of followers for each leader.
 pub(crate) fn panel(props: &Props) -> Html {
-    html! { <>{ for props.vm.iter().map(|vm| leader_table(vm, props)) }</> }
+    if props.vm.is_empty() {
+        return html! { <p class="note">{ props.text(keys::TAB_NO_PROGRESS) }</p> };
+    }
+    let leader = |vm: &ProgressVm| {
+        html! {
+            <section class="progress" key={vm.title.clone()} aria-label={vm.title.clone()}>
+                <p class="tab-summary" data-name="tab-summary"><b>{ vm.title.clone() }</b><span>{ vm.summary.clone() }</span></p>
+                { match vm.depth {
+                    Depth::Etcd => etcd_table(vm, props),
+                    Depth::Paper => paper_table(vm, props),
+                } }
+            </section>
+        }
+    };
+    props.vm.iter().map(leader).collect()
 }
 
-fn leader_table(vm: &ProgressVm, props: &Props) -> Html {
+fn paper_table(vm: &ProgressVm, props: &Props) -> Html {
+    html! {
+        <table class="is-paper">
+            <thead>
+                <tr><th scope="col">{ props.text(keys::PROGRESS_NODE) }</th><th scope="col">{ "matchIndex" }</th><th scope="col">{ "nextIndex" }</th></tr>
+            </thead>
+            <tbody>{ for vm.rows.iter().map(|row| html! {
+                <tr data-node={row.node.clone()}><th scope="row">{ row.node.clone() }</th><td>{ row.matched }</td><td>{ row.next }</td></tr>
+            }) }</tbody>
+        </table>
+    }
+}
+
+fn etcd_table(vm: &ProgressVm, props: &Props) -> Html {
     let locale = props.locale;
     let text = |key: Key| locale.get(key).into_owned();
     html! {
-        <section class="progress" key={vm.title.clone()} aria-label={vm.title.clone()}>
+        <>
             <p class="note" data-name="rejections">
                 { locale.format(keys::PROGRESS_REJECTIONS, args![count = vm.rejections]) }{ " · " }
                 { locale.format(keys::PROGRESS_STRATEGY, args![strategy = vm.strategy]) }
@@ -36,7 +64,7 @@ fn leader_table(vm: &ProgressVm, props: &Props) -> Html {
                 </thead>
                 <tbody>{ for vm.rows.iter().map(|row| follower_row(row, props)) }</tbody>
             </table>
-        </section>
+        </>
     }
 }
 

@@ -143,7 +143,10 @@ fn handle_key(
     target: Option<Element>,
     dispatch: &impl Fn(Action) -> bool,
 ) -> KeyOutcome {
-    if event.default_prevented() || event.is_composing() {
+    let is_own_key = target
+        .as_ref()
+        .is_some_and(|target| navigates_within(target, &event.key()));
+    if event.default_prevented() || event.is_composing() || is_own_key {
         return KeyOutcome::HandledByElement;
     }
     let modifiers = Modifiers {
@@ -195,6 +198,16 @@ fn handle_key(
     } else {
         KeyOutcome::Unhandled
     }
+}
+
+/// Returns whether the key switches tabs or moves the splitter. An embed's listener runs before
+/// theirs, so it cannot wait for them to prevent the default.
+fn navigates_within(element: &Element, key: &str) -> bool {
+    matches!(key, "ArrowLeft" | "ArrowRight" | "Home" | "End")
+        && matches!(
+            element.get_attribute("role").as_deref(),
+            Some("tab" | "separator")
+        )
 }
 
 /// Classifies an element by the keys that it handles itself.

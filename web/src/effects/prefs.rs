@@ -1,7 +1,7 @@
 //! Loads and saves the user's preferences in `localStorage`.
 use super::{storage, window};
 use crate::i18n::Locale;
-use crate::store::prefs::{self, Depth, Prefs, StopAt, Theme};
+use crate::store::prefs::{self, Depth, Prefs, StopAt, Tab, Theme};
 
 const KEY: &str = "raftglass.prefs.1";
 /// The stored word that turns large text on.
@@ -23,11 +23,15 @@ pub(crate) fn load() -> Prefs {
         depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
         stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
         large_text: next() == LARGE_TEXT,
+        tab: prefs::find_by_name(&Tab::ALL, Tab::as_str, next()).unwrap_or_default(),
+        panel_width: next().parse().ok(),
     }
 }
 
 /// Saves the preferences, if storage is available.
 pub(crate) fn save(prefs: Prefs) {
+    let panel_width = prefs.panel_width.map(|width| width.to_string());
+    // New words go at the end, because earlier versions and the logs page read them by position.
     let words = [
         prefs.theme.as_str(),
         prefs.locale.tag(),
@@ -38,6 +42,8 @@ pub(crate) fn save(prefs: Prefs) {
         } else {
             "usual"
         },
+        prefs.tab.as_str(),
+        panel_width.as_deref().unwrap_or("auto"),
     ];
     if let Some(storage) = storage() {
         let _ = storage.set_item(KEY, &words.join(" "));

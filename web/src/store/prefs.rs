@@ -89,6 +89,51 @@ pub(crate) enum Motion {
     Reduced,
 }
 
+/// A tab of the side panel.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Tab {
+    /// The events and the source code that the current headline is based on.
+    #[default]
+    Details,
+    /// The fields of one message, and the messages in flight.
+    Message,
+    /// The leader's Progress for each follower.
+    Progress,
+    /// The state, host, disk and state machine of the selected node.
+    Node,
+    /// The quorums for elections and commits.
+    Quorum,
+    /// The client requests.
+    Clients,
+    /// The safety checks.
+    Safety,
+}
+
+impl Tab {
+    pub(crate) const ALL: [Tab; 7] = [
+        Tab::Details,
+        Tab::Message,
+        Tab::Progress,
+        Tab::Node,
+        Tab::Quorum,
+        Tab::Clients,
+        Tab::Safety,
+    ];
+
+    /// Returns the name used in browser storage and in the `data-name` attribute.
+    pub(crate) fn as_str(self) -> &'static str {
+        match self {
+            Tab::Details => "details",
+            Tab::Message => "message",
+            Tab::Progress => "progress",
+            Tab::Node => "node",
+            Tab::Quorum => "quorum",
+            Tab::Clients => "clients",
+            Tab::Safety => "safety",
+        }
+    }
+}
+
 /// The user's preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Prefs {
@@ -98,6 +143,10 @@ pub(crate) struct Prefs {
     pub depth: Depth,
     pub stop: StopAt,
     pub large_text: bool,
+    /// The open tab of the side panel.
+    pub tab: Tab,
+    /// The width of the side panel in CSS pixels; `None` if it follows the window.
+    pub panel_width: Option<u16>,
 }
 
 impl Prefs {

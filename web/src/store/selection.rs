@@ -1,5 +1,6 @@
 //! The selected node, message and follower, and the thing under the pointer.
 use super::partition::Sides;
+use super::prefs::Tab;
 use super::{Store, replace};
 use crate::action::{Hover, Select};
 use crate::i18n::keys;
@@ -37,7 +38,7 @@ impl Store {
                 let is_highlighted = replace(&mut self.selection.is_user_selected, true);
                 replace(&mut self.selection.node, existing) || is_highlighted
             }
-            // If the node's commands overlay the logs, a second click hides them.
+            // Without a toolbar, a click shows the node's commands and a second click hides them.
             Select::ClickNode(node) => {
                 let is_open = !self.has_node_toolbar() && self.highlighted_node() == Some(node);
                 let should_hide = is_open && !self.asks_for_node();
@@ -50,7 +51,15 @@ impl Store {
                 let answered = is_answer.then(|| self.answer_by_digit(number)).flatten();
                 answered.unwrap_or_else(|| self.reduce_selection(Select::Node(Some(number))))
             }
-            Select::Message(id) => replace(&mut self.selection.message, id),
+            Select::Message(None) => replace(&mut self.selection.message, None),
+            Select::Message(Some(id)) => self.open_message(id),
+            Select::SentMessage { id, sent } => {
+                let messages = self.lab().messages();
+                if messages.iter().all(|message| message.id.0 != id) {
+                    self.seek(sent);
+                }
+                self.open_message(id)
+            }
             Select::NextMessage => self.select_next_message(),
             Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
             Select::Follower(follower) => replace(&mut self.selection.follower, follower),
@@ -61,8 +70,7 @@ impl Store {
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while the toolbar shows its commands.
     pub(crate) fn highlighted_node(&self) -> Option<u64> {
-        let is_highlighted =
-            self.selection.is_user_selected || (self.has_node_toolbar() && !self.is_first_visit());
+        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar();
         self.selection.node.filter(|_| is_highlighted)
     }
 
@@ -98,10 +106,18 @@ impl Store {
         let ids = messages.iter().map(|message| message.id.0);
         let after = self.selection.message.unwrap_or(0);
         let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
-        if next.is_none() {
-            return self.notify(keys::NOTICE_NO_MESSAGE, Vec::new());
+        match next {
+            Some(id) => self.open_message(id),
+            None => self.notify(keys::NOTICE_NO_MESSAGE, Vec::new()),
         }
-        replace(&mut self.selection.message, next)
+    }
+
+    /// Selects a message and brings its fields into view. Always returns `true`.
+    fn open_message(&mut self, id: u64) -> bool {
+        self.selection.message = Some(id);
+        self.view.panel = None;
+        self.view.prefs.tab = Tab::Message;
+        true
     }
 }
 
@@ -131,9 +147,9 @@ mod tests {
                 store.reduce(View::TogglePresentation);
             }
             let leader = store.leader().expect("the default scenario has a leader");
-            assert_eq!(store.highlighted_node(), None);
+            assert_eq!(store.highlighted_node(), (!is_presenting).then_some(leader));
             assert_eq!(click(&mut store, leader), (Some(leader), true));
-            // In presentation mode the commands overlay the logs, so a second click hides them.
+            // Presentation mode has no toolbar, so a second click hides them.
             let kept = (!is_presenting).then_some(leader);
             assert_eq!(click(&mut store, leader).0, kept);
         }

@@ -1,5 +1,36 @@
 //! The measured sizes of the panes whose drawing depends on their size.
 
+/// The minimum width of the side panel in CSS pixels, at which all tabs fit in one row.
+const MIN_PANEL_WIDTH: u16 = 376;
+/// The maximum width of the side panel, unless the user widens it.
+const MAX_DEFAULT_PANEL_WIDTH: u16 = 460;
+/// The share of the page that the side panel takes by default.
+const DEFAULT_PANEL_SHARE: f64 = 0.31;
+/// The width that widening the side panel leaves for the diagram and the page margins.
+const MIN_DIAGRAM_WIDTH: f64 = 560.0;
+
+/// The width of the side panel and its limits, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct PanelWidth {
+    pub now: u16,
+    pub min: u16,
+    pub max: u16,
+}
+
+impl PanelWidth {
+    /// Returns the width that is closest to `preferred` and fits in a page of this width.
+    pub(crate) fn new(page_width: f64, preferred: Option<u16>) -> Self {
+        let min = MIN_PANEL_WIDTH.min((page_width / 2.0) as u16);
+        let max = min.max((page_width - MIN_DIAGRAM_WIDTH) as u16);
+        let default = MAX_DEFAULT_PANEL_WIDTH.min((page_width * DEFAULT_PANEL_SHARE) as u16);
+        PanelWidth {
+            now: preferred.unwrap_or(default).clamp(min, max),
+            min,
+            max,
+        }
+    }
+}
+
 /// A pane that reports its size to the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MeasuredPane {
@@ -56,5 +87,20 @@ impl Sizes {
         };
         let size = Size::new(size.width.floor(), size.height.floor());
         size.width >= 1.0 && size.height >= 1.0 && super::replace(slot, size)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_side_panel_leaves_room_for_the_diagram_and_for_its_tabs() {
+        let width = |page, preferred| PanelWidth::new(page, preferred).now;
+        assert_eq!(width(1440.0, None), 446);
+        assert_eq!(width(1440.0, Some(700)), 700);
+        assert_eq!(width(1440.0, Some(u16::MAX)), 880);
+        assert_eq!(width(1440.0, Some(0)), MIN_PANEL_WIDTH);
+        assert_eq!(width(700.0, Some(700)), 350);
     }
 }

@@ -6,7 +6,7 @@ use super::options::Options;
 use super::prefs::{Depth, Prefs};
 use super::presentation::Presentation;
 use super::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
-use super::sizes::Sizes;
+use super::sizes::{PanelWidth, Sizes};
 use super::{Store, replace, toggle};
 use crate::action::{Panel, View};
 use crate::i18n::keys;
@@ -31,8 +31,8 @@ pub(crate) struct ViewState {
     pub embed: EmbedOptions,
     /// The open panel, if any.
     pub panel: Option<Panel>,
-    /// The expanded sections below the narration.
-    pub open_sections: Vec<Section>,
+    /// Whether an embed shows the tabs, which the full app always does.
+    pub shows_embedded_tabs: bool,
     pub script: ScriptDraft,
     /// Whether a click on a stage crashes the node after that stage. If false, the click only runs
     /// until the stage is complete.
@@ -48,40 +48,6 @@ pub(crate) struct ViewState {
     pub is_standalone: bool,
 }
 
-/// A collapsible section below the narration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Section {
-    /// The message fields and the source code that the current headline is based on.
-    Source,
-    /// The quorums for elections and commits.
-    Quorum,
-    /// The leader's Progress for each follower.
-    Progress,
-    /// The host, disk and state machine of the selected node.
-    Host,
-    /// The messages in flight.
-    Messages,
-    /// The client requests.
-    Clients,
-    /// The safety checks.
-    Checks,
-}
-
-impl Section {
-    /// Returns the `data-name` of the section's header, by which browser tests find it.
-    pub(crate) fn data_name(self) -> &'static str {
-        match self {
-            Self::Source => "fold-source",
-            Self::Quorum => "fold-majority",
-            Self::Progress => "fold-beliefs",
-            Self::Host => "fold-inside",
-            Self::Messages => "fold-messages",
-            Self::Clients => "fold-clients",
-            Self::Checks => "fold-rules",
-        }
-    }
-}
-
 impl ViewState {
     /// Creates the view state from the options, with `prefs` as the defaults.
     pub(crate) fn new(options: &Options, prefs: Prefs) -> Self {
@@ -95,7 +61,7 @@ impl ViewState {
             },
             embed: options.embed.clone(),
             panel: None,
-            open_sections: Vec::new(),
+            shows_embedded_tabs: false,
             script: ScriptDraft::default(),
             crash_mode: false,
             notices,
@@ -109,7 +75,12 @@ impl ViewState {
     /// Applies the options that do not select a run: the overrides of the `stored` preferences, the
     /// embed options and the base URL. Shows a notice if any option is invalid.
     pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
-        self.prefs = options.override_prefs(stored);
+        // A host page that changes the theme must not close the tab that the reader has opened.
+        let tab = self.prefs.tab;
+        self.prefs = Prefs {
+            tab,
+            ..options.override_prefs(stored)
+        };
         self.embed = options.embed.clone();
         self.base_url.clone_from(&options.base_url);
         self.notices.show_combined(options.notices.clone());
@@ -144,9 +115,9 @@ impl ViewState {
         replace(&mut self.panel, Some(panel))
     }
 
-    /// Returns whether a section is expanded.
-    pub(crate) fn is_expanded(&self, section: Section) -> bool {
-        self.open_sections.contains(&section)
+    /// Returns the width of the side panel.
+    pub(crate) fn panel_width(&self) -> PanelWidth {
+        PanelWidth::new(self.sizes.page.width, self.prefs.panel_width)
     }
 }
 
@@ -180,7 +151,7 @@ impl Store {
     }
 
     /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
-    /// overlay the logs when the user selects a node.
+    /// appear only when the user selects a node.
     pub(crate) fn has_node_toolbar(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
@@ -213,13 +184,14 @@ impl Store {
                 changed
             }
             View::Close => replace(&mut state.panel, None),
-            View::ToggleSection(section) => {
-                match state.open_sections.iter().position(|open| *open == section) {
-                    Some(at) => drop(state.open_sections.remove(at)),
-                    None => state.open_sections.push(section),
-                }
-                true
+            View::OpenTab(tab) => replace(&mut state.prefs.tab, tab),
+            View::ToggleEmbeddedTabs => toggle(&mut state.shows_embedded_tabs),
+            View::ResizePanel(width) => {
+                let fit = |width| PanelWidth::new(state.sizes.page.width, Some(width)).now;
+                replace(&mut state.prefs.panel_width, width.map(fit))
             }
+            // The source code has been fetched by now, so it only needs to be drawn.
+            View::ShowSource => true,
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {
@@ -249,7 +221,7 @@ impl Store {
     }
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the tall
-    /// timeline, presentation mode, the message, the newest notice, the node.
+    /// timeline, presentation mode, the message, an embed's tabs, the newest notice, the node.
     fn escape(&mut self) -> bool {
         let presentation = &mut self.view.presentation;
         std::mem::take(&mut presentation.black_screen)
@@ -257,6 +229,7 @@ impl Store {
             || std::mem::take(&mut presentation.tall_timeline)
             || std::mem::take(&mut presentation.presenting)
             || self.selection.message.take().is_some()
+            || std::mem::take(&mut self.view.shows_embedded_tabs)
             || self.view.notices.dismiss_last()
             || self.selection.node.take().is_some()
     }

@@ -1,5 +1,6 @@
 //! The page header, which names the open lesson or scenario.
 
+use super::labels::Choice;
 use crate::action::Panel;
 use crate::i18n::{self, Locale, args, keys};
 use crate::store::Store;
@@ -17,6 +18,10 @@ pub(crate) struct HeaderVm {
     /// Whether a lesson is open, in which case the header has fewer links.
     pub in_lesson: bool,
     pub open_panel: Option<Panel>,
+    /// The language that the language button switches to.
+    pub other_locale: Locale,
+    /// The Paper and etcd views. Empty in a lesson, and if the switch fits under the logs.
+    pub view_choices: Vec<Choice>,
 }
 
 /// Builds the header.
@@ -38,6 +43,14 @@ pub(crate) fn header(store: &Store) -> HeaderVm {
         disabled_rules_warning: super::settings::disabled_rules_warning(store),
         in_lesson: lesson.is_some(),
         open_panel: store.view.panel,
+        other_locale: Locale::all()
+            .find(|locale| *locale != store.locale())
+            .unwrap_or_default(),
+        view_choices: if store.view.is_small() && lesson.is_none() {
+            super::menu::view_choices(store)
+        } else {
+            Vec::new()
+        },
     }
 }
 

@@ -47,3 +47,8 @@ pub(crate) fn role(locale: Locale, view: &NodeView) -> String {
     };
     locale.get(key).into_owned()
 }
+
+/// Formats a range of log indexes as a list, so that it is not mistaken for a count: `[5–7]`.
+pub(crate) fn index_list(indexes: Option<(u64, u64)>) -> String {
+    format!("[{}]", indexes.map(range).unwrap_or_default())
+}

@@ -17,8 +17,8 @@ pub(crate) struct MenuVm {
     pub nodes_fixed: Option<String>,
     pub seed: u64,
     pub probes: Vec<Choice>,
-    /// The Paper and etcd views. Empty on a wide page, which has this switch under the logs.
-    pub view_choices: Vec<Choice>,
+    /// Whether the page is too small for some links of the header, which the menu then has.
+    pub is_small: bool,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
 }
@@ -33,11 +33,7 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
             .then(|| locale.get(keys::MENU_NODES_FIXED).into_owned()),
         seed: store.run.setup.seed,
         probes: probe_choices(store, |probe| Run::SetProbe(probe).into()),
-        view_choices: if store.view.is_small() {
-            view_choices(store)
-        } else {
-            Vec::new()
-        },
+        is_small: store.view.is_small(),
         themes: Theme::ALL
             .map(|theme| Choice {
                 label: locale.get(theme_key(theme)).into_owned(),

@@ -1,10 +1,17 @@
-//! The list of messages in flight, and the details of the selected one.
+//! The Message tab: the fields of one message, and the list of messages in flight.
+mod fields;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use fields::FieldVm;
+
 use super::labels::{self, Field, node, time};
 use super::node::ActionVm;
 use crate::action::Action;
 use crate::i18n::{Key, keys};
 use crate::store::Store;
 use ::story::narration::message_fields;
+use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput};
 use cluster::view::MessageView;
 
@@ -14,17 +21,15 @@ const MAX_LISTED: usize = 40;
 /// How long the delay action postpones a message, in virtual milliseconds.
 const DELAY_MS: u64 = 100;
 
-/// The list of messages in flight.
+/// The content of the Message tab.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct MessagesVm {
-    /// The messages in the order in which they were sent.
+    /// The selected message, or else the one that this step delivered or sent.
+    pub shown: Option<InspectorVm>,
+    /// The messages in flight, in the order in which they were sent.
     pub list: Vec<MessageVm>,
     /// Number of messages beyond the listed ones.
     pub more: usize,
-    /// The selected message, while it is in flight.
-    pub selected: Option<InspectorVm>,
-    /// Whether the selected message is no longer in flight.
-    pub selected_is_gone: bool,
 }
 
 /// A message in the list.
@@ -37,91 +42,157 @@ pub(crate) struct MessageVm {
     pub held: bool,
 }
 
-/// The details of the selected message.
+/// The details of one message.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct InspectorVm {
     /// The type, sender and receiver, such as `MsgApp n1 → n2`.
     pub label: String,
-    pub fields: Vec<Field>,
+    /// Where the message is, such as `in flight`.
+    pub status: String,
+    pub fields: Vec<FieldVm>,
     pub sent: String,
-    pub due: String,
+    /// The arrival time; `None` unless the message is on its way.
+    pub due: Option<String>,
     /// The message as etcd prints it.
     pub text: String,
-    /// The secondary actions; empty if the run accepts no input.
+    /// Empty unless the message is in flight and the run accepts input.
     pub actions: Vec<ActionVm>,
 }
 
-/// Builds the list of messages in flight.
+/// Where a message is at the current position. If a step concerns several messages, the tab shows
+/// the one whose status comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Status {
+    Delivered,
+    Lost,
+    Queued,
+    InFlight,
+}
+
+/// Builds the Message tab.
 pub(crate) fn messages(store: &Store) -> MessagesVm {
     let mut in_flight = store.lab().messages();
     cluster::insertion_sort_by_key(&mut in_flight, |message| message.id);
-    let is_selected = |message: &&MessageView| store.selection.message == Some(message.id.0);
-    let selected = in_flight.iter().find(is_selected);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
         label: label(store.depth(), message),
-        selected: is_selected(&message),
+        selected: store.selection.message == Some(message.id.0),
         held: message.held,
     });
+    let shown = find_selected(store, &in_flight)
+        .or_else(|| step_messages(store).min_by_key(|(_, status)| *status));
     MessagesVm {
-        selected_is_gone: store.selection.message.is_some() && selected.is_none(),
-        selected: selected.map(|message| inspector(store, message)),
+        shown: shown.map(|(message, status)| inspector(store, message, status)),
         more: in_flight.len().saturating_sub(MAX_LISTED),
         list: listed.collect(),
     }
 }
 
-fn inspector(store: &Store, message: &MessageView) -> InspectorVm {
+/// Returns the details of the selected message, while it is in flight or part of this step.
+pub(crate) fn selected(store: &Store) -> Option<InspectorVm> {
+    store.selection.message?;
+    let in_flight = store.lab().messages();
+    find_selected(store, &in_flight).map(|(message, status)| inspector(store, message, status))
+}
+
+/// If `event_fields` describe a message of this step, returns that message's fields with the names
+/// of the current view.
+pub(super) fn renamed_fields(store: &Store, event_fields: &[Field]) -> Option<Vec<Field>> {
+    let (message, _) =
+        step_messages(store).find(|(message, _)| message_fields(message) == event_fields)?;
+    let fields = fields::fields(store.locale(), store.depth(), message).into_iter();
+    Some(
+        fields
+            .map(|field| Field::new(field.name, field.value))
+            .collect(),
+    )
+}
+
+fn find_selected<'a>(
+    store: &'a Store,
+    in_flight: &'a [MessageView],
+) -> Option<(&'a MessageView, Status)> {
+    let id = store.selection.message?;
+    let in_flight = in_flight.iter().map(|message| (message, Status::InFlight));
+    let all = in_flight.chain(step_messages(store));
+    all.filter(|(message, _)| message.id.0 == id)
+        .min_by_key(|(_, status)| *status)
+}
+
+/// Returns the messages that the current step sent, delivered or otherwise affected.
+fn step_messages(store: &Store) -> impl Iterator<Item = (&MessageView, Status)> {
+    store.run.timeline.events().iter().filter_map(|event| {
+        let Event::Network(event) = event else {
+            return None;
+        };
+        match event {
+            NetworkEvent::Delivered { message } => Some((message, Status::Delivered)),
+            NetworkEvent::Lost { message, .. } => Some((message, Status::Lost)),
+            NetworkEvent::Queued { message } => Some((message, Status::Queued)),
+            NetworkEvent::Sent { message }
+            | NetworkEvent::Held { message }
+            | NetworkEvent::Released { message }
+            | NetworkEvent::Delayed { message, .. }
+            | NetworkEvent::Duplicated { message, .. } => Some((message, Status::InFlight)),
+            _ => None,
+        }
+    })
+}
+
+fn inspector(store: &Store, message: &MessageView, status: Status) -> InspectorVm {
+    let is_in_flight = status == Status::InFlight;
     InspectorVm {
         label: label(store.depth(), message),
-        fields: message_fields(message),
+        status: store.text(match status {
+            Status::Delivered => keys::MESSAGES_DELIVERED,
+            Status::Lost => keys::MESSAGES_LOST,
+            Status::Queued => keys::MESSAGES_QUEUED,
+            Status::InFlight if message.held => keys::MESSAGES_HELD,
+            Status::InFlight => keys::MESSAGES_IN_FLIGHT,
+        }),
+        fields: fields::fields(store.locale(), store.depth(), message),
         sent: time(message.sent_ms),
-        due: time(message.due_ms),
+        due: (is_in_flight && !message.held).then(|| time(message.due_ms)),
         text: message.text.to_string(),
-        actions: if store.accepts_input() {
-            actions(store, message).secondary
+        actions: if is_in_flight && store.accepts_input() {
+            actions(store, message)
         } else {
             Vec::new()
         },
     }
 }
 
-/// The actions that can be applied to a message.
-pub(super) struct MessageActions {
-    /// The common actions, which are shown next to the logs.
-    pub primary: Vec<ActionVm>,
-    /// The less common actions, which are shown with the message's details.
-    pub secondary: Vec<ActionVm>,
-}
-
-/// Returns the actions that can be applied to a message.
-pub(super) fn actions(store: &Store, view: &MessageView) -> MessageActions {
+/// Returns the actions that can be applied to a message in flight.
+fn actions(store: &Store, view: &MessageView) -> Vec<ActionVm> {
     use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
+    // The keyboard shortcuts only act on the selected message.
+    let is_selected = store.selection.message == Some(view.id.0);
     let action = |name, label: Key, shortcut, input| ActionVm {
         name,
         label: store.text(label),
         title: None,
-        shortcut,
+        shortcut: if is_selected { shortcut } else { "" },
         action: Action::from(Input::Message(view.id, input)),
     };
-    let mut primary = vec![
+    let mut actions = vec![
         action("deliver", keys::MESSAGES_DELIVER, "D", Deliver),
+        if view.held {
+            action("release", keys::MESSAGES_RELEASE, "", Release)
+        } else {
+            action("hold", keys::MESSAGES_HOLD, "", Hold)
+        },
         action("drop", keys::MESSAGES_DROP, "⌫", Drop),
+        action("duplicate", keys::MESSAGES_DUPLICATE, "", Duplicate),
     ];
-    let mut secondary = Vec::new();
-    if view.held {
-        primary.push(action("release", keys::MESSAGES_RELEASE, "", Release));
-    } else {
-        primary.push(action("hold", keys::MESSAGES_HOLD, "", Hold));
-        secondary.push(action(
+    if !view.held {
+        actions.push(action(
             "delay",
             keys::MESSAGES_DELAY,
             "",
             Delay { ms: DELAY_MS },
         ));
     }
-    secondary.push(action("duplicate", keys::MESSAGES_DUPLICATE, "", Duplicate));
-    MessageActions { primary, secondary }
+    actions
 }
 
 /// Returns a label such as `MsgApp n1 → n2`, with the message name of the current view.

@@ -235,11 +235,7 @@ fn faults(store: &Store) -> Vec<FaultVm> {
         .partition(|fault| matches!(fault, NetworkFault::Cut { .. }));
     let cuts = match links[..] {
         [link] => Some(fault_vm(locale, link)),
-        _ => describe_cuts(store).map(|links| FaultVm {
-            text: describe_partition(store)
-                .unwrap_or_else(|| store.fill(keys::CUTS_LINKS, args![links])),
-            repair: None,
-        }),
+        _ => describe_cuts(store).map(|text| FaultVm { text, repair: None }),
     };
     let others = others.into_iter().map(|fault| fault_vm(locale, fault));
     cuts.into_iter().chain(others).collect()
@@ -251,42 +247,36 @@ pub(crate) fn fault_summary(store: &Store) -> Option<String> {
     (!texts.is_empty()).then(|| texts.join(" · "))
 }
 
-/// Lists the isolated nodes and the other cut links. Returns `None` if there are none.
+/// Names the sides of a partition, such as `Partitioned: n1, n3 | n2`, followed by the cut links
+/// within a side. Returns `None` if no link is cut.
 fn describe_cuts(store: &Store) -> Option<String> {
-    let (lab, locale) = (store.lab(), store.locale());
-    let (nodes, cuts) = (lab.nodes(), lab.cuts());
-    let isolated = nodes.iter().filter(|node| node.isolated);
-    let isolated: Vec<u64> = isolated.map(|node| node.id).collect();
-    let mut parts = Vec::new();
-    if !isolated.is_empty() && nodes.len() > 1 && !cuts.is_empty() {
-        let nodes = labels::nodes(locale, &isolated);
-        parts.push(locale.format(keys::CUTS_ISOLATED, args![nodes]));
+    if store.lab().cuts().is_empty() {
+        return None;
     }
-    for (from, to) in cuts {
-        if !isolated.contains(&from) && !isolated.contains(&to) {
-            parts.push(format!("{} ↛ {}", labels::node(from), labels::node(to)));
-        }
-    }
-    (!parts.is_empty()).then(|| parts.join(" · "))
-}
-
-/// Describes a clean partition, such as `Split: n1, n2, n3 | n4, n5`. Returns `None` unless there
-/// are exactly two sides, each has several nodes, and no other link is cut.
-fn describe_partition(store: &Store) -> Option<String> {
     let context = DiagramContext::from_store(store);
     let groups = partition_sides(&context);
-    let [first, second] = &groups[..] else {
-        return None;
+    let side = |id| {
+        let has_node = |group: &Vec<usize>| group.iter().any(|at| context.nodes[*at].id == id);
+        groups.iter().position(has_node)
     };
-    let is_exact = context.cuts.len() == 2 * first.len() * second.len();
-    (is_exact && first.len().min(second.len()) > 1).then(|| {
-        let sides = format!(
-            "{} | {}",
-            context.node_names(first),
-            context.node_names(second)
-        );
-        store.fill(keys::CUTS_SPLIT, args![sides])
-    })
+    let mut parts = Vec::new();
+    if groups.len() > 1 {
+        let sides: Vec<String> = groups
+            .iter()
+            .map(|group| context.node_names(group))
+            .collect();
+        parts.push(store.fill(keys::CUTS_SPLIT, args![sides = sides.join(" | ")]));
+    }
+    // No-break spaces keep each pair on one line.
+    let links: Vec<String> = (context.cuts.iter())
+        .filter(|(from, to)| side(*from) == side(*to))
+        .map(|(from, to)| format!("{}\u{a0}↛\u{a0}{}", labels::node(*from), labels::node(*to)))
+        .collect();
+    if !links.is_empty() {
+        let links = links.join(&store.text(keys::WORD_LIST));
+        parts.push(store.fill(keys::CUTS_LINKS, args![links]));
+    }
+    Some(parts.join(" · "))
 }
 
 #[cfg(test)]
@@ -311,6 +301,22 @@ mod tests {
         store.reduce(fault.repair.expect("a held link can be released"));
         assert!(network(&store).faults.is_empty());
         assert_eq!(link(&store).symbol, "→");
+    }
+
+    #[test]
+    fn a_partition_is_named_by_its_sides_and_only_other_cuts_are_listed() {
+        let mut store = Store::fresh();
+        store.reduce(crate::action::Run::SetNodes(5));
+        for node in [2, 5] {
+            store.reduce(Input::Network(NetworkInput::Isolate { node }));
+        }
+        let sides = "Partitioned: n1, n3, n4 | n2 | n5";
+        assert_eq!(fault_summary(&store).as_deref(), Some(sides));
+        store.reduce(Input::Network(NetworkInput::Cut { from: 1, to: 3 }));
+        assert_eq!(
+            fault_summary(&store),
+            Some(format!("{sides} · Cut: n1\u{a0}↛\u{a0}n3"))
+        );
     }
 
     #[test]

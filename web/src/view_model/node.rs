@@ -9,16 +9,16 @@ pub(crate) use disk::{DiskVm, RecordVm};
 pub(crate) use stages::{StageProgress, StageVm, ThreadRowVm};
 
 use super::labels::{self, Field, node_or_none};
-use super::message;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
+use crate::store::prefs::Depth;
 use cluster::view::{MessageView, NodeView};
 use raft_core::StateType;
 
 /// Number of listed key-value pairs.
 const MAX_PAIRS: usize = 12;
 
-/// The bar that names the selected node or message and offers its most common actions.
+/// The bar that names the selected node and offers its most common actions.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NodeVm {
     /// The name of the selection and, for an inactive node, the reason. `None` if nothing is
@@ -56,7 +56,8 @@ pub(crate) struct HostVm {
     pub outbox: Vec<String>,
     /// Messages that are waiting for a paused process.
     pub inbox: Vec<String>,
-    pub disk: DiskVm,
+    /// `None` in the Paper view, which has neither a host nor a WAL.
+    pub disk: Option<DiskVm>,
     /// The key-value pairs in the state machine.
     pub pairs: Vec<Field>,
     /// A text that names the last applied entry.
@@ -67,31 +68,14 @@ pub(crate) struct HostVm {
     pub state: Vec<Field>,
 }
 
-/// Builds the action bar for the selected message or, if there is none or the run accepts no input,
-/// for the highlighted node.
+/// Builds the action bar for the highlighted node.
 pub(crate) fn node(store: &Store) -> NodeVm {
-    let help = if store.is_first_visit() {
-        keys::WELCOME_NETWORK
-    } else {
-        keys::NODE_NONE
-    };
     let no_selection = NodeVm {
         title: None,
         actions: Vec::new(),
         has_more: false,
-        help: store.text(help),
+        help: store.text(keys::NODE_NONE),
     };
-    let messages = store.lab().messages();
-    let message = messages
-        .iter()
-        .find(|message| store.selection.message == Some(message.id.0));
-    if let Some(message) = message.filter(|_| store.accepts_input()) {
-        return NodeVm {
-            title: Some((message::label(store.depth(), message), String::new())),
-            actions: message::actions(store, message).primary,
-            ..no_selection
-        };
-    }
     match store.highlighted_node().and_then(|id| store.node(id)) {
         None => no_selection,
         Some(view) => NodeVm {
@@ -127,21 +111,30 @@ pub(crate) fn node_panel(store: &Store) -> Option<NodePanelVm> {
     })
 }
 
-/// Returns the internals of the selected node or, if none is selected, of the leader.
+/// Returns the node that the Node tab shows: the selected one or, if there is none, the leader.
+pub(super) fn inspected(store: &Store) -> Option<NodeView> {
+    store.node(store.selection.node.or_else(|| store.leader())?)
+}
+
+/// Builds the Node tab.
 pub(crate) fn host(store: &Store) -> Option<HostVm> {
-    let id = store.selection.node.or_else(|| store.leader())?;
-    let view = store.node(id)?;
+    let view = inspected(store)?;
+    let is_etcd_view = store.depth() == Depth::Etcd;
+    let labels = |messages: &[MessageView]| {
+        let shown = messages.iter().filter(|_| is_etcd_view);
+        shown.map(message_label).collect()
+    };
     Some(HostVm {
-        threads: if view.up {
+        threads: if view.up && is_etcd_view {
             stages::thread_rows(store, &view)
         } else {
             Vec::new()
         },
         crash_mode: store.view.crash_mode,
         accepts_input: store.accepts_input(),
-        outbox: view.host.outbox.iter().map(message_label).collect(),
-        inbox: view.host.inbox.iter().map(message_label).collect(),
-        disk: disk::disk(store, &view),
+        outbox: labels(&view.host.outbox),
+        inbox: labels(&view.host.inbox),
+        disk: is_etcd_view.then(|| disk::disk(store, &view)),
         pairs: view
             .kv
             .iter()
@@ -150,7 +143,11 @@ pub(crate) fn host(store: &Store) -> Option<HostVm> {
             .collect(),
         applied: store.fill(keys::NODE_AFTER, args![index = view.log.machine]),
         more_pairs: view.kv.len().saturating_sub(MAX_PAIRS),
-        state: raft_fields(store.locale(), &view),
+        state: if is_etcd_view {
+            raft_fields(store.locale(), &view)
+        } else {
+            paper_fields(&view)
+        },
     })
 }
 
@@ -159,15 +156,25 @@ fn message_label(message: &MessageView) -> String {
     format!("{:?} → {}", message.kind, labels::node(message.to))
 }
 
+/// Lists the state that the paper's Figure 2 gives every server.
+fn paper_fields(view: &NodeView) -> Vec<Field> {
+    vec![
+        Field::new("currentTerm", view.term),
+        Field::new("votedFor", node_or_none(view.vote)),
+        Field::new("commitIndex", view.log.committed),
+        Field::new("lastApplied", view.log.machine),
+    ]
+}
+
 /// Lists a node's term, vote, log indexes, fsynced `HardState` and unstable range. A running node
 /// also has its leader and, unless it is the leader, its election timer.
 fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
     let mut fields = vec![
         Field::new("Term", view.term),
         Field::new("Vote", node_or_none(view.vote)),
-        Field::new("Commit", view.log.committed),
-        Field::new("Applied", view.log.machine),
-        Field::new("Last", view.log.last),
+        Field::new("committed", view.log.committed),
+        Field::new("applied", view.log.machine),
+        Field::new("lastIndex", view.log.last),
     ];
     if view.up {
         fields.push(Field::new("Lead", node_or_none(view.lead)));
@@ -175,12 +182,9 @@ fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
     let (term, vote, commit) = view.host.synced_hard_state;
     let disk = format!("{term} / {} / {commit}", node_or_none(vote));
     fields.push(Field::new(locale.get(keys::FIELD_HARD_STATE), disk));
-    let unstable = if view.log.unstable_offset > view.log.last {
-        "–".to_owned()
-    } else {
-        labels::range((view.log.unstable_offset, view.log.last))
-    };
-    fields.push(Field::new("unstable", unstable));
+    let (offset, last) = (view.log.unstable_offset, view.log.last);
+    let unstable = (offset <= last).then_some((offset, last));
+    fields.push(Field::new("unstable", labels::index_list(unstable)));
     let timers = view.timers;
     let is_waiting = view.up && view.role != StateType::Leader;
     if is_waiting && timers.randomized_election_timeout > 0 {

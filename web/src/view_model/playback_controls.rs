@@ -1,4 +1,4 @@
-//! The playback controls, and the panel for speed and step size.
+//! The playback controls, and the panel for finding events and branches.
 use super::labels::{Choice, time};
 use crate::action::{Action, Time, View};
 use crate::i18n::{Key, args, keys};
@@ -23,12 +23,18 @@ pub(crate) struct PlaybackControlsVm {
     pub time: String,
 }
 
+/// The controls for speed, step size and the sequence diagram.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct PaceVm {
+    pub speeds: Vec<Choice>,
+    /// The choices for where a step stops.
+    pub step_sizes: Vec<Choice>,
+    pub shows_sequence_diagram: bool,
+}
+
 /// The playback panel, which the clock opens.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PlaybackPanelVm {
-    pub speeds: Vec<Choice>,
-    /// The choices for where a step stops.
-    pub stops: Vec<Choice>,
     /// The kinds of event that the jump buttons look for and that the timeline shows.
     pub event_filter: Vec<Choice>,
     /// The branches to switch to; empty if the run has none.
@@ -65,10 +71,10 @@ pub(crate) fn playback_controls(store: &Store, options: ControlOptions) -> Playb
     }
 }
 
-/// Builds the playback panel.
-pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
+/// Builds the controls for speed, step size and the sequence diagram.
+pub(crate) fn pace(store: &Store) -> PaceVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
-    PlaybackPanelVm {
+    PaceVm {
         speeds: speeds
             .map(|speed| Choice {
                 label: speed.label(),
@@ -76,13 +82,20 @@ pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
                 action: Action::Time(Time::SetSpeed(speed)),
             })
             .collect(),
-        stops: StopAt::ALL
+        step_sizes: StopAt::ALL
             .map(|stop| Choice {
-                label: store.text(stop_key(stop)),
+                label: store.fill(keys::STOP_CHOICE, args![size = store.text(stop_key(stop))]),
                 selected: stop == store.view.prefs.stop,
                 action: Action::View(View::StepSize(stop)),
             })
             .to_vec(),
+        shows_sequence_diagram: store.view.presentation.tall_timeline,
+    }
+}
+
+/// Builds the playback panel.
+pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
+    PlaybackPanelVm {
         event_filter: event_filter_choices(store),
         branches: super::menu::branch_choices(store),
     }

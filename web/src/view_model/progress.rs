@@ -13,6 +13,10 @@ use raft_core::{ProgressState, StateType};
 pub(crate) struct ProgressVm {
     /// The heading, which names the leader.
     pub title: String,
+    /// The number of followers in each state; empty in the Paper view.
+    pub summary: String,
+    /// The Paper view shows only `matchIndex` and `nextIndex`.
+    pub depth: Depth,
     pub rows: Vec<FollowerRowVm>,
     /// The name of the probe strategy.
     pub strategy: String,
@@ -85,12 +89,8 @@ pub(crate) fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView
     all.filter(|row| row.follower != leader.id)
 }
 
-/// Returns a panel for each running leader: the selected one first, then by descending term. The
-/// Paper view has none.
+/// Returns a panel for each running leader: the selected one first, then by descending term.
 pub(crate) fn progress(store: &Store) -> Vec<ProgressVm> {
-    if store.depth() == Depth::Paper {
-        return Vec::new();
-    }
     let nodes = store.lab().nodes();
     let mut leaders = running_nodes_by_term(&nodes, |role| role == StateType::Leader);
     let selected = leaders
@@ -105,12 +105,34 @@ pub(crate) fn progress(store: &Store) -> Vec<ProgressVm> {
 fn panel(store: &Store, node: &NodeView) -> ProgressVm {
     let probe = store.lab().probe();
     let rows = followers(node).map(|row| follower_row(store, node.id, row));
+    let (title, summary) = match store.depth() {
+        Depth::Etcd => (keys::TAB_PROGRESS_OF, progress_summary(node)),
+        Depth::Paper => (keys::TAB_FOLLOWERS_OF, String::new()),
+    };
     ProgressVm {
-        title: store.fill(keys::PROGRESS_TITLE, args![leader = labels::node(node.id)]),
+        title: store.fill(title, args![node = labels::node(node.id)]),
+        summary,
+        depth: store.depth(),
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
         strategy: store.text(::story::probe_strategy_key(probe)),
     }
+}
+
+/// Counts the followers in each Progress state, for example `2 Replicate · 1 Probe`.
+fn progress_summary(leader: &NodeView) -> String {
+    let mut counts: Vec<(&'static str, usize)> = Vec::new();
+    for row in followers(leader) {
+        let state = labels::progress_state(row.state);
+        match counts.iter_mut().find(|(other, _)| *other == state) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((state, 1)),
+        }
+    }
+    let parts = counts
+        .iter()
+        .map(|(state, count)| format!("{count} {state}"));
+    parts.collect::<Vec<_>>().join(" · ")
 }
 
 fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> FollowerRowVm {

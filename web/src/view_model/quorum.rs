@@ -264,8 +264,8 @@ fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
 mod tests {
     use super::*;
     use crate::action::{Client, Time};
-    use crate::store::view::Section;
-    use crate::view_model::sections::sections;
+    use crate::store::prefs::Tab;
+    use crate::view_model::tabs::summaries;
 
     /// Plays a scenario from its start until a meter satisfies `predicate`.
     fn play_until(scenario: &str, predicate: impl Fn(&MeterVm) -> bool) -> QuorumVm {
@@ -290,11 +290,7 @@ mod tests {
         assert!(!meter.reached, "{meter:?}");
         assert_eq!(meter.majorities[0].needed, 2);
         assert!(meter.majorities[0].have < 2);
-        let summary = |store: &Store| {
-            let mut sections = sections(store).into_iter();
-            let majority = sections.find(|section| section.section == Section::Quorum);
-            majority.expect("there is a leader").summary
-        };
+        let summary = |store: &Store| summaries(store, Tab::Quorum).remove(0).text;
         assert_eq!(summary(&store), "entry 2 is on 0 of 3 disks");
         assert!(shown.config.contains("n1, n2, n3"), "{}", shown.config);
         assert_eq!(shown.change, None, "no membership change is pending");

@@ -4,6 +4,7 @@
 mod axis;
 mod drawing;
 mod requests;
+mod targets;
 #[cfg(test)]
 mod tests;
 pub(crate) mod tracks;
@@ -13,6 +14,7 @@ use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use axis::Axis;
 use std::rc::Rc;
+pub(crate) use targets::MessageTarget;
 use timeline::{EventFilter, Timeline};
 
 /// The content of the timeline.
@@ -24,6 +26,8 @@ pub(crate) struct TimelineVm {
     pub cursor: i32,
     /// In a lesson, the x coordinate from which the rest of the run is hidden.
     pub hidden_from_x: Option<i32>,
+    /// The path of the selected message's line, if the sequence diagram has it.
+    pub selected_line: Option<String>,
     /// The current position.
     pub position: usize,
     /// The last position that can be selected.
@@ -45,6 +49,8 @@ pub(crate) struct DrawingVm {
     pub messages: Vec<PathVm>,
     /// The labels of messages; empty if there is no room.
     pub message_labels: Vec<MessageLabelVm>,
+    /// The messages that can be clicked; empty unless the timeline is a sequence diagram.
+    pub message_targets: Vec<MessageTarget>,
     /// The bars for client requests.
     pub requests: Vec<PathVm>,
     /// The lane of client requests, if it is shown.
@@ -127,7 +133,13 @@ pub(crate) fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
     };
     let height = height as i32 - tracks::height(store);
     let size = (width as i32, height.max(MIN_HEIGHT));
-    from_timeline(&store.run.timeline, size, store.locale(), options)
+    let vm = from_timeline(&store.run.timeline, size, store.locale(), options);
+    let mut targets = vm.drawing.message_targets.iter();
+    let selected = targets.find(|target| store.selection.message == Some(target.id));
+    TimelineVm {
+        selected_line: selected.map(MessageTarget::path),
+        ..vm
+    }
 }
 
 /// The minimum height of the timeline, however many branches there are.
@@ -160,6 +172,7 @@ pub(crate) fn from_timeline(
     let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
     TimelineVm {
         cursor: axis.x(timeline.position()),
+        selected_line: None,
         position: timeline.position(),
         end: hidden_after.unwrap_or(timeline.len()),
         hidden_from_x: hidden_after.map(|last| axis.x(last)),

@@ -153,7 +153,11 @@ mod tests {
         assert_eq!(vm.left_out.len(), 1);
         assert!(vm.left_out[0].starts_with("line 3: ") && vm.left_out[0].contains("Vote"));
         assert!(!vm.is_clean);
-        let rules = crate::view_model::sections::sections(&store_with_trace(&misspelt)).pop();
+        let rules = crate::view_model::tabs::summaries(
+            &store_with_trace(&misspelt),
+            crate::store::prefs::Tab::Safety,
+        )
+        .pop();
         assert_eq!(rules.map(|rules| rules.tone), Some(Tone::Neutral));
         let complete = trace(&store_with_trace(example())).expect("a trace is played");
         assert!(complete.left_out.is_empty());

@@ -1,15 +1,13 @@
-//! Maps each panel and each collapsible section to its view model and component.
+//! Maps each panel to its view model and component.
 
 use super::Layout;
 use crate::action::Panel;
 use crate::components::memo::memo;
 use crate::components::{
-    checks, compare, host, legend, library, menu, messages, narration, network, node,
-    playback_controls, present, progress, quorum, requests, script, settings, share, shortcuts,
-    trace,
+    compare, legend, library, menu, network, node, playback_controls, present, requests, script,
+    settings, share, shortcuts,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
-use crate::store::view::Section;
 use crate::view_model::{self as vm, diagram_context::DiagramContext};
 use yew::prelude::*;
 
@@ -61,53 +59,5 @@ impl Layout<'_> {
             }
             Panel::Share => memo(self.props(vm::share::share(store)), share::panel),
         })
-    }
-
-    /// Renders the sections below the narration, including the content of the expanded ones.
-    pub(super) fn sections(&self) -> impl Iterator<Item = Html> {
-        let mut seen = Vec::new();
-        vm::sections::sections(self.store)
-            .into_iter()
-            .map(move |line| {
-                // With two leaders a section appears twice, but its content is shown once.
-                let is_first = line.open && !seen.contains(&line.section);
-                seen.push(line.section);
-                let body = if is_first {
-                    self.section_content(line.section)
-                } else {
-                    None
-                };
-                narration::section(&line, body, self.dispatch)
-            })
-    }
-
-    /// Renders the content of one section.
-    pub(super) fn section_content(&self, section: Section) -> Option<Html> {
-        let store = self.store;
-        Some(match section {
-            Section::Source => narration::facts(&self.narration.facts),
-            Section::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
-            Section::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
-            Section::Host => host::host(&self.props(vm::node::host(store)?)),
-            Section::Messages => memo(self.props(vm::message::messages(store)), messages::panel),
-            Section::Clients => requests::list(&self.props(vm::requests::requests(store))),
-            Section::Checks => memo(self.props(vm::checks::checks(store)), checks::checks),
-        })
-    }
-
-    /// Renders the trace panel or the output of a script, if there is one. Only the etcd view shows
-    /// the output of a scenario.
-    pub(super) fn output(&self) -> Html {
-        let is_script = self.store.lab().is_script();
-        html! {
-            <>
-                if let Some(output) = vm::script::output(self.store).filter(|_| is_script || self.is_etcd_view()) {
-                    { memo(self.props(output), script::output) }
-                }
-                if let Some(trace) = vm::trace::trace(self.store) {
-                    { memo(self.props(trace), trace::panel) }
-                }
-            </>
-        }
     }
 }

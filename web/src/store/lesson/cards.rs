@@ -87,16 +87,21 @@ impl Store {
         }
     }
 
-    /// Restores the current card's position if the user has since stepped or applied a command.
-    /// Returns whether it did.
-    pub(in crate::store) fn return_to_card(&mut self) -> bool {
+    /// Returns whether the user has stepped or applied a command since the current card appeared,
+    /// so that its text may no longer describe the diagram.
+    pub(crate) fn has_left_card(&self) -> bool {
         let timeline = &self.run.timeline;
-        let lesson = self.study.lesson.as_ref().filter(|lesson| {
+        self.study.lesson.as_ref().is_some_and(|lesson| {
             let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
             let has_moved =
                 lesson.pending_card.is_none() && timeline.position() != lesson.anchor().position;
             !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
-        });
+        })
+    }
+
+    /// Restores the current card's position if the user has left it. Returns whether it did.
+    pub(in crate::store) fn return_to_card(&mut self) -> bool {
+        let lesson = self.study.lesson.as_ref().filter(|_| self.has_left_card());
         let index = lesson.map(|lesson| lesson.card_index);
         index.is_some_and(|index| self.show_card(index))
     }
@@ -170,6 +175,7 @@ impl Store {
         let cue = lesson.anchor().look;
         // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.is_user_selected = false;
+        self.selection.message = None;
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
         // card still seeks to the end.
         if name == LEAVES_OUT && self.run.timeline.position() >= position {

@@ -65,6 +65,7 @@ impl Store {
             Study::Hint => self.reveal_next_hint(),
             Study::ShowSolution => self.show_solution(),
             Study::Leave => self.leave_lesson(),
+            Study::ReturnToCard => self.return_to_card(),
             Study::Return => {
                 self.study.lesson = self.study.left_lesson.take();
                 self.view.notices.remove_offers();

@@ -196,7 +196,10 @@ fn a_caption_belongs_to_its_own_events() {
     let is_stale = |line: &String| line.contains("That is stale");
     let stale = positions.find(|position| {
         store.reduce(Time::Seek(*position));
-        narration(&store).facts.others.iter().any(is_stale)
+        crate::view_model::details::details(&store)
+            .events
+            .iter()
+            .any(is_stale)
     });
     assert!(stale.is_some(), "the scenario has a stale answer");
     let output = crate::view_model::script::output(&store).expect("a scenario is played");

@@ -62,10 +62,10 @@ fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, boo
             let entries = store.lab().entries(view.id, *index..=*index);
             let entry = entries.into_iter().find(|entry| entry.term == *term);
             let value = entry.map_or_else(String::new, |entry| {
-                if entry.text.is_empty() {
-                    "∅".to_owned()
-                } else {
-                    entry.text.chars().take(MAX_VALUE_CHARS).collect()
+                match (&*entry.text, entry.conf_change) {
+                    ("", true) => "conf".to_owned(),
+                    ("", false) => "∅".to_owned(),
+                    (text, _) => text.chars().take(MAX_VALUE_CHARS).collect(),
                 }
             });
             (

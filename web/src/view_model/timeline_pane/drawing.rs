@@ -1,7 +1,9 @@
 //! Draws the timeline with a small, fixed number of SVG paths, however long the run is.
 use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES};
 use super::requests::{self, ClientLane};
-use super::{BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, PathVm, TimelineOptions};
+use super::{
+    BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, MessageTarget, PathVm, TimelineOptions,
+};
 use crate::i18n::{Locale, args, keys};
 use crate::view_model::style::{RoleStyle, hue};
 use raft_core::{MessageType, NodeId, StateType};
@@ -30,7 +32,7 @@ const MAX_LABELLED_MESSAGES: usize = 60;
 /// The width of a character in a label.
 const LABEL_CHAR_WIDTH: i32 = 7;
 /// The height of a label.
-const LABEL_HEIGHT: i32 = 13;
+pub(super) const LABEL_HEIGHT: i32 = 13;
 /// The space between a label and its line or the next label.
 const LABEL_GAP: i32 = 4;
 /// How far a label may extend beyond the axis.
@@ -63,7 +65,7 @@ pub(super) fn draw(
     let bottom = axis.overview_top.map_or(height, |top| top - OVERVIEW_GAP);
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
     let (flights, omission_note) = visible_messages(chronicle, axis, locale, event_filter);
-    let (messages, message_labels) = message_lines(&flights, axis, &rows);
+    let (messages, targets) = message_lines(&flights, axis, &rows);
     let lanes = (0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows));
     let client = rows.client_lane;
     DrawingVm {
@@ -71,7 +73,8 @@ pub(super) fn draw(
         height,
         lanes: lanes.collect(),
         messages,
-        message_labels,
+        message_labels: targets.iter().filter_map(|target| target.label).collect(),
+        message_targets: if options.tall { targets } else { Vec::new() },
         requests: client.map_or_else(Vec::new, |lane| requests::paths(chronicle, axis, lane)),
         client_lane: client.map(|lane| ClientLaneVm {
             name: locale.get(keys::TIME_CLIENT).into_owned(),
@@ -210,13 +213,13 @@ fn message_lines(
     flights: &[Flight],
     axis: &Axis,
     rows: &LaneLayout,
-) -> (Vec<PathVm>, Vec<MessageLabelVm>) {
+) -> (Vec<PathVm>, Vec<MessageTarget>) {
     let (from, to) = axis.position_range();
     let labelled = flights.iter().filter(|flight| !is_heartbeat(flight.kind));
     let has_labels =
         rows.pitch >= MIN_PITCH_FOR_LABELS && labelled.count() <= MAX_LABELLED_MESSAGES;
     let mut paths = Vec::new();
-    let mut labels = Vec::new();
+    let mut targets: Vec<MessageTarget> = Vec::new();
     for flight in flights {
         let end = flight.end.map_or(to, |(end, _)| end.min(to));
         let (Some(y1), Some(y2)) = (rows.y(flight.from), rows.y(flight.to)) else {
@@ -226,6 +229,13 @@ fn message_lines(
         let y2 = if is_lost(flight) { (y1 + y2) / 2 } else { y2 };
         let path = path_for_class(&mut paths, message_class(flight));
         let _ = write!(path, "M{x1} {y1}L{x2} {y2}");
+        let mut target = MessageTarget {
+            id: flight.id.0,
+            sent: flight.sent,
+            start: (x1, y1),
+            end: (x2, y2),
+            label: None,
+        };
         if has_labels && !is_heartbeat(flight.kind) {
             let along = |from: i32, to: i32| from + (to - from) * LABEL_POSITION_PERCENT / 100;
             let label = MessageLabelVm {
@@ -234,12 +244,14 @@ fn message_lines(
                 text: short_name(flight.kind),
             };
             let fits = label_right(&label) <= axis.max_right + LABEL_OVERHANG;
-            if fits && labels.iter().all(|other| labels_are_apart(&label, other)) {
-                labels.push(label);
+            let mut labels = targets.iter().filter_map(|other| other.label);
+            if fits && labels.all(|other| labels_are_apart(&label, &other)) {
+                target.label = Some(label);
             }
         }
+        targets.push(target);
     }
-    (paths, labels)
+    (paths, targets)
 }
 
 fn is_lost(flight: &Flight) -> bool {
@@ -247,7 +259,7 @@ fn is_lost(flight: &Flight) -> bool {
 }
 
 /// Returns the right edge of a label, including the gap after it.
-fn label_right(label: &MessageLabelVm) -> i32 {
+pub(super) fn label_right(label: &MessageLabelVm) -> i32 {
     label.x + label.text.len() as i32 * LABEL_CHAR_WIDTH + LABEL_GAP
 }
 

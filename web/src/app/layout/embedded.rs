@@ -1,0 +1,96 @@
+//! An embed: the selected panes, the headline or lesson card, and one row of controls.
+
+use super::Layout;
+use crate::action::{Client, Export, View};
+use crate::components::button::{Button, on_click};
+use crate::components::lesson::LessonCard;
+use crate::components::narration;
+use crate::i18n::{args, keys};
+use crate::store::embedding::{Controls, Pane};
+use crate::store::prefs::Tab;
+use yew::prelude::*;
+
+impl Layout<'_> {
+    /// Renders an embed.
+    pub(super) fn embedded(&self) -> Html {
+        let store = self.store;
+        let can_propose = store.view.embed.controls == Controls::Full
+            && store.accepts_input()
+            && self.shows(Pane::Client);
+        let propose = can_propose.then(|| {
+            let text = store.fill(
+                keys::WELCOME_PROPOSE,
+                args![value = store.suggested_proposal()],
+            );
+            Button::new("propose", text, "P", Client::ProposeDraft)
+        });
+        html! {
+            <>
+                { self.notices() }
+                { self.disabled_rules_warning() }
+                <div class="bench">
+                    if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
+                    if self.shows(Pane::Logs) { { self.logs() } }
+                    { self.embedded_side() }
+                </div>
+                if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
+                    { narration::caption(&self.narration, None, propose, self.dispatch) }
+                }
+                { self.embedded_footer() }
+            </>
+        }
+    }
+
+    /// Renders what is beside the logs: the tabs if the reader has opened them, else the selected
+    /// message, the lesson card and the Progress pane.
+    fn embedded_side(&self) -> Html {
+        let view = &self.store.view;
+        if view.shows_embedded_tabs && self.card.is_none() {
+            return self.tabs();
+        }
+        let message = self.selected_message();
+        let has_progress =
+            self.shows(Pane::Progress) && !view.embed.panes.is_empty() && message.is_none();
+        html! {
+            <>
+                { for message }
+                if let Some(card) = &self.card { <LessonCard ..self.shared_props(card) /> }
+                if has_progress {
+                    <div class="beliefs scrolls" tabindex="0">{ self.tab_content(Tab::Quorum) }{ self.tab_content(Tab::Progress) }</div>
+                }
+            </>
+        }
+    }
+
+    fn embedded_footer(&self) -> Html {
+        let store = self.store;
+        let controls = store.view.embed.controls;
+        if controls == Controls::None && !self.shows(Pane::Time) {
+            return html! {};
+        }
+        let open_full_app = Button::new(
+            "open-whole",
+            store.text(keys::TIME_WHOLE),
+            "↗",
+            Export::OpenFullApp,
+        );
+        let label = store.text(keys::TAB_LABEL);
+        html! {
+            <footer class="time">
+                if controls != Controls::None { { self.playback_controls() } }
+                if self.shows(Pane::Time) { { self.timeline() } }
+                if controls != Controls::None {
+                    <span class="open-full-page">
+                        if controls == Controls::Full && self.card.is_none() {
+                            <button type="button" class="control" data-name="tabs" aria-label={label.clone()} title={label}
+                                aria-pressed={store.view.shows_embedded_tabs.to_string()} onclick={on_click(self.dispatch, View::ToggleEmbeddedTabs)}>
+                                <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path class="control__line" d="M1 2h14v12H1zM10 2v12" /></svg>
+                            </button>
+                        }
+                        { open_full_app.render(self.dispatch) }
+                    </span>
+                }
+            </footer>
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! Presentation mode: the diagram at full width, a band of text below it, and the timeline with the
+//! presenter's controls.
+
+use super::Layout;
+use crate::action::{Client, Command, Study, View};
+use crate::components::button::Button;
+use crate::components::lesson::LessonCard;
+use crate::components::narration;
+use crate::components::presenter_controls::PresenterControls;
+use crate::i18n::keys;
+use crate::view_model::rich_text::plain;
+use crate::view_model::script;
+use yew::prelude::*;
+
+impl Layout<'_> {
+    /// Renders presentation mode.
+    pub(super) fn presentation(&self) -> Html {
+        html! {
+            <>
+                { self.notices() }
+                { self.disabled_rules_warning() }
+                <div class="bench">{ self.logs() }{ for self.selected_message() }</div>
+                { self.text_band() }
+                <footer class="time">{ self.timeline() }{ self.presenter_controls() }</footer>
+            </>
+        }
+    }
+
+    /// Renders the lesson card, or the narration if there is no card or the run has left it.
+    fn text_band(&self) -> Html {
+        let store = self.store;
+        match &self.card {
+            Some(card) if !store.has_left_card() => {
+                html! { <LessonCard ..self.shared_props(card) /> }
+            }
+            Some(_) => {
+                let back = Button::new(
+                    "return-to-card",
+                    store.text(keys::PRESENT_RETURN),
+                    "",
+                    Study::ReturnToCard,
+                );
+                let explanation =
+                    Some(plain(&self.narration.explanation)).filter(|text| !text.is_empty());
+                narration::caption(&self.narration, explanation, Some(back), self.dispatch)
+            }
+            None => {
+                narration::caption(&self.narration, script::caption(store), None, self.dispatch)
+            }
+        }
+    }
+
+    /// Renders the controls. They stay visible while the lecturer is acting on the cluster.
+    fn presenter_controls(&self) -> Html {
+        let store = self.store;
+        let has_node = store.accepts_input() && store.highlighted_node().is_some();
+        let can_heal = store.accepts_input() && !store.lab().cuts().is_empty();
+        let heal = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
+        let propose = Button::new(
+            "propose",
+            store.text(keys::CLIENT_PROPOSE),
+            "",
+            Client::ProposeDraft,
+        );
+        let exit = Button::new(
+            "exit-presentation",
+            store.text(keys::PRESENT_EXIT),
+            "Esc",
+            View::TogglePresentation,
+        );
+        let is_pinned = has_node || store.has_left_card() || self.is_on_goal_card();
+        html! {
+            <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} {is_pinned}>
+                if has_node { { self.node() } }
+                if can_heal { { heal.render(self.dispatch) } }
+                { self.playback_controls() }
+                if store.accepts_input() { { propose.render(self.dispatch) } }
+                { exit.render(self.dispatch) }
+            </PresenterControls>
+        }
+    }
+}

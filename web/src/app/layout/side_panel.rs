@@ -1,0 +1,131 @@
+//! The side panel: the narration or the lesson card on top, and the tabs or an open panel below.
+
+use super::Layout;
+use crate::components::lesson::LessonCard;
+use crate::components::memo::memo;
+use crate::components::splitter::Splitter;
+use crate::components::{
+    checks, details, host, messages, narration, progress, quorum, requests, script, tabs, trace,
+};
+use crate::i18n::keys;
+use crate::store::prefs::Tab;
+use crate::view_model as vm;
+use yew::prelude::*;
+
+impl Layout<'_> {
+    /// Renders the side panel with the handle that resizes it.
+    pub(super) fn side_column(&self) -> Html {
+        let view = &self.store.view;
+        let content = match (self.panel(), &self.card) {
+            (None, Some(card)) => html! {
+                <>
+                    { self.notices() }
+                    <LessonCard ..self.shared_props(card) />
+                    { for self.selected_message() }
+                </>
+            },
+            (Some(panel), _) => self.narration_above(html! {
+                <div key="panel" class="open-panel scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div>
+            }),
+            (None, None) => match self.start_page().filter(|_| self.store.selection.message.is_none()) {
+                Some(start) => html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> },
+                None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
+            },
+        };
+        html! {
+            <div class="column">
+                if !view.is_small() { <Splitter ..self.props(view.panel_width()) /> }
+                { content }
+            </div>
+        }
+    }
+
+    /// Renders the narration in a box of fixed height, so that `below` stays in place from step to
+    /// step. Notices come last for the same reason.
+    fn narration_above(&self, below: Html) -> Html {
+        let has_output = self.has_output() && self.store.view.panel.is_none();
+        html! {
+            <>
+                <div class={classes!("story", "scrolls", has_output.then_some("has-output"))} tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
+                    { memo(self.shared_props(&self.narration), narration::narration) }
+                    if has_output { { self.output() } }
+                </div>
+                { below }
+                { self.notices() }
+            </>
+        }
+    }
+
+    /// Renders the line that lists the network faults, if there are any.
+    fn faults(&self) -> Option<Html> {
+        let faults = vm::network::fault_summary(self.store)?;
+        Some(memo(self.props(faults), narration::faults))
+    }
+
+    /// Renders the selected message for a layout without tabs.
+    pub(super) fn selected_message(&self) -> Option<Html> {
+        let message = vm::message::selected(self.store)?;
+        Some(memo(self.props(message), messages::selected))
+    }
+
+    /// Renders the tab list and the open tab.
+    pub(super) fn tabs(&self) -> Html {
+        let open = self.store.view.prefs.tab;
+        let list = vm::tabs::tabs(self.store);
+        let label = list
+            .iter()
+            .find(|tab| tab.is_open)
+            .map(|tab| tab.label.clone());
+        html! {
+            <div class="tabs">
+                { memo(self.props(list), tabs::tab_list) }
+                <div key={open.as_str()} class="tab-panel scrolls" data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
+                    { memo(self.props(vm::tabs::summaries(self.store, open)), tabs::summaries) }
+                    { self.tab_content(open) }
+                </div>
+            </div>
+        }
+    }
+
+    /// Renders the content of a tab.
+    pub(super) fn tab_content(&self, tab: Tab) -> Html {
+        let store = self.store;
+        match tab {
+            Tab::Details => html! {
+                <>
+                    if !self.has_output() && self.is_etcd_view() { { self.output() } }
+                    { memo(self.props(vm::details::details(store)), details::details) }
+                </>
+            },
+            Tab::Message => memo(self.props(vm::message::messages(store)), messages::panel),
+            Tab::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
+            Tab::Node => match vm::node::host(store) {
+                Some(node) => memo(self.props(node), host::host),
+                None => html! { <p class="note">{ store.text(keys::TAB_NO_NODE) }</p> },
+            },
+            Tab::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
+            Tab::Clients => memo(self.props(vm::requests::requests(store)), requests::list),
+            Tab::Safety => memo(self.props(vm::checks::checks(store)), checks::checks),
+        }
+    }
+
+    /// Returns whether the run is an etcd test script or a trace. Their output is as important as
+    /// the narration, whereas that of a scenario belongs in the Details tab.
+    fn has_output(&self) -> bool {
+        self.store.lab().is_script() || self.store.lab().recording().is_some()
+    }
+
+    /// Renders the output of the script and the trace panel, if there are any.
+    fn output(&self) -> Html {
+        html! {
+            <>
+                if let Some(output) = vm::script::output(self.store) {
+                    { memo(self.props(output), script::output) }
+                }
+                if let Some(trace) = vm::trace::trace(self.store) {
+                    { memo(self.props(trace), trace::panel) }
+                }
+            </>
+        }
+    }
+}

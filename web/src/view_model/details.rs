@@ -1,0 +1,114 @@
+//! The Details tab: the events of the step, the source code behind them, and earlier steps.
+
+use super::labels::{self, Field, time};
+use super::message;
+use super::source::{self, SourceVm};
+use crate::action::{Action, Time};
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use crate::store::prefs::Depth;
+use ::story::narration::{DETAIL_THRESHOLD, EventDescription, describe_events};
+
+/// Number of earlier steps that are listed.
+const MAX_PAST: usize = 3;
+/// Events up to this weight are never listed among the other events of a step.
+const MAX_TRIVIAL_WEIGHT: u8 = 5;
+
+/// The details behind a headline.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct DetailsVm {
+    /// A sentence for each notable event of the step, most important first.
+    pub events: Vec<String>,
+    /// The fields of the step's most important event.
+    pub fields: Vec<Field>,
+    /// The section of the Raft paper that explains the event.
+    pub section: Option<String>,
+    /// The name of the `raft-core` function that caused the event.
+    pub function: Option<&'static str>,
+    /// The source code of that function, once it has been fetched.
+    pub source: Option<SourceVm>,
+    /// Earlier steps, newest first.
+    pub past: Vec<RecentStepVm>,
+}
+
+/// An earlier step.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct RecentStepVm {
+    /// The virtual time in seconds.
+    pub time: String,
+    pub text: String,
+    /// Seeks to the step.
+    pub action: Action,
+}
+
+/// Builds the Details tab. Only the etcd view has the source code and the minor events.
+pub(crate) fn details(store: &Store) -> DetailsVm {
+    let locale = store.locale();
+    let is_etcd_view = store.depth() == Depth::Etcd;
+    let past = recent_steps(store);
+    let mut events = describe_events(locale, store.run.timeline.events()).into_iter();
+    let Some(first) = events.next() else {
+        return DetailsVm {
+            past,
+            ..DetailsVm::default()
+        };
+    };
+    let is_relevant = |event: &EventDescription| {
+        event.weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || event.weight >= DETAIL_THRESHOLD)
+    };
+    let (section, function) = first
+        .source
+        .map_or(("", ""), |source| (source.section, source.function));
+    let function = (is_etcd_view && !function.is_empty()).then_some(function);
+    DetailsVm {
+        events: std::iter::once(first.text)
+            .chain(events.filter(is_relevant).map(|other| other.text))
+            .map(|text| labels::rename_message_types(store.depth(), &text))
+            .collect(),
+        fields: if is_etcd_view {
+            first.fields
+        } else {
+            with_paper_names(store, first.fields)
+        },
+        section: (!section.is_empty())
+            .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),
+        function,
+        source: function.and_then(source::source),
+        past,
+    }
+}
+
+/// Gives the fields of an event the names that the paper's Figure 2 has for them.
+fn with_paper_names(store: &Store, fields: Vec<Field>) -> Vec<Field> {
+    let rename = |field: Field| match field.name.as_str() {
+        "Match" => Field::new("matchIndex", field.value),
+        "Next" => Field::new("nextIndex", field.value),
+        "Commit" => Field::new("commitIndex", field.value),
+        _ => field,
+    };
+    // In a message, the paper's name for a field depends on the message type.
+    message::renamed_fields(store, &fields)
+        .unwrap_or_else(|| fields.into_iter().map(rename).collect())
+}
+
+/// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
+/// last is kept.
+fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
+    let mut later_headline = None;
+    let steps = store.run.recent.headlines.iter().rev();
+    steps
+        .filter(|(position, _)| *position < store.position())
+        .filter(|(_, description)| {
+            later_headline.replace(description.headline) != Some(description.headline)
+        })
+        .take(MAX_PAST)
+        .map(|(position, description)| {
+            let at = time(store.run.timeline.summary_at(*position).at_ms);
+            RecentStepVm {
+                time: at.trim_end_matches(" s").to_owned(),
+                text: description.headline_text(store.locale()),
+                action: Action::Time(Time::Seek(*position)),
+            }
+        })
+        .collect()
+}

@@ -1,0 +1,112 @@
+use super::*;
+use crate::action::{Client, Panel, Select, Time, View};
+use crate::store::prefs::{Depth, Tab};
+
+/// Steps until the tab shows a message that satisfies `predicate`.
+fn step_until(store: &mut Store, predicate: impl Fn(&InspectorVm) -> bool) -> InspectorVm {
+    for _ in 0..2_000 {
+        if let Some(shown) = messages(store).shown.filter(&predicate) {
+            return shown;
+        }
+        store.run.timeline.step();
+    }
+    panic!("no such message is ever shown");
+}
+
+/// Returns a store whose last step sent a proposal to the followers.
+fn store_after_broadcast() -> Store {
+    let mut store = Store::fresh();
+    store.reduce(Client::ProposeDraft);
+    step_until(&mut store, |shown| shown.label.starts_with("MsgApp "));
+    store
+}
+
+/// Formats the fields after the type and the route as `name/other name=value`.
+fn rows(shown: &InspectorVm) -> String {
+    let row = |field: &FieldVm| format!("{}/{}={}", field.name, field.other_name, field.value);
+    shown.fields[2..]
+        .iter()
+        .map(row)
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+fn run_action(store: &mut Store, name: &str) {
+    let actions = messages(store).shown.expect("a message is shown").actions;
+    let action = actions.into_iter().find(|action| action.name == name);
+    store.reduce(action.expect("the action is offered").action);
+}
+
+#[test]
+fn the_message_of_the_step_has_the_names_of_both_views() {
+    let mut store = store_after_broadcast();
+    let shown = |store: &Store| rows(&messages(store).shown.expect("the step sent a message"));
+    assert_eq!(
+        shown(&store),
+        "Term/=1 Index/prevLogIndex=1 LogTerm/prevLogTerm=1 Entries/=[2] Commit/leaderCommit=1"
+    );
+    store.reduce(View::Depth(Depth::Paper));
+    assert_eq!(
+        shown(&store),
+        "term/=1 prevLogIndex/Index=1 prevLogTerm/LogTerm=1 entries/=[2] leaderCommit/Commit=1"
+    );
+}
+
+#[test]
+fn a_rejection_has_its_hint_and_is_a_failure_in_the_paper_view() {
+    let mut store = Store::with_scenario("figure-7");
+    let shown = step_until(&mut store, |shown| {
+        rows(shown).contains("Reject/!success=true")
+    });
+    assert!(rows(&shown).contains("RejectHint/="), "{shown:?}");
+    store.reduce(View::Depth(Depth::Paper));
+    let paper = rows(&messages(&store).shown.expect("the step is the same"));
+    assert!(
+        paper.contains("success/!Reject=false Index/etcd only="),
+        "{paper}"
+    );
+}
+
+#[test]
+fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery() {
+    let mut store = store_after_broadcast();
+    store.reduce(View::Open(Panel::Menu));
+    let last = messages(&store).list.pop().expect("messages are in flight");
+    store.reduce(Select::Message(Some(last.id)));
+    assert_eq!(
+        (store.view.prefs.tab, store.view.panel),
+        (Tab::Message, None)
+    );
+    let status = |store: &Store| selected(store).map(|shown| (shown.label, shown.status));
+    run_action(&mut store, "hold");
+    assert_eq!(
+        status(&store),
+        Some((last.label.clone(), "held".to_owned()))
+    );
+    run_action(&mut store, "deliver");
+    assert_eq!(
+        status(&store),
+        Some((last.label, "delivered in this step".to_owned()))
+    );
+    assert_eq!(
+        selected(&store).map(|shown| shown.actions),
+        Some(Vec::new())
+    );
+    store.reduce(Time::Step);
+    assert_eq!(status(&store), None);
+}
+
+#[test]
+fn selecting_a_past_message_returns_to_the_step_that_sent_it() {
+    let mut store = store_after_broadcast();
+    let (sent, id) = (store.position(), messages(&store).list[0].id);
+    for _ in 0..100 {
+        store.run.timeline.step();
+    }
+    store.reduce(Select::SentMessage { id, sent });
+    assert_eq!(store.position(), sent);
+    assert_eq!(
+        selected(&store).map(|shown| shown.status).as_deref(),
+        Some("in flight")
+    );
+}

@@ -1,0 +1,223 @@
+//! The tabs of the side panel, and the summary lines at the top of each.
+
+use super::labels;
+use super::style::Tone;
+use crate::i18n::{Key, args, keys};
+use crate::store::Store;
+use crate::store::prefs::{Depth, Tab};
+use ::story::running_nodes_by_term;
+use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView};
+use raft_core::StateType;
+use timeline::lab::Lab;
+
+/// A tab in the tab list.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct TabVm {
+    pub tab: Tab,
+    pub label: String,
+    pub is_open: bool,
+    /// Whether the tab reports a violation, which must be visible even while it is closed.
+    pub has_alert: bool,
+}
+
+/// A line that summarizes the content of a tab.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SummaryVm {
+    /// The subject, such as `n1’s quorum`.
+    pub title: String,
+    /// The summary, such as `entry 2 is on 1 of 3 disks`.
+    pub text: String,
+    pub tone: Tone,
+}
+
+impl SummaryVm {
+    fn neutral(title: String, text: String) -> Self {
+        SummaryVm {
+            title,
+            text,
+            tone: Tone::Neutral,
+        }
+    }
+}
+
+/// Builds the tab list, which has the same tabs at every step.
+pub(crate) fn tabs(store: &Store) -> Vec<TabVm> {
+    let tab = |tab| TabVm {
+        tab,
+        label: store.text(label_key(tab, store.depth())),
+        is_open: tab == store.view.prefs.tab,
+        has_alert: tab == Tab::Safety && !store.lab().violations().is_empty(),
+    };
+    Tab::ALL.into_iter().map(tab).collect()
+}
+
+fn label_key(tab: Tab, depth: Depth) -> Key {
+    match (tab, depth) {
+        (Tab::Details, _) => keys::TAB_DETAILS,
+        (Tab::Message, _) => keys::TAB_MESSAGE,
+        (Tab::Progress, Depth::Etcd) => keys::TAB_PROGRESS,
+        (Tab::Progress, Depth::Paper) => keys::TAB_FOLLOWERS,
+        (Tab::Node, _) => keys::TAB_NODE,
+        (Tab::Quorum, Depth::Etcd) => keys::TAB_QUORUM,
+        (Tab::Quorum, Depth::Paper) => keys::TAB_MAJORITY,
+        (Tab::Clients, _) => keys::TAB_CLIENTS,
+        (Tab::Safety, _) => keys::TAB_SAFETY,
+    }
+}
+
+/// Returns the lines at the top of a tab. The Progress tab has its own for each leader, and the
+/// Details and Message tabs need none.
+pub(crate) fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
+    match tab {
+        Tab::Details | Tab::Message | Tab::Progress => Vec::new(),
+        Tab::Node => node_summary(store).into_iter().collect(),
+        Tab::Quorum => quorum_summaries(store),
+        Tab::Clients
+            if store.lab().finished_request_count() == 0
+                && store.lab().open_requests().is_empty() =>
+        {
+            Vec::new()
+        }
+        Tab::Clients => {
+            let text = clients_summary(store, &store.lab().open_requests());
+            vec![SummaryVm::neutral(store.text(keys::FOLD_CLIENTS), text)]
+        }
+        Tab::Safety => vec![safety_summary(store)],
+    }
+}
+
+/// Names the node in the Node tab, with its host's next stage or, in the Paper view, its role.
+fn node_summary(store: &Store) -> Option<SummaryVm> {
+    let node = super::node::inspected(store)?;
+    let text = match store.depth() {
+        Depth::Etcd => store.text(next_stage_key(&node)),
+        Depth::Paper => labels::role(store.locale(), &node),
+    };
+    Some(SummaryVm::neutral(labels::node(node.id), text))
+}
+
+/// Returns a line for each leader and candidate.
+fn quorum_summaries(store: &Store) -> Vec<SummaryVm> {
+    let key = match store.depth() {
+        Depth::Etcd => keys::TAB_QUORUM_OF,
+        Depth::Paper => keys::FOLD_MAJORITY_OF,
+    };
+    let line = |node: &NodeView| {
+        let title = store.fill(key, args![node = labels::node(node.id)]);
+        SummaryVm::neutral(title, quorum_summary(store, store.lab(), node))
+    };
+    let nodes = store.lab().nodes();
+    let leaders_and_candidates = running_nodes_by_term(&nodes, |role| role != StateType::Follower);
+    leaders_and_candidates.into_iter().map(line).collect()
+}
+
+fn safety_summary(store: &Store) -> SummaryVm {
+    let lab = store.lab();
+    let is_doubtful = lab
+        .recording()
+        .is_some_and(|trace| trace.has_likely_typos());
+    let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
+        (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
+        (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
+        (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),
+        (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),
+    };
+    SummaryVm {
+        title: store.text(keys::FOLD_RULES),
+        text: store.fill(key, args![count]),
+        tone,
+    }
+}
+
+/// Counts a candidate's votes, or the voters that have fsynced a leader's first uncommitted entry.
+/// If the leader has no uncommitted entry, the text gives its commit index.
+fn quorum_summary(store: &Store, lab: &Lab, node: &NodeView) -> String {
+    let all = node.config.voters.len();
+    if node.role != StateType::Leader {
+        return labels::votes(store.locale(), node);
+    }
+    let log = &node.log;
+    if log.last == log.committed {
+        return store.fill(keys::FOLD_ALL_COMMITTED, args![index = log.last]);
+    }
+    let index = log.committed + 1;
+    let entry = |id| lab.entries(id, index..=index).pop();
+    let stored = entry(node.id).map(|cell| (cell.term, Durability::Stored));
+    let has_stored = |voter: &&u64| {
+        entry(**voter).is_some_and(|cell| Some((cell.term, cell.durability)) == stored)
+    };
+    let have = node.config.voters.iter().filter(has_stored).count();
+    store.fill(keys::FOLD_DISKS, args![index, have, all])
+}
+
+/// Returns the locale key that describes the next stage of a node's host, or why it is stopped.
+fn next_stage_key(node: &NodeView) -> Key {
+    match node.host.stage {
+        _ if !node.up => keys::FOLD_DOWN,
+        _ if node.paused => keys::FOLD_PAUSED,
+        _ if node.host.disk_stalled => keys::FOLD_STALLED,
+        None => keys::FOLD_IDLE,
+        Some(HostStage::TakeReady) => keys::FOLD_READY,
+        Some(HostStage::WalSave) => keys::FOLD_WRITE,
+        Some(HostStage::WalSync) => keys::FOLD_FSYNC,
+        Some(HostStage::Send) => keys::FOLD_SEND,
+        Some(HostStage::Apply) => keys::FOLD_APPLY,
+        Some(HostStage::StorageAppend | HostStage::Advance | HostStage::Respond) => {
+            keys::FOLD_FINISH
+        }
+        Some(_) => keys::FOLD_SNAPSHOT,
+    }
+}
+
+/// Summarizes the pending requests or, if there are none, the finished ones.
+fn clients_summary(store: &Store, open: &[RequestView]) -> String {
+    match open {
+        [] => match unanswered_count(store) {
+            0 => store.text(keys::FOLD_ANSWERED),
+            count => store.fill(keys::FOLD_UNANSWERED, args![count]),
+        },
+        [one] => store.fill(keys::FOLD_ONE_WAITS, args![request = one.request]),
+        _ => store.fill(keys::FOLD_WAITING, args![count = open.len()]),
+    }
+}
+
+/// Counts the requests that timed out or whose node crashed before it responded.
+fn unanswered_count(store: &Store) -> usize {
+    let finished = store.lab().finished_requests(usize::MAX);
+    let outcomes = finished
+        .iter()
+        .filter_map(|request| request.ending.as_ref());
+    outcomes
+        .filter(|ending| matches!(ending.outcome, RequestOutcome::Unknown { .. }))
+        .count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::View;
+
+    #[test]
+    fn the_paper_view_has_the_same_tabs_under_the_papers_names() {
+        let mut store = Store::fresh();
+        let labels = |store: &Store| {
+            tabs(store)
+                .into_iter()
+                .map(|tab| tab.label)
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        assert_eq!(
+            labels(&store),
+            "Details Message Progress Node Quorum Clients Safety"
+        );
+        store.reduce(View::OpenTab(Tab::Quorum));
+        store.reduce(View::Depth(Depth::Paper));
+        assert_eq!(
+            labels(&store),
+            "Details Message Followers Node Majority Clients Safety"
+        );
+        let open = tabs(&store).into_iter().filter(|tab| tab.is_open);
+        assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);
+    }
+}
