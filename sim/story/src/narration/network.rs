@@ -92,7 +92,7 @@ pub fn message_fields(message: &MessageView) -> Vec<Field> {
     fields.extend(
         message
             .entries
-            .map(|covered| Field::new("Entries", range(covered))),
+            .map(|covered| Field::new("Entries", format!("[{}]", range(covered)))),
     );
     if message.commit > 0 {
         fields.push(Field::new("Commit", message.commit));

@@ -157,13 +157,13 @@ fn describe_stage(
     let mut fields = vec![Field::new("stage", stage(done))];
     fields.extend(
         work.entries
-            .map(|covered| Field::new("Entries", range(covered))),
+            .map(|covered| Field::new("Entries", format!("[{}]", range(covered)))),
     );
     if work.hard_state {
-        fields.push(Field::new("HardState", "✓"));
+        fields.push(Field::new("HardState", locale.get(keys::FIELD_CHANGED)));
     }
     if work.messages > 0 {
-        fields.push(Field::new("Messages", work.messages));
+        fields.push(Field::new("len(Messages)", work.messages));
     }
     let description = EventDescription::new(locale, weight, key, args).with_fields(fields);
     if function.is_empty() {
