@@ -168,11 +168,13 @@ async fn play_busy_scenario(page: &Page) -> Result {
     ))
     .await?;
     page.click("[data-name=open-script]").await?;
-    // Fail if the scenario did not open. Earlier versions use the class `letter`.
-    page.until("document.querySelectorAll('.message-marker, .letter').length >= 12")
+    // Fail if the scenario did not open.
+    page.until("document.querySelectorAll('.cell').length >= 50")
         .await?;
     page.keys("End").await?;
-    page.click("[data-name=play]").await
+    page.click("[data-name=play]").await?;
+    // In a baseline from before the rename, messages have the class `letter`.
+    page.wait_for_element(".message-marker, .letter").await
 }
 
 /// Slows down the processor for this page by a factor.
