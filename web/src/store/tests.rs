@@ -212,8 +212,8 @@ fn selecting_walks_through_the_messages_in_flight() {
 #[test]
 fn escape_closes_one_thing_at_a_time() {
     let mut store = Store::fresh();
-    store.reduce(View::Open(Panel::Keys));
     store.reduce(Select::Message(Some(1)));
+    store.reduce(View::Open(Panel::Keys));
     store.reduce(View::Escape);
     assert_eq!(store.view.panel, None);
     assert_eq!(store.selection.message, Some(1));

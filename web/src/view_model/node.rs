@@ -179,9 +179,6 @@ fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
     if view.up {
         fields.push(Field::new("Lead", node_or_none(view.lead)));
     }
-    let (term, vote, commit) = view.host.synced_hard_state;
-    let disk = format!("{term} / {} / {commit}", node_or_none(vote));
-    fields.push(Field::new(locale.get(keys::FIELD_HARD_STATE), disk));
     let (offset, last) = (view.log.unstable_offset, view.log.last);
     let unstable = (offset <= last).then_some((offset, last));
     fields.push(Field::new("unstable", labels::index_list(unstable)));
@@ -194,5 +191,8 @@ fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
         );
         fields.push(Field::new("electionElapsed", value));
     }
+    let (term, vote, commit) = view.host.synced_hard_state;
+    let disk = format!("{term} / {} / {commit}", node_or_none(vote));
+    fields.push(Field::new(locale.get(keys::FIELD_HARD_STATE), disk));
     fields
 }

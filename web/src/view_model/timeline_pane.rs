@@ -12,6 +12,7 @@ pub(crate) mod tracks;
 use super::style::{Hue, RoleStyle};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
+use crate::store::prefs::Depth;
 use axis::Axis;
 use std::rc::Rc;
 pub(crate) use targets::MessageTarget;
@@ -126,6 +127,7 @@ pub(crate) fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
         zoom: presentation.timeline_zoom,
         event_filter: store.playback.event_filter,
         tall: presentation.tall_timeline,
+        depth: store.depth(),
         visible_to: store.study.lesson.as_ref().map(|lesson| {
             let position = store.position();
             position.max(lesson.anchor().position)
@@ -154,6 +156,8 @@ pub(crate) struct TimelineOptions {
     pub event_filter: Option<EventFilter>,
     /// Whether the timeline is enlarged, which adds the lane of client requests.
     pub tall: bool,
+    /// The view whose names the labels of messages use.
+    pub depth: Depth,
     /// The last visible position; `None` shows the whole run.
     pub visible_to: Option<usize>,
 }

@@ -506,3 +506,16 @@ fn the_clicker_returns_to_the_card_after_the_presenter_steps_away() {
     store.reduce(Time::Clicker(Direction::Next));
     assert!(anchor(&store).0, "the clicker reveals the answer");
 }
+
+#[test]
+fn a_step_leaves_the_card_until_the_lecturer_returns_to_it() {
+    let mut store = Store::fresh();
+    let files = crate::store::fixture::lesson_files("02-an-election");
+    store.reduce(Study::Start(Box::new(files)));
+    let position = store.position();
+    assert!(!store.has_left_card());
+    store.reduce(crate::action::Time::Step);
+    assert!(store.has_left_card());
+    store.reduce(Study::ReturnToCard);
+    assert_eq!((store.has_left_card(), store.position()), (false, position));
+}

@@ -2,8 +2,10 @@
 mod every_step;
 
 use super::*;
-use crate::action::{Client, Command, Run, Select, Shortcut};
+use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
 use crate::i18n::Locale;
+use crate::view_model::details::details;
+use crate::view_model::labels;
 use ::story::rich_text;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use expect_test::{Expect, expect};
@@ -196,10 +198,7 @@ fn a_caption_belongs_to_its_own_events() {
     let is_stale = |line: &String| line.contains("That is stale");
     let stale = positions.find(|position| {
         store.reduce(Time::Seek(*position));
-        crate::view_model::details::details(&store)
-            .events
-            .iter()
-            .any(is_stale)
+        details(&store).events.iter().any(is_stale)
     });
     assert!(stale.is_some(), "the scenario has a stale answer");
     let output = crate::view_model::script::output(&store).expect("a scenario is played");
@@ -275,7 +274,8 @@ fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
         }
         store.pause();
     }
-    let past: Vec<_> = recent_steps(&store)
+    let past: Vec<_> = details(&store)
+        .past
         .into_iter()
         .map(|step| step.text)
         .collect();

@@ -5,6 +5,7 @@ use super::{
     BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, MessageTarget, PathVm, TimelineOptions,
 };
 use crate::i18n::{Locale, args, keys};
+use crate::store::prefs::Depth;
 use crate::view_model::style::{RoleStyle, hue};
 use raft_core::{MessageType, NodeId, StateType};
 use std::fmt::Write;
@@ -30,7 +31,7 @@ const MIN_PITCH_FOR_LABELS: i32 = 34;
 /// Messages have labels only if there are at most this many.
 const MAX_LABELLED_MESSAGES: usize = 60;
 /// The width of a character in a label.
-const LABEL_CHAR_WIDTH: i32 = 7;
+const LABEL_CHAR_WIDTH: i32 = 8;
 /// The height of a label.
 pub(super) const LABEL_HEIGHT: i32 = 13;
 /// The space between a label and its line or the next label.
@@ -65,7 +66,7 @@ pub(super) fn draw(
     let bottom = axis.overview_top.map_or(height, |top| top - OVERVIEW_GAP);
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
     let (flights, omission_note) = visible_messages(chronicle, axis, locale, event_filter);
-    let (messages, targets) = message_lines(&flights, axis, &rows);
+    let (messages, targets) = message_lines(&flights, axis, &rows, options.depth);
     let lanes = (0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows));
     let client = rows.client_lane;
     DrawingVm {
@@ -213,6 +214,7 @@ fn message_lines(
     flights: &[Flight],
     axis: &Axis,
     rows: &LaneLayout,
+    depth: Depth,
 ) -> (Vec<PathVm>, Vec<MessageTarget>) {
     let (from, to) = axis.position_range();
     let labelled = flights.iter().filter(|flight| !is_heartbeat(flight.kind));
@@ -241,11 +243,14 @@ fn message_lines(
             let label = MessageLabelVm {
                 x: along(x1, x2) + LABEL_GAP,
                 y: along(y1, y2),
-                text: short_name(flight.kind),
+                text: label_text(depth, flight.kind),
             };
             let fits = label_right(&label) <= axis.max_right + LABEL_OVERHANG;
             let mut labels = targets.iter().filter_map(|other| other.label);
-            if fits && labels.all(|other| labels_are_apart(&label, &other)) {
+            if fits
+                && !label.text.is_empty()
+                && labels.all(|other| labels_are_apart(&label, &other))
+            {
                 target.label = Some(label);
             }
         }
@@ -293,22 +298,26 @@ fn matches_filter(filter: EventFilter, flight: &Flight) -> bool {
     }
 }
 
-/// Returns etcd's name for a message type without the `Msg` prefix, or nothing for an unlabelled
-/// type.
-fn short_name(kind: MessageType) -> &'static str {
-    match kind {
-        MessageType::MsgApp => "App",
-        MessageType::MsgAppResp => "AppResp",
-        MessageType::MsgVote => "Vote",
-        MessageType::MsgVoteResp => "VoteResp",
-        MessageType::MsgPreVote => "PreVote",
-        MessageType::MsgPreVoteResp => "PreVoteResp",
-        MessageType::MsgSnap => "Snap",
-        MessageType::MsgProp => "Prop",
-        MessageType::MsgReadIndex => "ReadIndex",
-        MessageType::MsgReadIndexResp => "ReadIndexResp",
-        MessageType::MsgTimeoutNow => "TimeoutNow",
-        MessageType::MsgTransferLeader => "TransferLeader",
+/// Returns the name of a message type, or nothing for an unlabelled type. The paper does not name
+/// responses, so the Paper view leaves them unlabelled.
+fn label_text(depth: Depth, kind: MessageType) -> &'static str {
+    match (depth, kind) {
+        (Depth::Paper, MessageType::MsgApp) => "AppendEntries",
+        (Depth::Paper, MessageType::MsgAppResp | MessageType::MsgVoteResp) => "",
+        (Depth::Paper, MessageType::MsgVote) => "RequestVote",
+        (Depth::Paper, MessageType::MsgSnap) => "InstallSnapshot",
+        (_, MessageType::MsgApp) => "MsgApp",
+        (_, MessageType::MsgAppResp) => "MsgAppResp",
+        (_, MessageType::MsgVote) => "MsgVote",
+        (_, MessageType::MsgVoteResp) => "MsgVoteResp",
+        (_, MessageType::MsgPreVote) => "MsgPreVote",
+        (_, MessageType::MsgPreVoteResp) => "MsgPreVoteResp",
+        (_, MessageType::MsgSnap) => "MsgSnap",
+        (_, MessageType::MsgProp) => "MsgProp",
+        (_, MessageType::MsgReadIndex) => "MsgReadIndex",
+        (_, MessageType::MsgReadIndexResp) => "MsgReadIndexResp",
+        (_, MessageType::MsgTimeoutNow) => "MsgTimeoutNow",
+        (_, MessageType::MsgTransferLeader) => "MsgTransferLeader",
         _ => "",
     }
 }

@@ -16,11 +16,7 @@ fn every_step_of_every_scenario_has_a_sentence(locale: &str) {
             let narration = narration(&store);
             let text = text(&narration);
             assert!(!text.is_empty(), "{id}");
-            for sentence in crate::view_model::details::details(&store)
-                .events
-                .iter()
-                .chain([&text])
-            {
+            for sentence in details(&store).events.iter().chain([&text]) {
                 let is_raw = RAW.iter().any(|raw| sentence.contains(raw));
                 assert!(!is_raw && !sentence.is_empty(), "{id}: {sentence}");
             }
