@@ -5,7 +5,7 @@ use super::message_layer::marker_svg;
 use super::props::Props;
 use crate::i18n::keys;
 use crate::view_model::legend::{LegendItems, LegendSymbol};
-use crate::view_model::logs::{MessageMarkerVm, MessageStyle, Size, TagVm};
+use crate::view_model::logs::{MessageMarkerVm, MessageStyle, Size};
 use crate::view_model::style::RoleStyle;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ const SAMPLE_TIMER_PERCENT: i32 = 62;
 /// The size of a sample message.
 const SAMPLE_MARKER_SIZE: Size = Size {
     width: 24,
-    height: 17,
+    height: 16,
 };
 /// The radius of a sample badge.
 const BADGE_RADIUS: f64 = 6.0;
@@ -67,7 +67,18 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
             prefix_bar("prefix-bar prefix-bar--committed-elsewhere")
         }
         LegendSymbol::Applied => prefix_bar("prefix-bar prefix-bar--applied"),
-        LegendSymbol::Snapshot => block("snapshot"),
+        LegendSymbol::Snapshot => html! {
+            <g class="snapshot"><rect x="1" y="1" width="22" height="14" rx="4" /><text x="12" y="12">{ "≤4" }</text></g>
+        },
+        LegendSymbol::Found => {
+            html! { <rect class="outline outline--found" x="1" y="1" width="22" height="14" rx="4" /> }
+        }
+        LegendSymbol::Skipped => {
+            html! { <rect class="outline outline--skipped" x="1" y="1" width="22" height="14" rx="4" /> }
+        }
+        LegendSymbol::Mismatch => {
+            html! { <rect class="outline outline--rejected" x="1" y="1" width="22" height="14" rx="4" /> }
+        }
         LegendSymbol::Match => caret("carets__match"),
         LegendSymbol::Next => caret("carets__next"),
         LegendSymbol::Rejected => html! {
@@ -75,27 +86,24 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         },
         LegendSymbol::RemovedEntry => block("removed-entry"),
         LegendSymbol::Paused => {
-            html! { <path class="chip__pause" d="M7 3h3v10h-3zM13 3h3v10h-3z" /> }
+            html! { <path class="legend__pause" d="M7 3h3v10h-3zM13 3h3v10h-3z" /> }
         }
         LegendSymbol::Leader => role_badge(RoleStyle::Leader, None),
         LegendSymbol::Candidate => role_badge(RoleStyle::Candidate, None),
         LegendSymbol::Follower => role_badge(RoleStyle::Follower, Some(SAMPLE_TIMER_PERCENT)),
         LegendSymbol::Down => role_badge(RoleStyle::Down, None),
-        LegendSymbol::Append => marker_svg(&sample_marker(MessageStyle::Request, "")),
-        LegendSymbol::Response => marker_svg(&sample_marker(MessageStyle::Response, "✓")),
-        LegendSymbol::RejectResponse => marker_svg(&sample_marker(MessageStyle::Rejection, "✗")),
-        LegendSymbol::Vote => marker_svg(&sample_marker(MessageStyle::Request, "?")),
-        LegendSymbol::Heartbeat => marker_svg(&sample_marker(MessageStyle::Heartbeat, "")),
+        LegendSymbol::Request => marker_svg(&sample_marker(MessageStyle::Request, "↓")),
+        LegendSymbol::CommitUpdate => marker_svg(&sample_marker(MessageStyle::CommitUpdate, "↓")),
+        LegendSymbol::Response => marker_svg(&sample_marker(MessageStyle::Response, "↑")),
+        LegendSymbol::RejectResponse => marker_svg(&sample_marker(MessageStyle::Rejection, "↑")),
+        LegendSymbol::Heartbeat => html! { <circle class="tag" cx="12" cy="8" r="4.5" /> },
         LegendSymbol::Lost => marker_svg(&MessageMarkerVm {
             lost: true,
-            ..sample_marker(MessageStyle::Request, "")
+            ..sample_marker(MessageStyle::Request, "↓")
         }),
         LegendSymbol::QuorumDots => {
             html! { <><circle class="dot is-full" cx="7" cy="8" r="3.4" /><circle class="dot" cx="17" cy="8" r="3.4" /></> }
         }
-        LegendSymbol::Outbox => html! {
-            <g class="outbox"><rect x="2" y="1" width="20" height="14" rx="4" /><text x="12" y="12">{ "2" }</text></g>
-        },
     }
 }
 
@@ -116,17 +124,10 @@ fn role_badge(role: RoleStyle, timer: Option<i32>) -> Html {
 
 /// Returns a message marker to show in the legend.
 fn sample_marker(style: MessageStyle, text: &str) -> MessageMarkerVm {
-    let tag = TagVm {
-        x: 0,
-        width: SAMPLE_MARKER_SIZE.width,
-        hue: 0,
-        text: text.to_owned(),
-    };
     MessageMarkerVm {
         style,
         size: SAMPLE_MARKER_SIZE,
-        points_down: style == MessageStyle::Request,
-        tags: Vec::from_iter((style != MessageStyle::Heartbeat).then_some(tag)),
+        text: text.to_owned(),
         ..MessageMarkerVm::default()
     }
 }

@@ -1,15 +1,17 @@
 //! The logs pane: a ruler, a lane for each node, and a table for screen readers.
 pub(crate) mod cells;
 mod head;
+mod label;
 mod lane;
 mod progress;
+mod rejection;
 mod ruler;
-mod step_effects;
 
 use super::handlers::filter_map_event;
 use super::hatches;
 use super::message_layer::MessageLayer;
 use super::props::Props;
+use super::px::{px, view_box};
 use crate::action::{Action, Select};
 use crate::components::memo::{keyed, memo};
 use crate::view_model::logs::{LogsVm, MessageLayerVm, TableVm};
@@ -27,17 +29,17 @@ pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
     let asks_index = vm.lanes.iter().any(|lane| lane.asks_index);
     let onkeydown = filter_map_event(&props.dispatch, on_selection_key);
     html! {
-        <div class={classes!("logs", format!("zoom-{}", geometry.zoom), geometry.is_slim().then_some("is-slim"))} role="group" aria-label={vm.label.clone()}>
+        <div class={classes!("logs", format!("zoom-{}", geometry.zoom), format!("font-{}", geometry.font))} role="group" aria-label={vm.label.clone()}>
             { memo((), hatches::hatches) }
-            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), width: geometry.width, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
+            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
             <div class="logs__field">
                 { connectors(&vm.messages) }
                 <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>
                     for (row, lane) in vm.lanes.iter().enumerate() {
-                        if let Some(divider) = vm.divider.as_ref().filter(|divider| divider.row == row) {
-                            <p class="logs__divider" key="cut" aria-hidden="true">{ zigzag() }{ &divider.label }{ zigzag() }</p>
+                        if vm.dividers.contains(&row) {
+                            <div class="logs__divider" key={format!("above-{}", lane.id)} aria-hidden="true">{ memo(geometry.lane_width(), zigzag) }</div>
                         }
-                        { keyed(lane.id, lane::LaneProps { lane: lane.clone(), geometry, is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, lane::lane) }
+                        { keyed(lane.id, head::HeadProps { lane: lane.clone(), geometry, timer: vm.timers[row], is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, lane::lane) }
                     }
                 </div>
                 <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={props.dispatch.clone()} />
@@ -47,7 +49,7 @@ pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
     }
 }
 
-/// Renders the lines from the markers to their other ends, underneath the cells.
+/// Renders the lines between the nodes, underneath their discs.
 fn connectors(vm: &MessageLayerVm) -> Html {
     html! {
         <svg class="connectors" width="1" height="1" viewBox="0 0 1 1" overflow="visible" aria-hidden="true">
@@ -59,12 +61,13 @@ fn connectors(vm: &MessageLayerVm) -> Html {
     }
 }
 
-/// Enough teeth to span any page. The excess is clipped.
-const ZIGZAG_TEETH: usize = 200;
+/// The width of one tooth of a divider.
+const TOOTH_WIDTH: i32 = 8;
 
-/// Renders a zigzag line for the divider.
-fn zigzag() -> Html {
-    html! { <svg height="9"><path d={format!("M0 7{}", "l4 -5l4 5".repeat(ZIGZAG_TEETH))} /></svg> }
+/// Renders the zigzag line between two sides of a partition.
+fn zigzag(width: &i32) -> Html {
+    let teeth = "l4 -3l4 3".repeat((width / TOOTH_WIDTH) as usize);
+    html! { <svg width={px(width)} height="5" viewBox={view_box(width, 5)}><path d={format!("M0 4{teeth}")} /></svg> }
 }
 
 /// Handles a key in the list of lanes. The arrow keys select the adjacent node, and Enter and Space

@@ -5,11 +5,9 @@
 use super::button::on_click;
 use super::handlers::on_hover;
 use crate::action::{Action, Hover, Select};
-use crate::components::px::{SMALL_TEXT_BASELINE, TEXT_BASELINE, px, view_box};
-use crate::tenths::Tenths;
+use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
 use crate::view_model::logs::{
-    AnimationTiming, HEARTBEAT_SIZE, MessageLayerVm, MessageMarkerVm, MessageStyle, Point,
-    RejectHintVm, Size, TagVm,
+    AnimationTiming, MessageLayerVm, MessageMarkerVm, MessageStyle, Point, Size,
 };
 use crate::view_model::style::hue_class;
 use gloo_timers::callback::Timeout;
@@ -41,22 +39,15 @@ const MAX_ANIMATED_GAP_MS: u64 = 1_000;
 /// The longest time that a delivered request takes to move into its log, in real milliseconds.
 const LANDING_MS: u32 = 200;
 const EASING: &str = "cubic-bezier(.3, .1, .2, 1)";
-/// The height of the bar that joins the tags of an append with several entries.
-const APPEND_BAR_HEIGHT: i32 = 3;
-/// A narrower tag is a plain rectangle without text.
-const MIN_LABELLED_TAG_WIDTH: i32 = 14;
-/// A tag with a shorter body has no text.
-const MIN_LABELLED_TAG_HEIGHT: i32 = 11;
-/// A tag with a shorter body has small text.
-const MIN_HEIGHT_FOR_NORMAL_TEXT: i32 = 15;
-/// The minimum height of a tag's tip.
-const MIN_TIP_HEIGHT: i32 = 3;
-/// The maximum height of a tag's tip.
-const MAX_TIP_HEIGHT: i32 = 8;
-/// The maximum corner radius of a tag.
-const MAX_CORNER_RADIUS: i32 = 3;
-/// The space between a marker and its count of duplicates.
-const COUNT_GAP: i32 = 4;
+/// The corner radius of a marker with a label.
+const CORNER_RADIUS: i32 = 5;
+
+/// Whether a moving marker appears or disappears on its way.
+#[derive(Clone, Copy)]
+enum Fade {
+    In,
+    Out,
+}
 
 impl Component for MessageLayer {
     type Message = ();
@@ -90,7 +81,7 @@ impl Component for MessageLayer {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { vm, dispatch, .. } = ctx.props();
         html! {
-            <div ref={&self.layer} class={classes!("message-layer", (!self.is_animated).then_some("is-static"))} aria-hidden="true">
+            <div ref={&self.layer} class="message-layer" aria-hidden="true">
                 for marker in vm.markers.iter() {
                     { interactive_marker(marker, dispatch) }
                 }
@@ -107,7 +98,12 @@ impl Component for MessageLayer {
                 .style()
                 .set_property("transform", &translate(marker.at));
             if self.is_animated && !self.previous_ids.contains(&marker.id) {
-                animate_move(&element, [marker.from, marker.at], timing.duration_ms);
+                animate_move(
+                    &element,
+                    [marker.from, marker.at],
+                    Fade::In,
+                    timing.duration_ms,
+                );
             }
         }
         self.is_animated = false;
@@ -130,13 +126,23 @@ fn translate(Point { x, y }: Point) -> String {
 }
 
 /// Animates an element from the first position to the second over `ms` milliseconds.
-fn animate_move(element: &Element, positions: [Point; 2], ms: u32) {
+fn animate_move(element: &Element, positions: [Point; 2], fade: Fade, ms: u32) {
     let positions = positions.map(|position| JsValue::from(translate(position)));
     let keyframes = Object::new();
     let _ = Reflect::set(
         &keyframes,
         &"transform".into(),
         &Array::from_iter(positions),
+    );
+    // A marker is faint while it crosses other lanes, so that it does not hide their labels.
+    let opacities = match fade {
+        Fade::In => [0.2, 1.0],
+        Fade::Out => [1.0, 0.0],
+    };
+    let _ = Reflect::set(
+        &keyframes,
+        &"opacity".into(),
+        &Array::from_iter(opacities.map(JsValue::from_f64)),
     );
     let _ = Reflect::set(&keyframes, &"easing".into(), &EASING.into());
     // web-sys has no stable binding for `Element.animate`.
@@ -160,8 +166,10 @@ fn animate_delivery(marker: &MessageMarkerVm, element: &HtmlElement, duration_ms
     } else {
         duration_ms
     };
+    // The copy must not reappear between the end of its animation and its removal.
+    let _ = copy.style().set_property("opacity", "0");
     let _ = lanes.append_child(&copy);
-    animate_move(&copy, [marker.at, marker.to], ms);
+    animate_move(&copy, [marker.at, marker.to], Fade::Out, ms);
     Timeout::new(ms, move || copy.remove()).forget();
 }
 
@@ -178,86 +186,30 @@ fn interactive_marker(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> 
     }
 }
 
-/// Draws a message. The legend uses this too.
+/// Draws a message as a label, or as a dot if it has no text. The legend uses this too.
 pub(crate) fn marker_svg(marker: &MessageMarkerVm) -> Html {
     let Size { width, height } = marker.size;
-    let middle = height / 2;
+    let is_dot = marker.text.is_empty();
     let style = match marker.style {
-        MessageStyle::Request | MessageStyle::Heartbeat => "",
-        MessageStyle::Response => "is-response",
-        MessageStyle::Rejection => "is-response is-rejection",
-        MessageStyle::CommitUpdate => "is-commit-update",
+        MessageStyle::Request => None,
+        MessageStyle::Heartbeat => (!is_dot).then_some("is-heartbeat"),
+        MessageStyle::Response => Some("is-response"),
+        MessageStyle::Rejection => Some("is-rejection"),
+        MessageStyle::CommitUpdate => Some("is-commit-update"),
     };
-    let dot_radius = px(Tenths(f64::from(HEARTBEAT_SIZE) / 2.0));
-    let classes = classes!(
+    let class = classes!(
         "copy",
         hue_class(marker.hue),
         style,
         marker.lost.then_some("is-lost")
     );
+    let radius = if is_dot { height } else { CORNER_RADIUS };
     html! {
-            <svg class={classes} width={px(width)} height={px(height)} viewBox={view_box(width, height)} overflow="visible">
-                if marker.style == MessageStyle::Heartbeat {
-                    <circle class="tag" cx={dot_radius.clone()} cy={dot_radius.clone()} r={dot_radius} />
-                }
-                if let [first, .., last] = &marker.tags[..] {
-                    <rect class="copy__bar" x={px(first.x)} y={px(if marker.points_down { 0 } else { height - APPEND_BAR_HEIGHT })} width={px(last.x + last.width - first.x)} height={px(APPEND_BAR_HEIGHT)} />
-                }
-                if let Some(RejectHintVm { x, index }) = &marker.hint {
-                    <path class="copy__arm" d={format!("M0 {middle}H{x}")} />
-                    <circle class="tag" cx={px(*x)} cy={px(middle)} r="9" />
-                    <text x={px(*x)} y={px(middle + SMALL_TEXT_BASELINE)}>{ index }</text>
-                }
-                { for marker.tags.iter().map(|tag| self::tag(tag, marker)) }
-                if marker.lost {
-                    <path class="copy__cross" d={format!("M{} {}l10 10m0 -10l-10 10", width / 2 - 5, middle - 5)} />
-                }
-                if marker.held {
-                    <path class="copy__held" d={format!("M-12 {}v12m5 -12v12", middle - 6)} />
-                }
-                if let Some(count) = &marker.count {
-                    <text class="copy__count" x={px(width + COUNT_GAP)} y={px(middle + TEXT_BASELINE)}>{ count }</text>
-                }
-            </svg>
-    }
-}
-
-/// Draws a rounded rectangle with a tip that points towards the receiver.
-fn tag(tag: &TagVm, marker: &MessageMarkerVm) -> Html {
-    let (width, height) = (tag.width, marker.size.height);
-    let tip_height = (height / 4).clamp(MIN_TIP_HEIGHT, MAX_TIP_HEIGHT);
-    let body_height = height - tip_height;
-    let (middle, radius) = (width / 2, (body_height / 2).min(MAX_CORNER_RADIUS));
-    let tip_x = marker.tip.unwrap_or(middle);
-    let path = match width {
-        ..MIN_LABELLED_TAG_WIDTH => format!("M0 0H{width}V{height}H0z"),
-        _ => format!(
-            "M{radius} 0H{}q{radius} 0 {radius} {radius}V{}q0 {radius} -{radius} {radius}H{}L{tip_x} {height}L{} {body_height}H{radius}q-{radius} 0 -{radius} -{radius}V{radius}q0 -{radius} {radius} -{radius}z",
-            width - radius,
-            body_height - radius,
-            tip_x + tip_height + 1,
-            tip_x - tip_height - 1,
-        ),
-    };
-    let flip = (!marker.points_down).then(|| format!("matrix(1 0 0 -1 0 {height})"));
-    let is_small = body_height < MIN_HEIGHT_FOR_NORMAL_TEXT;
-    let body_centre = if marker.points_down {
-        body_height / 2
-    } else {
-        (height + tip_height) / 2
-    };
-    let baseline = body_centre
-        + if is_small {
-            SMALL_TEXT_BASELINE
-        } else {
-            TEXT_BASELINE
-        };
-    html! {
-        <g class={hue_class(tag.hue)} transform={format!("translate({} 0)", tag.x)}>
-            <path class="tag" d={path} transform={flip} />
-            if body_height >= MIN_LABELLED_TAG_HEIGHT && width >= MIN_LABELLED_TAG_WIDTH && !marker.lost {
-                <text class={is_small.then_some("is-small")} x={px(middle)} y={px(baseline)}>{ &tag.text }</text>
+        <svg {class} width={px(width)} height={px(height)} viewBox={view_box(width, height)}>
+            <rect class="tag" width={px(width)} height={px(height)} rx={px(radius)} />
+            if !is_dot {
+                <text x={px(width / 2)} y={px(height / 2 + SMALL_TEXT_BASELINE)}>{ &marker.text }</text>
             }
-        </g>
+        </svg>
     }
 }

@@ -28,8 +28,6 @@ const PROPERTIES: [&str; 18] = [
     "paint-order",
     "visibility",
 ];
-/// Selects the HTML labels that belong to the diagrams: roles and the followers' Progress.
-const LABELS: &str = ".logs .lane__role, .logs .lane__meta, .logs .chip";
 /// The padding around the image, in CSS pixels.
 const MARGIN: f64 = 16.0;
 /// The height of a caption line, in CSS pixels.
@@ -95,6 +93,8 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
         set("y", rect.top() - top + caption_height).ok()?;
         set("width", rect.width()).ok()?;
         set("height", rect.height()).ok()?;
+        // A line of labels can extend from a lane's head to its log.
+        copy.set_attribute("overflow", "visible").ok()?;
         copy.set_attribute("xmlns", "http://www.w3.org/2000/svg")
             .ok()?;
         // XML has no `&nbsp;` entity and does not allow control characters.
@@ -102,53 +102,12 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
         text.push_str(&escape_control_chars(html.into()));
         text.push('\n');
     }
-    text.push_str(&label_elements(
-        &window,
-        root,
-        |x| x - left + MARGIN,
-        |y| y - top + caption_height,
-    )?);
     text.push_str("</svg>\n");
     Some(SvgImage {
         text,
         width,
         height,
     })
-}
-
-/// Converts the visible HTML labels inside `root` to SVG `<text>` elements. The two functions map
-/// viewport coordinates to image coordinates.
-fn label_elements(
-    window: &Window,
-    root: &Element,
-    to_image_x: impl Fn(f64) -> f64,
-    to_image_y: impl Fn(f64) -> f64,
-) -> Option<String> {
-    let style = |element: &Element, property: &str| computed_style(window, element, property);
-    let mut text = String::new();
-    let labels = root.query_selector_all(LABELS).ok()?;
-    let labels = (0..labels.length()).filter_map(|at| labels.get(at)?.dyn_into::<Element>().ok());
-    for label in labels {
-        let rect = label.get_bounding_client_rect();
-        let content = label.text_content().unwrap_or_default();
-        // The label is scaled with the diagram, which its computed font size does not reflect.
-        let zoom = label.parent_element().map_or(1.0, |parent| {
-            parent.get_bounding_client_rect().height() / f64::from(parent.client_height().max(1))
-        });
-        let size = js_sys::parse_float(&style(&label, "font-size"));
-        if rect.width() > 0.0 && !content.trim().is_empty() {
-            text.push_str(&format!(
-                "<text x=\"{}\" y=\"{}\" dominant-baseline=\"central\" fill=\"{}\" font-family=\"sans-serif\" font-size=\"{}\" font-weight=\"{}\">{}</text>\n",
-                Tenths(to_image_x(rect.left())),
-                Tenths(to_image_y(rect.top()) + rect.height() / 2.0),
-                style(&label, "color"),
-                Tenths(size * zoom),
-                style(&label, "font-weight"),
-                escape_xml(content.trim()),
-            ));
-        }
-    }
-    Some(text)
 }
 
 /// SVG source text and its size in CSS pixels.

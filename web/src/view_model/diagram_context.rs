@@ -5,11 +5,14 @@ use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::view_model::highlights::LessonHighlights;
 use ::story::running_nodes_by_term;
-use cluster::event::{Event, LogEvent};
-use cluster::view::{EntryView, MessageView, NodeView, ProgressView};
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{
+    EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, StorageView,
+};
 use raft_core::{Index, NodeId, StateType, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
+use timeline::{Backoff, Timeline};
 
 /// A source of log entries. The diagrams read only the few entries that they show.
 pub(crate) trait EntrySource {
@@ -20,6 +23,11 @@ pub(crate) trait EntrySource {
     /// unknown.
     fn committed(&self) -> Index {
         0
+    }
+
+    /// Returns the contents of a node's `Storage`, if they are known.
+    fn storage(&self, _: NodeId) -> Option<StorageView> {
+        None
     }
 
     /// Returns the term of the entry that was committed at an index.
@@ -37,6 +45,10 @@ impl EntrySource for Lab {
         Lab::committed(self).unwrap_or(0)
     }
 
+    fn storage(&self, node: NodeId) -> Option<StorageView> {
+        Lab::storage(self, node)
+    }
+
     fn committed_term(&self, index: Index) -> Option<Term> {
         self.committed_entry(index).map(|(term, _)| term)
     }
@@ -52,6 +64,10 @@ pub(crate) struct DiagramContext<'a> {
     pub cuts: Vec<(NodeId, NodeId)>,
     /// The events of the last step.
     pub events: &'a [Event],
+    /// The bounds of each log before the last step, if that step changed them without an event.
+    pub logs_before: Vec<(NodeId, LogView)>,
+    /// The backoffs so far, oldest first.
+    pub backoffs: &'a [Backoff],
     pub entries: &'a dyn EntrySource,
     /// The virtual time to display. During playback it can be between two steps.
     pub display_ms: f64,
@@ -86,6 +102,17 @@ impl<'a> DiagramContext<'a> {
             messages,
             cuts: lab.cuts(),
             events,
+            // Playback cannot afford to replay steps in every frame.
+            logs_before: if store.is_playing() || events.is_empty() {
+                Vec::new()
+            } else {
+                logs_before_advance(&store.run.timeline)
+            },
+            backoffs: store
+                .run
+                .timeline
+                .chronicle()
+                .backoffs_until(store.position()),
             entries: lab,
             display_ms: store.display_ms(),
             read_only: !store.accepts_input(),
@@ -172,8 +199,33 @@ impl<'a> DiagramContext<'a> {
             .unwrap_or(0)
     }
 
+    /// Returns the contents of a node's `Storage`. If they are unknown, as for a crashed node, these
+    /// are the entries of its log that are not unstable.
+    pub(crate) fn storage(&self, node: &NodeView) -> StorageView {
+        self.entries
+            .storage(node.id)
+            .unwrap_or_else(|| StorageView {
+                first: node.log.first,
+                last: node
+                    .log
+                    .last
+                    .min(node.log.unstable_offset.saturating_sub(1)),
+                stale: Vec::new(),
+            })
+    }
+
     /// Returns the term of a node's entry at `index`, if it has one.
     pub(crate) fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
         Some(self.entries.in_range(node, index..=index).first()?.term)
     }
+}
+
+/// Returns the bounds of each log before the last step if a host reported its finished work to raft
+/// in that step, and otherwise nothing. No event says how that moves `unstable` and `applied`.
+pub(super) fn logs_before_advance(timeline: &Timeline) -> Vec<(NodeId, LogView)> {
+    let is_advance = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage: HostStage::Advance | HostStage::Respond, work, .. }) if !work.heartbeats_only);
+    let has_advanced = timeline.events().iter().any(is_advance);
+    let before = has_advanced.then(|| timeline.previous_lab()).flatten();
+    let nodes = before.map(|lab| lab.nodes()).unwrap_or_default();
+    nodes.iter().map(|node| (node.id, node.log)).collect()
 }

@@ -1,5 +1,5 @@
 //! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
-use super::diagram_context::{DiagramContext, EntrySource};
+use super::diagram_context::{DiagramContext, EntrySource, logs_before_advance};
 use crate::i18n::Locale;
 use crate::store::prefs::Depth;
 use crate::store::selection::current_leader;
@@ -21,6 +21,8 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         cuts: lab.cuts(),
         entries: lab,
         events: run.events(),
+        logs_before: logs_before_advance(run),
+        backoffs: run.chronicle().backoffs_until(run.position()),
         display_ms: lab.now_ms() as f64,
         read_only: !lab.is_interactive(),
         selected: None,

@@ -1,10 +1,12 @@
-//! The legend. The line under the logs explains the symbols that are currently visible, and the
-//! legend panel explains all of them.
+//! The legend. The line under the logs always names the markers and, if there is room, explains
+//! other symbols that are visible. The legend panel explains all of them.
 
 use super::diagram_context::DiagramContext;
-use super::labels;
-use super::logs::{Durability, LaneVm, MessageLayerVm, MessageStyle, PrefixKind};
-use crate::i18n::{Key, keys};
+use super::logs::{
+    Durability, LaneVm, MessageLayerVm, MessageStyle, PrefixKind, caret_names, marker_names,
+};
+use super::style::proportional_width;
+use crate::i18n::{Key, args, keys};
 use crate::store::prefs::Depth;
 use std::rc::Rc;
 
@@ -33,8 +35,14 @@ pub(crate) enum LegendSymbol {
     Next,
     /// The leader has paused sending to a follower.
     Paused,
-    /// A log that rejected an append.
+    /// The arc by which a rejection moved Next.
     Rejected,
+    /// The outline of the index at which a follower's check failed.
+    Mismatch,
+    /// The outline of the entries that a search skipped.
+    Skipped,
+    /// The outline of the entry at which a search stopped.
+    Found,
     /// An entry that was removed in this step.
     RemovedEntry,
     /// The highlight on anything that changed in this step.
@@ -43,243 +51,174 @@ pub(crate) enum LegendSymbol {
     Candidate,
     Follower,
     Down,
-    /// A message that carries an entry.
-    Append,
+    Request,
+    /// An append that only advances the commit index.
+    CommitUpdate,
     Response,
     RejectResponse,
-    Vote,
     Heartbeat,
     Lost,
     /// The dots that count the nodes known to have persisted an entry.
     QuorumDots,
-    /// Messages that are waiting for a disk write.
-    Outbox,
 }
 
-/// Every symbol, with the locale key of its text and the least detailed view that shows it.
-const SYMBOLS: [(LegendSymbol, Key, Depth); 27] = [
-    (
-        LegendSymbol::Entry,
-        keys::PICTURE_LEGEND_ENTRY,
-        Depth::Paper,
-    ),
-    (LegendSymbol::NoOp, keys::PICTURE_LEGEND_EMPTY, Depth::Paper),
-    (
-        LegendSymbol::Stored,
-        keys::PICTURE_LEGEND_STORED,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Written,
-        keys::PICTURE_LEGEND_WRITTEN,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Unstable,
-        keys::PICTURE_LEGEND_UNSTABLE,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Committed,
-        keys::PICTURE_LEGEND_COMMITTED,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::CommittedElsewhere,
-        keys::PICTURE_LEGEND_UNKNOWN,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Applied,
-        keys::PICTURE_LEGEND_APPLIED,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Changed,
-        keys::PICTURE_LEGEND_LIT,
-        Depth::Paper,
-    ),
-    (LegendSymbol::Match, keys::PICTURE_LEGEND_MATCH, Depth::Etcd),
-    (LegendSymbol::Next, keys::PICTURE_LEGEND_NEXT, Depth::Etcd),
-    (
-        LegendSymbol::Paused,
-        keys::PICTURE_LEGEND_PAUSED,
-        Depth::Etcd,
-    ),
-    (
-        LegendSymbol::Rejected,
-        keys::PICTURE_LEGEND_NEXT_BACK,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::RemovedEntry,
-        keys::PICTURE_LEGEND_GHOST,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Snapshot,
-        keys::PICTURE_LEGEND_SNAPSHOT,
-        Depth::Etcd,
-    ),
-    (
-        LegendSymbol::Leader,
-        keys::PICTURE_LEGEND_LEADER,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Candidate,
-        keys::PICTURE_LEGEND_CANDIDATE,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Follower,
-        keys::PICTURE_LEGEND_FOLLOWER,
-        Depth::Paper,
-    ),
-    (LegendSymbol::Down, keys::PICTURE_LEGEND_DOWN, Depth::Paper),
-    (LegendSymbol::Append, keys::MARKS_APP, Depth::Paper),
-    (LegendSymbol::Response, keys::MARKS_REPLY, Depth::Paper),
-    (
-        LegendSymbol::RejectResponse,
-        keys::PICTURE_LEGEND_REJECTED,
-        Depth::Paper,
-    ),
-    (LegendSymbol::Vote, keys::PICTURE_LEGEND_VOTE, Depth::Paper),
-    (
-        LegendSymbol::Heartbeat,
-        keys::PICTURE_LEGEND_HEARTBEAT,
-        Depth::Paper,
-    ),
-    (
-        LegendSymbol::Lost,
-        keys::PICTURE_LEGEND_LOST_MESSAGE,
-        Depth::Paper,
-    ),
-    (LegendSymbol::QuorumDots, keys::MARKS_DISKS, Depth::Paper),
-    (
-        LegendSymbol::Outbox,
-        keys::PICTURE_LEGEND_OUTBOX,
-        Depth::Etcd,
-    ),
-];
+/// Every symbol, with the locale key of its text and the only view that shows it, if not both do.
+const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 29] = {
+    use LegendSymbol as S;
+    const ETCD: Option<Depth> = Some(Depth::Etcd);
+    [
+        (S::Entry, keys::PICTURE_LEGEND_ENTRY, None),
+        (S::NoOp, keys::PICTURE_LEGEND_EMPTY, None),
+        (S::Unstable, keys::PICTURE_LEGEND_UNSTABLE, None),
+        (S::Written, keys::PICTURE_LEGEND_WRITTEN, None),
+        (S::Stored, keys::PICTURE_LEGEND_STORED, None),
+        (S::Snapshot, keys::PICTURE_LEGEND_SNAPSHOT, None),
+        (S::QuorumDots, keys::PICTURE_LEGEND_DOTS, None),
+        (S::Committed, keys::PICTURE_LEGEND_COMMITTED, None),
+        (S::CommittedElsewhere, keys::PICTURE_LEGEND_UNKNOWN, None),
+        (S::Applied, keys::PICTURE_LEGEND_APPLIED, None),
+        (S::Changed, keys::PICTURE_LEGEND_LIT, None),
+        (S::RemovedEntry, keys::PICTURE_LEGEND_GHOST, None),
+        (S::Match, keys::PICTURE_LEGEND_MATCH, None),
+        (S::Next, keys::PICTURE_LEGEND_NEXT, None),
+        (S::Paused, keys::PICTURE_LEGEND_PAUSED, ETCD),
+        (S::Mismatch, keys::PICTURE_LEGEND_MISMATCH, None),
+        (S::Skipped, keys::PICTURE_LEGEND_SKIPPED, ETCD),
+        (S::Found, keys::PICTURE_LEGEND_FOUND, ETCD),
+        (S::Rejected, keys::PICTURE_LEGEND_NEXT_BACK, None),
+        (S::Leader, keys::PICTURE_LEGEND_LEADER, None),
+        (S::Candidate, keys::PICTURE_LEGEND_CANDIDATE, None),
+        (S::Follower, keys::PICTURE_LEGEND_FOLLOWER, None),
+        (S::Down, keys::PICTURE_LEGEND_DOWN, None),
+        (S::Request, keys::PICTURE_LEGEND_REQUEST, None),
+        (S::CommitUpdate, keys::PICTURE_LEGEND_COMMIT_UPDATE, None),
+        (S::Response, keys::MARKS_REPLY, None),
+        (S::RejectResponse, keys::PICTURE_LEGEND_REJECTED, None),
+        (
+            S::Heartbeat,
+            keys::PICTURE_LEGEND_HEARTBEAT,
+            Some(Depth::Paper),
+        ),
+        (S::Lost, keys::PICTURE_LEGEND_LOST_MESSAGE, None),
+    ]
+};
 
 /// Symbols with their explanations.
 pub(crate) type LegendItems = Vec<(LegendSymbol, String)>;
 
-/// Returns every symbol that the current view can show.
-pub(crate) fn all(context: &DiagramContext) -> LegendItems {
-    let visible = SYMBOLS
-        .iter()
-        .filter(|(_, _, depth)| *depth == Depth::Paper || context.is_etcd_view());
-    visible
-        .map(|(symbol, key, _)| {
-            let text = context.locale.get(*key);
-            (*symbol, labels::rename_message_types(context.depth, &text))
-        })
+/// Returns the symbols of the four markers with their names in the current view.
+fn markers(context: &DiagramContext) -> LegendItems {
+    use LegendSymbol::{Applied, Committed, Stored, Unstable};
+    let mut names = Vec::from_iter(
+        marker_names(context.depth)
+            .iter()
+            .map(|name| (*name).to_owned()),
+    );
+    if !context.is_etcd_view() {
+        names.splice(
+            0..0,
+            [keys::MARKS_STORED, keys::MARKS_UNSTABLE].map(|key| context.text(key)),
+        );
+    }
+    [Stored, Unstable, Committed, Applied]
+        .into_iter()
+        .zip(names)
         .collect()
 }
 
-/// The width of one item in the legend line, in pixels.
-const ITEM_WIDTH: i32 = 112;
+/// Returns every symbol that the current view can show.
+pub(crate) fn all(context: &DiagramContext) -> LegendItems {
+    let markers = markers(context);
+    let [matched, next] = caret_names(context);
+    let name = |symbol| match symbol {
+        LegendSymbol::Match => matched,
+        LegendSymbol::Next | LegendSymbol::Rejected => next,
+        _ => markers
+            .iter()
+            .find(|(marker, _)| *marker == symbol)
+            .map_or("", |(_, name)| name),
+    };
+    let visible = SYMBOLS
+        .iter()
+        .filter(|(_, _, only)| only.is_none_or(|only| only == context.depth));
+    visible
+        .map(|&(symbol, key, _)| (symbol, context.fill(key, args![name = name(symbol)])))
+        .collect()
+}
+
+/// The width of an item's icon and of the space around it.
+const ITEM_PADDING: i32 = 47;
 /// The width of the controls that share the line with the legend.
 const CONTROLS_WIDTH: i32 = 260;
-/// The legend line has room for at least this many items.
-const MIN_ITEMS: i32 = 3;
-/// The legend line shows at most this many items.
-const MAX_ITEMS: i32 = 7;
+/// The font size of the legend line.
+const FONT_SIZE: i32 = 14;
+/// The font size of the legend line in large type.
+const LARGE_FONT_SIZE: i32 = 16;
 
-/// A symbol that the legend line explains while it is visible.
-struct LineItem {
-    symbol: LegendSymbol,
-    /// If not all visible symbols fit, those with a higher priority are shown.
-    priority: u8,
-    /// The locale key of the short explanation.
-    key: Key,
-}
-
-impl LineItem {
-    const fn new(symbol: LegendSymbol, priority: u8, key: Key) -> Self {
-        Self {
-            symbol,
-            priority,
-            key,
-        }
-    }
-}
-
-/// The items of the legend line, in the order of an entry's life cycle.
-const LINE_ITEMS: [LineItem; 14] = [
-    LineItem::new(LegendSymbol::Unstable, 8, keys::MARKS_UNSTABLE),
-    LineItem::new(LegendSymbol::Written, 8, keys::MARKS_WRITTEN),
-    LineItem::new(LegendSymbol::Stored, 1, keys::MARKS_STORED),
-    LineItem::new(LegendSymbol::Append, 8, keys::MARKS_APP),
-    LineItem::new(LegendSymbol::Response, 7, keys::MARKS_REPLY),
-    LineItem::new(LegendSymbol::QuorumDots, 7, keys::MARKS_DISKS),
-    LineItem::new(LegendSymbol::Committed, 6, keys::MARKS_COMMITTED),
-    LineItem::new(LegendSymbol::CommittedElsewhere, 7, keys::MARKS_UNKNOWN),
-    LineItem::new(LegendSymbol::Applied, 5, keys::MARKS_APPLIED),
-    LineItem::new(LegendSymbol::Match, 3, keys::MARKS_MATCH),
-    LineItem::new(LegendSymbol::Next, 4, keys::MARKS_NEXT),
-    LineItem::new(LegendSymbol::RemovedEntry, 7, keys::MARKS_LOST),
-    LineItem::new(LegendSymbol::Rejected, 9, keys::MARKS_REFUSED),
-    LineItem::new(LegendSymbol::NoOp, 0, keys::MARKS_EMPTY),
+/// The symbols that the legend line explains while they are visible, most important first.
+const OPTIONAL_ITEMS: [(LegendSymbol, Key); 7] = [
+    (LegendSymbol::Written, keys::MARKS_WRITTEN),
+    (LegendSymbol::RemovedEntry, keys::MARKS_LOST),
+    (LegendSymbol::CommittedElsewhere, keys::MARKS_UNKNOWN),
+    (LegendSymbol::QuorumDots, keys::MARKS_DISKS),
+    (LegendSymbol::Changed, keys::MARKS_CHANGED),
+    (LegendSymbol::CommitUpdate, keys::MARKS_COMMIT_UPDATE),
+    (LegendSymbol::NoOp, keys::MARKS_EMPTY),
 ];
 
-/// Returns the most important visible symbols that fit in `width` pixels.
+/// Returns the four markers, followed by the other visible symbols that fit in `width` pixels.
 pub(crate) fn visible(
     context: &DiagramContext,
     lanes: &[Rc<LaneVm>],
     messages: &MessageLayerVm,
     width: i32,
 ) -> LegendItems {
-    let max_items = ((width - CONTROLS_WIDTH) / ITEM_WIDTH).clamp(MIN_ITEMS, MAX_ITEMS) as usize;
-    let is_drawn = |item: &&LineItem| {
-        is_in_flight(item.symbol, messages)
-            || lanes.iter().any(|lane| is_in_lane(item.symbol, lane))
+    let font = if context.large_type {
+        LARGE_FONT_SIZE
+    } else {
+        FONT_SIZE
     };
-    let items: Vec<&LineItem> = LINE_ITEMS.iter().filter(is_drawn).collect();
-    let mut priorities: Vec<u8> = items.iter().map(|item| item.priority).collect();
-    priorities.sort_unstable_by(|a, b| b.cmp(a));
-    let min_priority = priorities.get(max_items - 1).copied().unwrap_or(0);
-    items
-        .into_iter()
-        .filter(|item| item.priority >= min_priority)
-        .map(|item| (item.symbol, context.text(item.key)))
-        .take(max_items)
-        .collect()
-}
-
-/// Returns whether any message marker is drawn as `symbol`. Only `Append` and `Response` can match.
-fn is_in_flight(symbol: LegendSymbol, messages: &MessageLayerVm) -> bool {
-    let style = match symbol {
-        LegendSymbol::Append => MessageStyle::Request,
-        LegendSymbol::Response => MessageStyle::Response,
-        _ => return false,
-    };
-    let mut markers = messages.markers.iter();
-    markers.any(|marker| marker.style == style && !marker.tags.is_empty())
-}
-
-/// Returns whether a lane shows `symbol`. This is false for symbols that are not in [`LINE_ITEMS`].
-fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
-    let has_entry = |durability| lane.cells.iter().any(|cell| cell.durability == durability);
-    let has_bar = |kind| lane.prefix_bars.iter().any(|bar| bar.kind == kind);
-    let (carets, removed) = (lane.carets.as_ref(), lane.removed.as_ref());
-    match symbol {
-        LegendSymbol::Unstable => has_entry(Durability::Unstable),
-        LegendSymbol::Written => has_entry(Durability::Written),
-        LegendSymbol::Stored => has_entry(Durability::Stored),
-        LegendSymbol::QuorumDots => !lane.dots.is_empty(),
-        LegendSymbol::Committed => has_bar(PrefixKind::Committed),
-        LegendSymbol::CommittedElsewhere => has_bar(PrefixKind::CommittedElsewhere),
-        LegendSymbol::Applied => has_bar(PrefixKind::Applied),
-        // Carets that have their own labels need no legend.
-        LegendSymbol::Match | LegendSymbol::Next => {
-            carets.is_some_and(|carets| carets.labels.is_empty())
+    let item_width = |text: &str| proportional_width(text, font) + ITEM_PADDING;
+    let mut items = markers(context);
+    let mut room =
+        width - CONTROLS_WIDTH - items.iter().map(|(_, text)| item_width(text)).sum::<i32>();
+    for (symbol, key) in OPTIONAL_ITEMS {
+        let is_drawn = match symbol {
+            LegendSymbol::CommitUpdate => messages
+                .markers
+                .iter()
+                .any(|marker| marker.style == MessageStyle::CommitUpdate),
+            _ => lanes.iter().any(|lane| is_in_lane(symbol, lane)),
+        };
+        let text = context.locale.get(key);
+        if is_drawn && item_width(&text) <= room {
+            room -= item_width(&text);
+            items.push((symbol, text.into_owned()));
         }
-        LegendSymbol::RemovedEntry => removed.is_some_and(|removed| !removed.replaced),
-        LegendSymbol::Rejected => lane.rejection.is_some(),
-        LegendSymbol::NoOp => lane.cells.iter().any(|cell| cell.text == "∅"),
+    }
+    items
+}
+
+/// Returns whether a lane shows `symbol`, which is one of the [`OPTIONAL_ITEMS`].
+fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
+    let mut cells = lane.cells.iter();
+    match symbol {
+        LegendSymbol::Written => cells.any(|cell| cell.durability == Durability::Written),
+        LegendSymbol::RemovedEntry => lane
+            .removed
+            .as_ref()
+            .is_some_and(|removed| !removed.replaced),
+        LegendSymbol::CommittedElsewhere => lane
+            .prefix_bars
+            .iter()
+            .any(|bar| bar.kind == PrefixKind::CommittedElsewhere),
+        LegendSymbol::QuorumDots => !lane.dots.is_empty(),
+        LegendSymbol::Changed => lane
+            .labels
+            .iter()
+            .chain(&*lane.head.labels)
+            .any(|label| label.changed),
+        LegendSymbol::NoOp => cells.any(|cell| cell.text == "∅"),
         _ => false,
     }
 }

@@ -1,39 +1,51 @@
 //! The logs pane, laid out in pixels: one lane for each node under a shared ruler of indexes.
 //! `components::logs` renders it.
 
+mod bands;
 mod columns;
 mod dots;
 mod geometry;
+mod head;
+mod label;
 mod lane;
+mod markers;
+mod message_band;
+mod message_text;
 mod messages;
 mod progress;
+mod rejection;
+mod rows;
+mod ruler;
 mod screen_reader;
 mod step_effects;
 #[cfg(test)]
 mod tests;
 mod vm;
 
-pub(crate) use geometry::{BADGE_PADDING, BarMetrics, DISC_RIM_TIGHT};
-pub(crate) use geometry::{CELL_GAP, CellText, Geometry};
+pub(crate) use geometry::{BarMetrics, CELL_GAP, CellText, Geometry};
+pub(crate) use label::{Align, LABEL_PADDING, LabelStyle, LabelVm};
+pub(crate) use markers::marker_names;
 pub(crate) use messages::HEARTBEAT_SIZE;
+pub(crate) use progress::{CARET_REACH, caret_names};
 pub(crate) use vm::{
-    AnimationTiming, ArcVm, CaretLabelVm, CellVm, ConnectorVm, DividerVm, Durability, Extent,
-    FoldLabelVm, FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm,
-    MessageStyle, OutboxVm, Point, PrefixBarVm, PrefixKind, ProgressCaretsVm, ProgressChipVm,
-    QuorumCount, QuorumDotsVm, RejectHintVm, RejectionVm, RemovedEntriesVm, RemovedEntryVm,
-    RulerVm, SearchVm, Size, SnapshotVm, TableVm, TagVm, TermRunVm, TextAnchor, TickVm,
+    AnimationTiming, ArcVm, BracketVm, CellVm, ConnectorVm, Durability, Extent, FoldLabelVm,
+    FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm, MessageStyle,
+    OutlineKind, OutlineVm, Point, PointerVm, PrefixBarVm, PrefixKind, ProgressCaretsVm,
+    QuorumCount, QuorumDotsVm, RemovedEntriesVm, RemovedEntryVm, RulerVm, Size, SnapshotVm,
+    TableVm, TermRunVm, TickVm,
 };
 
 use super::diagram_context::DiagramContext;
 use super::legend;
-use super::network_diagram::partition_sides;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::sizes::Size as PaneSize;
 use cluster::view::NodeView;
-use columns::{Columns, MIN_COLUMNS};
-use geometry::{LaneCount, ZoomRange};
+use columns::Columns;
+use geometry::{EDGE_MARGIN, ZoomRange};
+use label::Line;
 use raft_core::Index;
+use rows::Rows;
 use std::rc::Rc;
 
 /// The longest time that a message takes to move into position, in real milliseconds.
@@ -41,10 +53,34 @@ const MAX_ANIMATION_MS: f64 = 420.0;
 /// The longest time that a message takes to move into position during playback, in virtual
 /// milliseconds. It is less than half of a typical message's delay.
 const MAX_ANIMATION_VIRTUAL_MS: f64 = 18.0;
-/// In a narrower pane, large type does not force a larger zoom.
-const MIN_WIDTH_FOR_LARGE_TYPE: f64 = 420.0;
-/// A presentation reserves this many fewer columns for future entries.
-const PRESENTING_FEWER_COLUMNS: Index = 2;
+
+/// Everything that the parts of the pane are laid out from.
+struct Layout<'m> {
+    context: &'m DiagramContext<'m>,
+    rows: &'m Rows<'m>,
+    /// The leader whose `Progress` is shown.
+    leader: Option<&'m NodeView>,
+    columns: &'m Columns,
+    geometry: &'m Geometry,
+}
+
+impl Layout<'_> {
+    /// Returns the distance from the top of the first lane to the top of the lane in `row`.
+    fn lane_top(&self, row: usize) -> i32 {
+        row as i32 * self.geometry.lane_height
+    }
+
+    /// Returns a line for labels that runs from the head of a lane to its right edge.
+    fn line(&self, y: i32, gap: i32) -> Line {
+        Line {
+            left: 0,
+            right: self.geometry.width - EDGE_MARGIN,
+            y,
+            font: self.geometry.font,
+            gap,
+        }
+    }
+}
 
 impl AnimationTiming {
     /// Returns the timing for the current step. Nothing is animated after a seek or if the user
@@ -74,40 +110,42 @@ pub(crate) fn logs(store: &Store, size: PaneSize) -> LogsVm {
 
 /// Lays out the logs pane for `context`, without animation.
 pub(crate) fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
-    let (nodes, divider) = nodes_by_side(context);
-    let count = LaneCount {
-        lanes: nodes.len(),
-        dividers: usize::from(divider.is_some()),
-    };
-    let chars = longest_value_chars(context);
-    let zooms = match (context.large_type, context.presenting) {
-        (true, _) if size.width >= MIN_WIDTH_FOR_LARGE_TYPE => ZoomRange::LARGE_TYPE,
-        (_, true) => ZoomRange::PRESENTING,
+    let rows = Rows::new(context);
+    let count = rows.nodes.len();
+    let zooms = match (context.presenting, context.large_type) {
+        (true, _) => ZoomRange::PRESENTING,
+        (_, true) => ZoomRange::LARGE_TYPE,
         _ => ZoomRange::NORMAL,
     };
-    // An audience needs large text more than it needs room for future entries.
-    let spare = if context.presenting {
-        PRESENTING_FEWER_COLUMNS
-    } else {
-        0
-    };
-    let wanted =
-        columns::last_needed_index(context).max(MIN_COLUMNS - spare) as i32 * geometry::MAX_COLUMN;
-    let geometry = Geometry::new(size, count, context.depth, wanted, zooms);
-    let columns = Columns::choose(context, geometry.width, geometry.column_widths(chars));
+    let geometry = Geometry::new(size, count, context.depth, zooms);
+    let widths = geometry.column_widths(longest_value_chars(context));
+    let columns = Columns::choose(context, geometry.log_width, widths);
     let geometry = geometry.for_columns(columns.column_width);
-    let layout = messages::MessageLayout {
+    let layout = Layout {
         context,
-        nodes: &nodes,
-        divider,
+        rows: &rows,
+        leader: progress::shown_leader(context),
         columns: &columns,
         geometry: &geometry,
     };
-    let messages = Rc::new(messages::message_layer(&layout));
-    let lanes = nodes
-        .iter()
-        .map(|node| Rc::new(lane::lane(context, node, &columns, &geometry)));
-    let lanes: Vec<Rc<LaneVm>> = lanes.collect();
+    let assigned = messages::assign(&layout);
+    let mut messages = MessageLayerVm {
+        markers: Vec::new(),
+        connectors: messages::connectors(&layout, &assigned),
+        link_path: messages::link_path(&layout),
+    };
+    let mut lanes = Vec::new();
+    for row in 0..count {
+        let in_lane = Vec::from_iter(assigned.iter().filter(|message| message.row == row));
+        let (lane, markers) = lane::lane(&layout, row, &in_lane);
+        lanes.push(Rc::new(lane));
+        messages.markers.extend(markers);
+    }
+    let timer = |node: &&NodeView| {
+        context
+            .election_timer_percent(node)
+            .filter(|_| geometry.has_timer)
+    };
     LogsVm {
         legend: Rc::new(legend::visible(
             context,
@@ -115,16 +153,14 @@ pub(crate) fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
             &messages,
             size.width as i32,
         )),
-        divider: divider.map(|row| DividerVm {
-            row,
-            label: context.text(keys::PICTURE_LOGS_CUT),
-        }),
-        scrolls: geometry.total_height(count) > size.height as i32 * 100 / geometry.zoom,
+        dividers: (0..count).filter(|row| rows.starts_side(*row)).collect(),
+        timers: rows.nodes.iter().map(timer).collect(),
+        scrolls: geometry.scrolls(size, count),
         table: Rc::new(screen_reader::table(context.locale, &lanes)),
-        ruler: Rc::new(lane::ruler(context, &columns)),
+        ruler: Rc::new(ruler::ruler(&layout)),
         lanes,
         label: context.text(keys::PICTURE_LOGS_LABEL),
-        messages,
+        messages: Rc::new(messages),
         timing: AnimationTiming::default(),
         geometry,
     }
@@ -146,19 +182,4 @@ fn longest_value_chars(context: &DiagramContext) -> usize {
     let entries = nodes.flat_map(|node| context.entries.in_range(node.id, 1..=node.log.last));
     let chars = entries.map(|entry| lane::display_value(&entry).chars().count());
     chars.max().unwrap_or(0)
-}
-
-/// Returns the nodes in lane order, and the row of the divider if there is one. Lanes are ordered
-/// by id, unless the network has exactly two sides. They are then grouped by side, and the divider
-/// is above the returned row.
-fn nodes_by_side<'m>(context: &'m DiagramContext) -> (Vec<&'m NodeView>, Option<usize>) {
-    let sides = partition_sides(context);
-    match &sides[..] {
-        [first, second] => {
-            let order = first.iter().chain(second);
-            let nodes = order.filter_map(|position| context.nodes.get(*position));
-            (nodes.collect(), Some(first.len()))
-        }
-        _ => (context.nodes.iter().collect(), None),
-    }
 }

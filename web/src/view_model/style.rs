@@ -91,6 +91,19 @@ pub(crate) fn text_width(text: &str, size: i32) -> i32 {
     (ems.sum::<f64>() * f64::from(size)).ceil() as i32
 }
 
+/// Estimates the width of a text in the proportional font. Unlike [`text_width`], the estimate is
+/// not an upper bound.
+pub(crate) fn proportional_width(text: &str, size: i32) -> i32 {
+    let ems = text.chars().map(|c| match c {
+        _ if is_wide(c) => 1.0,
+        ' ' | 'i' | 'l' | '·' => 0.28,
+        'f' | 'r' | 't' | '-' => 0.4,
+        'm' | 'w' => 0.88,
+        _ => 0.62,
+    });
+    (ems.sum::<f64>() * f64::from(size)).ceil() as i32
+}
+
 /// Returns whether a character is full-width, like CJK characters and emoji.
 fn is_wide(c: char) -> bool {
     matches!(c as u32, 0x1100..=0x115f | 0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff | 0xfe30..=0xfe6f

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The maximum corner radius of a cell.
 const MAX_CORNER_RADIUS: i32 = 7;
 /// How much wider and taller than its cell a highlight is.
-const HALO_GROWTH: i32 = 7;
+const HALO_GROWTH: i32 = 5;
 /// The space after the value in a side-by-side cell.
 const VALUE_PADDING_RIGHT: i32 = 5;
 /// From this height on, a stacked cell has more space under its value.
@@ -58,7 +58,7 @@ pub(crate) fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
             transform={format!("translate({} {})", cell.x + CELL_GAP / 2, geometry.cell_top)}>
             <title>{ &cell.title }</title>
             if cell.highlighted {
-                <rect class="halo" x="-3.5" y="-3.5" width={px(width + HALO_GROWTH)} height={px(height + HALO_GROWTH)} rx="10" />
+                <rect class="halo" x="-2.5" y="-2.5" width={px(width + HALO_GROWTH)} height={px(height + HALO_GROWTH)} rx="9" />
             }
             <rect class="cell__box" width={px(width)} height={px(height)} rx={corner_radius(geometry)} {fill} />
             { cell_texts((&cell.term, &cell.text), width, geometry) }
@@ -108,12 +108,31 @@ pub(crate) fn removed_entries(
             <g class={classes!("removed-entry", hue_class(entry.hue))} transform={format!("translate({} {})", entry.x + CELL_GAP / 2, geometry.cell_top)}>
                 <g class="removed-entry__drop">
                     <rect width={px(width)} height={px(geometry.cell_height)} rx={corner_radius(geometry)} />
-                    { cell_texts((&entry.term, &entry.text), width, geometry) }
+                    // The text of a replaced entry would cover that of its replacement.
+                    if !removed.replaced {
+                        { cell_texts((&entry.term, &entry.text), width, geometry) }
+                    }
                 </g>
             </g>
         }
     };
     html! { <g {class}>{ for removed.cells.iter().map(entry) }</g> }
+}
+
+/// Renders an entry that only `Storage` still holds, as a low cell in the band under the log.
+pub(crate) fn stale_entry(entry: &RemovedEntryVm, column: i32, geometry: &Geometry) -> Html {
+    let (band, width) = (geometry.bands.messages, column - CELL_GAP);
+    let low = Geometry {
+        cell_height: band.height,
+        text: CellText::SideBySide,
+        ..*geometry
+    };
+    html! {
+        <g class={classes!("stale-entry", hue_class(entry.hue))} transform={format!("translate({} {})", entry.x + CELL_GAP / 2, band.top)}>
+            <rect width={px(width)} height={px(band.height)} rx={corner_radius(&low)} />
+            { cell_texts((&entry.term, &entry.text), width, &low) }
+        </g>
+    }
 }
 
 /// Renders a snapshot in place of the entries that it covers.

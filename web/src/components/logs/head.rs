@@ -1,74 +1,87 @@
-//! The head of a lane, with the node's badge, role and `Progress` state. Clicking it selects the
-//! node.
+//! The head of a lane, with the node's badge, role and `Progress`. Clicking it selects the node.
 
+use super::label::label;
 use crate::action::{Action, Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
-use crate::components::px::px;
-use crate::view_model::logs::{BADGE_PADDING, DISC_RIM_TIGHT, Geometry, HeadVm, ProgressChipVm};
-use crate::view_model::style::hue_class;
+use crate::components::memo::memo;
+use crate::components::px::{px, view_box};
+use crate::view_model::logs::{Geometry, HeadVm, LaneVm};
+use crate::view_model::style::proportional_width;
+use std::rc::Rc;
 use yew::prelude::*;
+
+/// The distance from the centre of the disc up to the baseline of the role.
+const ROLE_RISE: i32 = 3;
+/// The space between the role or the term and whatever is to its right.
+const NAME_MARGIN: i32 = 3;
+/// How much larger than a label the role's font is. `pictures.css` has the same number.
+const ROLE_FONT_GROWTH: i32 = 2;
+/// How far the highlight of a changed term extends beyond its text.
+const HIGHLIGHT_PADDING: i32 = 2;
 
 #[derive(Clone, PartialEq)]
 pub(super) struct HeadProps {
-    pub id: u64,
-    pub head: HeadVm,
+    pub lane: Rc<LaneVm>,
     pub geometry: Geometry,
-    pub selected: bool,
+    /// The elapsed part of the election timeout, in percent.
+    pub timer: Option<i32>,
     /// Whether the Tab key stops here. The arrow keys reach the other heads.
     pub is_tab_stop: bool,
-    pub summary: String,
     pub dispatch: Callback<Action>,
 }
 
 /// Renders the head as an option in the list of lanes.
 pub(super) fn head(props: &HeadProps) -> Html {
-    let (id, head, geometry, dispatch) = (props.id, &props.head, &props.geometry, &props.dispatch);
+    let (lane, geometry, dispatch) = (&props.lane, &props.geometry, &props.dispatch);
+    let (id, head) = (lane.id, &lane.head);
     let onclick = on_click(dispatch, Select::ClickNode(id));
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
-    // The election timer surrounds the disc if there is room.
-    let (padding, timer) = if geometry.is_tight() {
-        (DISC_RIM_TIGHT, None)
-    } else {
-        (BADGE_PADDING, head.timer)
-    };
-    let side = (geometry.radius + padding) * 2;
-    let corner = -geometry.radius - padding;
-    let inner = html! {
-        <>
-            <svg class={classes!("lane__badge", geometry.is_tight().then_some("is-tight"))} width={px(side)} height={px(side)} viewBox={format!("{corner} {corner} {side} {side}")}
-                aria-hidden="true">
-                { badge(&Badge { role: head.role, hue: head.hue, name: &head.name, subtitle: None, radius: f64::from(geometry.radius), timer, highlighted: head.role_changed }) }
-            </svg>
-            <span class="lane__labels" aria-hidden="true">
-                <span class="lane__role">{ &head.role_label }
-                    if let Some(highlight) = head.highlight {
-                        <span class={classes!("highlight__symbol", highlight.class())}>{ highlight.symbol() }</span>
-                    }
-                </span>
-                if !geometry.is_tight() {
-                    <span class={classes!("lane__meta", head.term_changed.then_some("is-highlighted"))}>{ &head.detail }</span>
-                }
-            </span>
-            { for head.chip.iter().map(chip) }
-            <span class="hidden">{ &props.summary }</span>
-        </>
-    };
+    let (width, height) = (geometry.head_width, geometry.lane_height);
     html! {
-        <div role="option" tabindex={if props.is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={props.selected.to_string()} title={head.title.clone()}
-            data-node={id.to_string()} {onclick} {onpointerenter} {onpointerleave}>{ inner }</div>
+        <div role="option" tabindex={if props.is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={lane.selected.to_string()} title={head.title.clone()}
+            data-node={id.to_string()} {onclick} {onpointerenter} {onpointerleave}>
+            <svg width={px(width)} height={px(height)} viewBox={view_box(width, height)} aria-hidden="true">
+                <g transform={format!("translate({} {})", geometry.disc.x, geometry.disc.y)}>
+                    { badge(&Badge { role: head.role, hue: head.hue, name: &head.name, subtitle: None, radius: f64::from(geometry.radius), timer: props.timer, highlighted: head.role_changed }) }
+                </g>
+                { memo((head.clone(), *geometry), texts) }
+            </svg>
+            <span class="hidden">{ &lane.summary }</span>
+        </div>
     }
 }
 
-fn chip(chip: &ProgressChipVm) -> Html {
+/// Renders the role, the term and the labels. They are memoized separately from the timer.
+fn texts((head, geometry): &(HeadVm, Geometry)) -> Html {
+    let (x, font) = (geometry.name_x, geometry.font);
+    let room = geometry.name_width - NAME_MARGIN;
+    let role_y = geometry.disc.y - ROLE_RISE;
+    let detail_y = role_y + font + 2 * ROLE_FONT_GROWTH;
+    let symbol = head.highlight.map_or("", |highlight| highlight.symbol());
+    let role_width = proportional_width(
+        &format!("{}{symbol}{symbol}", head.role_label),
+        font + ROLE_FONT_GROWTH,
+    );
+    let detail_width = proportional_width(&head.detail, font);
+    // A text that is too long is condensed, because it has no shorter form.
+    let condensed = |width: i32| (width > room).then(|| px(room));
     html! {
-        <span aria-hidden="true" class={classes!("chip", hue_class(chip.hue), chip.highlighted.then_some("is-highlighted"))} title={chip.title.clone()}>
-            { chip.text }
-            if chip.paused {
-                <svg class="chip__pause" width="8" height="10" viewBox="0 0 8 10"><path d="M0 0h3v10h-3zM5 0h3v10h-3z" /></svg>
-            }
-        </span>
+        <>
+            <g class="lane__labels">
+                <text class="lane__role" x={px(x)} y={px(role_y)} textLength={condensed(role_width)} lengthAdjust="spacingAndGlyphs">{ &head.role_label }
+                    if let Some(highlight) = head.highlight {
+                        <tspan class={classes!("highlight__symbol", highlight.class())} dx="3">{ symbol }</tspan>
+                    }
+                </text>
+                if head.term_changed {
+                    <rect class="lane__highlight" x={px(x - HIGHLIGHT_PADDING)} y={px(detail_y - font)} width={px(detail_width.min(room) + 2 * HIGHLIGHT_PADDING)} height={px(font + 2 * HIGHLIGHT_PADDING)} rx="4" />
+                }
+                <text class={classes!("lane__meta", head.term_changed.then_some("is-highlighted"))} x={px(x)} y={px(detail_y)} textLength={condensed(detail_width)} lengthAdjust="spacingAndGlyphs">{ &head.detail }</text>
+            </g>
+            { for head.labels.iter().map(label) }
+        </>
     }
 }

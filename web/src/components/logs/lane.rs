@@ -1,24 +1,27 @@
 //! A lane, which consists of the head and the log. It is only redrawn when its view model changes.
 
-use super::cells::{cell, fold, removed_entries, snapshot};
-use super::head;
-use super::progress::{carets, label};
-use super::step_effects::{rejection, search};
+use super::cells::{cell, fold, removed_entries, snapshot, stale_entry};
+use super::head::{HeadProps, head};
+use super::label::label;
+use super::progress::carets;
+use super::rejection::{outline, pointer};
 use crate::action::{Action, Hover, Select, Study};
 use crate::components::handlers::{filter_map_event, on_hover};
 use crate::components::memo::memo;
-use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
+use crate::components::px::{px, view_box};
 use crate::tenths::Tenths;
 use crate::view_model::logs::{
-    BarMetrics, CELL_GAP, CellVm, Extent, Geometry, LaneVm, OutboxVm, PrefixBarVm, PrefixKind,
+    BarMetrics, BracketVm, CELL_GAP, CellVm, Extent, Geometry, LaneVm, PrefixBarVm, PrefixKind,
     QuorumCount, QuorumDotsVm,
 };
 use crate::view_model::style::hue_class;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The height of the outbox label.
-const OUTBOX_HEIGHT: i32 = 22;
+/// The length of the ends of a bracket.
+const BRACKET_DEPTH: i32 = 3;
+/// The space between a bracket and the cells.
+const BRACKET_GAP: i32 = 3;
 /// The distance between two quorum dots if there is enough room.
 const DOT_PITCH: f64 = 10.0;
 /// The radius of a quorum dot if there is enough room.
@@ -27,36 +30,47 @@ const DOT_RADIUS: f64 = 3.5;
 const DOT_RADIUS_RATIO: f64 = 0.36;
 /// The distance from the top of the commit bar to the centre of the first row of dots. Rows are
 /// this much further apart than the bars.
-const DOT_ROW_GAP: i32 = 3;
+const DOT_ROW_GAP: i32 = 2;
 
 #[derive(Clone, PartialEq)]
-pub(super) struct LaneProps {
-    pub lane: Rc<LaneVm>,
-    pub geometry: Geometry,
-    /// Whether the Tab key stops at this lane's head.
-    pub is_tab_stop: bool,
-    pub dispatch: Callback<Action>,
+struct LogProps {
+    lane: Rc<LaneVm>,
+    geometry: Geometry,
+    dispatch: Callback<Action>,
 }
 
-/// Renders a lane.
-pub(super) fn lane(props: &LaneProps) -> Html {
-    let (lane, geometry, dispatch) = (&props.lane, &props.geometry, &props.dispatch);
+/// Renders a lane. Its log is memoized separately, because the head changes with the timer.
+pub(super) fn lane(props: &HeadProps) -> Html {
+    let lane = &props.lane;
     let classes = classes!(
         "lane",
         lane.head.role.class(),
         hue_class(lane.head.hue),
         lane.selected.then_some("is-selected"),
+        lane.is_cut_off.then_some("is-cut-off"),
     );
-    let clickable_class = lane.asks_index.then_some("lane__log--clickable");
     html! {
         <div class={classes}>
-            { memo(head::HeadProps { id: lane.id, head: lane.head.clone(), geometry: *geometry, selected: lane.selected, is_tab_stop: props.is_tab_stop, summary: lane.summary.clone(), dispatch: dispatch.clone() }, head::head) }
-            <svg class={classes!("lane__log", clickable_class)} width={px(geometry.width)} height={px(geometry.lane_height)} viewBox={view_box(geometry.width, geometry.lane_height)} preserveAspectRatio="xMinYMid" aria-hidden="true"
-                onclick={on_answer_click(lane, dispatch)} onpointermove={on_entry_hover(lane, dispatch)}
-                onpointerleave={on_hover(dispatch, None)}>
-                { log_svg(lane, geometry) }
-            </svg>
+            { head(props) }
+            { memo(LogProps { lane: lane.clone(), geometry: props.geometry, dispatch: props.dispatch.clone() }, log) }
         </div>
+    }
+}
+
+fn log(
+    LogProps {
+        lane,
+        geometry,
+        dispatch,
+    }: &LogProps,
+) -> Html {
+    let clickable_class = lane.asks_index.then_some("lane__log--clickable");
+    html! {
+        <svg class={classes!("lane__log", clickable_class)} width={px(geometry.width)} height={px(geometry.lane_height)} viewBox={view_box(geometry.width, geometry.lane_height)} preserveAspectRatio="xMinYMid" aria-hidden="true"
+            onclick={on_answer_click(lane, dispatch)} onpointermove={on_entry_hover(lane, dispatch)}
+            onpointerleave={on_hover(dispatch, None)}>
+            { log_svg(lane, geometry) }
+        </svg>
     }
 }
 
@@ -110,23 +124,27 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
             if let Some(removed) = &lane.removed {
                 { removed_entries(removed, lane.column_width, geometry) }
             }
-            if let Some(OutboxVm { x, width, text, title }) = &lane.outbox {
-                <g class="outbox" transform={format!("translate({x} {})", geometry.cell_top + geometry.cell_height / 2)}>
-                    <title>{ title }</title>
-                    <rect y={px(-OUTBOX_HEIGHT / 2)} width={px(*width)} height={px(OUTBOX_HEIGHT)} rx="6" />
-                    <text x={px(*width / 2)} y={px(SMALL_TEXT_BASELINE)}>{ text }</text>
-                </g>
-            }
-            { for lane.carets.iter().map(carets) }
-            if let Some(vm) = &lane.rejection {
-                { rejection(vm, geometry) }
-            }
-            if let Some(range) = &lane.search {
-                { search(range, geometry) }
-            }
-            { for lane.carets.iter().flat_map(|carets| carets.labels.iter().map(|text| label(carets.hue, text))) }
+            { for lane.brackets.iter().map(|it| bracket(it, geometry)) }
+            { for lane.stale.iter().map(|entry| stale_entry(entry, lane.column_width, geometry)) }
+            { for lane.outlines.iter().map(|it| outline(it, geometry)) }
+            { for lane.pointers.iter().map(|it| pointer(it, geometry)) }
+            { for lane.carets.iter().map(|it| carets(it, geometry)) }
+            { for lane.labels.iter().map(label) }
         </>
     }
+}
+
+/// Renders a bracket above a range of entries.
+fn bracket(bracket: &BracketVm, geometry: &Geometry) -> Html {
+    let (left, right) = (
+        bracket.extent.x + CELL_GAP / 2 + 1,
+        bracket.extent.right() - CELL_GAP / 2 - 2,
+    );
+    let path = format!(
+        "M{left} {}v-{BRACKET_DEPTH}H{right}v{BRACKET_DEPTH}",
+        geometry.cell_top - BRACKET_GAP
+    );
+    html! { <path class={classes!("bracket", bracket.is_unstable.then_some("bracket--unstable"))} d={path} /> }
 }
 
 /// Renders a dot for each node that a majority needs, in a column `width` pixels wide.

@@ -4,7 +4,7 @@ use super::Extent;
 use crate::view_model::diagram_context::DiagramContext;
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{LogView, NodeView};
-use raft_core::Index;
+use raft_core::{Index, MessageType};
 use std::collections::BTreeSet;
 
 /// The space before index 1, where the caret for a Match of 0 is drawn.
@@ -12,9 +12,11 @@ pub(super) const GUTTER: i32 = 16;
 /// Space after the last column.
 const RIGHT_MARGIN: i32 = 6;
 /// Minimum number of columns, so that a short log does not move when it grows.
-pub(super) const MIN_COLUMNS: Index = 8;
+const MIN_COLUMNS: Index = 8;
 /// Columns are added in groups of this size, so that the diagram does not shift with every entry.
 const COLUMN_GROUP: Index = 4;
+/// Spare columns are added only if all columns keep at least this width.
+const MIN_SPARE_COLUMN: i32 = 46;
 /// Even the narrowest pane is laid out for this many columns.
 const MIN_VISIBLE_COLUMNS: i32 = 3;
 /// The number of truncated entries that get priority for a column.
@@ -179,7 +181,7 @@ fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
     let column_width = |columns: Index| available / columns.max(1) as i32;
     let rounded_up = |step: Index| end.max(MIN_COLUMNS).next_multiple_of(step);
     let fitting = |width: i32| ((available / width) as Index).clamp(end, rounded_up(COLUMN_GROUP));
-    let middle = (widths.min + widths.max) / 2 - 1;
+    let middle = widths.value.min(MIN_SPARE_COLUMN);
     let choices = [
         (rounded_up(COLUMN_GROUP), widths.value),
         (rounded_up(2), widths.value),
@@ -197,7 +199,7 @@ fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
 
 /// Returns the highest index that the diagram must cover: the free slot after the longest log, any
 /// leader's Next, and the indexes that this step rejected or truncated.
-pub(super) fn last_needed_index(context: &DiagramContext) -> Index {
+fn last_needed_index(context: &DiagramContext) -> Index {
     let progresses = context.nodes.iter().flat_map(|node| &node.progress);
     let next = progresses.map(|progress| progress.next);
     let logs = context.nodes.iter().map(|node| node.log.last + 1);
@@ -250,6 +252,13 @@ fn indexes_by_priority(context: &DiagramContext) -> Vec<Index> {
             .flat_map(move |node| indexes(&node.log))
     };
     let mut wanted: Vec<Index> = context.log_events().flat_map(event_indexes).collect();
+    for message in context
+        .messages
+        .iter()
+        .filter(|message| message.kind == MessageType::MsgAppResp && message.reject)
+    {
+        wanted.extend([message.reject_hint, message.index]);
+    }
     wanted.extend(from_each_log(|log| [log.last, log.last + 1]));
     wanted.extend(from_each_log(|log| [log.committed, log.applied]));
     for progress in context.leaders().iter().flat_map(|leader| &leader.progress) {
@@ -273,8 +282,9 @@ fn event_indexes(event: &LogEvent) -> Vec<Index> {
             rejected,
             next_before,
             next_after,
+            hint,
             ..
-        } => vec![*next_after, *rejected, *next_before],
+        } => vec![*next_after, *hint, *rejected, *next_before],
         LogEvent::Truncated {
             removed, reason, ..
         } => {

@@ -1,7 +1,9 @@
-//! The dimensions of the logs pane, derived from its size. The lanes fill the height, and each cell
-//! shows as much as it has room for.
+//! The dimensions of the logs pane. They depend only on its size, the number of nodes and the view,
+//! so nothing moves between steps. Each kind of label has its own band in a lane, so labels of
+//! different kinds cannot overlap.
 
 use super::Point;
+use super::bands::{Band, Bands, MarkerLayout, ProgressLayout, choose_layouts};
 use super::columns::ColumnWidths;
 use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
@@ -22,42 +24,58 @@ pub(crate) enum CellText {
 pub(crate) struct Geometry {
     /// The zoom, in percent.
     pub zoom: i32,
-    /// The width of a lane's head, which shows the node.
+    pub markers: MarkerLayout,
+    pub progress: ProgressLayout,
+    /// The font size of the labels. `pictures.css` has a `font-…` class for each size.
+    pub font: i32,
+    /// The width of a lane's head, which shows the node and its `Progress`.
     pub head_width: i32,
-    /// The space to the left of the disc, where connectors run.
-    pub margin: i32,
+    /// The centre of the node's disc, relative to its lane.
+    pub disc: Point,
     /// The radius of the node's disc.
     pub radius: i32,
-    /// Whether the head shows the state of the node's `Progress`.
-    pub has_chips: bool,
-    /// The width of the log, to the right of the head.
+    /// Whether there is room for the election timer around the disc.
+    pub has_timer: bool,
+    /// The left edge of the role and the term.
+    pub name_x: i32,
+    /// The width that the role and the term may take.
+    pub name_width: i32,
+    /// The width of a lane to the right of its head.
     pub width: i32,
+    /// The part of `width` that holds the entries. The markers take the rest.
+    pub log_width: i32,
+    pub ruler_height: i32,
     pub lane_height: i32,
+    pub bands: Bands,
     /// The distance from the top of a lane to its cells.
     pub cell_top: i32,
     pub cell_height: i32,
     pub text: CellText,
 }
 
-/// The number of rows in the pane.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct LaneCount {
-    pub lanes: usize,
-    /// The number of dividers between the sides of a partitioned network.
-    pub dividers: usize,
-}
-
-/// The allowed zoom, in percent. `pictures.css` has a `zoom-…` class for each step above 100.
+/// How the pane chooses its zoom, in percent. `pictures.css` has a `zoom-…` class for each step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ZoomRange {
-    pub min: i32,
+    /// The zoom that is used even if labels have to be shortened for it, unless the lanes would no
+    /// longer fit.
+    pub wanted: i32,
     pub max: i32,
 }
 
 impl ZoomRange {
-    pub(crate) const NORMAL: Self = Self { min: 100, max: 140 };
-    pub(crate) const PRESENTING: Self = Self { min: 100, max: 200 };
-    pub(crate) const LARGE_TYPE: Self = Self { min: 120, max: 200 };
+    pub(crate) const NORMAL: Self = Self {
+        wanted: NO_ZOOM,
+        max: 140,
+    };
+    /// Enlarges 12 px labels to more than 16 px.
+    pub(crate) const PRESENTING: Self = Self {
+        wanted: 140,
+        max: 200,
+    };
+    pub(crate) const LARGE_TYPE: Self = Self {
+        wanted: 120,
+        max: 200,
+    };
 }
 
 /// The vertical layout of the commit bar and the applied bar under the cells.
@@ -72,174 +90,196 @@ pub(crate) struct BarMetrics {
 
 /// The horizontal space between two cells.
 pub(crate) const CELL_GAP: i32 = 5;
-/// The height of the divider between the sides of a partitioned network.
-pub(super) const DIVIDER_HEIGHT: i32 = 34;
-/// The height of the ruler.
-pub(super) const RULER_HEIGHT: i32 = 30;
-/// The minimum height of a lane. If the lanes do not fit at this height, the pane scrolls.
-const MIN_LANE: i32 = 34;
-/// Below this height a lane has a single line of text, and everything in it is closer together.
-const TIGHT_LANE: i32 = 46;
-/// Below this height the bars under the cells are thin, to leave room for messages.
-const CLOSE_LANE: i32 = 84;
-/// The maximum height of a lane.
-const MAX_LANE: i32 = 260;
-/// The pane zooms in only as long as the lanes keep this height.
-const MIN_ZOOMED_LANE: i32 = 96;
+/// The space between the rightmost label and the edge of the pane.
+pub(super) const EDGE_MARGIN: i32 = 6;
+/// The widths of the `Match`, `Next` and `Inflights` columns.
+pub(super) const PROGRESS_COLUMNS: [i32; 3] = [44, 44, 54];
+/// The widths of the `Storage`, `unstable`, `committed` and `applied` columns.
+const ETCD_MARKER_COLUMNS: [i32; 4] = [56, 56, 66, 52];
+/// The widths of the `commitIndex` and `lastApplied` columns.
+const PAPER_MARKER_COLUMNS: [i32; 2] = [82, 74];
+/// The space after the last column for a label at the end of a bar.
+const INLINE_LABEL_RESERVE: i32 = 56;
 
-/// The maximum width of a column.
-pub(super) const MAX_COLUMN: i32 = 64;
+const NO_ZOOM: i32 = 100;
 /// The difference between two zoom levels, in percent.
 const ZOOM_STEP: i32 = 20;
-/// Above this height a lane has room for labels above its carets.
-const LABELLED_LANE: i32 = 90;
-/// The maximum height of a cell.
-const MAX_CELL_HEIGHT: i32 = 54;
-/// From this height on, a cell shows its value below its term.
-const MIN_STACKED_CELL_HEIGHT: i32 = 40;
-/// A narrower cell shows only its term.
-const MIN_CELL_WIDTH_FOR_VALUE: i32 = 36;
+/// The pane zooms in further than wanted only as long as the lanes keep this height.
+const MIN_ZOOMED_LANE: i32 = 130;
+/// The pane zooms in further than wanted only as long as the log keeps this width.
+const MIN_ZOOMED_LOG_WIDTH: i32 = 500;
+/// The pane does not zoom in to less than this width.
+const MIN_ZOOMED_WIDTH: i32 = 350;
+
+/// The height of a ruler with one line.
+pub(super) const RULER_HEIGHT: i32 = 24;
+/// The height of a ruler that also has a heading above the `Progress` columns.
+const TALL_RULER_HEIGHT: i32 = 38;
+/// The maximum height of a lane.
+const MAX_LANE: i32 = 260;
+/// A narrower pane has a slim margin, a slim head and small labels.
+const SLIM_PANE_WIDTH: i32 = 440;
+/// From this width on, tall lanes have a large disc, large labels and a wide head.
+const ROOMY_PANE_WIDTH: i32 = 760;
+/// The minimum height of a lane with a large disc and large labels.
+const ROOMY_LANE: i32 = 150;
+/// The space around a disc for the election timer.
+const TIMER_RIM: i32 = 7;
+/// The space around a disc that has no election timer.
+const PLAIN_RIM: i32 = 2;
+const MIN_RADIUS: i32 = 13;
+/// The space between the disc and the role.
+const NAME_GAP: i32 = 5;
+/// The height of the `Progress` block under the role and the term.
+pub(super) const PROGRESS_BLOCK_HEIGHT: i32 = 72;
 /// The minimum width of the log next to the head.
 const MIN_LOG_WIDTH: i32 = 120;
-/// A narrower pane has no `Progress` chips.
-const MIN_WIDTH_FOR_CHIPS: i32 = 560;
-/// A narrower pane has a slim margin and a slim head.
-const SLIM_PANE_WIDTH: i32 = 420;
-/// The space to the left of the disc.
-const MARGIN: i32 = 24;
-/// The space to the left of the disc in a slim pane.
-const MARGIN_SLIM: i32 = 12;
-/// The width of a head whose disc has at most [`BASE_RADIUS`].
-const HEAD_WIDTH: i32 = 162;
-/// The width of a head in a slim pane, if its disc has at most [`BASE_RADIUS`].
-const HEAD_WIDTH_SLIM: i32 = 138;
-/// The width of a head with a `Progress` chip.
-const HEAD_WIDTH_WITH_CHIP: i32 = 248;
-/// A narrower head uses short texts.
-const NARROW_HEAD_WIDTH: i32 = 160;
-/// A disc with a larger radius widens the head.
-const BASE_RADIUS: i32 = 16;
-/// The space around a disc, which holds the election timer.
-pub(crate) const BADGE_PADDING: i32 = 8;
-/// How far the disc is below the middle of its lane.
-const DISC_OFFSET_Y: i32 = 3;
-/// How far the election timer extends beyond a disc.
-const DISC_RIM: i32 = 7;
-/// The space around a disc in a tight lane, which has no election timer.
-pub(crate) const DISC_RIM_TIGHT: i32 = 2;
-/// The minimum height of a message tag between two discs.
-const MIN_DISC_TAG_HEIGHT: i32 = 8;
-/// The maximum height of a message tag between two discs.
-const MAX_DISC_TAG_HEIGHT: i32 = 19;
+
+/// The maximum width of a column.
+const MAX_COLUMN: i32 = 76;
+/// A column is not widened beyond this to fit a value.
+const MAX_VALUE_COLUMN: i32 = 64;
 /// The width of a column that shows only the term.
-const TIGHT_COLUMN: i32 = 24;
+const TIGHT_COLUMN: i32 = 21;
 /// The minimum width of a normal column.
 const MIN_COLUMN: i32 = 30;
 /// The minimum width of a column that is meant to show values.
 const MIN_VALUE_COLUMN: i32 = 46;
 /// The width of a folded range.
 const FOLD_WIDTH: i32 = 48;
+/// From this height on, a cell shows its value below its term.
+const MIN_STACKED_CELL_HEIGHT: i32 = 42;
+/// A narrower cell shows only its term.
+const MIN_CELL_WIDTH_FOR_VALUE: i32 = 36;
 /// The width of a character of a value next to the term.
 const CHAR_WIDTH: i32 = 7;
 /// The width of a character of a value below the term.
 const CHAR_WIDTH_STACKED: i32 = 9;
 /// The space that the term and the padding take in a side-by-side cell.
-const TERM_WIDTH: i32 = 18;
+const TERM_WIDTH: i32 = 20;
 /// The total horizontal padding in a stacked cell.
 const STACKED_PADDING: i32 = 4;
-/// The distance between the tip of a caret and the cells.
-const CARET_GAP: i32 = 6;
-/// The distance between the tip of a caret and the cells in a tight lane.
-const CARET_GAP_TIGHT: i32 = 3;
+/// The maximum height of a caret.
+const CARET_HEIGHT: i32 = 9;
+/// A lower band has carets and arcs, but no text.
+const MIN_LABELLED_CARET_BAND: i32 = 12;
 
-/// Returns the height of a cell: two fifths of its lane, but enough for legible text.
-fn cell_height(lane_height: i32) -> i32 {
-    const MEDIUM_LANE: i32 = 60;
-    let min = match lane_height {
-        ..TIGHT_LANE => 18,
-        TIGHT_LANE..MEDIUM_LANE => 20,
-        _ => 26,
-    };
-    (lane_height * 2 / 5).clamp(min, MAX_CELL_HEIGHT)
+/// The measures that vary with the width of the pane.
+struct Scale {
+    font: i32,
+    /// The space to the left of the disc, where connectors run.
+    margin: i32,
+    max_radius: i32,
+    name_width: i32,
 }
 
-/// Returns the distance from the top of a lane to its cells.
-fn cell_top(lane_height: i32, cell_height: i32, depth: Depth) -> i32 {
-    match depth {
-        // The cells move down to make room for the carets and their labels.
-        Depth::Etcd => {
-            let caret_shift = if lane_height > LABELLED_LANE { 6 } else { 3 };
-            lane_height / 2 + caret_shift - cell_height / 2
+impl Scale {
+    fn new(width: i32, lane_height: i32, markers: MarkerLayout, progress: ProgressLayout) -> Self {
+        let is_inline = markers == MarkerLayout::Inline;
+        let (font, margin, max_radius, name_width) = match width {
+            ..SLIM_PANE_WIDTH => (11, 8, MIN_RADIUS, 72),
+            ROOMY_PANE_WIDTH.. if is_inline && lane_height >= ROOMY_LANE => (13, 16, 24, 112),
+            _ if is_inline => (12, 12, 17, 100),
+            _ => (12, 12, 17, 76),
+        };
+        // The widest line of the block is like `Match 10 Next 11 → 4`.
+        let block_width = 13 * font;
+        let name_width = match progress {
+            ProgressLayout::Block => block_width,
+            _ => name_width,
+        };
+        Scale {
+            font,
+            margin,
+            max_radius,
+            name_width,
         }
-        // The cells and bars are centred, so that messages have equal room on both sides.
-        Depth::Paper => {
-            let bars_height = if lane_height < CLOSE_LANE { 10 } else { 16 };
-            (lane_height - cell_height - bars_height) / 2
-        }
-    }
-}
-
-/// Returns the radius of the node's disc in a lane of this height.
-fn disc_radius(lane_height: i32) -> i32 {
-    const MEDIUM_LANE: i32 = 64;
-    const TALL_LANE: i32 = 150;
-    match lane_height {
-        ..TIGHT_LANE => 13,
-        TIGHT_LANE..MEDIUM_LANE => BASE_RADIUS,
-        MEDIUM_LANE..TALL_LANE => 20,
-        _ => 24,
     }
 }
 
 impl Geometry {
-    /// Returns the dimensions for a pane of this size. It uses the largest zoom within `zooms` at
-    /// which the lanes stay tall and the log is at least `wanted_width` wide, or else the smallest
-    /// zoom.
-    pub(crate) fn new(
-        size: Size,
-        count: LaneCount,
-        depth: Depth,
-        wanted_width: i32,
-        zooms: ZoomRange,
-    ) -> Self {
+    /// Returns the dimensions for a pane of this size, at the largest zoom that suits it.
+    pub(crate) fn new(size: Size, lanes: usize, depth: Depth, zooms: ZoomRange) -> Self {
         let mut zoom = zooms.max;
         loop {
-            let geometry = Self::at_zoom(zoom, size, count, depth);
-            let fits = geometry.lane_height >= MIN_ZOOMED_LANE && geometry.width >= wanted_width;
-            if fits || zoom <= zooms.min {
+            let geometry = Self::at_zoom(zoom, size, lanes, depth);
+            let suits = if zoom > zooms.wanted {
+                geometry.lane_height >= MIN_ZOOMED_LANE
+                    && geometry.log_width >= MIN_ZOOMED_LOG_WIDTH
+            } else {
+                !geometry.scrolls(size, lanes) && geometry.lane_width() >= MIN_ZOOMED_WIDTH
+            };
+            if suits || zoom <= NO_ZOOM {
                 return geometry;
             }
             zoom -= ZOOM_STEP;
         }
     }
 
-    fn at_zoom(zoom: i32, size: Size, count: LaneCount, depth: Depth) -> Self {
+    fn at_zoom(zoom: i32, size: Size, lanes: usize, depth: Depth) -> Self {
         let width = size.width as i32 * 100 / zoom;
         let height = size.height as i32 * 100 / zoom;
-        let available = height - RULER_HEIGHT - DIVIDER_HEIGHT * count.dividers as i32;
-        let lane_height = (available / count.lanes.max(1) as i32).clamp(MIN_LANE, MAX_LANE);
-        let cell_height = cell_height(lane_height);
-        let radius = disc_radius(lane_height);
-        let has_chips = depth == Depth::Etcd && width >= MIN_WIDTH_FOR_CHIPS;
-        let is_slim = width < SLIM_PANE_WIDTH;
-        let extra_diameter = (radius - BASE_RADIUS).max(0) * 2;
-        let head_width = if has_chips {
-            HEAD_WIDTH_WITH_CHIP
-        } else if is_slim {
-            HEAD_WIDTH_SLIM + extra_diameter
-        } else {
-            HEAD_WIDTH + extra_diameter
+        let share = |ruler: i32| ((height - ruler) / lanes.max(1) as i32).min(MAX_LANE);
+        let (markers, progress) = choose_layouts(depth, width, share(RULER_HEIGHT));
+        let ruler_height = match progress {
+            ProgressLayout::Columns => TALL_RULER_HEIGHT,
+            _ => RULER_HEIGHT,
         };
+        let scale = Scale::new(width, share(ruler_height), markers, progress);
+        let (bands, lane_height) = Bands::new(markers, progress, scale.font, share(ruler_height));
+        // The disc, the role and the term are centred in this part of the head.
+        let zone = match (progress, markers) {
+            (ProgressLayout::Block, _) => {
+                let height =
+                    (lane_height - PROGRESS_BLOCK_HEIGHT).min(2 * (scale.max_radius + TIMER_RIM));
+                let top = (lane_height - PROGRESS_BLOCK_HEIGHT - height) / 2;
+                Band { top, height }
+            }
+            (_, MarkerLayout::Line) => Band {
+                top: 0,
+                height: bands.numbers.top,
+            },
+            _ => Band {
+                top: 0,
+                height: lane_height,
+            },
+        };
+        let radius = (zone.height / 2 - TIMER_RIM).clamp(MIN_RADIUS, scale.max_radius);
+        let has_timer = zone.height >= 2 * (radius + TIMER_RIM);
+        let rim = radius + if has_timer { TIMER_RIM } else { PLAIN_RIM };
+        let name_x = scale.margin + 2 * rim + NAME_GAP;
+        let progress_width = match progress {
+            ProgressLayout::Columns => PROGRESS_COLUMNS.iter().sum(),
+            _ => 0,
+        };
+        let head_width = name_x + scale.name_width + progress_width;
+        let markers_width = match markers {
+            MarkerLayout::Inline => INLINE_LABEL_RESERVE,
+            MarkerLayout::Columns => marker_columns(depth).iter().sum::<i32>() + EDGE_MARGIN,
+            MarkerLayout::Line | MarkerLayout::BarsOnly => 0,
+        };
+        let width = (width - head_width).max(MIN_LOG_WIDTH);
         Geometry {
             zoom,
+            markers,
+            progress,
+            font: scale.font,
             head_width,
-            margin: if is_slim { MARGIN_SLIM } else { MARGIN },
+            disc: Point {
+                x: scale.margin + rim,
+                y: zone.centre() + 1,
+            },
             radius,
-            has_chips,
-            width: (width - head_width).max(MIN_LOG_WIDTH),
+            has_timer,
+            name_x,
+            name_width: scale.name_width,
+            width,
+            log_width: width - markers_width,
+            ruler_height,
             lane_height,
-            cell_top: cell_top(lane_height, cell_height, depth),
-            cell_height,
+            bands,
+            cell_top: bands.cells.top,
+            cell_height: bands.cells.height,
             text: CellText::Stacked,
         }
     }
@@ -261,11 +301,14 @@ impl Geometry {
         }
     }
 
-    /// Returns the total height of the ruler, the lanes and the dividers.
-    pub(crate) fn total_height(&self, count: LaneCount) -> i32 {
-        RULER_HEIGHT
-            + self.lane_height * count.lanes as i32
-            + DIVIDER_HEIGHT * count.dividers as i32
+    /// Returns the width of a lane including its head.
+    pub(crate) fn lane_width(&self) -> i32 {
+        self.head_width + self.width
+    }
+
+    /// Returns whether the ruler and the lanes are taller than a pane of this size.
+    pub(super) fn scrolls(&self, size: Size, lanes: usize) -> bool {
+        self.ruler_height + self.lane_height * lanes as i32 > size.height as i32 * 100 / self.zoom
     }
 
     /// Returns the possible widths of a column for values of up to `chars` characters.
@@ -275,50 +318,29 @@ impl Geometry {
             min: MIN_COLUMN,
             value: self
                 .column_width_for(chars)
-                .clamp(MIN_VALUE_COLUMN, MAX_COLUMN),
+                .clamp(MIN_VALUE_COLUMN, MAX_VALUE_COLUMN),
             max: MAX_COLUMN,
             fold: FOLD_WIDTH,
         }
     }
 
-    /// Returns the centre of the node's disc, relative to its lane.
-    pub(crate) fn disc_centre(&self) -> Point {
-        Point {
-            x: self.margin + self.radius + BADGE_PADDING,
-            y: self.lane_height / 2 + DISC_OFFSET_Y,
+    /// Returns the radius of a disc including its election timer.
+    pub(super) fn disc_rim(&self) -> i32 {
+        self.radius + if self.has_timer { TIMER_RIM } else { PLAIN_RIM }
+    }
+
+    /// Returns whether the lines of numbers start at the left edge, under the disc.
+    pub(super) fn is_slim(&self) -> bool {
+        self.lane_width() < SLIM_PANE_WIDTH
+    }
+
+    /// Returns the left edge of the lines under a log, relative to the lane.
+    pub(super) fn line_x(&self) -> i32 {
+        if self.is_slim() {
+            self.disc.x - self.disc_rim()
+        } else {
+            self.name_x
         }
-    }
-
-    /// Returns the radius of a disc including its election timer or, in a tight lane, its padding.
-    pub(crate) fn disc_rim(&self) -> i32 {
-        self.radius
-            + if self.is_tight() {
-                DISC_RIM_TIGHT
-            } else {
-                DISC_RIM
-            }
-    }
-
-    /// Returns the height of a message tag such that two tags fit between adjacent discs.
-    pub(crate) fn tag_height_between_discs(&self) -> i32 {
-        let gap = self.lane_height - 2 * (self.radius + DISC_RIM);
-        (gap * 45 / 100).clamp(MIN_DISC_TAG_HEIGHT, MAX_DISC_TAG_HEIGHT)
-    }
-
-    /// Returns whether the head is so narrow that it needs short texts and tags.
-    pub(crate) fn is_narrow(&self) -> bool {
-        self.head_width < NARROW_HEAD_WIDTH
-    }
-
-    /// Returns whether the pane uses the slim left margin.
-    pub(crate) fn is_slim(&self) -> bool {
-        self.margin == MARGIN_SLIM
-    }
-
-    /// Returns the height of the cells together with the bars under them.
-    pub(crate) fn cells_and_bars_height(&self) -> i32 {
-        let bars = self.bar_metrics();
-        bars.top + bars.spacing + bars.thickness - self.cell_top
     }
 
     /// Returns the width of one character of a value.
@@ -330,7 +352,7 @@ impl Geometry {
     }
 
     /// Returns the width of a column that fits a value of `chars` characters.
-    pub(super) fn column_width_for(self, chars: usize) -> i32 {
+    fn column_width_for(self, chars: usize) -> i32 {
         let text = self.text_with_value();
         let geometry = Geometry { text, ..self };
         chars as i32 * geometry.char_width() - geometry.value_width(0)
@@ -345,37 +367,43 @@ impl Geometry {
         }
     }
 
-    /// Returns whether a lane has room for only one line of text.
-    pub(crate) fn is_tight(&self) -> bool {
-        self.lane_height < TIGHT_LANE
+    /// Returns the vertical extent of the carets. The arcs use the space above it.
+    pub(crate) fn caret(&self) -> Band {
+        let band = self.bands.carets;
+        let height = CARET_HEIGHT.min(band.height - 2);
+        let gap = if self.labels_carets() { 3 } else { 1 };
+        Band {
+            top: band.bottom() - gap - height,
+            height,
+        }
     }
 
-    /// Returns the y coordinate of the tips of the carets, relative to the lane.
-    pub(crate) fn caret_y(&self) -> i32 {
-        self.cell_top
-            - if self.is_tight() {
-                CARET_GAP_TIGHT
-            } else {
-                CARET_GAP
-            }
-    }
-
-    /// Returns whether every lane has room to label its carets.
-    pub(crate) fn always_labels_carets(&self) -> bool {
-        self.lane_height > LABELLED_LANE
+    /// Returns whether there is room for text next to the carets.
+    pub(super) fn labels_carets(&self) -> bool {
+        self.bands.carets.height >= MIN_LABELLED_CARET_BAND
     }
 
     /// Returns the layout of the bars under the cells.
     pub(crate) fn bar_metrics(&self) -> BarMetrics {
-        let (gap, spacing, thickness) = match self.lane_height {
-            ..TIGHT_LANE => (2, 3, 2),
-            TIGHT_LANE..CLOSE_LANE => (3, 4, 3),
-            _ => (6, 6, 4),
+        let Band { top, height } = self.bands.bars;
+        let thickness = (height / 4).clamp(2, 4);
+        let (gap, spacing) = match self.markers {
+            // Each bar is in the middle of the line that holds its label.
+            MarkerLayout::Inline => (height / 4 - 1, height / 2),
+            _ => (height / 4, thickness + (height / 6).min(2)),
         };
         BarMetrics {
-            top: self.cell_top + self.cell_height + gap,
+            top: top + gap,
             spacing,
             thickness,
         }
+    }
+}
+
+/// Returns the widths of the columns that hold the markers to the right of the log.
+pub(super) fn marker_columns(depth: Depth) -> &'static [i32] {
+    match depth {
+        Depth::Etcd => &ETCD_MARKER_COLUMNS,
+        Depth::Paper => &PAPER_MARKER_COLUMNS,
     }
 }

@@ -1,107 +1,63 @@
-//! Builds the ruler and the lanes of the logs pane. A lane shows one node's role, term and entries.
+//! Builds the lanes of the logs pane. A lane shows one node's entries and everything around them.
 
 use super::columns::{Columns, GUTTER, Span};
-use super::geometry::{CELL_GAP, CellText, RULER_HEIGHT};
+use super::geometry::{CELL_GAP, CellText};
+use super::head::{head, outbox_texts, shows_ready};
+use super::label::{Align, Draft, LabelStyle};
+use super::markers::{Markers, prefix_bars};
+use super::message_band::{self, Note};
+use super::messages::LaneMessage;
+use super::progress::ShownProgress;
+use super::rejection::{self, RejectionMarks};
+use super::ruler::highlighted_column;
 use super::{
-    CellVm, Extent, FoldLabelVm, FoldVm, Geometry, HeadVm, HighlightVm, LaneVm, OutboxVm,
-    PrefixBarVm, PrefixKind, RulerVm, SnapshotVm, TermRunVm, TickVm,
+    CellVm, Extent, FoldVm, Geometry, HighlightVm, LaneVm, Layout, MessageMarkerVm, RemovedEntryVm,
+    SnapshotVm, TermRunVm,
 };
-use super::{dots, progress, screen_reader, step_effects};
-use crate::action::Hover;
+use super::{dots, screen_reader, step_effects};
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
-use crate::view_model::labels;
-use crate::view_model::style::{RoleStyle, hue, text_width};
-use cluster::event::{Event, MachineEvent, NodeEvent};
-use cluster::view::{EntryView, NodeView};
-use raft_core::{Index, StateType};
+use crate::view_model::style::{hue, text_width};
+use cluster::view::{EntryView, NodeView, StorageView};
+use raft_core::Index;
 
-/// The font size of the ruler and of the small labels in a lane.
-const FONT_SIZE: i32 = 12;
-/// The minimum space between two indexes on the ruler.
-const TICK_SPACING: i32 = 6;
+/// The largest font size of the label of a snapshot or a fold.
+const FONT_SIZE: i32 = 13;
 /// The total horizontal padding of a snapshot's label.
 const SNAPSHOT_PADDING: i32 = 4;
-/// The total horizontal padding of the outbox label.
-const OUTBOX_PADDING: i32 = 14;
-/// The space between the last entry and the outbox label.
-const OUTBOX_GAP: i32 = 4;
-/// Maximum number of messages that the outbox tooltip lists.
-const MAX_OUTBOX_LINES: usize = 6;
 
-/// Builds the ruler. If the columns are too narrow for their indexes, only every n-th is labelled.
-pub(super) fn ruler(context: &DiagramContext, columns: &Columns) -> RulerVm {
-    let highlighted = highlighted_index(context);
-    let label_width =
-        text_width(&columns.last_covered_index().to_string(), FONT_SIZE) + TICK_SPACING;
-    let stride = ((label_width + columns.column_width - 1) / columns.column_width).max(1) as Index;
-    let ticks = columns
-        .expanded()
-        .flat_map(|span| span.first..=span.last)
-        .filter(|index| index.is_multiple_of(stride) || highlighted == Some(*index));
-    let ticks = ticks.map(|index| TickVm {
-        x: columns.centre(index),
-        text: index.to_string(),
-        highlighted: highlighted == Some(index),
-    });
-    let folds = columns.folded().map(|span| {
-        let count = span.last - span.first + 1;
-        let text = context.fill(keys::PICTURE_LOGS_FOLD, args![count]);
-        FoldLabelVm {
-            x: span.x + span.width / 2,
-            text,
-        }
-    });
-    RulerVm {
-        height: RULER_HEIGHT,
-        ticks: ticks.collect(),
-        folds: folds.collect(),
-        highlighted_column: highlighted_column(context, columns),
-        highlights: context
-            .highlights
-            .columns
-            .iter()
-            .filter(|(index, _)| columns.shows(*index))
-            .map(|&(index, kind)| HighlightVm {
-                x: columns.centre(index),
-                kind,
-            })
-            .collect(),
-    }
-}
-
-/// Returns the hovered index, or else the index that a rejection compared in this step.
-fn highlighted_index(context: &DiagramContext) -> Option<Index> {
-    match context.hovered {
-        Some(Hover::Cell { index, .. }) => Some(index),
-        _ => step_effects::compared_index(context),
-    }
-}
-
-fn highlighted_column(context: &DiagramContext, columns: &Columns) -> Option<Extent> {
-    highlighted_index(context)
-        .filter(|index| columns.shows(*index))
-        .map(|index| Extent {
-            x: columns.left(index),
-            width: columns.column_width,
-        })
-}
-
-/// Builds the lane of one node.
+/// Builds the lane in `row`, and returns it with the markers of `messages`, which are drawn in it.
 pub(super) fn lane(
-    context: &DiagramContext,
-    node: &NodeView,
-    columns: &Columns,
-    geometry: &Geometry,
-) -> LaneVm {
+    layout: &Layout,
+    row: usize,
+    messages: &[&LaneMessage],
+) -> (LaneVm, Vec<MessageMarkerVm>) {
+    let (context, columns, geometry) = (layout.context, layout.columns, layout.geometry);
+    let node = layout.rows.nodes[row];
+    let progress = ShownProgress::new(layout, node);
+    let storage = context.storage(node);
+    let markers = Markers::new(context, node, &storage);
+    let bars = prefix_bars(layout, node);
+    let dots = dots::quorum_dots(context, node, columns);
+    let RejectionMarks {
+        outlines,
+        mut notes,
+    } = rejection::marks(layout, node, progress.as_ref());
+    let stale = stale_entries(layout, &storage);
+    notes.extend(stale_note(context, &stale, columns));
+    let remarks = remarks(layout, row, progress.is_some());
+    let band = message_band::pack(layout, &stale, notes, messages, remarks);
+    let mut labels = markers.labels(layout, &bars, &dots);
+    labels.extend(band.labels);
     let entries = columns
         .expanded()
         .flat_map(|span| context.entries.in_range(node.id, span.first..=span.last));
     let entries: Vec<EntryView> = entries.collect();
-    LaneVm {
+    let lane = LaneVm {
         id: node.id,
-        head: head(context, node, geometry),
+        head: head(layout, node, progress.as_ref()),
+        is_cut_off: layout.rows.is_cut_off(row),
         selected: context.selected == Some(node.id),
         highlighted_column: highlighted_column(context, columns),
         highlights: context
@@ -128,78 +84,77 @@ pub(super) fn lane(
             .iter()
             .map(|entry| cell_vm(context, node, entry, columns, geometry))
             .collect(),
-        prefix_bars: prefix_bars(context, node, columns),
-        dots: dots::quorum_dots(context, node, columns),
-        outbox: outbox(context, node, columns)
-            .filter(|outbox| outbox.x + outbox.width <= geometry.width),
-        carets: progress::carets(context, node, columns, geometry),
-        rejection: step_effects::rejection(context, node, columns),
-        search: step_effects::search(context, node, columns),
+        prefix_bars: bars,
+        dots,
+        brackets: markers.brackets(layout),
+        labels,
+        outlines,
+        pointers: band.pointers,
+        stale,
+        carets: progress.and_then(|progress| progress.carets(layout)),
         removed: step_effects::removed_entries(context, node, columns, geometry),
         summary: screen_reader::summary(context, node),
         table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &entries)),
-    }
+    };
+    (lane, band.markers)
 }
 
-/// Returns whether the node that `voter` voted for is still a candidate, or the leader, in that
-/// term.
-fn voted_for_active_node(context: &DiagramContext, voter: &NodeView) -> bool {
-    let mut nodes = context.nodes.iter().filter(|node| node.id == voter.vote);
-    nodes.any(|node| node.up && node.term == voter.term && node.role != StateType::Follower)
+/// Returns the entries that `Storage` still holds although the log has replaced them.
+fn stale_entries(layout: &Layout, storage: &StorageView) -> Vec<RemovedEntryVm> {
+    let columns = layout.columns;
+    // These cells are low, so they never stack their term and their value.
+    let text = match layout.geometry.text {
+        CellText::Stacked => CellText::SideBySide,
+        text => text,
+    };
+    let geometry = Geometry {
+        text,
+        ..*layout.geometry
+    };
+    let is_shown = |entry: &&EntryView| layout.context.is_etcd_view() && columns.shows(entry.index);
+    let cell = |entry: &EntryView| RemovedEntryVm {
+        x: columns.left(entry.index),
+        term: entry.term.to_string(),
+        hue: hue(entry.term),
+        text: truncated_value(entry, columns, &geometry),
+    };
+    storage.stale.iter().filter(is_shown).map(cell).collect()
 }
 
-/// Returns whether `node` is missing from the leader's configuration. The node's own configuration
-/// is not enough, because a node that is down might never learn of its removal.
-fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
-    context.leaders().first().is_some_and(|leader| {
-        let config = &leader.config;
-        let members = [&config.voters, &config.voters_outgoing, &config.learners];
-        !config.voters.is_empty() && !members.iter().any(|ids| ids.contains(&node.id))
+fn stale_note(
+    context: &DiagramContext,
+    stale: &[RemovedEntryVm],
+    columns: &Columns,
+) -> Option<Note> {
+    let x = stale.last()?.x + columns.column_width;
+    let texts =
+        [keys::PICTURE_MARKER_STALE_LONG, keys::PICTURE_MARKER_STALE].map(|key| context.text(key));
+    let draft = Draft::new(LabelStyle::Caption, texts).at(Align::Start, x);
+    Some(Note {
+        draft,
+        points_at: None,
     })
 }
 
-/// Builds the head of a lane, which shows the node's badge, role and term.
-fn head(context: &DiagramContext, node: &NodeView, geometry: &Geometry) -> HeadVm {
-    let locale = context.locale;
-    let role = RoleStyle::new(node.up, node.role);
-    let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
-    let detail = match role {
-        _ if !node.up && is_removed(context, node) => context.text(keys::PICTURE_HEAD_OUTSIDE),
-        _ if node.up && node.host.disk_stalled => context.text(keys::PICTURE_HEAD_STALLED),
-        RoleStyle::Candidate | RoleStyle::PreCandidate => labels::votes(locale, node),
-        RoleStyle::Follower if node.lead == 0 && voted_for_active_node(context, node) => {
-            context.fill(keys::PICTURE_HEAD_VOTED, args![vote = node.vote])
-        }
-        _ if node.isolated && node.up && !geometry.is_narrow() => {
-            context.fill(keys::PICTURE_HEAD_ISOLATED, args![term])
-        }
-        _ => term,
-    };
-    let changed = |changed_node: fn(&Event) -> Option<u64>| {
-        let mut nodes = context.events.iter().filter_map(changed_node);
-        nodes.any(|id| id == node.id)
-    };
-    HeadVm {
-        name: format!("n{}", node.id),
-        role,
-        role_label: labels::role(locale, node),
-        hue: hue(node.term),
-        detail,
-        timer: context.election_timer_percent(node),
-        chip: progress::chip(context, node).filter(|_| geometry.has_chips),
-        highlight: context.highlights.node(node.id),
-        role_changed: changed(|event| match event {
-            Event::Node(NodeEvent::RoleChanged { node, .. })
-            | Event::Machine(MachineEvent::Crashed { node, .. })
-            | Event::Machine(MachineEvent::Restarted { node, .. }) => Some(*node),
-            _ => None,
-        }),
-        term_changed: changed(|event| match event {
-            Event::Node(NodeEvent::TermChanged { node, .. }) => Some(*node),
-            _ => None,
-        }),
-        title: context.fill(keys::PICTURE_HEAD_TITLE, args![node = node.id]),
+/// Returns the remarks that a lane shows if its messages leave room: the messages that wait for
+/// the disk, and the side of a partition.
+fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
+    let (context, node) = (layout.context, layout.rows.nodes[row]);
+    let mut remarks = Vec::new();
+    if context.is_etcd_view()
+        && (has_progress || !shows_ready(layout, node))
+        && let Some(texts) = outbox_texts(context, node)
+    {
+        let draft = Draft::new(
+            LabelStyle::Caption,
+            texts.map(|text| format!("Ready: {text}")),
+        );
+        remarks.push(draft.at(Align::End, layout.geometry.width - 1));
     }
+    if let Some(texts) = layout.rows.partition_texts(context, row) {
+        remarks.push(Draft::new(LabelStyle::Caption, texts).at(Align::End, layout.geometry.width));
+    }
+    remarks
 }
 
 /// Returns the block that replaces a node's compacted entries, with the longest label that fits.
@@ -220,28 +175,6 @@ fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Opt
         x,
         width,
         text: text.unwrap_or_default(),
-        title,
-    })
-}
-
-/// Returns the label after the last entry that counts the messages waiting for a disk write. Only
-/// the etcd view has it.
-fn outbox(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Option<OutboxVm> {
-    let queued = &node.host.outbox;
-    if !context.is_etcd_view() || queued.is_empty() {
-        return None;
-    }
-    let count = queued.len();
-    let text = context.fill(keys::PICTURE_RING_WAITING, args![count]);
-    let mut title = context.fill(keys::PICTURE_RING_OUTBOX, args![node = node.id, count]);
-    for message in queued.iter().take(MAX_OUTBOX_LINES) {
-        title.push_str(&format!("\n{}", message.text));
-    }
-    let width = text_width(&text, FONT_SIZE) + OUTBOX_PADDING;
-    Some(OutboxVm {
-        x: columns.right(node.log.last) + OUTBOX_GAP,
-        width,
-        text,
         title,
     })
 }
@@ -286,7 +219,7 @@ fn fold(
 }
 
 /// Returns the number of folded entries between ellipses, or one ellipsis if that does not fit.
-fn fold_label(count: Index, width: i32) -> String {
+pub(super) fn fold_label(count: Index, width: i32) -> String {
     let text = format!("…{count}…");
     if text_width(&text, FONT_SIZE) <= width {
         text
@@ -369,38 +302,4 @@ fn cell_vm(
             ],
         ),
     }
-}
-
-/// Returns the bars under a log that show its committed and applied prefixes.
-fn prefix_bars(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Vec<PrefixBarVm> {
-    use PrefixKind::{Applied, Committed, CommittedElsewhere};
-    let mut bars = Vec::new();
-    let mut add = |kind, after: Index, index: Index, key| {
-        if index > after {
-            bars.push(PrefixBarVm {
-                kind,
-                x: columns.right(after),
-                width: columns.right(index) - columns.right(after) - CELL_GAP,
-                title: context.fill(key, args![index]),
-            });
-        }
-    };
-    // A running leader has quorum dots in place of this bar.
-    if !node.up || node.role != StateType::Leader {
-        let actual = context.last_unknowingly_committed_index(node);
-        add(
-            CommittedElsewhere,
-            node.log.committed,
-            actual,
-            keys::PICTURE_RAIL_UNKNOWN,
-        );
-    }
-    add(
-        Committed,
-        0,
-        node.log.committed,
-        keys::PICTURE_RAIL_COMMITTED,
-    );
-    add(Applied, 0, node.log.machine, keys::PICTURE_RAIL_APPLIED);
-    bars
 }

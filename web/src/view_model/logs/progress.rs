@@ -1,9 +1,11 @@
-//! A leader's `Progress` for a follower, drawn in the follower's lane as a state chip and as carets
-//! for Match and Next. If there are several leaders, only one leader's `Progress` is shown.
+//! A leader's `Progress` for a follower, drawn in the follower's lane as labels and as carets for
+//! `Match` and `Next`. If there are several leaders, only one leader's `Progress` is shown.
 
-use super::columns::Columns;
-use super::{CaretLabelVm, Geometry, ProgressCaretsVm, ProgressChipVm, TextAnchor};
-use crate::i18n::{Key, args, keys};
+use super::bands::{MarkerLayout, ProgressLayout};
+use super::geometry::{EDGE_MARGIN, PROGRESS_BLOCK_HEIGHT, PROGRESS_COLUMNS};
+use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Number, in_columns};
+use super::{ArcVm, Extent, Layout, ProgressCaretsVm, rejection};
+use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels::progress_state;
 use crate::view_model::style::hue;
@@ -11,51 +13,273 @@ use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::ProgressState;
 
-/// Carets that are closer than this cannot both have a centred label.
-const MIN_CARET_DISTANCE: i32 = 46;
-/// A label centred at or left of this x would overlap the head of the lane.
-const MIN_CENTRED_LABEL_X: i32 = 20;
-/// The space that a label needs to the right of its caret.
-const LABEL_WIDTH: i32 = 44;
-/// The distance from the tip of a caret up to a centred label.
-const LABEL_ABOVE: i32 = 14;
-/// The distance from the tip of a caret up to a label at the right edge of the lane.
-const LABEL_ABOVE_AT_EDGE: i32 = 11;
-/// The horizontal distance from a caret to a label next to it.
-const LABEL_BESIDE: i32 = 9;
-/// The space between a label and the right edge of the lane.
-const EDGE_MARGIN: i32 = 2;
+/// The centre of each line of the `Progress` block, measured from its top.
+const BLOCK_LINES: [i32; 4] = [7, 26, 46, 62];
+/// The space on each side of the text in a pill.
+const PILL_PADDING: i32 = 6;
+/// Half the distance between the state and the numbers in the `Progress` columns.
+const COLUMN_LINE_OFFSET: i32 = 8;
+/// Half the width of a caret.
+pub(crate) const CARET_REACH: i32 = 6;
 
-/// Returns the selected leader, or else the leader with the highest term, and its `Progress` for
-/// `node`. Returns `None` if there is no leader, if `node` is that leader, or if the leader has no
-/// `Progress` for it.
-fn shown_progress<'m>(
-    context: &'m DiagramContext,
-    node: &NodeView,
-) -> Option<(&'m NodeView, &'m ProgressView)> {
+/// The `Progress` that is shown in a follower's lane.
+pub(super) struct ShownProgress<'m> {
+    pub leader: &'m NodeView,
+    pub now: &'m ProgressView,
+    /// The `Progress` before this step, if it changed.
+    before: Option<&'m ProgressView>,
+}
+
+/// Returns the leader whose `Progress` is shown: the selected one, or else the one with the highest
+/// term.
+pub(super) fn shown_leader<'m>(context: &'m DiagramContext) -> Option<&'m NodeView> {
     let leaders = context.leaders();
     let selected = leaders
         .iter()
         .find(|leader| context.selected == Some(leader.id));
-    let leader = *selected.or(leaders.first())?;
-    let progress = DiagramContext::progress_of(leader, node.id).filter(|_| leader.id != node.id)?;
-    Some((leader, progress))
+    selected.or(leaders.first()).copied()
 }
 
-/// Returns the chip that shows the state of the leader's `Progress` for `node`.
-pub(super) fn chip(context: &DiagramContext, node: &NodeView) -> Option<ProgressChipVm> {
-    let (leader, progress) = shown_progress(context, node)?;
-    let changed = context.log_events().any(|event| {
-matches!(event, LogEvent::ProgressChanged { leader: id, before, after, .. }
-            if *id == leader.id && after.follower == progress.follower && before.state != after.state)
-});
-    Some(ProgressChipVm {
-        text: progress_state(progress.state),
-        hue: hue(leader.term),
-        paused: progress.paused,
-        highlighted: changed,
-        title: progress_text(context, leader, progress),
+/// Returns the centre of each line of the block under the role and the term.
+pub(super) fn block_lines(layout: &Layout) -> [Line; 4] {
+    let geometry = layout.geometry;
+    let top =
+        (geometry.disc.y + geometry.disc_rim()).min(geometry.lane_height - PROGRESS_BLOCK_HEIGHT);
+    BLOCK_LINES.map(|y| Line {
+        left: geometry.name_x - LABEL_PADDING,
+        right: geometry.head_width,
+        y: top + y,
+        font: geometry.font,
+        gap: 0,
     })
+}
+
+impl<'m> ShownProgress<'m> {
+    /// Returns `None` if there is no leader, if `node` is that leader, or if the leader has no
+    /// `Progress` for it.
+    pub(super) fn new(layout: &Layout<'m>, node: &NodeView) -> Option<Self> {
+        let leader = layout.leader.filter(|leader| leader.id != node.id)?;
+        let now = DiagramContext::progress_of(leader, node.id)?;
+        let before = layout.context.log_events().find_map(|event| match event {
+            LogEvent::ProgressChanged {
+                leader: id,
+                follower,
+                before,
+                ..
+            } if (*id, *follower) == (leader.id, node.id) => Some(before),
+            _ => None,
+        });
+        Some(ShownProgress {
+            leader,
+            now,
+            before,
+        })
+    }
+
+    fn number(&self, field: fn(&ProgressView) -> u64) -> Number {
+        Number::new(field(self.now), self.before.map(field))
+    }
+
+    /// Returns the label of the state, which also says whether the leader has paused sending.
+    fn state(&self, context: &DiagramContext, style: LabelStyle) -> Draft {
+        let state = progress_state(self.now.state);
+        let texts = if self.now.paused {
+            vec![
+                context.fill(keys::PICTURE_PROGRESS_PAUSED, args![state]),
+                format!("{state} ‖"),
+            ]
+        } else {
+            vec![state.to_owned()]
+        };
+        let is_different = |before: &ProgressView| {
+            (before.state, before.paused) != (self.now.state, self.now.paused)
+        };
+        Draft::new(style, texts).changed(self.before.is_some_and(is_different))
+    }
+
+    /// Returns a label such as `Inflights 1/8`. `prefix` is empty or ends with a space.
+    fn inflights(&self, prefix: &str) -> Draft {
+        let count = self.number(|progress| progress.inflights.slots.len() as u64);
+        let (now, limit) = (count.now, self.now.inflights.limit);
+        let texts = [format!("{prefix}{now}/{limit}"), format!("{prefix}{now}")];
+        Draft::new(LabelStyle::Value, texts).changed(count.before.is_some())
+    }
+
+    /// Returns the labels of the `Progress`, relative to the lane's head.
+    pub(super) fn labels(&self, layout: &Layout) -> Vec<LabelVm> {
+        let (context, geometry) = (layout.context, layout.geometry);
+        let hue = hue(self.leader.term);
+        let matched = self.number(|progress| progress.matched);
+        let next = self.number(|progress| progress.next);
+        let named = || {
+            [
+                matched.named("Match", LabelStyle::Value),
+                next.named("Next", LabelStyle::Value),
+            ]
+        };
+        let state = self.state(context, LabelStyle::Leader(hue));
+        let line = |left, right, y| Line {
+            left,
+            right,
+            y,
+            font: geometry.font,
+            gap: 0,
+        };
+        match geometry.progress {
+            ProgressLayout::Block => {
+                let (leader, follower) = (self.leader.id, self.now.follower);
+                let heading = [
+                    context.fill(keys::PICTURE_PROGRESS_FOR, args![leader, follower]),
+                    context.fill(keys::PICTURE_PROGRESS_OF, args![leader]),
+                ];
+                let style = match self.now.state {
+                    ProgressState::Replicate => LabelStyle::SolidPill(hue),
+                    _ => LabelStyle::HollowPill(hue),
+                };
+                let pill = Draft {
+                    style,
+                    padding: PILL_PADDING,
+                    ..state
+                }
+                .at(Align::Start, geometry.name_x);
+                let [first, second, third, fourth] = block_lines(layout);
+                let mut labels = first.pack(&[Draft::new(LabelStyle::Caption, heading)]);
+                labels.extend(second.pack(&[pill]));
+                labels.extend(third.pack(&named()));
+                labels.extend(fourth.pack(&[self.inflights("Inflights ")]));
+                labels
+            }
+            ProgressLayout::Columns => {
+                let (left, y) = (geometry.name_x + geometry.name_width, geometry.disc.y);
+                let values = [
+                    matched.bare(LabelStyle::Value),
+                    next.bare(LabelStyle::Value),
+                    self.inflights(""),
+                ];
+                let mut labels =
+                    line(left, geometry.head_width, y - COLUMN_LINE_OFFSET).pack(&[state]);
+                labels.extend(in_columns(
+                    values,
+                    left,
+                    &PROGRESS_COLUMNS,
+                    y + COLUMN_LINE_OFFSET,
+                    geometry.font,
+                ));
+                labels
+            }
+            ProgressLayout::Line => {
+                let [matched, next] = named();
+                let (right, y) = (
+                    geometry.lane_width() - EDGE_MARGIN,
+                    geometry.bands.progress.centre(),
+                );
+                line(geometry.line_x(), right, y).pack(&[
+                    state,
+                    matched,
+                    next,
+                    self.inflights("Inflights "),
+                ])
+            }
+            ProgressLayout::StateOnly => {
+                let left = geometry
+                    .line_x()
+                    .min(geometry.head_width - geometry.name_width - EDGE_MARGIN);
+                line(left, geometry.head_width, geometry.bands.messages.centre()).pack(&[state])
+            }
+            ProgressLayout::Hidden => Vec::new(),
+        }
+    }
+
+    /// Returns the carets above the follower's log, with the arcs of its rejections. To stay
+    /// simple, the Paper view has them only for the selected node and during a backoff.
+    pub(super) fn carets(&self, layout: &Layout) -> Option<ProgressCaretsVm> {
+        let (context, columns) = (layout.context, layout.columns);
+        let backoffs = rejection::backoffs(context, self);
+        let is_selected = context.selected == Some(self.now.follower);
+        if !context.is_etcd_view() && !is_selected && backoffs.is_empty() {
+            return None;
+        }
+        let arcs = backoffs.iter().map(|backoff| ArcVm {
+            from: columns.centre(backoff.next_before),
+            to: columns.centre(backoff.next_after),
+        });
+        let mut carets = ProgressCaretsVm {
+            hue: hue(self.leader.term),
+            matched: columns.centre(self.now.matched),
+            next: columns.centre(self.now.next),
+            arcs: arcs.collect(),
+            labels: Vec::new(),
+            title: progress_text(context, self.leader, self.now),
+        };
+        if layout.geometry.labels_carets() {
+            carets.labels = caret_labels(layout, &carets);
+        }
+        Some(carets)
+    }
+}
+
+/// Numbers the arcs and names the carets, wherever there is room for that.
+fn caret_labels(layout: &Layout, carets: &ProgressCaretsVm) -> Vec<LabelVm> {
+    let (context, geometry) = (layout.context, layout.geometry);
+    let caret = |x: i32| Extent {
+        x: x - CARET_REACH,
+        width: 2 * CARET_REACH,
+    };
+    let mut taken = vec![caret(carets.matched), caret(carets.next)];
+    let mut labels = Vec::new();
+    let mut add_first_that_fits = |drafts: &[Draft]| {
+        let mut placed = drafts
+            .iter()
+            .map(|draft| draft.place(0, geometry.caret().centre(), geometry.font));
+        let is_free = |label: &LabelVm| {
+            let extent = label.extent;
+            extent.x >= 0
+                && extent.right() <= geometry.width
+                && !taken.iter().any(|other| other.overlaps(extent))
+        };
+        if let Some(label) = placed.find(is_free) {
+            taken.push(label.extent);
+            labels.push(label);
+        }
+    };
+    for (number, arc) in (1..).zip(&carets.arcs) {
+        let draft = |text: String| Draft {
+            padding: 1,
+            ..Draft::new(LabelStyle::Rejection, [text])
+        };
+        let short = draft(number.to_string()).at(Align::Centre, arc.from);
+        // Only the first arc has free space to its right.
+        if number == 1 {
+            let long = draft(context.fill(keys::PICTURE_REJECT_NUMBER, args![number]));
+            add_first_that_fits(&[long.at(Align::Start, arc.from), short]);
+        } else {
+            add_first_that_fits(&[short]);
+        }
+    }
+    let has_arcs = !carets.arcs.is_empty();
+    if geometry.markers == MarkerLayout::Inline || has_arcs || !context.is_etcd_view() {
+        let [matched, next] = caret_names(context)
+            .map(|name| Draft::new(LabelStyle::Leader(carets.hue), [name.to_owned()]));
+        let left_of = |draft: &Draft, x: i32| draft.clone().at(Align::End, x - CARET_REACH);
+        let right_of = |draft: &Draft, x: i32| draft.clone().at(Align::Start, x + CARET_REACH);
+        let sides = [right_of(&next, carets.next), left_of(&next, carets.next)];
+        // An arc arrives from the right.
+        add_first_that_fits(&sides[usize::from(has_arcs)..]);
+        add_first_that_fits(&[
+            left_of(&matched, carets.matched),
+            right_of(&matched, carets.matched),
+        ]);
+    }
+    labels
+}
+
+/// Returns the names of the two carets in the current view.
+pub(crate) fn caret_names(context: &DiagramContext) -> [&'static str; 2] {
+    if context.is_etcd_view() {
+        ["Match", "Next"]
+    } else {
+        ["matchIndex", "nextIndex"]
+    }
 }
 
 /// Explains why a leader has paused sending to a follower.
@@ -95,93 +319,4 @@ pub(super) fn progress_text(
         text.push_str(&context.fill(keys::PICTURE_BELIEF_PAUSED, args![cause]));
     }
     text
-}
-
-/// Returns the Match and Next carets above a follower's log. Only the etcd view has them.
-pub(super) fn carets(
-    context: &DiagramContext,
-    node: &NodeView,
-    columns: &Columns,
-    geometry: &Geometry,
-) -> Option<ProgressCaretsVm> {
-    let (leader, progress) = shown_progress(context, node).filter(|_| context.is_etcd_view())?;
-    let matched = columns.centre(progress.matched);
-    let next = columns.centre(progress.next);
-    let is_rejection = |event: &LogEvent| matches!(event, LogEvent::RejectHandled { follower, .. } if *follower == node.id);
-    let has_labels = geometry.always_labels_carets()
-        || context.selected == Some(node.id)
-        || context.log_events().any(is_rejection);
-    Some(ProgressCaretsVm {
-        hue: hue(leader.term),
-        y: geometry.caret_y(),
-        matched,
-        next,
-        labels: if has_labels {
-            caret_labels(context, geometry, (matched, next))
-        } else {
-            Vec::new()
-        },
-        title: progress_text(context, leader, progress),
-    })
-}
-
-/// Places the labels above the carets if there is room, or else on their outer sides.
-fn caret_labels(
-    context: &DiagramContext,
-    geometry: &Geometry,
-    (matched, next): (i32, i32),
-) -> Vec<CaretLabelVm> {
-    let y = geometry.caret_y();
-    let label = |key: Key, x: i32, y: i32, anchor| CaretLabelVm {
-        x,
-        y,
-        anchor,
-        text: context.text(key),
-    };
-    let is_close = next - matched < MIN_CARET_DISTANCE;
-    if geometry.always_labels_carets() && !is_close && matched > MIN_CENTRED_LABEL_X {
-        return vec![
-            label(
-                keys::PICTURE_CARET_MATCH,
-                matched,
-                y - LABEL_ABOVE,
-                TextAnchor::Middle,
-            ),
-            label(
-                keys::PICTURE_CARET_NEXT,
-                next,
-                y - LABEL_ABOVE,
-                TextAnchor::Middle,
-            ),
-        ];
-    }
-    let is_at_edge = next + LABEL_WIDTH > geometry.width;
-    vec![
-        label(
-            keys::PICTURE_CARET_MATCH,
-            matched - LABEL_BESIDE,
-            y,
-            TextAnchor::End,
-        ),
-        match (is_at_edge, is_close) {
-            (true, true) => label(
-                keys::PICTURE_CARET_NEXT,
-                geometry.width - EDGE_MARGIN,
-                y - LABEL_ABOVE_AT_EDGE,
-                TextAnchor::End,
-            ),
-            (true, false) => label(
-                keys::PICTURE_CARET_NEXT,
-                next - LABEL_BESIDE,
-                y,
-                TextAnchor::End,
-            ),
-            (false, _) => label(
-                keys::PICTURE_CARET_NEXT,
-                next + LABEL_BESIDE,
-                y,
-                TextAnchor::Start,
-            ),
-        },
-    ]
 }

@@ -1,5 +1,6 @@
 //! The types that describe the logs pane. All coordinates are in pixels before zooming.
 use super::geometry::Geometry;
+use super::label::{LabelStyle, LabelVm};
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::legend::LegendSymbol;
 use crate::view_model::style::{Hue, RoleStyle};
@@ -33,6 +34,14 @@ impl Extent {
         self.x + self.width / 2
     }
 
+    pub(crate) fn right(self) -> i32 {
+        self.x + self.width
+    }
+
+    pub(crate) fn overlaps(self, other: Extent) -> bool {
+        self.x < other.right() && other.x < self.right()
+    }
+
     pub(crate) fn contains(self, x: i32) -> bool {
         (self.x..self.x + self.width).contains(&x)
     }
@@ -49,22 +58,17 @@ pub(crate) struct LogsVm {
     pub label: String,
     /// The legend items for the visible symbols.
     pub legend: Rc<Vec<(LegendSymbol, String)>>,
-    /// The divider between the two sides of a partitioned network.
-    pub divider: Option<DividerVm>,
+    /// The elapsed part of each lane's election timeout in percent, if its timer is shown. The
+    /// timers are not part of the lanes, because they change in every frame.
+    pub timers: Vec<Option<i32>>,
+    /// The rows that start another side of a partitioned network.
+    pub dividers: Vec<usize>,
     /// Whether the pane scrolls and therefore has to be focusable.
     pub scrolls: bool,
     /// The logs as a table for screen readers.
     pub table: Rc<TableVm>,
     pub messages: Rc<MessageLayerVm>,
     pub timing: AnimationTiming,
-}
-
-/// The line between the two sides of a partitioned network.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct DividerVm {
-    /// The first row below the divider.
-    pub row: usize,
-    pub label: String,
 }
 
 /// The position and time of a rendering. The message layer compares them with those of the previous
@@ -91,16 +95,16 @@ pub(crate) struct MessageLayerVm {
 /// How a message is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum MessageStyle {
-    /// A solid tag with the entries or the request that the message carries.
+    /// A solid label.
     #[default]
     Request,
-    /// A hollow tag.
+    /// A hollow label.
     Response,
-    /// A hollow red tag.
+    /// A red label.
     Rejection,
-    /// A piece of the commit bar, for an append that only advances the commit index.
+    /// A green label, for an append that only advances the commit index.
     CommitUpdate,
-    /// A dot.
+    /// A pale label, or a dot if the marker has no text.
     Heartbeat,
 }
 
@@ -118,41 +122,15 @@ pub(crate) struct MessageMarkerVm {
     /// The position at which the animation ends when the message is delivered.
     pub to: Point,
     pub size: Size,
-    pub points_down: bool,
-    /// The distance from the left edge to the tip of the tag; `None` centres the tip.
-    pub tip: Option<i32>,
-    pub tags: Vec<TagVm>,
-    /// The hint of a rejection, if it differs from the rejected index.
-    pub hint: Option<RejectHintVm>,
+    /// The type and the fields that fit.
+    pub text: String,
     pub lost: bool,
-    pub held: bool,
     pub selected: bool,
-    /// The number of identical messages, such as `×2`; `None` for a single message.
-    pub count: Option<String>,
     /// The tooltip.
     pub title: String,
 }
 
-/// The `RejectHint` of a rejected append.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RejectHintVm {
-    /// The centre of the hinted column, relative to the left edge of the marker.
-    pub x: i32,
-    pub index: String,
-}
-
-/// A labelled shape within a marker. An append has one for each entry, and other messages have one
-/// in total.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct TagVm {
-    /// The distance from the left edge of the marker.
-    pub x: i32,
-    pub width: i32,
-    pub hue: Hue,
-    pub text: String,
-}
-
-/// A line from a marker to the node at the message's other end.
+/// A line between the discs of two nodes that exchange a message.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ConnectorVm {
     pub hue: Hue,
@@ -190,7 +168,8 @@ pub(crate) struct TableVm {
 /// The row of indexes above the lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RulerVm {
-    pub height: i32,
+    /// The headings, relative to the left edge of the pane.
+    pub headings: Vec<LabelVm>,
     pub ticks: Vec<TickVm>,
     /// The labels of the folded ranges.
     pub folds: Vec<FoldLabelVm>,
@@ -228,6 +207,8 @@ pub(crate) struct TickVm {
 pub(crate) struct LaneVm {
     pub id: u64,
     pub head: HeadVm,
+    /// Whether a partition separates the node from the largest group of nodes.
+    pub is_cut_off: bool,
     pub selected: bool,
     pub highlighted_column: Option<Extent>,
     pub highlights: Vec<HighlightVm>,
@@ -241,26 +222,19 @@ pub(crate) struct LaneVm {
     pub prefix_bars: Vec<PrefixBarVm>,
     /// The quorum dots under a leader's uncommitted entries.
     pub dots: Vec<QuorumDotsVm>,
-    pub outbox: Option<OutboxVm>,
+    pub brackets: Vec<BracketVm>,
+    /// The markers with their values, and the notes about this step.
+    pub labels: Vec<LabelVm>,
     pub carets: Option<ProgressCaretsVm>,
-    pub rejection: Option<RejectionVm>,
-    pub search: Option<SearchVm>,
+    pub outlines: Vec<OutlineVm>,
+    pub pointers: Vec<PointerVm>,
+    /// The entries that `Storage` still holds although the log has replaced them.
+    pub stale: Vec<RemovedEntryVm>,
     pub removed: Option<RemovedEntriesVm>,
     /// A summary for screen readers.
     pub summary: String,
     /// The row of the table for screen readers.
     pub table_row: Rc<Vec<String>>,
-}
-
-/// The label that counts the messages waiting for a disk write.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct OutboxVm {
-    /// The left edge.
-    pub x: i32,
-    pub width: i32,
-    pub text: String,
-    /// The tooltip, which lists the messages.
-    pub title: String,
 }
 
 /// The head of a lane, which identifies the node.
@@ -273,9 +247,8 @@ pub(crate) struct HeadVm {
     pub hue: Hue,
     /// The line under the role: the term, the votes, or a fault such as a stalled disk.
     pub detail: String,
-    /// The elapsed part of the election timeout in percent; `None` unless the timer is running.
-    pub timer: Option<i32>,
-    pub chip: Option<ProgressChipVm>,
+    /// The leader's `Progress` for the node, or else the node's Ready.
+    pub labels: Rc<Vec<LabelVm>>,
     /// The highlight of a lesson.
     pub highlight: Option<LessonHighlight>,
     /// Whether the node changed its role, crashed or restarted in this step.
@@ -283,21 +256,6 @@ pub(crate) struct HeadVm {
     /// Whether the term changed in this step.
     pub term_changed: bool,
     /// The tooltip.
-    pub title: String,
-}
-
-/// A label with the state of a leader's `Progress` for a follower.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct ProgressChipVm {
-    /// The name of the state, such as `Probe`.
-    pub text: &'static str,
-    /// The hue of the leader's term.
-    pub hue: Hue,
-    /// Whether the leader has paused sending.
-    pub paused: bool,
-    /// Whether the state changed in this step.
-    pub highlighted: bool,
-    /// The tooltip, which describes the whole `Progress`.
     pub title: String,
 }
 
@@ -371,63 +329,59 @@ pub(crate) struct PrefixBarVm {
     pub title: String,
 }
 
-/// The horizontal alignment of SVG text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TextAnchor {
-    Start,
-    Middle,
-    End,
-}
-
-impl TextAnchor {
-    /// Returns the value for the `text-anchor` attribute.
-    pub(crate) fn as_str(self) -> &'static str {
-        match self {
-            Self::Start => "start",
-            Self::Middle => "middle",
-            Self::End => "end",
-        }
-    }
-}
-
-/// The label of the Match or Next caret.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct CaretLabelVm {
-    pub x: i32,
-    /// The baseline.
-    pub y: i32,
-    pub anchor: TextAnchor,
-    pub text: String,
-}
-
 /// The carets that show a leader's Match and Next for a follower.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ProgressCaretsVm {
     /// The hue of the leader's term.
     pub hue: Hue,
-    /// The vertical position of the carets.
-    pub y: i32,
     /// The horizontal position of Match.
     pub matched: i32,
     /// The horizontal position of Next.
     pub next: i32,
-    /// The labels of the carets; empty if there is no room.
-    pub labels: Vec<CaretLabelVm>,
+    /// An arc for each rejection since the logs last matched, oldest first.
+    pub arcs: Vec<ArcVm>,
+    /// The names of the carets and the numbers of the arcs, as far as there is room.
+    pub labels: Vec<LabelVm>,
     /// The tooltip.
     pub title: String,
 }
 
-/// A rejected append, with the compared index and the change of Next.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RejectionVm {
-    /// The column of the compared index.
-    pub compared: Extent,
-    /// Whether the rejection happened in an earlier step and its response is still in flight.
-    pub in_flight: bool,
-    /// How Next moved, if the leader handled the rejection in this step.
-    pub arc: Option<ArcVm>,
-    /// The compared terms, such as `3, not 6`.
-    pub text: String,
+/// A bracket above the entries that are in `Storage` or in `unstable`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct BracketVm {
+    pub extent: Extent,
+    pub is_unstable: bool,
+}
+
+/// The part that some entries play in a rejection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OutlineKind {
+    /// The entry that an append in flight will be checked against.
+    Compared,
+    /// The index at which the check failed.
+    Rejected,
+    /// The entries that a search skipped.
+    Skipped,
+    /// The entry at which a search stopped. In the follower's log, this is the `RejectHint`.
+    Found,
+}
+
+/// An outline around one or more columns of a log.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct OutlineVm {
+    pub kind: OutlineKind,
+    pub extent: Extent,
+}
+
+/// An arrow from a message or a note up to a column.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct PointerVm {
+    /// The x coordinate at the label.
+    pub from: i32,
+    /// The centre of the column.
+    pub to: i32,
+    /// The style of the text whose colour the arrow has.
+    pub style: LabelStyle,
 }
 
 /// An arrow between the x coordinates of the old and the new Next.
@@ -435,14 +389,6 @@ pub(crate) struct RejectionVm {
 pub(crate) struct ArcVm {
     pub from: i32,
     pub to: i32,
-}
-
-/// The range that a leader searched in its own log, given by the columns at both ends.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SearchVm {
-    pub from: Extent,
-    pub to: Extent,
-    pub text: String,
 }
 
 /// A removed entry.

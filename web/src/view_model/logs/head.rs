@@ -1,0 +1,160 @@
+//! The head of a lane: the node's role and term, and its `Progress` or its Ready.
+
+use super::bands::ProgressLayout;
+use super::label::{Draft, LabelStyle, LabelVm};
+use super::progress::{ShownProgress, block_lines, progress_text};
+use super::{HeadVm, Layout};
+use crate::i18n::{args, keys};
+use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::labels;
+use crate::view_model::style::{RoleStyle, hue};
+use cluster::event::{Event, MachineEvent, NodeEvent};
+use cluster::view::{Durability, NodeView};
+use raft_core::StateType;
+use std::rc::Rc;
+
+/// Returns whether the node that `voter` voted for is still a candidate, or the leader, in that
+/// term.
+fn voted_for_active_node(context: &DiagramContext, voter: &NodeView) -> bool {
+    let mut nodes = context.nodes.iter().filter(|node| node.id == voter.vote);
+    nodes.any(|node| node.up && node.term == voter.term && node.role != StateType::Follower)
+}
+
+/// Returns whether `node` is missing from the leader's configuration. The node's own configuration
+/// is not enough, because a node that is down might never learn of its removal.
+fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
+    context.leaders().first().is_some_and(|leader| {
+        let config = &leader.config;
+        let members = [&config.voters, &config.voters_outgoing, &config.learners];
+        !config.voters.is_empty() && !members.iter().any(|ids| ids.contains(&node.id))
+    })
+}
+
+/// Builds the head of a lane, which shows the node's badge, role and term.
+pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProgress>) -> HeadVm {
+    let (context, geometry) = (layout.context, layout.geometry);
+    let locale = context.locale;
+    let role = RoleStyle::new(node.up, node.role);
+    let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
+    let detail = match role {
+        _ if !node.up && is_removed(context, node) => context.text(keys::PICTURE_HEAD_OUTSIDE),
+        _ if node.up && node.host.disk_stalled => context.text(keys::PICTURE_HEAD_STALLED),
+        RoleStyle::Candidate | RoleStyle::PreCandidate => labels::votes(locale, node),
+        RoleStyle::Follower if node.lead == 0 && voted_for_active_node(context, node) => {
+            context.fill(keys::PICTURE_HEAD_VOTED, args![vote = node.vote])
+        }
+        _ if node.isolated && node.up && geometry.progress == ProgressLayout::Block => {
+            context.fill(keys::PICTURE_HEAD_ISOLATED, args![term])
+        }
+        _ => term,
+    };
+    let changed = |changed_node: fn(&Event) -> Option<u64>| {
+        let mut nodes = context.events.iter().filter_map(changed_node);
+        nodes.any(|id| id == node.id)
+    };
+    HeadVm {
+        name: format!("n{}", node.id),
+        role,
+        role_label: labels::role(locale, node),
+        hue: hue(node.term),
+        detail,
+        labels: Rc::new(match progress {
+            Some(progress) => progress.labels(layout),
+            None => ready_labels(layout, node),
+        }),
+        highlight: context.highlights.node(node.id),
+        role_changed: changed(|event| match event {
+            Event::Node(NodeEvent::RoleChanged { node, .. })
+            | Event::Machine(MachineEvent::Crashed { node, .. })
+            | Event::Machine(MachineEvent::Restarted { node, .. }) => Some(*node),
+            _ => None,
+        }),
+        term_changed: changed(|event| match event {
+            Event::Node(NodeEvent::TermChanged { node, .. }) => Some(*node),
+            _ => None,
+        }),
+        title: match progress.filter(|_| context.is_etcd_view()) {
+            Some(progress) => progress_text(context, progress.leader, progress.now),
+            None => context.fill(keys::PICTURE_HEAD_TITLE, args![node = node.id]),
+        },
+    }
+}
+
+/// Describes the messages that wait in a node's outbox, longest text first. Returns `None` if there
+/// are only heartbeats, which come and go too often to be read.
+pub(super) fn outbox_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
+    let waiting = node
+        .host
+        .outbox
+        .iter()
+        .filter(|message| !message.kind.is_heartbeat());
+    let (kind, count) = (waiting.clone().next()?.kind, waiting.clone().count());
+    let short = context.fill(keys::PICTURE_READY_SEND, args![count]);
+    let long = if waiting.clone().all(|message| message.kind == kind) {
+        context.fill(
+            keys::PICTURE_READY_SEND_TYPE,
+            args![count, kind = labels::message(context.depth, kind)],
+        )
+    } else {
+        short.clone()
+    };
+    Some([long, short])
+}
+
+/// Returns whether the head of a node that has no `Progress` lists its Ready.
+pub(super) fn shows_ready(layout: &Layout, node: &NodeView) -> bool {
+    layout.geometry.progress == ProgressLayout::Block && node.up
+}
+
+/// Lists the work that a node's host has left to do.
+fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
+    if !shows_ready(layout, node) {
+        return Vec::new();
+    }
+    let (context, log) = (layout.context, &node.log);
+    let entries = |first, last, key| {
+        let texts = [
+            labels::entries(context.locale, first, last),
+            labels::range((first, last)),
+        ];
+        texts.map(|entries| context.fill(key, args![entries]))
+    };
+    let mut work = Vec::new();
+    let last = context.entries.in_range(node.id, log.last..=log.last);
+    if log.unstable_offset <= log.last
+        && last
+            .iter()
+            .any(|entry| entry.durability != Durability::Stored)
+    {
+        work.push(entries(
+            log.unstable_offset,
+            log.last,
+            keys::PICTURE_READY_PERSIST,
+        ));
+    }
+    work.extend(outbox_texts(context, node));
+    if log.machine < log.committed {
+        work.push(entries(
+            log.machine + 1,
+            log.committed,
+            keys::PICTURE_READY_APPLY,
+        ));
+    }
+    let mut drafts = vec![Draft::new(LabelStyle::Caption, ["Ready".to_owned()])];
+    drafts.extend(
+        work.into_iter()
+            .map(|texts| Draft::new(LabelStyle::Value, texts)),
+    );
+    if drafts.len() == 1 {
+        let key = if log.unstable_offset <= log.last || log.applied < log.machine {
+            keys::PICTURE_READY_ADVANCE
+        } else {
+            keys::PICTURE_READY_IDLE
+        };
+        drafts.push(Draft::new(LabelStyle::Value, [context.text(key)]));
+    }
+    let lines = block_lines(layout).into_iter().zip(drafts);
+    lines
+        .flat_map(|(line, draft)| line.pack(&[draft]))
+        .collect()
+}

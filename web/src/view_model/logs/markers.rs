@@ -1,0 +1,369 @@
+//! The four markers of a log, `Storage`, `unstable`, `committed` and `applied`, with their values.
+//! The Paper view has only the last two, as `commitIndex` and `lastApplied`.
+
+use super::bands::MarkerLayout;
+use super::geometry::{CELL_GAP, EDGE_MARGIN, marker_columns};
+use super::label::{Align, Draft, LabelStyle, LabelVm, Line, Number, in_columns, last_digits};
+use super::{BracketVm, Extent, Layout, PrefixBarVm, PrefixKind, QuorumDotsVm};
+use crate::i18n::{args, keys};
+use crate::store::prefs::Depth;
+use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::labels::range;
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{HostStage, NodeView, StorageView};
+use raft_core::{Index, StateType};
+
+/// The value of an empty range.
+const NONE: &str = "–";
+/// The distance from the cells up to the centre line of a bracket's label.
+const BRACKET_LABEL_RISE: i32 = 14;
+/// The space between two labels on one line.
+const LABEL_GAP: i32 = 2;
+
+/// Returns the names of the markers in a view.
+pub(crate) fn marker_names(depth: Depth) -> &'static [&'static str] {
+    match depth {
+        Depth::Etcd => &["Storage", "unstable", "committed", "applied"],
+        Depth::Paper => &["commitIndex", "lastApplied"],
+    }
+}
+
+/// An inclusive range of entries, which is empty if `last` is less than `first`.
+#[derive(Clone, Copy)]
+struct Entries {
+    first: Index,
+    last: Index,
+    /// Whether the range changed in this step.
+    changed: bool,
+}
+
+impl Entries {
+    fn is_empty(self) -> bool {
+        self.last < self.first
+    }
+
+    /// Returns a label such as `Storage 1–6`. `prefix` is empty or ends with a space.
+    fn draft(self, prefix: &str) -> Draft {
+        let values = if self.is_empty() {
+            vec![NONE.to_owned()]
+        } else if self.first == self.last {
+            vec![self.last.to_string(), last_digits(self.last)]
+        } else {
+            vec![
+                range((self.first, self.last)),
+                format!("…{}", self.last),
+                last_digits(self.last),
+            ]
+        };
+        let texts = values.iter().map(|value| format!("{prefix}{value}"));
+        Draft::new(LabelStyle::Value, Vec::from_iter(texts)).changed(self.changed)
+    }
+}
+
+/// The values of a node's markers.
+pub(super) struct Markers {
+    storage: Entries,
+    unstable: Entries,
+    committed: Number,
+    applied: Number,
+    /// The index that the state machine has reached, while `applied` waits for Advance.
+    applying: Option<Index>,
+    /// Whether the state machine applied an entry in this step.
+    has_applied: bool,
+}
+
+impl Markers {
+    /// Reads a node's markers and finds out which of them changed in this step.
+    pub(super) fn new(context: &DiagramContext, node: &NodeView, storage: &StorageView) -> Self {
+        let log = &node.log;
+        let before = context
+            .logs_before
+            .iter()
+            .find(|(id, _)| *id == node.id)
+            .map(|(_, log)| log);
+        let (mut storage_changed, mut committed_before, mut machine_before) = (false, None, None);
+        let mut unstable_changed =
+            before.is_some_and(|before| before.unstable_offset != log.unstable_offset);
+        for event in context.events {
+            match *event {
+                Event::Node(NodeEvent::StageDone {
+                    node: id,
+                    stage: HostStage::StorageAppend | HostStage::SnapInstall,
+                    ref work,
+                }) if id == node.id => {
+                    storage_changed |= work.entries.is_some() || work.snapshot.is_some();
+                }
+                Event::Log(LogEvent::Compacted { node: id, .. }) if id == node.id => {
+                    storage_changed = true
+                }
+                Event::Log(
+                    LogEvent::Appended { node: id, .. } | LogEvent::Truncated { node: id, .. },
+                ) if id == node.id => unstable_changed = true,
+                Event::Log(LogEvent::Committed { node: id, from, .. }) if id == node.id => {
+                    committed_before.get_or_insert(from);
+                }
+                Event::Log(LogEvent::Applied {
+                    node: id, index, ..
+                }) if id == node.id => {
+                    machine_before.get_or_insert(index.saturating_sub(1));
+                }
+                _ => {}
+            }
+        }
+        let (applied, applying) = match context.depth {
+            Depth::Paper => (Number::new(log.machine, machine_before), None),
+            Depth::Etcd => (
+                Number::new(log.applied, before.map(|before| before.applied)),
+                (log.machine > log.applied).then_some(log.applying.max(log.machine)),
+            ),
+        };
+        Markers {
+            storage: Entries {
+                first: storage.first,
+                last: storage.last,
+                changed: storage_changed,
+            },
+            unstable: Entries {
+                first: log.unstable_offset.max(log.first),
+                last: log.last,
+                changed: unstable_changed,
+            },
+            committed: Number::new(log.committed, committed_before),
+            applied,
+            applying,
+            has_applied: machine_before.is_some(),
+        }
+    }
+
+    /// Returns the brackets above the entries that the log reads from `Storage` and `unstable`.
+    pub(super) fn brackets(&self, layout: &Layout) -> Vec<BracketVm> {
+        if layout.geometry.bands.brackets.height == 0 {
+            return Vec::new();
+        }
+        let ranges = [(self.readable_storage(), false), (self.unstable, true)];
+        let bracket = |(entries, is_unstable): (Entries, bool)| BracketVm {
+            extent: layout.columns.extent(entries.first, entries.last),
+            is_unstable,
+        };
+        ranges
+            .into_iter()
+            .filter(|(entries, _)| !entries.is_empty())
+            .map(bracket)
+            .collect()
+    }
+
+    /// Returns the part of `Storage` that `unstable` does not hide.
+    fn readable_storage(&self) -> Entries {
+        let last = self.storage.last.min(self.unstable.first.saturating_sub(1));
+        Entries {
+            last,
+            ..self.storage
+        }
+    }
+
+    /// Returns the labels of the markers. Inline labels follow the `bars` and the quorum `dots`.
+    pub(super) fn labels(
+        &self,
+        layout: &Layout,
+        bars: &[PrefixBarVm],
+        dots: &[QuorumDotsVm],
+    ) -> Vec<LabelVm> {
+        let (geometry, depth) = (layout.geometry, layout.context.depth);
+        match geometry.markers {
+            MarkerLayout::Inline => {
+                let mut labels = self.bar_labels(layout, bars, dots);
+                if depth == Depth::Etcd {
+                    labels.extend(self.bracket_labels(layout));
+                }
+                labels
+            }
+            MarkerLayout::Columns => {
+                let drafts = [
+                    self.storage.draft(""),
+                    self.unstable.draft(""),
+                    self.committed.bare(LabelStyle::Committed),
+                    self.applied.bare(LabelStyle::Applied),
+                ];
+                let widths = marker_columns(depth);
+                let unused = drafts.len() - widths.len();
+                let y = geometry.bands.cells.centre();
+                in_columns(
+                    drafts.into_iter().skip(unused),
+                    geometry.log_width,
+                    widths,
+                    y,
+                    geometry.font,
+                )
+            }
+            MarkerLayout::Line => self.line_labels(layout),
+            MarkerLayout::BarsOnly => Vec::new(),
+        }
+    }
+
+    /// Returns the labels of the committed and the applied prefix.
+    fn prefix_drafts(&self, depth: Depth) -> [Draft; 2] {
+        let names = marker_names(depth);
+        let committed = self
+            .committed
+            .named(names[names.len() - 2], LabelStyle::Committed);
+        let mut applied = self
+            .applied
+            .named(names[names.len() - 1], LabelStyle::Applied);
+        if let Some(applying) = self.applying {
+            applied.texts.insert(
+                0,
+                format!("applied {}, applying {applying}", self.applied.now),
+            );
+            applied.changed |= self.has_applied;
+        }
+        [committed, applied]
+    }
+
+    /// Places a label after each bar, and after anything else that is on the bar's line.
+    fn bar_labels(
+        &self,
+        layout: &Layout,
+        bars: &[PrefixBarVm],
+        dots: &[QuorumDotsVm],
+    ) -> Vec<LabelVm> {
+        let metrics = layout.geometry.bar_metrics();
+        let place = |(row, draft): (usize, Draft)| {
+            let bars = bars
+                .iter()
+                .filter(|bar| usize::from(bar.kind == PrefixKind::Applied) == row);
+            let dots = dots.iter().filter(|dots| dots.rows.len() > row);
+            let ends = bars
+                .map(|bar| bar.x + bar.width + CELL_GAP)
+                .chain(dots.map(|dots| dots.x + layout.columns.column_width / 2));
+            let x = ends.max().unwrap_or(layout.columns.right(0));
+            let line = layout.line(
+                metrics.top + row as i32 * metrics.spacing + metrics.thickness / 2,
+                LABEL_GAP,
+            );
+            let drafts = [draft.at(Align::Start, x)];
+            // Only a label that does not fit even when shortened covers the end of its bar.
+            let after_bar = Line { left: x, ..line }.pack(&drafts);
+            if after_bar.is_empty() {
+                let shortest = drafts[0].texts.last().cloned();
+                return line.pack(&[Draft {
+                    texts: Vec::from_iter(shortest),
+                    ..drafts[0].clone()
+                }]);
+            }
+            after_bar
+        };
+        self.prefix_drafts(layout.context.depth)
+            .into_iter()
+            .enumerate()
+            .flat_map(place)
+            .collect()
+    }
+
+    fn bracket_labels(&self, layout: &Layout) -> Vec<LabelVm> {
+        let above = |entries: Entries, draft: Draft| {
+            if entries.is_empty() {
+                draft.at(
+                    Align::Start,
+                    layout.columns.right(entries.first.saturating_sub(1)),
+                )
+            } else {
+                draft.at(
+                    Align::Centre,
+                    layout.columns.extent(entries.first, entries.last).centre(),
+                )
+            }
+        };
+        let mut unstable = self.unstable.draft("unstable ");
+        let long = if self.unstable.is_empty() {
+            layout.context.text(keys::PICTURE_MARKER_NO_UNSTABLE)
+        } else {
+            format!("unstable, offset {}", self.unstable.first)
+        };
+        unstable.texts.insert(0, long);
+        let mut unstable = above(self.unstable, unstable);
+        // A label that is wider than its bracket starts with it, so that it is not above `Storage`.
+        let Extent { x, width } = layout
+            .columns
+            .extent(self.unstable.first, self.unstable.last);
+        if !self.unstable.is_empty()
+            && unstable.place(0, 0, layout.geometry.font).extent.width > width
+        {
+            unstable = unstable.at(Align::Start, x);
+        }
+        let y = layout.geometry.bands.brackets.bottom() - BRACKET_LABEL_RISE;
+        let storage = above(self.readable_storage(), self.storage.draft("Storage "));
+        layout.line(y, LABEL_GAP).pack(&[storage, unstable])
+    }
+
+    /// Places all four markers on one line that starts under the head.
+    fn line_labels(&self, layout: &Layout) -> Vec<LabelVm> {
+        /// Where each label starts, in characters, so that a changing value does not move the rest.
+        const TAB_STOPS: [i32; 4] = [0, 13, 27, 41];
+        const SHORT_NAMES: [&str; 4] = ["stor.", "unst.", "comm.", "appl."];
+        let geometry = layout.geometry;
+        let left = geometry.line_x() - geometry.head_width;
+        let [committed, applied] = self.prefix_drafts(Depth::Etcd);
+        let mut drafts = [
+            self.storage.draft("Storage "),
+            self.unstable.draft("unstable "),
+            committed,
+            applied,
+        ];
+        let values = [
+            self.storage.last,
+            self.unstable.last,
+            self.committed.now,
+            self.applied.now,
+        ];
+        for (at, draft) in drafts.iter_mut().enumerate() {
+            draft.x = left + TAB_STOPS[at] * geometry.font * 3 / 5;
+            if at != 1 || !self.unstable.is_empty() {
+                draft
+                    .texts
+                    .push(format!("{} {}", SHORT_NAMES[at], last_digits(values[at])));
+            }
+        }
+        let line = layout.line(geometry.bands.numbers.centre(), 0);
+        Line {
+            left,
+            right: geometry.width - EDGE_MARGIN / 2,
+            ..line
+        }
+        .pack(&drafts)
+    }
+}
+
+/// Returns the bars under a log that show its committed and applied prefixes.
+pub(super) fn prefix_bars(layout: &Layout, node: &NodeView) -> Vec<PrefixBarVm> {
+    use PrefixKind::{Applied, Committed, CommittedElsewhere};
+    let (context, columns) = (layout.context, layout.columns);
+    let mut bars = Vec::new();
+    let mut add = |kind, after: Index, index: Index, key| {
+        if index > after {
+            bars.push(PrefixBarVm {
+                kind,
+                x: columns.right(after),
+                width: columns.right(index) - columns.right(after) - CELL_GAP,
+                title: context.fill(key, args![index]),
+            });
+        }
+    };
+    // A running leader has quorum dots in place of this bar.
+    if !node.up || node.role != StateType::Leader {
+        let actual = context.last_unknowingly_committed_index(node);
+        add(
+            CommittedElsewhere,
+            node.log.committed,
+            actual,
+            keys::PICTURE_RAIL_UNKNOWN,
+        );
+    }
+    add(
+        Committed,
+        0,
+        node.log.committed,
+        keys::PICTURE_RAIL_COMMITTED,
+    );
+    add(Applied, 0, node.log.machine, keys::PICTURE_RAIL_APPLIED);
+    bars
+}

@@ -1,0 +1,124 @@
+//! The label of a message: its type and the fields that matter, at several lengths.
+
+use super::lane::display_value;
+use crate::store::prefs::Depth;
+use crate::view_model::labels::{self, range};
+use cluster::view::MessageView;
+use raft_core::MessageType;
+
+/// A label does not quote a longer value.
+const MAX_QUOTED_CHARS: usize = 12;
+
+/// Returns the possible labels of a message, longest first. `is_probe` says whether the leader is
+/// still looking for a matching entry in the receiver's log.
+pub(super) fn texts(depth: Depth, message: &MessageView, is_probe: bool) -> Vec<String> {
+    let name = labels::message(depth, message.kind);
+    let fields = match depth {
+        Depth::Etcd => etcd_fields(message),
+        Depth::Paper => paper_fields(message, is_probe),
+    };
+    let mut texts: Vec<String> = fields
+        .iter()
+        .map(|fields| format!("{name} {fields}"))
+        .collect();
+    texts.push(match (depth, message.kind) {
+        (Depth::Etcd, MessageType::MsgAppResp) if message.reject => {
+            format!("RejectHint {}", message.reject_hint)
+        }
+        // The paper has one name for a request and its response, so the result has to stay.
+        (
+            Depth::Paper,
+            MessageType::MsgAppResp | MessageType::MsgVoteResp | MessageType::MsgPreVoteResp,
+        ) => result(message).to_owned(),
+        _ => name,
+    });
+    texts
+}
+
+fn result(message: &MessageView) -> &'static str {
+    if message.reject { "✗" } else { "✓" }
+}
+
+/// Returns the value of a message's only entry, if it is short enough to quote.
+fn only_value(message: &MessageView) -> Option<String> {
+    message.entries.filter(|(first, last)| first == last)?;
+    let entries = message.text.entries();
+    let [entry] = &entries[..] else { return None };
+    let value = display_value(entry);
+    (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then(|| value.to_owned())
+}
+
+/// Returns the possible lists of fields with etcd's names, longest first.
+fn etcd_fields(message: &MessageView) -> Vec<String> {
+    let MessageView {
+        term,
+        index,
+        log_term,
+        commit,
+        reject_hint,
+        ..
+    } = message;
+    let previous = format!("Index {index} LogTerm {log_term}");
+    match (message.kind, message.entries) {
+        (MessageType::MsgApp, Some(entries)) => {
+            let entries = range(entries);
+            let quoted =
+                only_value(message).map(|value| format!("{previous} Entries [{entries}: {value}]"));
+            let rest = [
+                format!("{previous} Entries [{entries}]"),
+                previous.clone(),
+                format!("[{entries}]"),
+            ];
+            quoted.into_iter().chain(rest).collect()
+        }
+        (MessageType::MsgApp, None) => vec![
+            format!("{previous} Commit {commit}"),
+            format!("Commit {commit}"),
+        ],
+        (MessageType::MsgAppResp, _) if message.reject => vec![
+            format!("Reject Index {index} RejectHint {reject_hint} LogTerm {log_term}"),
+            format!("Reject RejectHint {reject_hint} LogTerm {log_term}"),
+            format!("RejectHint {reject_hint}"),
+        ],
+        (MessageType::MsgAppResp, _) => vec![format!("Index {index}"), index.to_string()],
+        (MessageType::MsgVote | MessageType::MsgPreVote, _) => {
+            vec![format!("Term {term} {previous}"), format!("Term {term}")]
+        }
+        (MessageType::MsgVoteResp | MessageType::MsgPreVoteResp, _) => {
+            vec![
+                format!("Term {term} Reject {}", message.reject),
+                result(message).to_owned(),
+            ]
+        }
+        (MessageType::MsgReadIndexResp, _) => vec![format!("Index {index}")],
+        (MessageType::MsgProp, _) => Vec::from_iter(only_value(message)),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the possible lists of fields with the names of the paper's Figure 2, longest first.
+fn paper_fields(message: &MessageView, is_probe: bool) -> Vec<String> {
+    let MessageView {
+        term,
+        index,
+        log_term,
+        commit,
+        ..
+    } = message;
+    match (message.kind, message.entries) {
+        (MessageType::MsgApp, _) if is_probe => vec![
+            format!("prevLogIndex {index} prevLogTerm {log_term}"),
+            format!("prevLogIndex {index}"),
+        ],
+        (MessageType::MsgApp, Some(entries)) => {
+            vec![only_value(message).unwrap_or_else(|| format!("[{}]", range(entries)))]
+        }
+        (MessageType::MsgApp, None) => vec![format!("leaderCommit {commit}")],
+        (MessageType::MsgAppResp | MessageType::MsgVoteResp | MessageType::MsgPreVoteResp, _) => {
+            vec![result(message).to_owned()]
+        }
+        (MessageType::MsgVote | MessageType::MsgPreVote, _) => vec![format!("term {term}")],
+        (MessageType::MsgProp, _) => Vec::from_iter(only_value(message)),
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,77 @@
+//! The order of the lanes. They are grouped by the sides of a partition, and ordered by id within
+//! each side.
+
+use crate::i18n::{args, keys};
+use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::labels;
+use crate::view_model::network_diagram::partition_sides;
+use cluster::view::NodeView;
+use raft_core::NodeId;
+
+/// The nodes from top to bottom, and the side that each of them is on.
+pub(super) struct Rows<'m> {
+    pub nodes: Vec<&'m NodeView>,
+    /// The number of each row's side.
+    sides: Vec<usize>,
+    /// The largest side, or the first of several. The others are drawn as cut off from it.
+    main_side: usize,
+}
+
+impl<'m> Rows<'m> {
+    pub(super) fn new(context: &'m DiagramContext) -> Self {
+        let groups = partition_sides(context);
+        let main_side = (0..groups.len())
+            .rev()
+            .max_by_key(|side| groups[*side].len())
+            .unwrap_or(0);
+        let mut rows = Rows {
+            nodes: Vec::new(),
+            sides: Vec::new(),
+            main_side,
+        };
+        for (side, group) in groups.iter().enumerate() {
+            rows.nodes
+                .extend(group.iter().map(|at| &context.nodes[*at]));
+            rows.sides.resize(rows.nodes.len(), side);
+        }
+        rows
+    }
+
+    /// Returns the row of a node's lane, counted from the top.
+    pub(super) fn row_of(&self, id: NodeId) -> Option<usize> {
+        self.nodes.iter().position(|node| node.id == id)
+    }
+
+    /// Returns whether `row` is on a different side from the row above it.
+    pub(super) fn starts_side(&self, row: usize) -> bool {
+        row > 0 && self.sides[row - 1] != self.sides[row]
+    }
+
+    /// Returns whether `row` is not on the largest side.
+    pub(super) fn is_cut_off(&self, row: usize) -> bool {
+        self.sides[row] != self.main_side
+    }
+
+    /// Returns the texts that name a side that is cut off, longest first, if `row` is its last row.
+    pub(super) fn partition_texts(
+        &self,
+        context: &DiagramContext,
+        row: usize,
+    ) -> Option<[String; 2]> {
+        let side = self.sides[row];
+        if !self.is_cut_off(row) || self.sides.get(row + 1) == Some(&side) {
+            return None;
+        }
+        let members = self
+            .nodes
+            .iter()
+            .zip(&self.sides)
+            .filter(|(_, other)| **other == side);
+        let ids: Vec<NodeId> = members.map(|(node, _)| node.id).collect();
+        let nodes = labels::nodes(context.locale, &ids);
+        Some([
+            context.fill(keys::PICTURE_LOGS_SIDE, args![nodes]),
+            context.text(keys::PICTURE_LOGS_PARTITIONED),
+        ])
+    }
+}

@@ -1,0 +1,157 @@
+//! The ruler above the lanes: the indexes, and the headings of the columns of numbers.
+
+use super::bands::{MarkerLayout, ProgressLayout};
+use super::columns::Columns;
+use super::geometry::{PROGRESS_COLUMNS, RULER_HEIGHT, marker_columns};
+use super::label::{Align, Draft, LabelStyle, LabelVm, Line};
+use super::lane::fold_label;
+use super::markers::marker_names;
+use super::{Extent, FoldLabelVm, HighlightVm, Layout, RulerVm, TickVm, rejection};
+use crate::action::Hover;
+use crate::i18n::{args, keys};
+use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::style::{hue, text_width};
+use raft_core::Index;
+
+/// The minimum space between two indexes.
+const TICK_SPACING: i32 = 5;
+/// The distance between the two lines of headings.
+const LINE_HEIGHT: i32 = 16;
+
+/// Builds the ruler. If the columns are too narrow for their indexes, only every n-th is labelled.
+pub(super) fn ruler(layout: &Layout) -> RulerVm {
+    let (context, columns) = (layout.context, layout.columns);
+    let highlighted = highlighted_index(context);
+    let label_width = text_width(
+        &columns.last_covered_index().to_string(),
+        layout.geometry.font,
+    ) + TICK_SPACING;
+    let stride = ((label_width + columns.column_width - 1) / columns.column_width).max(1) as Index;
+    // The highlighted index replaces the labels that it would touch.
+    let is_labelled = |index: &Index| match highlighted {
+        Some(highlighted) if highlighted.abs_diff(*index) < stride => highlighted == *index,
+        _ => index.is_multiple_of(stride),
+    };
+    let ticks = columns
+        .expanded()
+        .flat_map(|span| span.first..=span.last)
+        .filter(is_labelled);
+    let ticks = ticks.map(|index| TickVm {
+        x: columns.centre(index),
+        text: index.to_string(),
+        highlighted: highlighted == Some(index),
+    });
+    let folds = columns.folded().map(|span| {
+        let count = span.last - span.first + 1;
+        let text = fold_label(
+            count,
+            span.width - (label_width - columns.column_width).max(0),
+        );
+        FoldLabelVm {
+            x: span.x + span.width / 2,
+            text,
+        }
+    });
+    RulerVm {
+        headings: headings(layout),
+        ticks: ticks.collect(),
+        folds: folds.collect(),
+        highlighted_column: highlighted_column(context, columns),
+        highlights: context
+            .highlights
+            .columns
+            .iter()
+            .filter(|(index, _)| columns.shows(*index))
+            .map(|&(index, kind)| HighlightVm {
+                x: columns.centre(index),
+                kind,
+            })
+            .collect(),
+    }
+}
+
+/// Returns the hovered index, or else the index that a rejection compared in this step.
+fn highlighted_index(context: &DiagramContext) -> Option<Index> {
+    match context.hovered {
+        Some(Hover::Cell { index, .. }) => Some(index),
+        _ => rejection::compared_index(context),
+    }
+}
+
+/// Returns the column that is highlighted in all lanes.
+pub(super) fn highlighted_column(context: &DiagramContext, columns: &Columns) -> Option<Extent> {
+    highlighted_index(context)
+        .filter(|index| columns.shows(*index))
+        .map(|index| Extent {
+            x: columns.left(index),
+            width: columns.column_width,
+        })
+}
+
+/// Returns the headings, relative to the left edge of the pane.
+fn headings(layout: &Layout) -> Vec<LabelVm> {
+    let (context, geometry) = (layout.context, layout.geometry);
+    let (y, font) = (geometry.ruler_height - RULER_HEIGHT / 2, geometry.font);
+    let mut headings = Vec::new();
+    // The columns are sized for their headings, which are not translated.
+    let mut add_columns = |names: &[&str], mut x: i32, widths: &[i32]| {
+        for (name, &width) in names.iter().zip(widths) {
+            let draft = Draft::new(LabelStyle::Caption, [(*name).to_owned()]).at(Align::Centre, x);
+            headings.push(LabelVm {
+                extent: Extent { x, width },
+                ..draft.place(0, y, font)
+            });
+            x += width;
+        }
+    };
+    let progress_x = geometry.name_x + geometry.name_width;
+    if geometry.markers == MarkerLayout::Columns {
+        let left = geometry.head_width + geometry.log_width;
+        add_columns(
+            marker_names(context.depth),
+            left,
+            marker_columns(context.depth),
+        );
+    }
+    if geometry.progress == ProgressLayout::Columns {
+        add_columns(
+            &["Match", "Next", "Inflights"],
+            progress_x,
+            &PROGRESS_COLUMNS,
+        );
+    }
+    let owner = match layout.leader {
+        Some(leader) => {
+            let text = context.fill(keys::PICTURE_PROGRESS_OF, args![leader = leader.id]);
+            Draft::new(LabelStyle::Leader(hue(leader.term)), [text])
+        }
+        None => Draft::new(
+            LabelStyle::Caption,
+            [context.text(keys::PICTURE_PROGRESS_NO_LEADER)],
+        ),
+    };
+    let (draft, left, y) = match geometry.progress {
+        ProgressLayout::Columns => (owner, progress_x, y - LINE_HEIGHT),
+        ProgressLayout::Line | ProgressLayout::StateOnly => {
+            (owner, geometry.disc.x - geometry.disc_rim(), y)
+        }
+        ProgressLayout::Block | ProgressLayout::Hidden => {
+            let index = Draft::new(
+                LabelStyle::Caption,
+                [context.text(keys::PICTURE_LOGS_INDEX)],
+            );
+            (index.at(Align::End, geometry.head_width), 0, y)
+        }
+    };
+    headings.extend(
+        Line {
+            left,
+            right: geometry.head_width,
+            y,
+            font,
+            gap: 0,
+        }
+        .pack(&[draft]),
+    );
+    headings
+}
