@@ -4,6 +4,8 @@ import { BASE, keepKeys, load, poster, trouble } from './load.js';
 const app = document.getElementById('app');
 const query = Object.fromEntries(new URLSearchParams(location.search));
 const chinese = (query.locale ?? navigator.language).startsWith('zh');
+// Mirrors `Options::opens_start_page`, except that an unknown parameter gets the default poster.
+const isStartPage = Object.keys(query).every((name) => ['locale', 'theme'].includes(name));
 const element = (name, properties) => Object.assign(document.createElement(name), properties);
 
 // Only published builds have this element, which names the service worker.
@@ -30,7 +32,7 @@ const line = (text, role) => {
 /** Shows the poster and a progress bar, and returns the function that updates the bar. */
 const showProgress = () => {
   const box = element('div', { className: 'boot' });
-  const picture = hasPicture() ? poster(query) : null;
+  const picture = hasPicture() ? poster(isStartPage ? { scenario: 'stale-tail' } : query) : null;
   if (picture) box.append(element('img', { src: picture, alt: '', onerror: (event) => event.target.remove() }));
   const progress = element('progress', { max: 1 });
   const message = chinese ? '正在载入 Raftglass……' : 'Raftglass is loading…';

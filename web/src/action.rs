@@ -135,6 +135,21 @@ pub(crate) enum Command {
     Set { name: &'static str, text: String },
     /// Applies a keyboard shortcut to the selected node or message.
     OnSelected(Shortcut),
+    /// Makes a follower's log diverge, and plays the rejection and the backoff.
+    CauseRejection,
+    /// Returns to the opening of the start page's run and plays one of its actions.
+    Start(StartAction),
+}
+
+/// An action of the start page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StartAction {
+    /// Plays until the pending proposal is applied.
+    FollowProposal,
+    /// Heals the partition, and plays until the follower's stale tail is replaced.
+    Reconnect,
+    /// Crashes the leader, and plays until another one is elected.
+    CrashLeader,
 }
 
 /// Actions that choose which run or branch is shown.
@@ -150,7 +165,7 @@ pub(crate) enum Run {
     SeedText(String),
     /// Restarts the scenario with this probe strategy.
     SetProbe(ProbeStrategy),
-    /// Restarts the default scenario with default settings. This can be undone.
+    /// Returns to the start page, or in an embed to the default scenario. This can be undone.
     Reset,
     /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
@@ -182,7 +197,7 @@ pub(crate) enum Run {
     OpenSource(String),
     /// Nothing could be fetched from this URL.
     SourceMissing(String),
-    /// Measures how each probe strategy repairs the logs that the run opens with.
+    /// Opens the comparison panel and replays the latest backoff under each probe strategy.
     CompareStrategies,
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
     CompareBranch(Option<usize>),

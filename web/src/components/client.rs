@@ -1,9 +1,9 @@
 //! The proposal field.
 
-use super::button::Button;
+use super::button::{Button, on_click};
 use super::focus::focus_page;
 use super::handlers::input_value;
-use crate::action::{Action, Client};
+use crate::action::{Action, Client, Command};
 use crate::i18n::keys;
 use crate::view_model::client::{ClientVm, OutcomeVm};
 use yew::prelude::*;
@@ -36,6 +36,10 @@ pub(crate) fn client(props: &Props) -> Html {
                 { self::outcome(outcome) }
             }
             <form class="client" aria-label={props.text(keys::CLIENT_LABEL)} {onsubmit}>
+            if vm.can_cause_rejection {
+                <button type="button" class="button" data-name="cause-rejection" title={props.text(keys::REJECTION_CAUSE_HELP)}
+                    onclick={on_click(dispatch, Command::CauseRejection)}>{ props.text(keys::REJECTION_CAUSE) }</button>
+            }
             <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
                 aria-label={props.text(keys::CLIENT_VALUE)} title={props.text(keys::CLIENT_HINT)} placeholder={vm.suggestion.clone()}
                 value={vm.draft.clone()} {oninput} {onkeydown} />

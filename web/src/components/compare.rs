@@ -1,10 +1,11 @@
 //! The comparison panel.
-use super::button::{Button, on_click};
+mod strategies;
+
+use super::button::on_click;
 use super::picker::{Picker, picker};
-use crate::action::Run;
-use crate::i18n::{Key, Locale, args, keys};
+use crate::i18n::{args, keys};
 use crate::view_model::compare::mini_log::{MAX_COLUMNS, MiniCellVm, MiniLogVm};
-use crate::view_model::compare::{BranchVm, CompareVm, StrategyResultVm};
+use crate::view_model::compare::{BranchVm, CompareVm};
 use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
@@ -15,12 +16,7 @@ pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>
-            <h3>{ props.text(keys::COMPARE_STRATEGIES) }</h3>
-            <p class="note">{ props.text(keys::COMPARE_STRATEGIES_HELP) }</p>
-            <div class="deeds">{ Button::new("compare-strategies", props.text(keys::COMPARE_RUN), "", Run::CompareStrategies).render(&props.dispatch) }</div>
-            if !vm.repairs.is_empty() {
-                { strategy_table(vm, props.locale) }
-            }
+            { strategies::section(&vm.strategies, props) }
             <h3>{ props.text(keys::COMPARE_BRANCHES) }</h3>
             if vm.branches.len() < 2 {
                 <p class="note">{ props.text(keys::COMPARE_NO_BRANCHES) }</p>
@@ -33,35 +29,6 @@ pub(crate) fn panel(props: &Props) -> Html {
         </>
     };
     props.panel("compare", "compare-dialog", keys::COMPARE_TITLE, body)
-}
-
-/// Renders a table of the rejections, appends and time that each probe strategy needs.
-fn strategy_table(vm: &CompareVm, locale: Locale) -> Html {
-    let text = |key: Key| locale.get(key).into_owned();
-    let row = |repair: &StrategyResultVm| {
-        html! {
-            <tr key={repair.name.clone()}>
-                <th scope="row">{ repair.name.clone() }</th>
-                <td class="bar-cell">
-                    <svg viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="repair-bar" width={repair.bar_percent.max(1).to_string()} height="8" /></svg>
-                    { repair.rejections }
-                </td>
-                <td>{ repair.appends }</td>
-                <td>{ repair.time.clone() }</td>
-            </tr>
-        }
-    };
-    html! {
-        <table class="repairs" data-name="repairs">
-            <thead><tr>
-                <th scope="col">{ text(keys::TOOLBAR_PROBE) }</th>
-                <th scope="col">{ text(keys::COMPARE_REJECTIONS) }</th>
-                <th scope="col">{ "MsgApp" }</th>
-                <th scope="col">{ text(keys::COMPARE_TIME) }</th>
-            </tr></thead>
-            <tbody>{ for vm.repairs.iter().map(row) }</tbody>
-        </table>
-    }
 }
 
 /// Renders the current run and a branch side by side.

@@ -1,40 +1,73 @@
-//! The start page.
+//! The start page, and the actions that stay below the narration afterwards.
 
-use super::button::on_click;
+use super::button::{Button, on_click};
 use super::props::Props;
-use crate::action::{Action, Client, Run, Study};
+use crate::action::Run;
 use crate::i18n::keys;
-use crate::view_model::start::StartVm;
+use crate::view_model::start::{NextActionsVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
 
-/// Renders the welcome page, which introduces Raftglass and offers a few ways to start.
+/// Renders the start page, which introduces Raftglass and offers a few ways to start.
 pub(crate) fn page(props: &Props<StartVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let start_button = |name: &'static str,
-                        title: String,
-                        details: String,
-                        shortcut: &'static str,
-                        action: Action| {
-        let class = classes!("way", (!shortcut.is_empty()).then_some("go"));
+    let action = |(at, vm): (usize, &StartActionVm)| {
         html! {
-            <button type="button" {class} data-name={name} onclick={on_click(dispatch, action)}>
-                <span><b>{ title }</b>{ details }</span>
-                if shortcut.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ shortcut }</kbd> }
+            <button type="button" class={classes!("way", (at == 0).then_some("go"))} data-name={vm.name} onclick={on_click(dispatch, vm.action.clone())}>
+                <span><b>{ vm.title.clone() }</b>{ vm.details.clone() }</span>
+                if vm.shortcut.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ vm.shortcut }</kbd> }
             </button>
+        }
+    };
+    let link = |vm: &StartLinkVm| {
+        html! {
+            <li>
+                if let Some(question) = &vm.question { <span>{ question.clone() }</span> }
+                <button type="button" data-name={vm.name} onclick={on_click(dispatch, vm.action.clone())}>{ vm.label.clone() }</button>
+                if let Some(details) = &vm.details { <span>{ details.clone() }</span> }
+            </li>
         }
     };
     html! {
         <section class="welcome" data-name="welcome" aria-label={vm.title.clone()}>
             <h2 class="big-title">{ vm.title.clone() }</h2>
-            <p>{ props.text(keys::WELCOME_TEXT) }</p>
-            { start_button("begin-propose", vm.propose.clone(), props.text(keys::WELCOME_PROPOSE_MORE), "P", Client::ProposeDraft.into()) }
-            { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::OpenPath { path: vm.lesson.path.to_owned(), step: None }.into()) }
-            if let Some(run) = &vm.run {
-                { start_button("begin-run", props.text(keys::WELCOME_RUN), run.title.clone(), "", Run::Reopen(run.name.clone()).into()) }
-            }
-            <a class="way" data-name="begin-logs" href="logs.html">
-                <span><b>{ props.text(keys::WELCOME_LOGS) }</b>{ props.text(keys::WELCOME_LOGS_MORE) }</span><i aria-hidden="true">{ "›" }</i>
-            </a>
+            <p>{ vm.text.clone() }</p>
+            { for vm.actions.iter().enumerate().map(action) }
+            <ul class="start-links">
+                { for vm.links.iter().map(link) }
+                <li><span>{ props.text(keys::START_ASK_LOGS) }</span><a data-name="begin-logs" href="logs.html">{ props.text(keys::START_LOGS) }</a></li>
+            </ul>
         </section>
+    }
+}
+
+/// Renders the result of a start action.
+pub(crate) fn outcome(text: String) -> Html {
+    html! { <p class="start-outcome" data-name="start-outcome">{ text }</p> }
+}
+
+/// Renders the start actions as one row, and the offer to compare.
+pub(crate) fn next_actions(props: &Props<NextActionsVm>) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    let compare = Button::new(
+        "compare-rejection",
+        props.text(keys::COMPARE_OFFER),
+        "›",
+        Run::CompareStrategies,
+    );
+    let action = |vm: &StartActionVm| {
+        html! {
+            <button type="button" class="button" data-name={vm.name} title={vm.details.clone()} onclick={on_click(dispatch, vm.action.clone())}>{ vm.title.clone() }</button>
+        }
+    };
+    html! {
+        <div class="next-actions">
+            if !vm.start_actions.is_empty() {
+                <div class="next-actions__start" role="group" aria-label={props.text(keys::START_AGAIN)}>
+                    <span aria-hidden="true">{ props.text(keys::START_AGAIN) }</span>
+                    { for vm.start_actions.iter().map(action) }
+                </div>
+            }
+            if vm.offers_comparison { { compare.render(dispatch) } }
+        </div>
     }
 }

@@ -7,8 +7,9 @@ const KEY: &str = "raftglass.prefs.1";
 /// The stored word that turns large text on.
 const LARGE_TEXT: &str = "big";
 
-/// Loads the preferences from the last visit. If no language is stored, uses the browser's.
-pub(crate) fn load() -> Prefs {
+/// Loads the preferences from the last visit. If no language is stored, uses the browser's. If no
+/// view is stored, uses `default_depth`.
+pub(crate) fn load(default_depth: Depth) -> Prefs {
     let stored = storage()
         .and_then(|storage| storage.get_item(KEY).ok().flatten())
         .unwrap_or_default();
@@ -19,8 +20,7 @@ pub(crate) fn load() -> Prefs {
         locale: Locale::from_tag(next())
             .or_else(|| Locale::from_tag(&window()?.navigator().language()?))
             .unwrap_or_default(),
-        // A first visit starts in the Paper view.
-        depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
+        depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(default_depth),
         stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
         large_text: next() == LARGE_TEXT,
         tab: prefs::find_by_name(&Tab::ALL, Tab::as_str, next()).unwrap_or_default(),

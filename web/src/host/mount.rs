@@ -129,13 +129,18 @@ pub fn learn(name: &str, text: &str) -> bool {
 }
 
 /// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
-/// page controls its appearance.
+/// page controls its appearance. Only the start page defaults to the etcd view.
 fn initial_prefs(options: &Options) -> Prefs {
+    let depth = if options.opens_start_page {
+        Depth::Etcd
+    } else {
+        Depth::Paper
+    };
     if options.is_standalone {
-        effects::prefs::load()
+        effects::prefs::load(depth)
     } else {
         Prefs {
-            depth: Depth::Paper,
+            depth,
             ..Prefs::default()
         }
     }

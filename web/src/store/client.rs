@@ -119,7 +119,9 @@ impl Store {
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
             values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
-        let last = numbers.max().unwrap_or(0).max(self.run.proposal_count);
+        // The start scenario has already proposed `x=1`.
+        let proposed = self.run.proposal_count + u64::from(self.is_start_run());
+        let last = numbers.max().unwrap_or(0).max(proposed);
         format!("x={}", last + 1)
     }
 

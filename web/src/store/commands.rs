@@ -1,5 +1,9 @@
 //! Applies commands such as crash, isolate and restart to the cluster, and turns rejected inputs
 //! into notices.
+mod rehearsal;
+mod rejection;
+mod start;
+
 use super::Store;
 use super::history::Cursor;
 use super::notice::{self, NoticeText};
@@ -18,6 +22,8 @@ impl Store {
             Command::ChangeMembership(text) => self.change_membership(&text),
             Command::Set { name, text } => self.set_from_text(name, &text),
             Command::OnSelected(shortcut) => self.apply_shortcut(shortcut),
+            Command::CauseRejection => self.cause_rejection(),
+            Command::Start(action) => self.play_start_action(action),
         }
     }
 
@@ -200,6 +206,8 @@ impl Store {
     /// `branches` are the cursor and the number of branches before the inputs.
     pub(crate) fn after_input(&mut self, before: Cursor, branches: usize) {
         (self.run.has_user_moved, self.run.has_user_input) = (true, true);
+        self.run.start_action = None;
+        self.cancel_guided_playback();
         self.record_undo(before);
         self.run.update_notes_validity();
         self.view.notices.expire();

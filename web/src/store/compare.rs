@@ -1,32 +1,25 @@
 //! Compares the three probe strategies on the same logs, and the current run with another branch.
+pub(crate) mod strategies;
+
 use super::Store;
-use super::selection::current_leader;
-use super::setup::Setup;
-use cluster::event::{Event, LogEvent, NetworkEvent};
-use raft_core::ProbeStrategy;
-use timeline::Timeline;
-use timeline::lab::Lab;
+use crate::action::Panel;
+use crate::i18n::Sentence;
+use strategies::{BackoffComparison, Search};
+use timeline::{EventKinds, Timeline};
 
-/// Maximum number of inputs that a strategy gets to repair all logs.
-const MAX_REPAIR_INPUTS: usize = 20_000;
-
-/// The cost of repairing the logs with one probe strategy.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct RepairStats {
-    pub probe: ProbeStrategy,
-    /// The number of rejections that leaders handled, excluding stale ones.
-    pub rejections: u64,
-    /// The number of `MsgApp` messages sent.
-    pub appends: u64,
-    /// Virtual time until all running followers had the leader's log, or `None` if they never did.
-    pub ms: Option<u64>,
-}
+/// For how many events after a rejection the narration still offers the comparison. That is enough
+/// for the follower to catch up.
+const OFFER_EVENTS: usize = 40;
+/// Maximum number of steps that are searched for that rejection, which happens on every redraw.
+const OFFER_STEPS: usize = 200;
 
 /// The results of comparisons. They are discarded when the run or the branch changes.
 #[derive(Clone, Default)]
 pub(crate) struct Comparison {
-    /// One result per strategy. Empty until the user asks for the comparison.
-    pub repairs: Vec<RepairStats>,
+    /// The backoff under each strategy, if the last comparison found one.
+    pub backoff: Option<BackoffComparison>,
+    /// How many times the strategies have been compared.
+    pub replay_count: u32,
     /// The branch that is shown next to the current run.
     pub branch: Option<ComparedBranch>,
 }
@@ -41,14 +34,65 @@ pub(crate) struct ComparedBranch {
 }
 
 impl Store {
-    /// Measures how each probe strategy repairs the logs, each in a separate run from the current
-    /// setup, and stores the results. The current run does not move.
+    /// Pauses and shows the current or latest backoff under each probe strategy.
     pub(super) fn compare_strategies(&mut self) -> bool {
-        self.run.comparison.repairs = ProbeStrategy::ALL
-            .into_iter()
-            .filter_map(|probe| measure_repair(&self.run.setup, probe))
-            .collect();
+        self.pause();
+        self.view.show_panel(Panel::Compare);
+        self.refresh_comparison();
         true
+    }
+
+    /// Replays the backoff under each probe strategy if the comparison panel is open. The current
+    /// run does not move.
+    pub(super) fn refresh_comparison(&mut self) {
+        if self.view.panel != Some(Panel::Compare) || !self.lab().is_interactive() {
+            return;
+        }
+        let selected = self
+            .selection
+            .node
+            .filter(|node| self.selection.is_user_selected && self.leader() != Some(*node));
+        let searches = if self.is_probe_in_flight() {
+            [
+                Search::Upcoming,
+                Search::Latest(selected),
+                Search::Latest(None),
+            ]
+        } else {
+            [
+                Search::Latest(selected),
+                Search::Latest(None),
+                Search::Upcoming,
+            ]
+        };
+        let compare = |search| strategies::compare(&self.run.timeline, search);
+        self.run.comparison.backoff = searches.into_iter().find_map(compare);
+        self.run.comparison.replay_count += 1;
+    }
+
+    /// Returns whether a rejection is in progress or has just happened, so that the narration
+    /// offers the comparison.
+    pub(crate) fn offers_comparison(&self) -> bool {
+        let (timeline, position) = (&self.run.timeline, self.position());
+        let ordinal = timeline.summary_at(position).ordinal;
+        let recent = timeline
+            .summaries()
+            .range(0..position + 1)
+            .rev()
+            .take(OFFER_STEPS);
+        let mut recent = recent.take_while(|step| ordinal - step.ordinal <= OFFER_EVENTS);
+        self.lab().is_interactive()
+            && (recent.any(|step| step.kinds.contains(EventKinds::REJECT))
+                || self.is_probe_in_flight())
+    }
+
+    /// Returns whether the current step sent a `MsgApp` that is about to be rejected.
+    fn is_probe_in_flight(&self) -> bool {
+        // Describing a step is too slow to do for every one.
+        let kinds = self.run.timeline.summary_at(self.position()).kinds;
+        kinds.contains(EventKinds::SENT)
+            && !kinds.contains(EventKinds::QUIET)
+            && self.describe_step().headline == Sentence::ProbeSent
     }
 
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
@@ -71,74 +115,54 @@ impl Store {
     }
 }
 
-/// Runs `setup` with one probe strategy until the logs match, for at most [`MAX_REPAIR_INPUTS`]
-/// inputs. Returns `None` if the run cannot be started.
-fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<RepairStats> {
-    let mut setup = Setup {
-        probe,
-        ..setup.clone()
-    };
-    let mut timeline = setup.start().ok()?;
-    let start_ms = timeline.lab().now_ms();
-    let mut repair = RepairStats {
-        probe,
-        rejections: 0,
-        appends: 0,
-        ms: None,
-    };
-    for _ in 0..MAX_REPAIR_INPUTS {
-        if logs_match(timeline.lab()) {
-            repair.ms = Some(timeline.lab().now_ms() - start_ms);
-            break;
-        }
-        if !timeline.step() {
-            break;
-        }
-        for event in timeline.events() {
-            match event {
-                Event::Log(LogEvent::RejectHandled { stale: false, .. }) => repair.rejections += 1,
-                Event::Network(NetworkEvent::Sent { message })
-                    if message.kind == raft_core::MessageType::MsgApp =>
-                {
-                    repair.appends += 1;
-                }
-                _ => {}
-            }
-        }
-    }
-    Some(repair)
-}
-
-/// Returns whether there is a leader and its Match for every running node equals its own last
-/// index.
-fn logs_match(lab: &Lab) -> bool {
-    let nodes = lab.nodes();
-    let Some(leader) = current_leader(&nodes) else {
-        return false;
-    };
-    let is_up = |id: u64| nodes.iter().any(|node| node.id == id && node.up);
-    leader
-        .progress
-        .iter()
-        .filter(|row| is_up(row.follower))
-        .all(|row| row.matched == leader.log.last)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Client, Run, Time};
+    use crate::action::{Client, Command, Run, Select, Time, View};
     use cluster::input::{Input, NodeInput};
+
+    /// Compares the strategies and returns the number of rejections under each.
+    fn rejections(store: &mut Store) -> Vec<usize> {
+        store.reduce(Run::CompareStrategies);
+        let backoff = store.run.comparison.backoff.iter();
+        let replays = backoff.flat_map(|backoff| &backoff.replays);
+        replays.map(|replay| replay.rejections.len()).collect()
+    }
 
     #[test]
     fn better_reject_hints_repair_figure_7_with_fewer_rejections() {
         let mut store = Store::with_scenario("figure-7");
-        store.reduce(Run::CompareStrategies);
-        let repairs = store.run.comparison.repairs;
-        assert_eq!(repairs.len(), 3);
-        let is_falling = repairs.is_sorted_by(|a, b| a.rejections > b.rejections);
-        assert!(is_falling, "{repairs:?}");
-        assert!(repairs.iter().all(|repair| repair.ms.is_some()));
+        assert_eq!(rejections(&mut store).len(), 3, "the opening looks ahead");
+        store.repeat(300, Time::Step);
+        store.reduce(Select::Node(Some(6)));
+        assert_eq!(rejections(&mut store), [5, 3, 1]);
+    }
+
+    #[test]
+    fn every_moment_of_a_backoff_in_free_play_gives_the_same_comparison() {
+        for probe in ["decrement", "term-hint"] {
+            let mut store = Store::with_options(&[("probe", probe)]);
+            store.reduce(Command::CauseRejection);
+            let start = store.position();
+            store.watch_playback();
+            for position in start..=store.position() {
+                store.reduce(Time::Seek(position));
+                let lab = store.lab().clone();
+                assert_eq!(rejections(&mut store), [4, 3, 1], "{probe} at {position}");
+                assert!(*store.lab() == lab);
+            }
+        }
+    }
+
+    #[test]
+    fn opening_the_panel_compares_and_an_undo_updates_it() {
+        let mut store = Store::fresh();
+        store.reduce(Command::CauseRejection);
+        store.watch_playback();
+        store.reduce(View::Open(Panel::Compare));
+        assert!(store.run.comparison.backoff.is_some());
+        store.reduce(Run::Undo);
+        assert_eq!(store.run.comparison.backoff, None);
     }
 
     #[test]

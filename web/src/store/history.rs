@@ -234,7 +234,9 @@ impl Store {
         self.run.recent = Default::default();
         self.run.progress_changes = Default::default();
         self.run.comparison = Default::default();
+        self.run.start_action = None;
         self.show_position();
+        self.refresh_comparison();
     }
 
     /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
@@ -250,6 +252,7 @@ impl Store {
         };
         self.select_leader();
         self.show_position();
+        self.refresh_comparison();
         before
     }
 }

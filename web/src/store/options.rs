@@ -18,6 +18,8 @@ const NAMES: [&str; 19] = [
     "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
     "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
 ];
+/// The documented options with which the page still opens on the start page.
+const START_PAGE_OPTIONS: [&str; 2] = ["locale", "theme"];
 /// The options that select the run. Changing any of them starts a new run.
 pub(crate) const RUN_OPTIONS: [&str; 10] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
@@ -62,6 +64,9 @@ pub(crate) struct Options {
     /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
     /// previous run.
     pub selects_run: bool,
+    /// Whether the app is the whole page and no documented option other than
+    /// [`START_PAGE_OPTIONS`] is set. Released URLs with other options keep the default scenario.
+    pub opens_start_page: bool,
     /// One notice for each invalid option.
     pub notices: Vec<NoticeText>,
 }
@@ -89,6 +94,7 @@ impl Default for Options {
             app_url: String::new(),
             base_url: String::new(),
             selects_run: false,
+            opens_start_page: false,
             notices: Vec::new(),
         }
     }
@@ -99,12 +105,16 @@ impl Options {
     /// reported in [`Options::notices`]. Other unknown names are ignored silently.
     pub(crate) fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut options = Options::default();
+        let mut has_other_option = false;
         for (name, value) in entries {
+            has_other_option |= NAMES.contains(&&*name) && !START_PAGE_OPTIONS.contains(&&*name);
             options.selects_run |= RUN_OPTIONS.contains(&name.as_str());
             if let Err(notice) = options.set(&name, value.trim()) {
                 options.notices.push(notice);
             }
         }
+        options.opens_start_page =
+            options.is_standalone && !options.embed.is_embedded && !has_other_option;
         options
     }
 

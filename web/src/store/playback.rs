@@ -1,4 +1,5 @@
 //! Playback and its speed. Real time enters only through the `Elapsed` action.
+mod guided;
 mod steps;
 mod tour;
 
@@ -7,6 +8,7 @@ use super::prefs::Motion;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
+use guided::Itinerary;
 use story::NotableHeadline;
 use timeline::{Direction, EventFilter, Stop};
 
@@ -107,6 +109,8 @@ pub(crate) struct Playback {
     pub event_filter: Option<EventFilter>,
     /// Set while a step or card change is being animated.
     target: Option<PlayTarget>,
+    /// The remaining stops if playback is guided. They survive toggling play, but not a step.
+    itinerary: Itinerary,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     /// The last headline that playback held.
@@ -166,7 +170,9 @@ impl Store {
     /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
     pub(crate) fn playback_rate(&self) -> Option<f64> {
         let target = self.playback.target.map(|target| target.factor);
-        let rate = target.unwrap_or(self.playback.speed.factor());
+        let guided = self.playback.itinerary.rate(self.playback.speed);
+        let guided = guided.filter(|_| !self.playback.is_holding());
+        let rate = target.or(guided).unwrap_or(self.playback.speed.factor());
         self.playback.playing.then_some(rate)
     }
 
@@ -200,9 +206,12 @@ impl Store {
                     self.playback.hold_remaining_ms -= ms;
                     false
                 }
-                None => {
-                    self.play_for(ms * self.playback.speed.factor().max(self.fast_forward_factor()))
-                }
+                None => match self.playback.itinerary.rate(self.playback.speed) {
+                    Some(rate) => self.play_to_guided_stop(ms * rate),
+                    None => self.play_for(
+                        ms * self.playback.speed.factor().max(self.fast_forward_factor()),
+                    ),
+                },
             }
         } else {
             false
@@ -371,8 +380,11 @@ impl Store {
         true
     }
 
-    /// Stops playback and cancels the animation of a step or card change.
+    /// Stops playback, and cancels guided playback and the animation of a step or card change.
     pub(crate) fn pause(&mut self) {
+        if !std::mem::take(&mut self.playback.itinerary).is_empty() {
+            self.playback.hold_remaining_ms = 0.0;
+        }
         self.playback.playing = false;
         self.playback.target = None;
     }

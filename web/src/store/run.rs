@@ -5,7 +5,8 @@ use super::history::UndoStack;
 use super::options::Options;
 use super::progress_changes::ProgressChanges;
 use super::recent::RecentSteps;
-use super::setup::{DEFAULT_SCENARIO, Setup, Source, is_built_in_scenario};
+use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_scenario};
+use crate::action::StartAction;
 use script::library::DEFAULT_NODES;
 use timeline::Timeline;
 
@@ -24,6 +25,9 @@ pub(crate) struct RunState {
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub tour_stops: Vec<usize>,
+    /// The start page's action that was played last, and the position at which it ends. Cleared by
+    /// any other input.
+    pub start_action: Option<(StartAction, usize)>,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
     /// Whether the user has stepped, played or applied a command in this run.
@@ -57,6 +61,7 @@ impl RunState {
             comparison: Comparison::default(),
             tour_stops: Vec::new(),
             path_span: None,
+            start_action: None,
             proposal_count: 0,
             has_user_moved: false,
             is_user_script: false,
@@ -72,13 +77,14 @@ impl RunState {
         self.setup.notes_valid_until = inputs.common_prefix(self.timeline.inputs());
     }
 
-    /// Starts the scenario that the options name. Falls back to the default scenario if that one is
-    /// unknown or fails.
+    /// Starts the scenario that the options name or imply. Falls back to the default scenario if
+    /// that one is unknown or fails.
     pub(crate) fn open(options: &Options) -> Self {
         let id = options
             .scenario
             .as_deref()
             .filter(|id| is_built_in_scenario(id));
+        let id = id.or(options.opens_start_page.then_some(START_SCENARIO));
         let source = Source::BuiltIn(id.unwrap_or(DEFAULT_SCENARIO).to_owned());
         let mut setup = Setup::new(source, options.nodes, options.seed, options.probe);
         let timeline = setup.start().unwrap_or_else(|_| {

@@ -14,14 +14,16 @@ use crate::tenths::Tenths;
 use course::challenge;
 use course::link::Link;
 use raft_core::ProbeStrategy;
-use script::library::{DEFAULT_NODES, DEFAULT_SEED, FIRST_LIGHT};
+use script::library::{DEFAULT_NODES, DEFAULT_SEED, FIRST_LIGHT, STALE_TAIL};
 use script::{self, Caption, OpenOptions, ScriptError};
 use std::rc::Rc;
 use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
-/// The ID of the scenario that the app opens with.
+/// The ID of the scenario that embeds open with, and that the option `nodes` applies to.
 pub(crate) const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
+/// The ID of the scenario that the page opens with if its URL has no parameters.
+pub(crate) const START_SCENARIO: &str = STALE_TAIL;
 /// The cluster sizes that the user can choose.
 pub(crate) const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
 /// Maximum size of a script.
@@ -199,7 +201,6 @@ pub(crate) fn is_built_in_scenario(id: &str) -> bool {
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) -> bool {
-        let opening = || Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
         match run {
             Run::LoadScenario(id) if is_built_in_scenario(&id) => {
                 self.view.panel = None;
@@ -211,15 +212,13 @@ impl Store {
                 vec![("id", id)],
             ),
             Run::SetNodes(nodes) => self.restart(&|setup| {
-                setup.source = opening();
+                setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
                 setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
             }),
             Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
             Run::SeedText(text) => self.set_seed_from_text(text.trim()),
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
-            Run::Reset => self.restart(&|setup| {
-                *setup = Setup::new(opening(), DEFAULT_NODES, DEFAULT_SEED, Default::default());
-            }),
+            Run::Reset => self.reset(),
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),
             Run::Fork => self.fork(),
@@ -244,6 +243,21 @@ impl Store {
             Run::CompareStrategies => self.compare_strategies(),
             Run::CompareBranch(branch) => self.compare_branch(branch),
         }
+    }
+
+    /// Starts a run with default settings: that of the start page if the app is the whole page, and
+    /// otherwise the default scenario.
+    fn reset(&mut self) -> bool {
+        let is_page = self.view.is_standalone && !self.view.embed.is_embedded;
+        let id = if is_page {
+            START_SCENARIO
+        } else {
+            DEFAULT_SCENARIO
+        };
+        self.restart(&|setup| {
+            let source = Source::BuiltIn(id.to_owned());
+            *setup = Setup::new(source, DEFAULT_NODES, DEFAULT_SEED, Default::default());
+        })
     }
 
     /// Closes the open panel, ends the pending fetch, and shows the notice that explains why a

@@ -177,6 +177,7 @@ impl Store {
                 if panel == Panel::Network {
                     self.preselect_sides();
                 }
+                self.refresh_comparison();
                 if panel == Panel::Library {
                     self.save_run();
                     self.queue_effect(Effect::ListRuns);

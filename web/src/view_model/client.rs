@@ -21,6 +21,8 @@ pub(crate) struct ClientVm {
     pub last_write_outcome: Option<OutcomeVm>,
     /// Whether the user can propose. False for an etcd test script, a trace or a read-only embed.
     pub accepts_input: bool,
+    /// Whether to show the button *Cause a rejection*.
+    pub can_cause_rejection: bool,
 }
 
 /// The outcome of a write.
@@ -82,6 +84,7 @@ pub(crate) fn client(store: &Store) -> ClientVm {
         button,
         last_write_outcome: last_write_outcome(store),
         accepts_input: store.accepts_input(),
+        can_cause_rejection: store.can_cause_rejection(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The comparison panel. It compares probe strategies on the same logs, and the current run with a
 //! branch at the same position.
 pub(crate) mod mini_log;
+pub(crate) mod strategies;
 
 use super::labels::{self, Choice, time};
 use crate::action::{Action, Run, Time};
@@ -10,6 +11,7 @@ use crate::view_model::menu::branch_name;
 use ::story::narration;
 use cluster::view::NodeView;
 use mini_log::{IndexWindow, MiniLogVm};
+use strategies::StrategiesVm;
 use timeline::Timeline;
 use timeline::diff;
 
@@ -20,8 +22,7 @@ pub(crate) struct CompareVm {
     pub branches: Vec<Choice>,
     /// The comparison with the selected branch.
     pub branch: Option<BranchVm>,
-    /// The cost of repairing the logs with each probe strategy. Empty until the user asks for it.
-    pub repairs: Vec<StrategyResultVm>,
+    pub strategies: StrategiesVm,
 }
 
 /// The current run and a branch at the same position.
@@ -52,17 +53,6 @@ pub(crate) struct NodeComparisonVm {
     pub logs: [MiniLogVm; 2],
 }
 
-/// The cost of repairing the followers' logs with one probe strategy.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct StrategyResultVm {
-    pub name: String,
-    pub rejections: u64,
-    pub appends: u64,
-    pub time: String,
-    /// The length of the bar, as a percentage of the longest bar.
-    pub bar_percent: u64,
-}
-
 /// Builds the comparison panel.
 pub(crate) fn compare(store: &Store) -> CompareVm {
     let comparison = &store.run.comparison;
@@ -79,21 +69,10 @@ pub(crate) fn compare(store: &Store) -> CompareVm {
         selected: selected_branch == Some(number),
         action: Action::Run(Run::CompareBranch(Some(number))),
     });
-    let repairs = comparison.repairs.iter();
-    let max_rejections = repairs.clone().map(|repair| repair.rejections).max();
-    let repairs = repairs.map(|repair| StrategyResultVm {
-        name: store.text(::story::probe_strategy_key(repair.probe)),
-        rejections: repair.rejections,
-        appends: repair.appends,
-        time: repair
-            .ms
-            .map_or_else(|| store.text(keys::COMPARE_NEVER), time),
-        bar_percent: repair.rejections * 100 / max_rejections.unwrap_or(1).max(1),
-    });
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
         branch: compared.map(|branch| compare_with_branch(store, &branch.timeline)),
-        repairs: repairs.collect(),
+        strategies: strategies::strategies(store),
     }
 }
 

@@ -1,82 +1,237 @@
-//! The start page, which replaces the narration until the user does something.
+//! The start page, which replaces the narration until the user does something, and the actions that
+//! stay below the narration afterwards.
 
 use super::library;
-use crate::i18n::{args, keys};
+use crate::action::{Action, Client, Command, Panel, Run, StartAction, Study, View};
+use crate::i18n::{Key, args, keys};
+use crate::store::prefs::Depth;
 use crate::store::{Store, catalogue};
 use ::script::library::DEFAULT_NODES;
 
-/// The content of the welcome page.
+/// The content of the start page.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StartVm {
     pub title: String,
-    /// The label of the first button, such as `Propose x=1`.
-    pub propose: String,
-    /// The lesson to start or continue.
-    pub lesson: LessonOfferVm,
-    /// The most recently saved run.
-    pub run: Option<library::RunVm>,
+    pub text: String,
+    /// The large buttons. The first one is the primary button.
+    pub actions: Vec<StartActionVm>,
+    /// The links within the app. The link to the logs page follows them.
+    pub links: Vec<StartLinkVm>,
 }
 
-/// The button on the welcome page that starts or continues a lesson.
+/// A button that starts something.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct LessonOfferVm {
-    /// The name of the learning path to follow.
-    pub path: &'static str,
-    pub label: String,
-    /// The duration of the lesson, or the learner's progress in it.
+pub(crate) struct StartActionVm {
+    /// The `data-name` attribute.
+    pub name: &'static str,
+    pub title: String,
+    /// What the user will see.
     pub details: String,
+    /// The keyboard shortcut, or empty.
+    pub shortcut: &'static str,
+    pub action: Action,
 }
 
-/// Builds the welcome page. Returns `None` once the user has done anything, and in an embed or any
-/// run other than the default one.
+/// A line with a link to another part of the app.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct StartLinkVm {
+    /// The `data-name` attribute.
+    pub name: &'static str,
+    /// The question before the link, which says who it is for.
+    pub question: Option<String>,
+    pub label: String,
+    /// A remark after the link, such as the learner's progress.
+    pub details: Option<String>,
+    pub action: Action,
+}
+
+/// The actions below the narration.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct NextActionsVm {
+    /// Whether to offer the comparison of probe strategies.
+    pub offers_comparison: bool,
+    /// The start page's actions, in its run only.
+    pub start_actions: Vec<StartActionVm>,
+}
+
+/// Builds the start page. Returns `None` once the user has done anything, in an embed, and in any
+/// scenario other than the start scenario and the default one.
 pub(crate) fn start(store: &Store) -> Option<StartVm> {
-    let locale = store.view.prefs.locale;
-    let title = match store.run.setup.nodes {
-        DEFAULT_NODES => keys::WELCOME_TITLE,
-        _ => keys::WELCOME_TITLE_ANY,
+    let (title, text, actions) = if store.has_start_actions() && !store.run.has_user_moved {
+        (keys::START_TITLE, keys::START_TEXT, start_actions(store))
+    } else if store.is_first_visit() {
+        let title = match store.run.setup.nodes {
+            DEFAULT_NODES => keys::WELCOME_TITLE,
+            _ => keys::WELCOME_TITLE_ANY,
+        };
+        (title, keys::WELCOME_TEXT, vec![propose_action(store)])
+    } else {
+        return None;
     };
-    store.is_first_visit().then(|| StartVm {
-        title: locale.get(title).into_owned(),
-        propose: locale.format(
-            keys::WELCOME_PROPOSE,
-            args![value = store.suggested_proposal()],
-        ),
-        lesson: lesson_offer(store),
-        run: store
-            .saved_runs
-            .first()
-            .map(|run| library::saved_run(store, run)),
+    Some(StartVm {
+        title: store.text(title),
+        text: store.text(text),
+        actions,
+        links: links(store),
     })
 }
 
-/// Returns the offer for the first lesson or for the one that the learner should continue with.
-fn lesson_offer(store: &Store) -> LessonOfferVm {
-    let locale = store.view.prefs.locale;
+/// Builds the actions below the narration. Returns `None` if there are none.
+pub(crate) fn next_actions(store: &Store) -> Option<NextActionsVm> {
+    let (has_actions, offers_comparison) = (store.has_start_actions(), store.offers_comparison());
+    (has_actions || offers_comparison).then(|| NextActionsVm {
+        offers_comparison,
+        start_actions: if has_actions {
+            start_actions(store)
+        } else {
+            Vec::new()
+        },
+    })
+}
+
+/// Returns the result of the start action that has just finished.
+pub(crate) fn outcome(store: &Store) -> Option<String> {
+    Some(store.text(match store.finished_start_action()? {
+        StartAction::FollowProposal => keys::START_FOLLOW_DONE,
+        StartAction::Reconnect => keys::START_REJECT_DONE,
+        StartAction::CrashLeader => keys::START_CRASH_DONE,
+    }))
+}
+
+/// Returns the three actions of the start scenario, described in the vocabulary of the view.
+fn start_actions(store: &Store) -> Vec<StartActionVm> {
+    let button = |name, action, title: Key, [etcd, paper]: [Key; 2]| StartActionVm {
+        name,
+        title: store.text(title),
+        details: store.text(match store.depth() {
+            Depth::Etcd => etcd,
+            Depth::Paper => paper,
+        }),
+        shortcut: "",
+        action: Command::Start(action).into(),
+    };
+    vec![
+        button(
+            "start-follow",
+            StartAction::FollowProposal,
+            keys::START_FOLLOW,
+            [keys::START_FOLLOW_MORE, keys::START_FOLLOW_MORE_PAPER],
+        ),
+        button(
+            "start-reject",
+            StartAction::Reconnect,
+            keys::START_REJECT,
+            [keys::START_REJECT_MORE, keys::START_REJECT_MORE_PAPER],
+        ),
+        button(
+            "start-crash",
+            StartAction::CrashLeader,
+            keys::START_CRASH,
+            [keys::START_CRASH_MORE, keys::START_CRASH_MORE_PAPER],
+        ),
+    ]
+}
+
+/// Returns the only action of the default scenario, whose logs are still empty.
+fn propose_action(store: &Store) -> StartActionVm {
+    StartActionVm {
+        name: "begin-propose",
+        title: store.fill(
+            keys::WELCOME_PROPOSE,
+            args![value = store.suggested_proposal()],
+        ),
+        details: store.text(keys::WELCOME_PROPOSE_MORE),
+        shortcut: "P",
+        action: Client::ProposeDraft.into(),
+    }
+}
+
+/// Returns the links to the last saved run, to a lesson, and to the panel that opens traces.
+fn links(store: &Store) -> Vec<StartLinkVm> {
+    let run = store.saved_runs.first().map(|run| StartLinkVm {
+        name: "begin-run",
+        question: None,
+        label: store.text(keys::WELCOME_RUN),
+        details: Some(library::saved_run(store, run).title),
+        action: Run::Reopen(run.name.clone()).into(),
+    });
+    let trace = StartLinkVm {
+        name: "begin-trace",
+        question: Some(store.text(keys::START_ASK_TRACE)),
+        label: store.text(keys::START_TRACE),
+        details: None,
+        action: View::Open(Panel::Script).into(),
+    };
+    run.into_iter().chain([lesson_link(store), trace]).collect()
+}
+
+/// Returns the link to the first lesson or to the one that the learner should continue with.
+fn lesson_link(store: &Store) -> StartLinkVm {
     let (path, next) = library::next_lesson(store);
     let (id, minutes) = next.map_or(("", 0), |entry| (entry.id, entry.minutes));
-    let title = catalogue::title(id, locale).unwrap_or_default();
-    let progress = store
-        .study
-        .lesson_progress
-        .get(id)
-        .map(|record| (record.furthest_card, record.card_count));
-    let (text, details) = match progress {
-        Some((at, count)) if at < count => (
-            locale.format(keys::WELCOME_GO_ON, args![title]),
-            locale.format(keys::LESSON_STEP, args![at, all = count]),
+    let title = catalogue::title(id, store.locale()).unwrap_or_default();
+    let progress = &store.study.lesson_progress;
+    let (label, details) = match progress.get(id) {
+        Some(record) if record.furthest_card < record.card_count => (
+            store.fill(keys::WELCOME_GO_ON, args![title]),
+            Some(store.fill(
+                keys::LESSON_STEP,
+                args![at = record.furthest_card, all = record.card_count],
+            )),
         ),
-        _ if store.study.lesson_progress.is_empty() => (
-            locale.get(keys::WELCOME_LEARN).into_owned(),
-            locale.format(keys::WELCOME_LEARN_MORE, args![minutes]),
-        ),
+        _ if progress.is_empty() => (store.text(keys::WELCOME_LEARN), None),
         _ => (
-            locale.format(keys::WELCOME_NEXT, args![title]),
-            locale.format(keys::LESSON_MINUTES, args![minutes]),
+            store.fill(keys::WELCOME_NEXT, args![title]),
+            Some(store.fill(keys::LESSON_MINUTES, args![minutes])),
         ),
     };
-    LessonOfferVm {
-        path,
-        label: text,
+    let path = path.to_owned();
+    StartLinkVm {
+        name: "begin-learn",
+        question: progress
+            .is_empty()
+            .then(|| store.text(keys::START_ASK_LEARN)),
+        label,
         details,
+        action: Study::OpenPath { path, step: None }.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::Time;
+
+    fn names(actions: &[StartActionVm]) -> Vec<&'static str> {
+        actions.iter().map(|action| action.name).collect()
+    }
+
+    #[test]
+    fn the_three_actions_stay_available_after_one_has_finished() {
+        let mut store = Store::with_options(&[("keys", "page")]);
+        let actions = start(&store).expect("the start page is shown").actions;
+        assert_eq!(
+            names(&actions),
+            ["start-follow", "start-reject", "start-crash"]
+        );
+        store.reduce(actions[1].action.clone());
+        assert_eq!(start(&store), None);
+        let playing = next_actions(&store).expect("the actions are shown");
+        assert!(outcome(&store).is_none() && !playing.offers_comparison);
+        store.watch_playback();
+        let finished = next_actions(&store).expect("the actions are shown");
+        assert!(outcome(&store).is_some() && finished.offers_comparison);
+        assert_eq!(finished.start_actions, actions);
+    }
+
+    #[test]
+    fn the_default_scenario_offers_a_proposal_and_an_embed_nothing() {
+        let mut store = Store::with_options(&[("keys", "page"), ("nodes", "5")]);
+        let actions = start(&store).expect("the start page is shown").actions;
+        assert_eq!(names(&actions), ["begin-propose"]);
+        store.reduce(Time::Step);
+        assert_eq!((start(&store), next_actions(&store)), (None, None));
+        let embed = Store::with_options(&[("scenario", "stale-tail"), ("controls", "none")]);
+        assert_eq!((start(&embed), next_actions(&embed)), (None, None));
     }
 }

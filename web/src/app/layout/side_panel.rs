@@ -5,7 +5,8 @@ use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::splitter::Splitter;
 use crate::components::{
-    checks, details, host, messages, narration, progress, quorum, requests, script, tabs, trace,
+    checks, details, host, messages, narration, progress, quorum, requests, script, start, tabs,
+    trace,
 };
 use crate::i18n::keys;
 use crate::store::prefs::Tab;
@@ -29,7 +30,7 @@ impl Layout<'_> {
             }),
             (None, None) => match self.start_page().filter(|_| self.store.selection.message.is_none()) {
                 Some(start) => html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> },
-                None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
+                None => self.narration_above(html! { <>{ for self.next_actions() }{ self.tabs() }{ for self.faults() }</> }),
             },
         };
         html! {
@@ -48,12 +49,19 @@ impl Layout<'_> {
             <>
                 <div class={classes!("story", "scrolls", has_output.then_some("has-output"))} tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
                     { memo(self.shared_props(&self.narration), narration::narration) }
+                    { for vm::start::outcome(self.store).map(start::outcome) }
                     if has_output { { self.output() } }
                 </div>
                 { below }
                 { self.notices() }
             </>
         }
+    }
+
+    /// Renders the start page's actions and the offer to compare, if they apply.
+    fn next_actions(&self) -> Option<Html> {
+        let actions = vm::start::next_actions(self.store)?;
+        Some(memo(self.props(actions), start::next_actions))
     }
 
     /// Renders the line that lists the network faults, if there are any.

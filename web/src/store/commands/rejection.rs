@@ -1,0 +1,63 @@
+//! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
+mod plan;
+#[cfg(test)]
+mod tests;
+
+use super::rehearsal::{MAX_WAIT_STEPS, has_caught_up};
+use super::rejection_notice;
+use crate::action::Run;
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::notice::Offer;
+use cluster::input::InputError;
+use plan::{Obstacle, Preparation};
+use timeline::INPUT_LIMIT;
+
+impl Store {
+    /// Returns whether to offer the command. In a lesson it would do the learner's task.
+    pub(crate) fn can_cause_rejection(&self) -> bool {
+        self.accepts_input() && self.study.lesson.is_none()
+    }
+
+    /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
+    /// not possible, only shows a notice with the reason.
+    pub(super) fn cause_rejection(&mut self) -> bool {
+        if self.view.embed.readonly {
+            return self.notify(keys::REFUSAL_READONLY, Vec::new());
+        }
+        if let Some(position) = self.step_target() {
+            self.seek(position);
+        }
+        let plan = match plan::plan(self.lab()) {
+            Ok(plan) => plan,
+            Err(obstacle) => {
+                let key = match obstacle {
+                    Obstacle::NotSimulated => keys::REJECTION_NOT_SIMULATED,
+                    Obstacle::NoLeader => keys::REJECTION_NO_LEADER,
+                    Obstacle::NoFollower => keys::REJECTION_NO_FOLLOWER,
+                    Obstacle::Faults => keys::REJECTION_FAILED,
+                };
+                return self.notify(key, Vec::new());
+            }
+        };
+        if self.position() + plan.inputs.len() + MAX_WAIT_STEPS > INPUT_LIMIT {
+            let error = InputError::RunIsFull { limit: INPUT_LIMIT };
+            return self.view.notices.show(rejection_notice(&error));
+        }
+        let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
+        self.push_rehearsed(&plan.inputs);
+        self.after_input(before, branches);
+        let key = match plan.preparation {
+            Preparation::Repair => keys::REJECTION_REPAIRED,
+            Preparation::StaleTail => keys::REJECTION_STALE_TAIL,
+            Preparation::Lag => keys::REJECTION_LAGGING,
+        };
+        let args = vec![("node", plan.follower.to_string())];
+        let undo = Offer::new(keys::NOTICE_UNDO, Run::Undo);
+        self.view.notices.show_offer(key, args, undo);
+        self.view.panel = None;
+        self.select_leader();
+        self.play_guided(&|lab| has_caught_up(lab, plan.follower));
+        true
+    }
+}

@@ -1,0 +1,292 @@
+//! Finds ordinary inputs after which a follower rejects a `MsgApp` and the leader uses the hint.
+//!
+//! A leader uses the hint only in the Probe state, in which it starts after an election. So every
+//! preparation ends with a new leader and a follower whose log differs by several entries. Each one
+//! is rehearsed, because timeouts, lost messages and snapshots can all change the result.
+
+use crate::store::commands::rehearsal::{MAX_WAIT_STEPS, Rehearsal, has_caught_up};
+use crate::store::selection::current_leader;
+use cluster::event::{Event, LogEvent, NetworkEvent};
+use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
+use cluster::view::{NetworkFault, NodeView};
+use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState};
+use timeline::lab::Lab;
+
+/// The proposals that only the old leader appends.
+const STALE_VALUES: [&str; 2] = ["y=1", "y=2"];
+/// The proposals that the follower misses. With one more than [`STALE_VALUES`], each probe strategy
+/// needs a different number of rejections.
+const MISSED_VALUES: [&str; 3] = ["z=1", "z=2", "z=3"];
+/// The number of moments at which the follower's return is tried.
+const TIMINGS: usize = 12;
+/// The number of steps between two of those moments.
+const STEPS_BETWEEN_TIMINGS: usize = 8;
+/// How often a leadership transfer is requested, because its messages can be lost.
+const TRANSFER_ATTEMPTS: usize = 5;
+
+/// The inputs that prepare a rejection. The rejection itself follows as virtual time passes.
+pub(super) struct Plan {
+    pub inputs: Vec<Input>,
+    /// The node that will reject.
+    pub follower: NodeId,
+    pub preparation: Preparation,
+    /// Whether the rejection is easy to follow, without duplicate probes or other replication.
+    is_undisturbed: bool,
+}
+
+/// How the logs come to differ.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Preparation {
+    /// They already differ, and it is enough to end the current faults.
+    Repair,
+    /// A leader appends entries alone and is replaced.
+    StaleTail,
+    /// A follower misses entries. With fewer than three voters, logs cannot be made to conflict.
+    Lag,
+}
+
+/// The reason why no rejection can be prepared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    /// The run is a trace or an etcd test script.
+    NotSimulated,
+    NoLeader,
+    NoFollower,
+    /// Every rehearsal failed, for example because the network loses most messages.
+    Faults,
+}
+
+/// Returns the inputs that prepare a rejection from the state of `lab`.
+pub(super) fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
+    let config = lab.config().filter(|_| lab.is_interactive());
+    let has_clock = config.ok_or(Obstacle::NotSimulated)?.clock;
+    let leader = leader(lab).ok_or(Obstacle::NoLeader)?;
+    if leader.progress.iter().all(|row| row.follower == leader.id) {
+        return Err(Obstacle::NoFollower);
+    }
+    let mut rehearsal = Rehearsal::new(lab);
+    if !has_clock {
+        rehearsal.apply(Input::SetClock { on: true });
+    }
+    let has_faults = !repairs(lab).is_empty();
+    let repaired = has_faults.then(|| best_return(&rehearsal, Preparation::Repair));
+    let diverged = || {
+        repair(&mut rehearsal);
+        rehearsal.run_until(&is_settled)?;
+        stale_tail(rehearsal.clone()).or_else(|| lag(rehearsal))
+    };
+    repaired.flatten().or_else(diverged).ok_or(Obstacle::Faults)
+}
+
+/// Leaves the leader with entries that nobody else has, and replaces it twice. The first successor
+/// probes where the logs still match, so only the second one is rejected.
+fn stale_tail(mut rehearsal: Rehearsal) -> Option<Plan> {
+    let old = leader(&rehearsal.lab)?;
+    if old.config.voters.len() < 3 {
+        return None;
+    }
+    rehearsal.apply(Input::Network(NetworkInput::Isolate { node: old.id }))?;
+    append_and_crash(&mut rehearsal, old.id, &STALE_VALUES)?;
+    let candidate = other_running_voter(&rehearsal.lab, &old)?;
+    rehearsal.apply(Input::Node(candidate, NodeInput::Campaign))?;
+    rehearsal.run_until(&is_settled)?;
+    for value in MISSED_VALUES {
+        let via = leader(&rehearsal.lab)?.id;
+        rehearsal.apply(proposal(via, value))?;
+        rehearsal.run_until(&is_settled)?;
+    }
+    transfer_leadership(&mut rehearsal)?;
+    let mut at_election = rehearsal.clone();
+    rehearsal.run_until(&is_settled)?;
+    best_return(&rehearsal, Preparation::StaleTail).or_else(|| {
+        // The new leader compacts its log so soon that only its first probe can be rejected.
+        repair(&mut at_election);
+        verify(at_election, Preparation::StaleTail)
+    })
+}
+
+/// Lets a follower miss entries, and then restarts and re-elects the leader.
+fn lag(mut rehearsal: Rehearsal) -> Option<Plan> {
+    let old = leader(&rehearsal.lab)?;
+    let mut members = old.progress.iter().map(|row| row.follower);
+    let node = members.rfind(|id| *id != old.id)?;
+    rehearsal.apply(Input::Network(NetworkInput::Isolate { node }))?;
+    append_and_crash(&mut rehearsal, old.id, &MISSED_VALUES)?;
+    rehearsal.run_until(&|lab| lab.messages().iter().all(|message| message.from != old.id))?;
+    repair(&mut rehearsal);
+    rehearsal.apply(Input::Node(old.id, NodeInput::Campaign))?;
+    rehearsal.run_until(&|lab| leader(lab).is_some())?;
+    verify(rehearsal, Preparation::Lag)
+}
+
+/// Proposes values through a leader, and crashes it once it has persisted them.
+fn append_and_crash(rehearsal: &mut Rehearsal, leader: NodeId, values: &[&str]) -> Option<()> {
+    for value in values {
+        rehearsal.apply(proposal(leader, value))?;
+    }
+    let is_persisted =
+        |node: &NodeView| node.id == leader && node.log.unstable_offset > node.log.last;
+    rehearsal.run_until(&|lab| lab.nodes().iter().any(is_persisted))?;
+    rehearsal
+        .apply(Input::Node(leader, NodeInput::Crash))
+        .map(drop)
+}
+
+/// Transfers the leadership to another voter, and runs until there is a leader in a later term.
+fn transfer_leadership(rehearsal: &mut Rehearsal) -> Option<()> {
+    let old = leader(&rehearsal.lab)?;
+    let to = other_running_voter(&rehearsal.lab, &old)?;
+    for _ in 0..TRANSFER_ATTEMPTS {
+        rehearsal.apply(Input::Node(old.id, NodeInput::TransferLeader { to }))?;
+        rehearsal.run_until(&|lab| leader(lab).is_some_and(|now| now.lead_transferee == 0))?;
+        if leader(&rehearsal.lab)?.term > old.term {
+            return Some(());
+        }
+    }
+    None
+}
+
+/// Ends the faults at the first moment from which the rejection is undisturbed. A heartbeat
+/// response that arrives during the backoff, for example, makes the leader repeat its probe.
+fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> {
+    let (mut waiting, mut fallback) = (rehearsal.clone(), None);
+    for _ in 0..TIMINGS {
+        let mut attempt = waiting.clone();
+        repair(&mut attempt);
+        match verify(attempt, preparation) {
+            Some(plan) if plan.is_undisturbed => return Some(plan),
+            plan => fallback = fallback.or(plan),
+        }
+        for _ in 0..STEPS_BETWEEN_TIMINGS {
+            waiting.apply(Input::Next);
+        }
+    }
+    fallback
+}
+
+/// Plays on after a preparation, and returns it as a plan if a whole rejection follows in which the
+/// leader uses the hint, and the follower then catches up.
+fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
+    let mut future = Rehearsal::new(&prepared.lab);
+    let (mut appends, mut backoff, mut has_stale_rejection) = (Vec::new(), None, false);
+    for _ in 0..MAX_WAIT_STEPS {
+        for event in future.apply(Input::Next)? {
+            match event {
+                Event::Network(NetworkEvent::Sent { message })
+                    if message.kind == MessageType::MsgApp && backoff.is_none() =>
+                {
+                    appends.push(message.to);
+                }
+                Event::Log(LogEvent::RejectHandled { stale: true, .. }) => {
+                    has_stale_rejection = true;
+                }
+                _ => backoff = backoff.or(backed_off(&event).filter(|id| appends.contains(id))),
+            }
+        }
+        match backoff {
+            Some(follower) if has_caught_up(&future.lab, follower) => {
+                return Some(Plan {
+                    inputs: prepared.inputs,
+                    follower,
+                    preparation,
+                    is_undisturbed: appends.len() == 1 && !has_stale_rejection,
+                });
+            }
+            None if is_settled(&future.lab) => return None,
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Returns the follower whose `Next` the event moves back by more than one because of a hint. The
+/// Decrement strategy has no hints, so there any backoff counts.
+fn backed_off(event: &Event) -> Option<NodeId> {
+    match *event {
+        Event::Log(LogEvent::RejectHandled {
+            follower,
+            state: ProgressState::Probe,
+            next_before,
+            next_after,
+            strategy,
+            ..
+        }) if next_before > next_after + 1 || strategy == ProbeStrategy::Decrement => {
+            Some(follower)
+        }
+        _ => None,
+    }
+}
+
+fn repair(rehearsal: &mut Rehearsal) {
+    for input in repairs(&rehearsal.lab) {
+        rehearsal.apply(input);
+    }
+}
+
+/// Returns the inputs that restore all links and bring all members back. The user's delays and loss
+/// rates stay as they are.
+fn repairs(lab: &Lab) -> Vec<Input> {
+    let faults = lab.network_faults();
+    let undo = |fault: &NetworkFault| match *fault {
+        NetworkFault::Cut { from, to } => Some(Input::Network(NetworkInput::Uncut { from, to })),
+        NetworkFault::LinkHeld { from, to } => Some(Input::Network(NetworkInput::HoldLink {
+            from,
+            to,
+            on: false,
+        })),
+        NetworkFault::MessageHeld { message } => {
+            Some(Input::Message(message, MessageInput::Release))
+        }
+        NetworkFault::Rules { .. } => None,
+    };
+    let mut inputs: Vec<Input> = faults.iter().filter_map(undo).collect();
+    if !inputs.is_empty() && inputs.len() == faults.len() {
+        inputs = vec![Input::Network(NetworkInput::Heal)];
+    }
+    let nodes = lab.nodes();
+    let is_member = |node: &&NodeView| {
+        current_leader(&nodes)
+            .is_none_or(|leader| leader.progress.iter().any(|row| row.follower == node.id))
+    };
+    for node in nodes.iter().filter(is_member) {
+        let needed = [
+            (node.host.disk_stalled, NodeInput::StallDisk { on: false }),
+            (node.paused, NodeInput::Resume),
+            (!node.up, NodeInput::Restart),
+        ];
+        let needed = needed.into_iter().filter(|(is_needed, _)| *is_needed);
+        inputs.extend(needed.map(|(_, input)| Input::Node(node.id, input)));
+    }
+    inputs
+}
+
+/// Returns whether there is a leader, and all running members follow it and have applied its log.
+fn is_settled(lab: &Lab) -> bool {
+    let nodes = lab.nodes();
+    let Some(leader) = current_leader(&nodes) else {
+        return false;
+    };
+    let last = leader.log.last;
+    leader.lead_transferee == 0
+        && leader.progress.iter().all(|row| {
+            let node = nodes.iter().find(|node| node.id == row.follower && node.up);
+            node.is_none_or(|node| {
+                (node.term, row.matched, node.log.applied) == (leader.term, last, last)
+            })
+        })
+}
+
+fn leader(lab: &Lab) -> Option<NodeView> {
+    current_leader(&lab.nodes()).cloned()
+}
+
+fn other_running_voter(lab: &Lab, leader: &NodeView) -> Option<NodeId> {
+    let mut running = lab.nodes().into_iter().filter(|node| node.up);
+    let voter =
+        running.find(|node| node.id != leader.id && leader.config.voters.contains(&node.id));
+    voter.map(|node| node.id)
+}
+
+fn proposal(via: NodeId, value: &str) -> Input {
+    Input::Node(via, NodeInput::Propose { data: value.into() })
+}

@@ -1,0 +1,175 @@
+//! Tests that *Cause a rejection* works from many states, and changes nothing where it cannot.
+use crate::action::{Client, Command, Run, Time};
+use crate::i18n::{Key, keys};
+use crate::store::Store;
+use cluster::event::{Event, LogEvent};
+use cluster::input::{Input, NodeInput};
+use expect_test::expect;
+use raft_core::ProgressState;
+
+/// Arguments of the `cluster` command.
+const SETTINGS: [&str; 12] = [
+    "",
+    "prevote=true",
+    "checkquorum=true",
+    "prevote=true checkquorum=true lease-reads=true",
+    "async-writes=true",
+    "inflight=1 max-size-per-msg=0",
+    "snapshots=1/0",
+    "snapshots=4/2 torn-tail=true",
+    "probe=last-index",
+    "loss=5% duplication=5% reorder=true",
+    "report-unreachable=true forwarding=false",
+    "tick=2s",
+];
+
+fn open(script: &str) -> Store {
+    let mut store = Store::fresh();
+    store.open_script_text(script);
+    assert_eq!(store.view.script.error, None, "{script}");
+    store
+}
+
+/// Causes a rejection and returns how far a hint moved `Next` back at most during its playback.
+fn longest_backoff(store: &mut Store) -> u64 {
+    store.reduce(Command::CauseRejection);
+    let start = store.position();
+    store.watch_playback();
+    assert_eq!(store.lab().violations(), []);
+    let mut timeline = store.run.timeline.clone();
+    timeline.seek(start);
+    let mut longest = 0;
+    while timeline.position() < store.position() && timeline.step() {
+        for event in timeline.events() {
+            if let Event::Log(LogEvent::RejectHandled {
+                state: ProgressState::Probe,
+                next_before,
+                next_after,
+                ..
+            }) = event
+            {
+                longest = longest.max(next_before - next_after);
+            }
+        }
+    }
+    longest
+}
+
+/// The environment variable `ROUNDS` repeats the test with more seeds.
+#[test]
+fn a_hint_skips_entries_with_any_size_settings_seed_and_moment() {
+    let rounds = std::env::var("ROUNDS").map_or(1, |text| text.parse().unwrap_or(1));
+    let cases = (2..=9).flat_map(|nodes| SETTINGS.map(|settings| (nodes, settings)));
+    let mut failures = Vec::new();
+    for (seed, (nodes, settings)) in (1..).zip(cases.cycle().take(rounds * 8 * SETTINGS.len())) {
+        let mut store = open(&format!(
+            "cluster nodes={nodes} seed={seed} {settings}\nrun until leader max=200s\n"
+        ));
+        store.repeat(seed % 3, Client::ProposeDraft);
+        store.repeat(seed % 23, Input::Next);
+        if seed % 5 == 0 {
+            store.reduce(Input::SetClock { on: false });
+        }
+        if store.leader().is_some() && longest_backoff(&mut store) < 2 {
+            failures.push((nodes, seed, settings, store.notice_keys()));
+        }
+    }
+    assert_eq!(failures, []);
+}
+
+#[test]
+fn it_works_repeatedly_and_after_faults() {
+    let faults = [
+        "crash 2",
+        "pause 3",
+        "isolate 1",
+        "isolate 3\npropose 1 a=1\nrun 5s",
+    ];
+    for fault in faults {
+        let mut store = open(&format!(
+            "cluster nodes=3\ncampaign 1\nrun until quiet\n{fault}\n"
+        ));
+        for _ in 0..2 {
+            assert!(longest_backoff(&mut store) > 1, "{fault}");
+        }
+    }
+}
+
+#[test]
+fn the_start_page_only_needs_its_partition_healed() {
+    let mut store = Store::with_scenario("stale-tail");
+    assert_eq!(longest_backoff(&mut store), 3);
+    assert_eq!(store.notice_keys(), [keys::REJECTION_REPAIRED]);
+}
+
+#[test]
+fn the_decrement_strategy_is_kept_and_moves_back_by_one() {
+    let mut store = Store::with_options(&[("probe", "decrement")]);
+    assert_eq!(longest_backoff(&mut store), 1);
+}
+
+#[test]
+fn the_default_run_plays_one_undisturbed_rejection() {
+    let mut store = Store::fresh();
+    store.reduce(Command::CauseRejection);
+    expect![[""]].assert_eq(&store.watch_playback().join("\n"));
+}
+
+#[test]
+fn one_undo_reverts_it_and_links_and_saved_runs_replay_it() {
+    let mut store = Store::fresh();
+    let before = store.lab().clone();
+    longest_backoff(&mut store);
+    let link = store.share_fragment().expect("the run fits into a link");
+    assert!(Store::with_options(&[("link", &link)]).lab().nodes() == store.lab().nodes());
+    let mut reloaded = Store::fresh();
+    assert!(reloaded.resume(&store.serialize_run().expect("the run is short")));
+    assert!(reloaded.lab().nodes() == store.lab().nodes());
+    store.reduce(Run::Undo);
+    assert!(*store.lab() == before);
+    assert_eq!(store.run.timeline.len(), store.position());
+}
+
+#[test]
+fn inputs_recorded_ahead_are_not_replayed() {
+    let mut store = Store::fresh();
+    let start = store.position();
+    store.reduce(Input::Node(1, NodeInput::Crash));
+    store.reduce(Time::Seek(start));
+    assert!(longest_backoff(&mut store) > 1);
+    assert_eq!(store.run.timeline.branches().len(), 1);
+}
+
+#[test]
+fn an_impossible_rejection_is_explained_and_changes_nothing() {
+    let elected = "cluster nodes=3\ncampaign 1\nrun until quiet\n";
+    let cases: [(Store, Key); 5] = [
+        (
+            Store::with_options(&[("nodes", "1")]),
+            keys::REJECTION_NO_FOLLOWER,
+        ),
+        (
+            Store::with_options(&[("readonly", "")]),
+            keys::REFUSAL_READONLY,
+        ),
+        (
+            open(&format!("{elected}crash 1\n")),
+            keys::REJECTION_NO_LEADER,
+        ),
+        (
+            open(&format!("{elected}set loss=100%\n")),
+            keys::REJECTION_FAILED,
+        ),
+        (
+            open("add-nodes 1 voters=(1) index=2\n----\nok\n"),
+            keys::REJECTION_NOT_SIMULATED,
+        ),
+    ];
+    for (mut store, notice) in cases {
+        let (before, length) = (store.lab().clone(), store.run.timeline.len());
+        store.reduce(Command::CauseRejection);
+        assert_eq!(store.notice_keys(), [notice]);
+        assert!(*store.lab() == before && store.run.timeline.len() == length);
+        assert!(!store.is_playing());
+    }
+}

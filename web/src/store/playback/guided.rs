@@ -1,0 +1,166 @@
+//! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
+
+use super::{INPUTS_PER_FRAME, Speed};
+use crate::i18n::Sentence;
+use crate::store::Store;
+use cluster::input::Input;
+use std::collections::VecDeque;
+use story::StepDescription;
+use story::rich_text::plain;
+use timeline::lab::Lab;
+
+/// Maximum number of steps that guided playback runs if it does not reach its goal.
+const MAX_STEPS: usize = 4_000;
+/// Maximum real time between two stops at the default speed. Longer waits are compressed.
+const MAX_TRAVEL_MS: f64 = 1_000.0;
+/// Real time for reading one byte of narration at the default speed. Counting bytes gives a Chinese
+/// character the time of three letters.
+const READING_MS_PER_BYTE: f64 = 22.0;
+/// Minimum real time at a stop, at the default speed.
+const MIN_READING_MS: f64 = 1_500.0;
+/// Maximum real time at a stop, at the default speed.
+const MAX_READING_MS: f64 = 4_500.0;
+
+/// A step at which guided playback waits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct GuidedStop {
+    position: usize,
+    /// The virtual time since the previous stop.
+    travel_ms: f64,
+}
+
+/// The stops that guided playback has yet to reach. It is empty during ordinary playback.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Itinerary(VecDeque<GuidedStop>);
+
+impl Itinerary {
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the virtual milliseconds per real millisecond on the way to the next stop, or `None`
+    /// if no stop is left.
+    pub(super) fn rate(&self, speed: Speed) -> Option<f64> {
+        let limit_ms = MAX_TRAVEL_MS * slowdown(speed);
+        Some(speed.factor().max(self.0.front()?.travel_ms / limit_ms))
+    }
+}
+
+/// Returns how many times longer everything takes at `speed` than at the default speed.
+fn slowdown(speed: Speed) -> f64 {
+    Speed::default().factor() / speed.factor()
+}
+
+impl Store {
+    /// Starts guided playback until `is_done` holds, and returns the position at which it will
+    /// stop. No user input may be recorded after the current position.
+    pub(in crate::store) fn play_guided(&mut self, is_done: &dyn Fn(&Lab) -> bool) -> usize {
+        self.pause();
+        self.playback.itinerary = self.find_itinerary(is_done);
+        let end = self.playback.itinerary.0.back().map(|stop| stop.position);
+        self.playback.playing = end.is_some();
+        self.playback.seek_target = None;
+        self.playback.hold_remaining_ms = MIN_READING_MS * slowdown(self.playback.speed);
+        self.run.has_user_moved = true;
+        self.show_position();
+        end.unwrap_or(self.position())
+    }
+
+    /// Pauses if playback is guided, because its stops no longer apply after a user's input.
+    pub(in crate::store) fn cancel_guided_playback(&mut self) {
+        if !self.playback.itinerary.is_empty() {
+            self.pause();
+        }
+    }
+
+    /// Finds the stops on a copy of the simulator. Recording the steps instead would turn an input
+    /// during playback into a new branch.
+    fn find_itinerary(&self, is_done: &dyn Fn(&Lab) -> bool) -> Itinerary {
+        let (mut lab, mut stops) = (self.lab().clone(), VecDeque::new());
+        let (mut previous, mut previous_ms) = (self.notable_headline(), lab.now_ms());
+        for steps in 1..=MAX_STEPS {
+            if lab.peek().is_none() {
+                break;
+            }
+            let events = lab.apply(&Input::Next);
+            let description = story::describe_step(&lab, &events, self.depth());
+            let headline = description.notable_headline();
+            let is_new = headline.is_some() && headline != previous;
+            let is_last = is_done(&lab) || steps == MAX_STEPS;
+            // A step skips this headline, but someone who only watches would miss `applied` moving.
+            if is_new || is_last || description.headline == Sentence::Applies {
+                stops.push_back(GuidedStop {
+                    position: self.position() + steps,
+                    travel_ms: (lab.now_ms() - previous_ms) as f64,
+                });
+                (previous, previous_ms) = (headline.or(previous), lab.now_ms());
+            }
+            if is_last {
+                break;
+            }
+        }
+        Itinerary(stops)
+    }
+
+    /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
+    /// is the last stop.
+    pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) -> bool {
+        let Some(stop) = self.playback.itinerary.0.front().copied() else {
+            return false;
+        };
+        let target_ms = self.playback.display_ms + virtual_ms;
+        for _ in 0..INPUTS_PER_FRAME {
+            let is_early = self.next_step_ms().is_some_and(|at| at > target_ms);
+            if is_early || self.position() >= stop.position {
+                break;
+            }
+            if !self.run.timeline.step() {
+                self.notify_nothing_found();
+                self.pause_and_redraw();
+                return true;
+            }
+            self.record_step();
+        }
+        if self.position() < stop.position {
+            self.playback.display_ms = target_ms.max(self.now_ms());
+            return true;
+        }
+        self.playback.itinerary.0.pop_front();
+        self.playback.display_ms = self.now_ms();
+        if self.playback.itinerary.is_empty() {
+            self.pause_and_redraw();
+        } else {
+            self.playback.hold_remaining_ms = self.reading_ms(&self.describe_step());
+        }
+        true
+    }
+
+    /// Returns the real time for reading a step's headline and its reasons.
+    fn reading_ms(&self, description: &StepDescription) -> f64 {
+        let reasons = plain(&description.render_reasons(self.locale()));
+        let bytes = description.headline_text(self.locale()).len() + reasons.len();
+        let ms = (bytes as f64 * READING_MS_PER_BYTE).clamp(MIN_READING_MS, MAX_READING_MS);
+        ms * slowdown(self.playback.speed)
+    }
+}
+
+#[cfg(test)]
+impl Store {
+    /// Lets real time pass until playback pauses by itself. Returns the headlines that it held, and
+    /// the last one.
+    pub(crate) fn watch_playback(&mut self) -> Vec<String> {
+        let mut seen: Vec<(usize, String)> = Vec::new();
+        for _ in 0..20_000 {
+            let is_resting = self.playback.is_holding() || !self.is_playing();
+            if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
+                let headline = self.describe_step().headline_text(self.locale());
+                seen.push((self.position(), headline));
+            }
+            if !self.is_playing() {
+                return seen.into_iter().map(|(_, headline)| headline).collect();
+            }
+            self.reduce(crate::action::Time::Elapsed(100.0));
+        }
+        panic!("playback does not stop: {seen:#?}");
+    }
+}
