@@ -22,7 +22,7 @@ use crate::effects::{self, dropped::Dropped};
 use crate::i18n::{Locale, keys};
 use crate::store::Store;
 use crate::store::embedding::Pane;
-use crate::store::prefs::{Depth, Theme};
+use crate::store::prefs::Depth;
 use crate::store::sizes::MeasuredPane;
 use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
@@ -41,8 +41,6 @@ const COMPACT_WIDTH: f64 = 1100.0;
 const ROOMY_TOOLBAR_WIDTH: f64 = 940.0;
 /// Below this width of the logs in CSS pixels, the toolbar has two rows.
 const ONE_ROW_TOOLBAR_WIDTH: f64 = 790.0;
-/// How much wider the toolbar's buttons are in large type.
-const LARGE_TYPE_FACTOR: f64 = 1.16;
 
 /// The inputs and view models that several parts of the layout share. Other view models are built
 /// where they are rendered.
@@ -228,8 +226,7 @@ impl Layout<'_> {
     /// that are shown, because the logs would then move when the selection changes.
     fn toolbar_classes(&self) -> Classes {
         let view = &self.store.view;
-        let is_large = view.prefs.large_text || view.prefs.theme == Theme::Projector;
-        let width = view.sizes.logs.width / if is_large { LARGE_TYPE_FACTOR } else { 1.0 };
+        let width = view.sizes.logs.width / view.type_scale();
         classes!(
             "sheet-bar",
             (width < ROOMY_TOOLBAR_WIDTH).then_some("is-tight"),

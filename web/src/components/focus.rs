@@ -49,6 +49,39 @@ pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, sho
     });
 }
 
+/// How much of what follows a [`Reveal`] is scrolled into view, in CSS pixels.
+const REVEALED_HEIGHT: f64 = 300.0;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct RevealProps {
+    /// The selected message.
+    pub message: Option<u64>,
+}
+
+/// An empty marker that scrolls the content after it into view when it appears and when the message
+/// changes. Unlike `scrollIntoView`, it never scrolls the host page.
+#[component]
+pub(crate) fn Reveal(props: &RevealProps) -> Html {
+    let marker = use_node_ref();
+    use_effect_with(props.message, {
+        let marker = marker.clone();
+        move |_| {
+            let Some(marker) = marker.cast::<Element>() else {
+                return;
+            };
+            if let Some(pane) = closest(&marker, ".bench") {
+                let (top, pane_box) = (
+                    marker.get_bounding_client_rect().top(),
+                    pane.get_bounding_client_rect(),
+                );
+                let hidden = top + REVEALED_HEIGHT.min(pane_box.height()) - pane_box.bottom();
+                pane.set_scroll_top(pane.scroll_top() + hidden.max(0.0) as i32);
+            }
+        }
+    });
+    html! { <div ref={marker}></div> }
+}
+
 /// Where the focus is, relative to an element.
 #[derive(Clone, Copy, PartialEq)]
 enum FocusLocation {

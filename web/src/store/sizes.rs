@@ -1,7 +1,7 @@
 //! The measured sizes of the panes whose drawing depends on their size.
 
 /// The minimum width of the side panel in CSS pixels, at which all tabs fit in one row.
-const MIN_PANEL_WIDTH: u16 = 376;
+const MIN_PANEL_WIDTH: u16 = 384;
 /// The maximum width of the side panel, unless the user widens it.
 const MAX_DEFAULT_PANEL_WIDTH: u16 = 460;
 /// The share of the page that the side panel takes by default.
@@ -19,8 +19,8 @@ pub(crate) struct PanelWidth {
 
 impl PanelWidth {
     /// Returns the width that is closest to `preferred` and fits in a page of this width.
-    pub(crate) fn new(page_width: f64, preferred: Option<u16>) -> Self {
-        let min = MIN_PANEL_WIDTH.min((page_width / 2.0) as u16);
+    pub(crate) fn new(page_width: f64, type_scale: f64, preferred: Option<u16>) -> Self {
+        let min = (f64::from(MIN_PANEL_WIDTH) * type_scale).min(page_width / 2.0) as u16;
         let max = min.max((page_width - MIN_DIAGRAM_WIDTH) as u16);
         let default = MAX_DEFAULT_PANEL_WIDTH.min((page_width * DEFAULT_PANEL_SHARE) as u16);
         PanelWidth {
@@ -96,7 +96,7 @@ mod tests {
 
     #[test]
     fn the_side_panel_leaves_room_for_the_diagram_and_for_its_tabs() {
-        let width = |page, preferred| PanelWidth::new(page, preferred).now;
+        let width = |page, preferred| PanelWidth::new(page, 1.0, preferred).now;
         assert_eq!(width(1440.0, None), 446);
         assert_eq!(width(1440.0, Some(700)), 700);
         assert_eq!(width(1440.0, Some(u16::MAX)), 880);

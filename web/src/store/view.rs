@@ -3,7 +3,7 @@
 use super::embedding::{EmbedOptions, Pane};
 use super::notice::{NoticeKind, Notices};
 use super::options::Options;
-use super::prefs::{Depth, Prefs};
+use super::prefs::{Depth, Prefs, Theme};
 use super::presentation::Presentation;
 use super::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
 use super::sizes::{PanelWidth, Sizes};
@@ -23,6 +23,9 @@ const SHORT_HEIGHT: f64 = 560.0;
 const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
 /// The minimum width at which an embed shows the network next to the logs.
 const MIN_NETWORK_WIDTH: f64 = 740.0;
+
+/// How much wider text is in large type.
+const LARGE_TYPE_SCALE: f64 = 1.18;
 
 /// The part of the state that affects only the appearance.
 pub(crate) struct ViewState {
@@ -115,9 +118,22 @@ impl ViewState {
         replace(&mut self.panel, Some(panel))
     }
 
+    /// Returns the width of text relative to the normal type size.
+    pub(crate) fn type_scale(&self) -> f64 {
+        if self.prefs.large_text || self.prefs.theme == Theme::Projector {
+            LARGE_TYPE_SCALE
+        } else {
+            1.0
+        }
+    }
+
     /// Returns the width of the side panel.
     pub(crate) fn panel_width(&self) -> PanelWidth {
-        PanelWidth::new(self.sizes.page.width, self.prefs.panel_width)
+        PanelWidth::new(
+            self.sizes.page.width,
+            self.type_scale(),
+            self.prefs.panel_width,
+        )
     }
 }
 
@@ -188,8 +204,11 @@ impl Store {
             View::OpenTab(tab) => replace(&mut state.prefs.tab, tab),
             View::ToggleEmbeddedTabs => toggle(&mut state.shows_embedded_tabs),
             View::ResizePanel(width) => {
-                let fit = |width| PanelWidth::new(state.sizes.page.width, Some(width)).now;
-                replace(&mut state.prefs.panel_width, width.map(fit))
+                let PanelWidth { min, max, .. } = state.panel_width();
+                replace(
+                    &mut state.prefs.panel_width,
+                    width.map(|width| width.clamp(min, max)),
+                )
             }
             // The source code has been fetched by now, so it only needs to be drawn.
             View::ShowSource => true,

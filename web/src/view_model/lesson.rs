@@ -311,7 +311,7 @@ fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
     if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {
         return None;
     }
-    // A presentation has no play button, so name the key instead.
+    // The audience of a presentation might not see the play button, so name the key instead.
     let play = if store.view.presentation.presenting {
         "Space"
     } else {

@@ -1,6 +1,7 @@
 //! The side panel: the narration or the lesson card on top, and the tabs or an open panel below.
 
 use super::Layout;
+use crate::components::focus::Reveal;
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::splitter::Splitter;
@@ -18,13 +19,17 @@ impl Layout<'_> {
     pub(super) fn side_column(&self) -> Html {
         let view = &self.store.view;
         let content = match (self.panel(), &self.card) {
-            (None, Some(card)) => html! {
-                <>
-                    { self.notices() }
-                    <LessonCard ..self.shared_props(card) />
-                    { for self.selected_message() }
-                </>
-            },
+            (None, Some(card)) => {
+                // A small page has no room for both, so the message replaces the card.
+                let message = self.selected_message();
+                html! {
+                    <>
+                        { self.notices() }
+                        if message.is_none() || !view.is_small() { <LessonCard ..self.shared_props(card) /> }
+                        { for message }
+                    </>
+                }
+            }
             (Some(panel), _) => self.narration_above(html! {
                 <div key="panel" class="open-panel scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div>
             }),
@@ -73,7 +78,15 @@ impl Layout<'_> {
     /// Renders the selected message for a layout without tabs.
     pub(super) fn selected_message(&self) -> Option<Html> {
         let message = vm::message::selected(self.store)?;
-        Some(memo(self.props(message), messages::selected))
+        Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
+    }
+
+    /// Scrolls a narrow page to this place when a message is selected or an embed's tabs open,
+    /// because either would otherwise happen below the fold.
+    fn reveal(&self) -> Html {
+        let (view, message) = (&self.store.view, self.store.selection.message);
+        let is_wanted = view.is_narrow() && (message.is_some() || view.shows_embedded_tabs);
+        html! { if is_wanted { <Reveal {message} /> } }
     }
 
     /// Renders the tab list and the open tab.
@@ -86,6 +99,7 @@ impl Layout<'_> {
             .map(|tab| tab.label.clone());
         html! {
             <div class="tabs">
+                { self.reveal() }
                 { memo(self.props(list), tabs::tab_list) }
                 <div key={open.as_str()} class="tab-panel scrolls" data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
                     { memo(self.props(vm::tabs::summaries(self.store, open)), tabs::summaries) }
