@@ -10,6 +10,8 @@ pub(crate) struct Picker {
     /// The `data-name` attribute and the suffix of a CSS class.
     pub name: &'static str,
     pub label: String,
+    /// Whether only screen readers get the label, because the choices speak for themselves.
+    pub is_label_hidden: bool,
     /// The text that is shown if no choice is selected.
     pub placeholder: Option<String>,
     pub choices: Vec<Choice>,
@@ -64,7 +66,7 @@ fn PickerView(props: &Picker) -> Html {
     let placeholder = props.placeholder.clone().filter(|_| nothing_selected);
     html! {
         <label class={classes!("picker", format!("picker-{}", props.name))} title={props.title.clone()}>
-            <span class="picker-label">{ props.label.clone() }</span>
+            <span class={if props.is_label_hidden { "hidden" } else { "picker-label" }}>{ props.label.clone() }</span>
             <select ref={list} {onchange} disabled={props.disabled} data-name={props.name}>
                 if let Some(text) = placeholder {
                     <option value="" selected=true>{ text }</option>

@@ -47,6 +47,7 @@ pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
     let list = |name, label: Key, choices| {
         picker(Picker {
             title: Some(props.text(label)),
+            is_label_hidden: true,
             ..Picker::new(name, props.text(label), choices, dispatch)
         })
     };
