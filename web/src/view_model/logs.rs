@@ -2,6 +2,7 @@
 //! `components::logs` renders it.
 
 mod bands;
+mod cell_size;
 mod columns;
 mod dots;
 mod geometry;
@@ -22,8 +23,10 @@ mod step_effects;
 mod tests;
 mod vm;
 
-pub(crate) use geometry::{BarMetrics, CELL_GAP, CellText, Geometry};
+pub(crate) use cell_size::CellText;
+pub(crate) use geometry::{BarMetrics, CELL_GAP, Geometry};
 pub(crate) use label::{Align, LABEL_PADDING, LabelStyle, LabelVm};
+pub(crate) use lane::NO_OP;
 pub(crate) use markers::marker_names;
 pub(crate) use messages::HEARTBEAT_SIZE;
 pub(crate) use progress::{CARET_REACH, caret_names};

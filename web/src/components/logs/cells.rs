@@ -3,8 +3,8 @@
 use crate::components::hatches::hatch_fill;
 use crate::components::px::{TEXT_BASELINE, px};
 use crate::view_model::logs::{
-    CELL_GAP, CellText, CellVm, Durability, FoldVm, Geometry, RemovedEntriesVm, RemovedEntryVm,
-    SnapshotVm, TermRunVm,
+    CELL_GAP, CellText, CellVm, Durability, FoldVm, Geometry, NO_OP, RemovedEntriesVm,
+    RemovedEntryVm, SnapshotVm, TermRunVm,
 };
 use crate::view_model::style::hue_class;
 use yew::prelude::*;
@@ -13,8 +13,8 @@ use yew::prelude::*;
 const MAX_CORNER_RADIUS: i32 = 7;
 /// How much wider and taller than its cell a highlight is.
 const HALO_GROWTH: i32 = 5;
-/// The space after the value in a side-by-side cell.
-const VALUE_PADDING_RIGHT: i32 = 5;
+/// The maximum space before the term and after the value in a side-by-side cell.
+const MAX_SIDE_PADDING: i32 = 6;
 /// From this height on, a stacked cell has more space under its value.
 const TALL_CELL_HEIGHT: i32 = 46;
 /// The space under the baseline of the value in a stacked cell.
@@ -75,6 +75,8 @@ fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> H
     } else {
         VALUE_PADDING_BOTTOM_TALL
     };
+    let no_op = (value == NO_OP).then_some("is-no-op");
+    let padding = (width / 12).min(MAX_SIDE_PADDING);
     let shown = (!value.is_empty()).then_some(geometry.text);
     match shown.unwrap_or(CellText::TermOnly) {
         CellText::TermOnly => html! {
@@ -82,14 +84,14 @@ fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> H
         },
         CellText::SideBySide => html! {
             <>
-                <text class="cell__term" x="6" y={px(baseline)}>{ term }</text>
-                <text class={classes!("cell__text", "is-side", (value == "∅").then_some("is-empty"))} x={px(width - VALUE_PADDING_RIGHT)} y={px(baseline)}>{ value }</text>
+                <text class="cell__term" x={px(padding)} y={px(baseline)}>{ term }</text>
+                <text class={classes!("cell__text", "is-side", no_op, (value == "∅").then_some("is-empty"))} x={px(width - padding)} y={px(baseline)}>{ value }</text>
             </>
         },
         CellText::Stacked => html! {
             <>
                 <text class="cell__term" x="7" y="15">{ term }</text>
-                <text class="cell__text" x={px(width / 2)} y={px(height - bottom_padding)}>{ value }</text>
+                <text class={classes!("cell__text", no_op)} x={px(width / 2)} y={px(height - bottom_padding)}>{ value }</text>
             </>
         },
     }

@@ -155,7 +155,7 @@ fn quorum_dots(dots: &QuorumDotsVm, width: i32, geometry: &Geometry) -> Html {
         let y = f64::from(top + DOT_ROW_GAP + row as i32 * (spacing + DOT_ROW_GAP));
         let start = f64::from(dots.x) - step * (needed as f64 - 1.0) / 2.0;
         (0..needed).map(move |at| {
-            let radius = DOT_RADIUS.min(step * DOT_RADIUS_RATIO);
+            let radius = DOT_RADIUS.min(step * DOT_RADIUS_RATIO).min(f64::from(top + DOT_ROW_GAP - geometry.bands.bars.top) - 1.0);
             html! {
                 <circle class={classes!("dot", (at < have).then_some("is-full"))} cx={px(Tenths(start + step * at as f64))} cy={px(Tenths(y))} r={px(Tenths(radius))} />
             }

@@ -31,16 +31,18 @@ pub(super) fn outline(outline: &OutlineVm, geometry: &Geometry) -> Html {
 
 /// Renders an arrow from the message band up to a cell.
 pub(super) fn pointer(pointer: &PointerVm, geometry: &Geometry) -> Html {
-    let PointerVm { from, to, style } = *pointer;
-    let (start, tip) = (
-        geometry.bands.messages.top + 1,
-        geometry.bands.cells.bottom() + 1,
-    );
-    let base = tip + ARROWHEAD;
+    let PointerVm {
+        from,
+        to,
+        tip_y,
+        style,
+    } = *pointer;
+    let start = geometry.bands.messages.top;
+    let base = (tip_y + ARROWHEAD).min(start);
     let half = ARROWHEAD * 2 / 3;
     html! {
         <path class={classes!("pointer", style_classes(style))}
-            d={format!("M{from} {start}L{to} {base}M{to} {}L{} {base}H{}z", tip + 1, to - half, to + half)} />
+            d={format!("M{from} {start}L{to} {base}M{to} {}L{} {base}H{}z", tip_y + 1, to - half, to + half)} />
     }
 }
 

@@ -103,6 +103,8 @@ pub(crate) struct Bands {
 type Limits = (i32, i32);
 
 const UNUSED: Limits = (0, 0);
+/// A lower band has carets and arcs, but no text.
+pub(super) const MIN_LABELLED_CARET_BAND: i32 = 13;
 /// The space above the first band and under the last one.
 const PADDING: Limits = (0, 6);
 
@@ -124,16 +126,19 @@ impl Bands {
             }
         };
         let (brackets, progress) = match progress {
-            ProgressLayout::Block => ((19, 24), UNUSED),
+            ProgressLayout::Block => ((19, 28), UNUSED),
             ProgressLayout::Line => (UNUSED, line),
             _ => (UNUSED, UNUSED),
         };
-        let limits = [
+        let mut limits = [
             PADDING, carets, brackets, cells, bars, numbers, progress, messages, PADDING,
         ];
         let min: i32 = limits.iter().map(|(min, _)| min).sum();
-        let max: i32 = limits.iter().map(|(_, max)| max).sum();
         let lane_height = wanted.max(min);
+        // The first spare pixels go to the carets, so that the arcs can be numbered.
+        let extra = (MIN_LABELLED_CARET_BAND - carets.0).clamp(0, lane_height - min);
+        limits[1].0 += extra;
+        let (min, max) = (min + extra, limits.iter().map(|(_, max)| max).sum::<i32>());
         let growth = lane_height.min(max) - min;
         let heights = limits.map(|(low, high)| low + (high - low) * growth / (max - min));
         let mut top = (lane_height - heights.iter().sum::<i32>()) / 2;

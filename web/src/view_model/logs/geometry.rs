@@ -3,21 +3,12 @@
 //! different kinds cannot overlap.
 
 use super::Point;
-use super::bands::{Band, Bands, MarkerLayout, ProgressLayout, choose_layouts};
-use super::columns::ColumnWidths;
+use super::bands::{
+    Band, Bands, MIN_LABELLED_CARET_BAND, MarkerLayout, ProgressLayout, choose_layouts,
+};
+use super::cell_size::CellText;
 use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
-
-/// How a cell arranges its term and its value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum CellText {
-    /// Only the term, centred.
-    TermOnly,
-    /// The term on the left, the value on the right.
-    SideBySide,
-    /// The term in the corner, the value in the middle.
-    Stacked,
-}
 
 /// The dimensions of the logs pane, in pixels before zooming.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -130,39 +121,16 @@ const PLAIN_RIM: i32 = 2;
 const MIN_RADIUS: i32 = 13;
 /// The space between the disc and the role.
 const NAME_GAP: i32 = 5;
-/// The height of the `Progress` block under the role and the term.
-pub(super) const PROGRESS_BLOCK_HEIGHT: i32 = 72;
+/// The minimum height of the `Progress` block under the role and the term.
+pub(super) const MIN_BLOCK_HEIGHT: i32 = 72;
+const MAX_BLOCK_HEIGHT: i32 = 92;
+/// The height that the disc keeps in a head with a `Progress` block before the block grows.
+const BLOCK_DISC_HEIGHT: i32 = 64;
 /// The minimum width of the log next to the head.
 const MIN_LOG_WIDTH: i32 = 120;
 
-/// The maximum width of a column.
-const MAX_COLUMN: i32 = 76;
-/// A column is not widened beyond this to fit a value.
-const MAX_VALUE_COLUMN: i32 = 64;
-/// The width of a column that shows only the term.
-const TIGHT_COLUMN: i32 = 21;
-/// The minimum width of a normal column.
-const MIN_COLUMN: i32 = 30;
-/// The minimum width of a column that is meant to show values.
-const MIN_VALUE_COLUMN: i32 = 46;
-/// The width of a folded range.
-const FOLD_WIDTH: i32 = 48;
-/// From this height on, a cell shows its value below its term.
-const MIN_STACKED_CELL_HEIGHT: i32 = 42;
-/// A narrower cell shows only its term.
-const MIN_CELL_WIDTH_FOR_VALUE: i32 = 36;
-/// The width of a character of a value next to the term.
-const CHAR_WIDTH: i32 = 7;
-/// The width of a character of a value below the term.
-const CHAR_WIDTH_STACKED: i32 = 9;
-/// The space that the term and the padding take in a side-by-side cell.
-const TERM_WIDTH: i32 = 20;
-/// The total horizontal padding in a stacked cell.
-const STACKED_PADDING: i32 = 4;
 /// The maximum height of a caret.
 const CARET_HEIGHT: i32 = 9;
-/// A lower band has carets and arcs, but no text.
-const MIN_LABELLED_CARET_BAND: i32 = 12;
 
 /// The measures that vary with the width of the pane.
 struct Scale {
@@ -230,9 +198,9 @@ impl Geometry {
         // The disc, the role and the term are centred in this part of the head.
         let zone = match (progress, markers) {
             (ProgressLayout::Block, _) => {
-                let height =
-                    (lane_height - PROGRESS_BLOCK_HEIGHT).min(2 * (scale.max_radius + TIMER_RIM));
-                let top = (lane_height - PROGRESS_BLOCK_HEIGHT - height) / 2;
+                let height = (lane_height - block_height(lane_height))
+                    .min(2 * (scale.max_radius + TIMER_RIM));
+                let top = (lane_height - block_height(lane_height) - height) / 2;
                 Band { top, height }
             }
             (_, MarkerLayout::Line) => Band {
@@ -284,23 +252,6 @@ impl Geometry {
         }
     }
 
-    /// Returns this geometry with the cell layout that suits columns of width `column`.
-    pub(super) fn for_columns(self, column: i32) -> Self {
-        let text = match column - CELL_GAP {
-            ..MIN_CELL_WIDTH_FOR_VALUE => CellText::TermOnly,
-            _ => self.text_with_value(),
-        };
-        Geometry { text, ..self }
-    }
-
-    /// Returns the layout of a cell that is wide enough for its value.
-    fn text_with_value(&self) -> CellText {
-        match self.cell_height {
-            ..MIN_STACKED_CELL_HEIGHT => CellText::SideBySide,
-            _ => CellText::Stacked,
-        }
-    }
-
     /// Returns the width of a lane including its head.
     pub(crate) fn lane_width(&self) -> i32 {
         self.head_width + self.width
@@ -309,19 +260,6 @@ impl Geometry {
     /// Returns whether the ruler and the lanes are taller than a pane of this size.
     pub(super) fn scrolls(&self, size: Size, lanes: usize) -> bool {
         self.ruler_height + self.lane_height * lanes as i32 > size.height as i32 * 100 / self.zoom
-    }
-
-    /// Returns the possible widths of a column for values of up to `chars` characters.
-    pub(super) fn column_widths(&self, chars: usize) -> ColumnWidths {
-        ColumnWidths {
-            tight: TIGHT_COLUMN,
-            min: MIN_COLUMN,
-            value: self
-                .column_width_for(chars)
-                .clamp(MIN_VALUE_COLUMN, MAX_VALUE_COLUMN),
-            max: MAX_COLUMN,
-            fold: FOLD_WIDTH,
-        }
     }
 
     /// Returns the radius of a disc including its election timer.
@@ -340,30 +278,6 @@ impl Geometry {
             self.disc.x - self.disc_rim()
         } else {
             self.name_x
-        }
-    }
-
-    /// Returns the width of one character of a value.
-    pub(crate) fn char_width(&self) -> i32 {
-        match self.text {
-            CellText::Stacked => CHAR_WIDTH_STACKED,
-            _ => CHAR_WIDTH,
-        }
-    }
-
-    /// Returns the width of a column that fits a value of `chars` characters.
-    fn column_width_for(self, chars: usize) -> i32 {
-        let text = self.text_with_value();
-        let geometry = Geometry { text, ..self };
-        chars as i32 * geometry.char_width() - geometry.value_width(0)
-    }
-
-    /// Returns the width available for the value in a column of width `column`.
-    pub(crate) fn value_width(&self, column: i32) -> i32 {
-        match self.text {
-            CellText::TermOnly => 0,
-            CellText::SideBySide => column - CELL_GAP - TERM_WIDTH,
-            CellText::Stacked => column - CELL_GAP - STACKED_PADDING,
         }
     }
 
@@ -406,4 +320,9 @@ pub(super) fn marker_columns(depth: Depth) -> &'static [i32] {
         Depth::Etcd => &ETCD_MARKER_COLUMNS,
         Depth::Paper => &PAPER_MARKER_COLUMNS,
     }
+}
+
+/// Returns the height of the `Progress` block in a lane of this height.
+pub(super) fn block_height(lane_height: i32) -> i32 {
+    (lane_height - BLOCK_DISC_HEIGHT).clamp(MIN_BLOCK_HEIGHT, MAX_BLOCK_HEIGHT)
 }

@@ -9,7 +9,7 @@ use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
 use crate::view_model::style::{RoleStyle, hue};
 use cluster::event::{Event, MachineEvent, NodeEvent};
-use cluster::view::{Durability, NodeView};
+use cluster::view::{Durability, HostStage, NodeView};
 use raft_core::StateType;
 use std::rc::Rc;
 
@@ -146,10 +146,18 @@ fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
             .map(|texts| Draft::new(LabelStyle::Value, texts)),
     );
     if drafts.len() == 1 {
-        let key = if log.unstable_offset <= log.last || log.applied < log.machine {
-            keys::PICTURE_READY_ADVANCE
-        } else {
-            keys::PICTURE_READY_IDLE
+        let key = match node.host.stage {
+            None if node
+                .host
+                .threads
+                .iter()
+                .all(|thread| thread.stage.is_none()) =>
+            {
+                keys::PICTURE_READY_IDLE
+            }
+            Some(HostStage::TakeReady) => keys::PICTURE_READY_NOT_TAKEN,
+            Some(HostStage::Advance) => keys::PICTURE_READY_ADVANCE,
+            _ => keys::PICTURE_READY_BUSY,
         };
         drafts.push(Draft::new(LabelStyle::Value, [context.text(key)]));
     }

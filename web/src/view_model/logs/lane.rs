@@ -1,7 +1,9 @@
 //! Builds the lanes of the logs pane. A lane shows one node's entries and everything around them.
 
+use super::bands::ProgressLayout;
+use super::cell_size::CellText;
 use super::columns::{Columns, GUTTER, Span};
-use super::geometry::{CELL_GAP, CellText};
+use super::geometry::CELL_GAP;
 use super::head::{head, outbox_texts, shows_ready};
 use super::label::{Align, Draft, LabelStyle};
 use super::markers::{Markers, prefix_bars};
@@ -24,6 +26,8 @@ use raft_core::Index;
 
 /// The largest font size of the label of a snapshot or a fold.
 const FONT_SIZE: i32 = 13;
+/// The value of a no-op entry in a cell of the etcd view that is wide enough for it.
+pub(crate) const NO_OP: &str = "no-op";
 /// The total horizontal padding of a snapshot's label.
 const SNAPSHOT_PADDING: i32 = 4;
 
@@ -151,7 +155,9 @@ fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
         );
         remarks.push(draft.at(Align::End, layout.geometry.width - 1));
     }
-    if let Some(texts) = layout.rows.partition_texts(context, row) {
+    // A wide head already says that an isolated node is partitioned.
+    let head_says_it = node.isolated && layout.geometry.progress == ProgressLayout::Block;
+    if !head_says_it && let Some(texts) = layout.rows.partition_texts(context, row) {
         remarks.push(Draft::new(LabelStyle::Caption, texts).at(Align::End, layout.geometry.width));
     }
     remarks
@@ -283,12 +289,19 @@ fn cell_vm(
         (true, false) => context.text(keys::PICTURE_CELL_EMPTY),
         (false, false) => cell.text.to_string(),
     };
+    let spells_no_op = context.is_etcd_view()
+        && display_value(cell) == "∅"
+        && NO_OP.len() as i32 * geometry.char_width() <= geometry.value_width(columns.column_width);
     CellVm {
         index: cell.index,
         x: columns.left(cell.index),
         term: cell.term.to_string(),
         hue: hue(cell.term),
-        text: truncated_value(cell, columns, geometry),
+        text: if spells_no_op {
+            NO_OP.to_owned()
+        } else {
+            truncated_value(cell, columns, geometry)
+        },
         durability: cell.durability,
         highlighted: step_effects::cell_changed(context, node.id, cell.index),
         title: context.fill(

@@ -15,7 +15,7 @@ use raft_core::{Index, StateType};
 
 /// The value of an empty range.
 const NONE: &str = "–";
-/// The distance from the cells up to the centre line of a bracket's label.
+/// The minimum distance from the cells up to the centre line of a bracket's label.
 const BRACKET_LABEL_RISE: i32 = 14;
 /// The space between two labels on one line.
 const LABEL_GAP: i32 = 2;
@@ -290,7 +290,8 @@ impl Markers {
         {
             unstable = unstable.at(Align::Start, x);
         }
-        let y = layout.geometry.bands.brackets.bottom() - BRACKET_LABEL_RISE;
+        let band = layout.geometry.bands.brackets;
+        let y = band.bottom() - (band.height * 2 / 3).max(BRACKET_LABEL_RISE);
         let storage = above(self.readable_storage(), self.storage.draft("Storage "));
         layout.line(y, LABEL_GAP).pack(&[storage, unstable])
     }

@@ -9,6 +9,11 @@ const GAP: i32 = 4;
 /// A pointer starts at least this far from the ends of its label.
 const POINTER_INSET: i32 = 5;
 
+/// A pointer that would have to lean further than this is left out.
+const MAX_POINTER_SLANT: i32 = 24;
+/// The length of a pointer that does not reach the cells.
+const SHORT_POINTER: i32 = 5;
+
 /// A label that explains the current step.
 pub(super) struct Note {
     pub draft: Draft,
@@ -79,8 +84,10 @@ pub(super) fn pack(
     }
     let mut labels = labels.into_iter().take(packed);
     for (note, label) in notes.iter().zip(&mut labels) {
-        band.pointers
-            .extend(note.points_at.map(|x| pointer(&label, x, label.style)));
+        band.pointers.extend(
+            note.points_at
+                .and_then(|x| pointer(layout, &label, x, label.style)),
+        );
         band.labels.push(label);
     }
     for (at, (message, label)) in messages.iter().zip(labels).enumerate() {
@@ -90,14 +97,23 @@ pub(super) fn pack(
             .filter(|_| at < pointing && message.is_in_flight())
         {
             let x = layout.columns.centre(index);
-            // A slanted pointer is worth its clutter only for a rejection.
-            if message.style == MessageStyle::Rejection {
-                band.pointers
-                    .push(pointer(&label, x, LabelStyle::Rejection));
-            } else if label.extent.contains(x) {
-                band.pointers
-                    .push(pointer(&label, x, LabelStyle::Leader(marker.hue)));
-            }
+            band.pointers.extend(match message.style {
+                MessageStyle::Rejection => pointer(layout, &label, x, LabelStyle::Rejection),
+                _ if message.is_probe(layout) => {
+                    pointer(layout, &label, x, LabelStyle::Leader(marker.hue))
+                }
+                // Routine messages only have a tip, which does not cross the labels above them.
+                style => {
+                    let style = match style {
+                        MessageStyle::CommitUpdate => LabelStyle::Committed,
+                        _ => LabelStyle::Leader(marker.hue),
+                    };
+                    let tip_y = layout.geometry.bands.messages.top - SHORT_POINTER;
+                    pointer(layout, &label, x, style)
+                        .filter(|pointer| pointer.from == x)
+                        .map(|pointer| PointerVm { tip_y, ..pointer })
+                }
+            });
         }
         band.markers.push(marker);
     }
@@ -142,9 +158,15 @@ fn place_in_gap(line: Line, labels: &[LabelVm], draft: &Draft) -> Option<LabelVm
 }
 
 /// Returns a pointer from `label` up to the column whose centre is `x`.
-fn pointer(label: &LabelVm, x: i32, style: LabelStyle) -> PointerVm {
+fn pointer(layout: &Layout, label: &LabelVm, x: i32, style: LabelStyle) -> Option<PointerVm> {
     let from = x
         .min(label.extent.right() - POINTER_INSET)
         .max(label.extent.x + POINTER_INSET);
-    PointerVm { from, to: x, style }
+    let tip_y = layout.geometry.bands.cells.bottom() + 2;
+    ((from - x).abs() <= MAX_POINTER_SLANT).then_some(PointerVm {
+        from,
+        to: x,
+        tip_y,
+        style,
+    })
 }

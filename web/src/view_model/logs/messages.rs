@@ -132,7 +132,7 @@ impl<'m> LaneMessage<'m> {
     }
 
     /// Returns whether the message is an append from a leader that is probing its receiver.
-    fn is_probe(&self, layout: &Layout) -> bool {
+    pub(super) fn is_probe(&self, layout: &Layout) -> bool {
         let progress =
             DiagramContext::progress_of(layout.rows.nodes[self.peer_row], self.message.to);
         self.message.kind == MessageType::MsgApp

@@ -2,7 +2,7 @@
 //! `Match` and `Next`. If there are several leaders, only one leader's `Progress` is shown.
 
 use super::bands::{MarkerLayout, ProgressLayout};
-use super::geometry::{EDGE_MARGIN, PROGRESS_BLOCK_HEIGHT, PROGRESS_COLUMNS};
+use super::geometry::{EDGE_MARGIN, MIN_BLOCK_HEIGHT, PROGRESS_COLUMNS, block_height};
 use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Number, in_columns};
 use super::{ArcVm, Extent, Layout, ProgressCaretsVm, rejection};
 use crate::i18n::{args, keys};
@@ -13,8 +13,10 @@ use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::ProgressState;
 
-/// The centre of each line of the `Progress` block, measured from its top.
+/// The centre of each line of the `Progress` block at its minimum height, measured from its top.
 const BLOCK_LINES: [i32; 4] = [7, 26, 46, 62];
+/// The space between `Match` and `Next` in the block.
+const BLOCK_GAP: i32 = 4;
 /// The space on each side of the text in a pill.
 const PILL_PADDING: i32 = 6;
 /// Half the distance between the state and the numbers in the `Progress` columns.
@@ -43,14 +45,14 @@ pub(super) fn shown_leader<'m>(context: &'m DiagramContext) -> Option<&'m NodeVi
 /// Returns the centre of each line of the block under the role and the term.
 pub(super) fn block_lines(layout: &Layout) -> [Line; 4] {
     let geometry = layout.geometry;
-    let top =
-        (geometry.disc.y + geometry.disc_rim()).min(geometry.lane_height - PROGRESS_BLOCK_HEIGHT);
+    let height = block_height(geometry.lane_height);
+    let top = (geometry.disc.y + geometry.disc_rim()).min(geometry.lane_height - height);
     BLOCK_LINES.map(|y| Line {
         left: geometry.name_x - LABEL_PADDING,
         right: geometry.head_width,
-        y: top + y,
+        y: top + y * height / MIN_BLOCK_HEIGHT,
         font: geometry.font,
-        gap: 0,
+        gap: BLOCK_GAP,
     })
 }
 
@@ -181,9 +183,12 @@ impl<'m> ShownProgress<'m> {
                 ])
             }
             ProgressLayout::StateOnly => {
-                let left = geometry
-                    .line_x()
-                    .min(geometry.head_width - geometry.name_width - EDGE_MARGIN);
+                // The state starts to the right of the line that joins the discs, if there is one.
+                let left = if geometry.is_slim() {
+                    geometry.line_x()
+                } else {
+                    geometry.disc.x + LABEL_PADDING
+                };
                 line(left, geometry.head_width, geometry.bands.messages.centre()).pack(&[state])
             }
             ProgressLayout::Hidden => Vec::new(),

@@ -1,5 +1,7 @@
 //! Tests of the logs pane at key positions of real runs.
+mod labels;
 mod messages;
+mod rejection;
 mod sizing;
 
 use super::*;
@@ -16,17 +18,28 @@ use std::fmt::Write;
 use timeline::Timeline;
 
 const SIZE: PaneSize = PaneSize::new(756.0, 640.0);
-const NO_ZOOM: ZoomRange = ZoomRange { min: 100, max: 100 };
+const NO_ZOOM: ZoomRange = ZoomRange {
+    wanted: 100,
+    max: 100,
+};
 
 /// Returns the geometry of `lanes` lanes in the etcd view, without zoom.
 fn unzoomed(size: PaneSize, lanes: usize) -> Geometry {
-    Geometry::new(
-        size,
-        LaneCount { lanes, dividers: 0 },
-        Depth::Etcd,
-        0,
-        NO_ZOOM,
-    )
+    Geometry::new(size, lanes, Depth::Etcd, NO_ZOOM)
+}
+
+/// Joins the texts of labels. The suffix `*` means that the value changed in this step.
+fn label_texts(labels: &[LabelVm]) -> String {
+    let text = |label: &LabelVm| format!("{}{}", label.text, if label.changed { "*" } else { "" });
+    Vec::from_iter(labels.iter().map(text)).join(" | ")
+}
+
+/// Returns the run of the start page: n1 has just appended x=1, and n3 has a stale tail.
+fn stale_tail() -> Timeline {
+    let source = script::library::source("stale-tail").expect("the scenario is built in");
+    let mut run = script::open(source, &Default::default()).expect("the scenario runs");
+    run.seek(run.named("opening").expect("the opening has a mark"));
+    run
 }
 
 /// Renders the lanes as text: the role, then each entry as `term:value`. The suffix `?` means
@@ -36,10 +49,6 @@ fn render_as_text(vm: &LogsVm) -> String {
     for lane in &vm.lanes {
         let head = &lane.head;
         let _ = write!(text, "{} {} {}", head.name, head.role_label, head.detail);
-        if let Some(chip) = &head.chip {
-            let pause = if chip.paused { " ||" } else { "" };
-            let _ = write!(text, " [{}{pause}]", chip.text);
-        }
         let _ = write!(text, " |");
         for cell in &lane.cells {
             let durability = match cell.durability {
@@ -62,20 +71,11 @@ fn render_as_text(vm: &LogsVm) -> String {
     text
 }
 
-/// Returns a line for each bar, caret, rejection and removed range in a lane.
+/// Returns a line for the labels of the head and of the log, and for each bar and removed range.
 fn annotations(lane: &LaneVm) -> Vec<String> {
-    let mut annotations: Vec<String> = lane
-        .prefix_bars
-        .iter()
-        .map(|bar| bar.title.clone())
-        .collect();
-    annotations.extend(lane.carets.iter().map(|carets| carets.title.clone()));
-    if let Some(rejection) = &lane.rejection {
-        annotations.push(format!("✗ {}", rejection.text));
-    }
-    if let Some(search) = &lane.search {
-        annotations.push(format!("looks for {}", search.text));
-    }
+    let mut annotations = vec![label_texts(&lane.head.labels), label_texts(&lane.labels)];
+    annotations.retain(|line| !line.is_empty());
+    annotations.extend(lane.prefix_bars.iter().map(|bar| bar.title.clone()));
     if let Some(removed) = &lane.removed {
         let cell = |entry: &RemovedEntryVm| format!(" {}:{}", entry.term, entry.text);
         let cells: String = removed.cells.iter().map(cell).collect();
@@ -94,17 +94,21 @@ fn an_idle_cluster_has_one_committed_and_applied_entry_everywhere() {
     assert_lanes(
         &elected_cluster(3),
         expect![[r#"
-            n1 Follower term 1 [Replicate] | 1:∅
+            n1 Follower term 1 | 1:no-op
+               n2’s Progress for n1 | Replicate | Match 1 | Next 2 | Inflights 0/8
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
-               n2 believes of n1: Replicate, Match 1, Next 2. 0 of 8 appends under way.
-            n2 Leader term 1 | 1:∅
+            n2 Leader term 1 | 1:no-op
+               Ready | nothing to do
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
-            n3 Follower term 1 [Replicate] | 1:∅
+            n3 Follower term 1 | 1:no-op
+               n2’s Progress for n3 | Replicate | Match 1 | Next 2 | Inflights 0/8
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
-               n2 believes of n3: Replicate, Match 1, Next 2. 0 of 8 appends under way.
         "#]],
     );
 }
@@ -114,17 +118,21 @@ fn a_proposal_is_unstable_at_the_leader_and_highlighted() {
     assert_lanes(
         &cluster_with_proposal("x=1").0,
         expect![[r#"
-            n1 Follower term 1 [Replicate] | 1:∅
+            n1 Follower term 1 | 1:no-op
+               n2’s Progress for n1 | Replicate | Match 1 | Next 2 → 3* | Inflights 1/8*
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
-               n2 believes of n1: Replicate, Match 1, Next 3. 1 of 8 appends under way.
-            n2 Leader term 1 | 1:∅ 1:x=1?*
+            n2 Leader term 1 | 1:no-op 1:x=1?*
+               Ready | persist entry 2
+               committed 1 | applied 1 | Storage 1 | unstable, offset 2*
                committed to 1
                applied to 1
-            n3 Follower term 1 [Replicate] | 1:∅
+            n3 Follower term 1 | 1:no-op
+               n2’s Progress for n3 | Replicate | Match 1 | Next 2 → 3* | Inflights 1/8*
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
-               n2 believes of n3: Replicate, Match 1, Next 3. 1 of 8 appends under way.
         "#]],
     );
 }
@@ -136,54 +144,21 @@ fn a_crash_shows_the_lost_unstable_tail() {
     assert_lanes(
         &run,
         expect![[r#"
-            n1 Follower term 1 | 1:∅
+            n1 Follower term 1 | 1:no-op
+               Ready | nothing to do
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
-            n2 Down term 1 | 1:∅
+            n2 Down term 1 | 1:no-op
+               committed 0 | applied 0 | Storage 1 | unstable: none*
                committed to 1, which this node does not know yet
                gone 1:x=1
-            n3 Follower term 1 | 1:∅
+            n3 Follower term 1 | 1:no-op
+               Ready | nothing to do
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed to 1
                applied to 1
         "#]],
-    );
-}
-
-#[test]
-fn a_rejection_shows_the_compared_terms() {
-    let mut run = figure_7();
-    step_until_event(&mut run, |event| {
-        matches!(event, Event::Log(LogEvent::AppRejected { follower: 7, .. }))
-    });
-    let vm = from_context(&diagram_context(&run), SIZE);
-    expect![[r#"
-        committed to 3
-        applied to 3
-        n1 believes of n7: Probe, Match 0, Next 11. Paused: one append is under way, and a probe waits for its answer.
-        ✗ 3, not 6"#]].assert_eq(&annotations(&vm.lanes[6]).join("\n"));
-}
-
-#[test]
-fn an_arc_shows_how_the_leader_moves_next() {
-    let mut run = figure_7();
-    step_until_event(&mut run, |event| {
-        matches!(
-            event,
-            Event::Log(LogEvent::RejectHandled { follower: 7, .. })
-        )
-    });
-    let vm = from_context(&diagram_context(&run), SIZE);
-    let lane = &vm.lanes[6];
-    expect![[r#"
-        committed to 3
-        applied to 3
-        n1 believes of n7: Probe, Match 0, Next 4. Paused: one append is under way, and a probe waits for its answer.
-        ✗ 3, not 6"#]].assert_eq(&annotations(lane).join("\n"));
-    let arc = lane.rejection.as_ref().and_then(|rejection| rejection.arc);
-    let ArcVm { from, to } = arc.expect("an arc");
-    assert!(
-        to < from && lane.carets.as_ref().is_some_and(|carets| carets.next == to),
-        "the arc ends at Next: {from} to {to}"
     );
 }
 
@@ -195,10 +170,12 @@ fn overwritten_entries_are_shown_as_replaced() {
     });
     let vm = from_context(&diagram_context(&run), SIZE);
     expect![[r#"
+        Probe · paused | 0 | 4 | 0/8
+        Storage 1–11 | unstable 4–11* | committed 3 → 9* | applied 3 | stale in Storage
         committed to 9
         applied to 3
-        n1 believes of n7: Probe, Match 0, Next 4. Paused: one append is under way, and a probe waits for its answer.
-        gone 2: 2: 2: 3: 3: 3: 3: 3:, replaced"#]].assert_eq(&annotations(&vm.lanes[6]).join("\n"));
+        gone 2: 2: 2: 3: 3: 3: 3: 3:, replaced"#]]
+    .assert_eq(&annotations(&vm.lanes[6]).join("\n"));
 }
 
 #[test]
@@ -220,6 +197,8 @@ fn shows_the_progress_of_the_selected_or_else_the_latest_leader() {
         for lane in followers {
             let hue = lane.carets.as_ref().map(|carets| carets.hue);
             assert_eq!(hue, Some(leader[0].head.hue));
+            let texts = label_texts(&lane.head.labels) + &label_texts(&vm.ruler.headings);
+            assert!(texts.contains(&format!("n{shown}’s Progress")), "{texts}");
         }
     }
 }
@@ -232,7 +211,20 @@ fn lanes_are_grouped_by_the_side_of_a_partition() {
     let vm = from_context(&diagram_context(&run), SIZE);
     let ids: Vec<_> = vm.lanes.iter().map(|lane| lane.id).collect();
     assert_eq!(ids, [1, 4, 2, 3, 5]);
-    assert_eq!(vm.divider.map(|divider| divider.row), Some(2));
+    assert_eq!(vm.dividers, [2]);
+}
+
+#[test]
+fn a_partition_can_have_any_number_of_sides_and_does_not_resize_the_lanes() {
+    let mut run = elected_cluster(7);
+    let before = from_context(&diagram_context(&run), SIZE).geometry;
+    let groups = vec![vec![1, 3], vec![2, 4, 6, 7], vec![5]];
+    push_input(&mut run, Input::Network(NetworkInput::Partition { groups }));
+    let vm = from_context(&diagram_context(&run), SIZE);
+    let cut_off = vm.lanes.iter().filter(|lane| lane.is_cut_off);
+    assert_eq!(Vec::from_iter(cut_off.map(|lane| lane.id)), [1, 3, 5]);
+    assert_eq!((&vm.dividers[..], vm.geometry), (&[2, 6][..], before));
+    assert!(label_texts(&vm.lanes[1].labels).contains("partitioned: n1, n3"));
 }
 
 #[test]
@@ -241,7 +233,8 @@ fn the_paper_view_hides_the_progress() {
     let mut context = diagram_context(&run);
     context.depth = Depth::Paper;
     for lane in from_context(&context, SIZE).lanes {
-        assert!(lane.carets.is_none() && lane.head.chip.is_none());
+        assert!(lane.carets.is_none() && lane.head.labels.is_empty());
+        assert_eq!(label_texts(&lane.labels), "commitIndex 1 | lastApplied 1");
     }
 }
 
@@ -275,8 +268,8 @@ fn markup_in_a_value_stays_text() {
 fn long_logs_read_few_entries_and_show_the_important_ones() {
     let logs = long_logs();
     let context = long_logs_context(&logs);
-    let geometry = unzoomed(SIZE, 3);
-    let columns = Columns::choose(&context, geometry.width, geometry.column_widths(0));
+    let geometry = unzoomed(PaneSize::new(956.0, 640.0), 3);
+    let columns = Columns::choose(&context, geometry.log_width, geometry.column_widths(0));
     for index in [59_980, 59_990, 60_000, 100_000, 100_001] {
         assert!(columns.shows(index), "{index} in {:?}", columns.spans);
     }
@@ -383,7 +376,7 @@ fn a_compacted_log_begins_with_a_block_instead_of_columns() {
     let vm = from_context(&context, SIZE);
     let block = vm.lanes[0].snapshot.as_ref().expect("a block");
     assert_eq!(block.title, "≤ 90000 in a snapshot (t1)");
-    assert!(block.width < 120, "{block:?}");
+    assert!(block.width < 2 * vm.lanes[0].column_width, "{block:?}");
     for tick in &vm.ruler.ticks {
         assert!(tick.text.parse::<u64>().expect("an index") >= 90_000);
     }
@@ -409,5 +402,5 @@ fn a_lane_reports_a_removed_node_or_a_stalled_disk() {
     let run = script::play(text, &Default::default()).expect("the script is valid");
     let vm = from_context(&diagram_context(&run.timeline), SIZE);
     let details: Vec<&str> = vm.lanes.iter().map(|lane| &*lane.head.detail).collect();
-    assert_eq!(details[2..], ["disk stalls", "term 1", "no member"]);
+    assert_eq!(details[2..], ["disk stalled", "term 1", "not a member"]);
 }

@@ -380,6 +380,8 @@ pub(crate) struct PointerVm {
     pub from: i32,
     /// The centre of the column.
     pub to: i32,
+    /// The y coordinate of the tip.
+    pub tip_y: i32,
     /// The style of the text whose colour the arrow has.
     pub style: LabelStyle,
 }

@@ -17,48 +17,63 @@ fn lane_of(vm: &LogsVm, marker: &MessageMarkerVm) -> NodeId {
 }
 
 #[test]
-fn an_entry_in_flight_is_drawn_in_the_column_that_it_will_fill() {
+fn an_append_is_labelled_in_the_lane_of_its_receiver() {
     let (mut run, node) = cluster_with_proposal("x=1");
     step_until_event(&mut run, |event| {
         sent_message(event).is_some_and(|item| item.entries.is_some())
     });
-    let vm = from_context(&diagram_context(&run), SIZE);
-    let entry = vm.lanes[node as usize - 1].cells.last().expect("x=1");
-    let appends = vm
-        .messages
-        .markers
-        .iter()
-        .filter(|item| !item.tags.is_empty());
-    assert_eq!(appends.clone().count(), 2);
-    for marker in appends {
-        assert_eq!(marker.tags[0].text, "x=1");
-        assert_eq!(marker.at.x, vm.geometry.head_width + entry.x + CELL_GAP / 2);
-        assert_ne!(lane_of(&vm, marker), node, "nothing queues at the leader");
-        assert_eq!(
-            marker.from.x, marker.at.x,
-            "it comes straight from the leader's entry"
+    let mut context = diagram_context(&run);
+    // The etcd view points at the previous entry, and the Paper view at the new one.
+    let views = [
+        (Depth::Etcd, 0, "MsgApp Index 1 LogTerm 1 Entries [2: x=1]"),
+        (Depth::Paper, 1, "AppendEntries x=1"),
+    ];
+    for (depth, column, text) in views {
+        context.depth = depth;
+        let vm = from_context(&context, SIZE);
+        let entry = &vm.lanes[node as usize - 1].cells[column];
+        let appends = Vec::from_iter(
+            vm.messages
+                .markers
+                .iter()
+                .filter(|item| item.style == MessageStyle::Request),
         );
+        assert_eq!(
+            Vec::from_iter(appends.iter().map(|marker| marker.text.clone())),
+            [format!("↑ {text}"), format!("↓ {text}")]
+        );
+        for marker in appends {
+            assert_eq!(marker.at.x, vm.geometry.head_width + entry.x + CELL_GAP / 2);
+            assert_ne!(lane_of(&vm, marker), node, "nothing queues at the leader");
+            assert_eq!(
+                marker.from.x, marker.at.x,
+                "it comes straight from the leader's log"
+            );
+        }
     }
 }
 
 #[test]
-fn a_rejection_points_to_its_hint() {
-    let mut run = figure_7();
+fn messages_that_do_not_fit_are_counted() {
+    let (mut run, node) = cluster_with_proposal("x=0");
+    for value in 1..8 {
+        propose(&mut run, node, &format!("x={value}"));
+    }
     step_until_event(&mut run, |event| {
-        matches!(event, Event::Log(LogEvent::AppRejected { .. }))
+        sent_message(event).is_some_and(|item| item.entries == Some((9, 9)))
     });
-    step_until_event(&mut run, |event| {
-        sent_message(event).is_some_and(|item| item.reject)
-    });
-    let vm = from_context(&diagram_context(&run), SIZE);
-    let rejection = vm
+    let vm = from_context(&diagram_context(&run), PaneSize::new(360.0, 300.0));
+    let in_first_lane = vm
         .messages
         .markers
         .iter()
-        .find(|item| item.style == MessageStyle::Rejection);
-    let rejection = rejection.expect("the rejection is in flight");
-    let RejectHintVm { x, index } = rejection.hint.as_ref().expect("etcd gives a hint");
-    assert!(*x < 0 && index.parse::<u64>().is_ok());
+        .filter(|marker| lane_of(&vm, marker) == 1);
+    let texts = Vec::from_iter(in_first_lane.map(|marker| &*marker.text));
+    let (counter, shown) = texts.split_last().expect("there are markers");
+    let is_append =
+        |message: &&cluster::view::MessageView| message.to == 1 && message.entries.is_some();
+    let all = run.lab().messages().iter().filter(is_append).count();
+    assert_eq!(*counter, format!("+{}", all - shown.len()));
 }
 
 #[test]
@@ -95,7 +110,7 @@ fn messages_in_flight_have_markers_that_stay_within_the_height_of_the_lanes() {
             }
             run.step_until(Stop::Event);
             let vm = from_context(&diagram_context(&run), SIZE);
-            let bottom = vm.geometry.lane_height * vm.lanes.len() as i32 + geometry::DIVIDER_HEIGHT;
+            let bottom = vm.geometry.lane_height * vm.lanes.len() as i32;
             for marker in &vm.messages.markers {
                 let (Point { x, y }, Size { width, height }) = (marker.at, marker.size);
                 assert!(x >= 0 && y >= 0 && width > 0 && height > 0, "{marker:?}");

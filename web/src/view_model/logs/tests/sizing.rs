@@ -3,35 +3,53 @@ use super::*;
 
 #[test]
 fn seven_lanes_fit_into_the_design_sizes_without_scrolling() {
-    for (width, height) in [(756.0, 640.0), (640.0, 470.0), (500.0, 500.0)] {
-        let geometry = unzoomed(PaneSize { width, height }, 7);
-        let used = geometry.total_height(LaneCount {
-            lanes: 7,
-            dividers: 0,
-        });
-        assert!(f64::from(used) <= height, "{used} of {height}");
-        assert!(
-            geometry.cell_top > 8
-                && geometry.cell_top + geometry.cell_height + 9 <= geometry.lane_height,
-            "{geometry:?}"
-        );
+    for (width, height) in [
+        (756.0, 640.0),
+        (860.0, 470.0),
+        (640.0, 480.0),
+        (360.0, 458.0),
+    ] {
+        let size = PaneSize { width, height };
+        assert!(!unzoomed(size, 7).scrolls(size, 7), "{size:?}");
     }
 }
 
 #[test]
-fn a_short_log_is_drawn_larger_and_more_so_for_an_audience() {
+fn labels_move_to_columns_and_then_to_lines_as_room_shrinks() {
+    use bands::MarkerLayout::{Columns, Inline, Line};
+    let layout = |width, lanes| unzoomed(PaneSize::new(width, 630.0), lanes).markers;
+    assert_eq!(
+        [layout(950.0, 3), layout(950.0, 7), layout(370.0, 3)],
+        [Inline, Columns, Line]
+    );
+}
+
+#[test]
+fn a_few_lanes_are_drawn_larger_and_more_so_for_an_audience() {
     let run = elected_cluster(3);
     let mut context = diagram_context(&run);
-    let size = PaneSize::new(1280.0, 560.0);
+    let size = PaneSize::new(1600.0, 800.0);
     let zoom = |context: &DiagramContext| from_context(context, size).geometry.zoom;
     assert_eq!(zoom(&context), 140);
     context.presenting = true;
-    assert_eq!(zoom(&context), 160);
-    let long = figure_7();
-    assert_eq!(
-        zoom(&crate::view_model::fixture::diagram_context(&long)),
-        100
-    );
+    assert_eq!(zoom(&context), 180);
+    assert_eq!(zoom(&diagram_context(&figure_7())), 100);
+}
+
+#[test]
+fn a_presentation_of_five_nodes_has_labels_of_16_pixels() {
+    let run = elected_cluster(5);
+    let mut context = diagram_context(&run);
+    context.presenting = true;
+    for depth in Depth::ALL {
+        context.depth = depth;
+        let vm = from_context(&context, PaneSize::new(1280.0, 480.0));
+        assert!(
+            vm.geometry.font * vm.geometry.zoom >= 1600 && !vm.scrolls,
+            "{:?}",
+            vm.geometry
+        );
+    }
 }
 
 #[test]
@@ -42,19 +60,6 @@ fn a_pane_that_is_too_short_for_its_lanes_scrolls() {
         from_context(context, PaneSize { width, height }).scrolls
     };
     assert!(scrolls(&context, 756.0, 300.0) && !scrolls(&context, 756.0, 640.0));
-}
-
-#[test]
-fn no_caret_label_names_both_match_and_next() {
-    let mut run = figure_7();
-    for _ in 0..60 {
-        run.step_until(timeline::Stop::Event);
-        let vm = from_context(&diagram_context(&run), SIZE);
-        let all_carets = vm.lanes.iter().flat_map(|lane| &lane.carets);
-        for CaretLabelVm { text, .. } in all_carets.flat_map(|carets| &carets.labels) {
-            assert!(!(text.contains("match") && text.contains("next")), "{text}");
-        }
-    }
 }
 
 #[test]

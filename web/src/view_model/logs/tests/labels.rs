@@ -1,0 +1,184 @@
+//! Tests of the values that the labels show, and that they never overlap or disappear.
+use super::*;
+use cluster::view::HostStage;
+use timeline::Stop;
+
+const WIDE: PaneSize = PaneSize::new(956.0, 640.0);
+
+fn step_until_stage(run: &mut Timeline, id: u64, wanted: HostStage) {
+    step_until_event(
+        run,
+        |event| matches!(event, Event::Node(NodeEvent::StageDone { node, stage, .. }) if (*node, *stage) == (id, wanted)),
+    );
+}
+
+fn lane_labels(run: &Timeline, row: usize) -> String {
+    label_texts(&from_context(&diagram_context(run), WIDE).lanes[row].labels)
+}
+
+#[test]
+fn an_entry_stays_unstable_until_advance() {
+    let mut run = stale_tail();
+    expect!["committed 6 | applied 6 | Storage 1–6 | unstable, offset 7*"]
+        .assert_eq(&lane_labels(&run, 0));
+    step_until_stage(&mut run, 1, HostStage::StorageAppend);
+    expect!["committed 6 | applied 6 | Storage 1–7* | unstable, offset 7"]
+        .assert_eq(&lane_labels(&run, 0));
+    step_until_stage(&mut run, 1, HostStage::Advance);
+    expect!["committed 6 | applied 6 | Storage 1–7 | unstable: none*"]
+        .assert_eq(&lane_labels(&run, 0));
+    step_until_stage(&mut run, 1, HostStage::Apply);
+    expect!["committed 7 | applied 6* | Storage 1–7 | unstable: none"]
+        .assert_eq(&lane_labels(&run, 0));
+    step_until_stage(&mut run, 1, HostStage::Advance);
+    expect!["committed 7 | applied 6 → 7* | Storage 1–7 | unstable: none"]
+        .assert_eq(&lane_labels(&run, 0));
+}
+
+#[test]
+fn storage_keeps_stale_entries_until_the_host_overwrites_them() {
+    let mut run = stale_tail();
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::Truncated { node: 3, .. }))
+    });
+    let stale = |run: &Timeline| {
+        let vm = from_context(&diagram_context(run), WIDE);
+        Vec::from_iter(
+            vm.lanes[2]
+                .stale
+                .iter()
+                .map(|entry| format!("{}:{}", entry.term, entry.text)),
+        )
+    };
+    assert_eq!(stale(&run), ["2:∅", "2:z=9"]);
+    expect!["committed 2 → 7* | applied 2 | Storage 1–4 | unstable, offset 3* | stale in Storage until the Ready is persisted"].assert_eq(&lane_labels(&run, 2));
+    step_until_stage(&mut run, 3, HostStage::StorageAppend);
+    assert!(stale(&run).is_empty());
+}
+
+#[test]
+fn the_legend_always_names_the_four_markers() {
+    let run = stale_tail();
+    for width in [360.0, 956.0] {
+        let vm = from_context(&diagram_context(&run), PaneSize::new(width, 640.0));
+        let names = Vec::from_iter(vm.legend.iter().take(4).map(|(_, name)| &**name));
+        assert_eq!(names, marker_names(Depth::Etcd));
+    }
+}
+
+/// Asserts that the labels and messages are within the pane and that no two of them overlap.
+fn assert_no_overlap(vm: &LogsVm) {
+    let geometry = &vm.geometry;
+    let mut boxes: Vec<(Extent, i32, &str)> = Vec::new();
+    for (row, lane) in (0..).zip(&vm.lanes) {
+        let carets = lane.carets.iter().flat_map(|carets| &carets.labels);
+        let in_log = lane
+            .labels
+            .iter()
+            .chain(carets)
+            .map(|label| (label, geometry.head_width));
+        for (label, left) in lane
+            .head
+            .labels
+            .iter()
+            .map(|label| (label, 0))
+            .chain(in_log)
+        {
+            let extent = Extent {
+                x: left + label.extent.x,
+                ..label.extent
+            };
+            boxes.push((extent, row * geometry.lane_height + label.y, &label.text));
+        }
+    }
+    for marker in vm
+        .messages
+        .markers
+        .iter()
+        .filter(|marker| !marker.text.is_empty())
+    {
+        let extent = Extent {
+            x: marker.at.x,
+            width: marker.size.width,
+        };
+        boxes.push((extent, marker.at.y + marker.size.height / 2, &marker.text));
+    }
+    for (at, one) in boxes.iter().enumerate() {
+        assert!(
+            one.0.x >= 0 && one.0.right() <= geometry.lane_width(),
+            "{one:?} in {geometry:?}"
+        );
+        for other in &boxes[..at] {
+            let is_apart = !one.0.overlaps(other.0) || (one.1 - other.1).abs() > geometry.font;
+            assert!(is_apart, "{one:?} and {other:?} in {geometry:?}");
+        }
+    }
+}
+
+/// Asserts that every lane has its four markers, and its `Progress` state if there is a leader.
+fn assert_complete(vm: &LogsVm) {
+    use LabelStyle::{Applied, Committed, Value};
+    for lane in &vm.lanes {
+        let count = |style| {
+            lane.labels
+                .iter()
+                .filter(|label| label.style == style)
+                .count()
+        };
+        assert_eq!(
+            [Value, Committed, Applied].map(count),
+            [2, 1, 1],
+            "{}",
+            label_texts(&lane.labels)
+        );
+        let head = label_texts(&lane.head.labels);
+        let has_state = ["Probe", "Replicate", "Snapshot"]
+            .iter()
+            .any(|state| head.contains(state));
+        assert_eq!(has_state, lane.carets.is_some(), "{head}");
+    }
+}
+
+/// Checks one position at many sizes, in both views and in every language.
+fn check_everywhere(mut context: DiagramContext) {
+    let sizes = [
+        (340.0, 272.0),
+        (370.0, 460.0),
+        (500.0, 640.0),
+        (630.0, 540.0),
+        (860.0, 470.0),
+        (956.0, 640.0),
+    ];
+    for (width, height) in sizes {
+        for (depth, locale) in [
+            (Depth::Etcd, Locale::EN),
+            (Depth::Etcd, Locale::ZH),
+            (Depth::Paper, Locale::EN),
+        ] {
+            (context.depth, context.locale) = (depth, locale);
+            let vm = from_context(&context, PaneSize { width, height });
+            assert_no_overlap(&vm);
+            if depth == Depth::Etcd {
+                assert_complete(&vm);
+            }
+        }
+    }
+}
+
+#[test]
+fn labels_never_overlap_and_the_markers_never_disappear() {
+    let mut healed = stale_tail();
+    push_input(&mut healed, Input::Network(NetworkInput::Heal));
+    for mut run in [healed, figure_7(), elected_cluster(5), elected_cluster(9)] {
+        for step in 0..90 {
+            if step % 30 < 4 {
+                let node = leader(&run);
+                propose(&mut run, node, "y=2");
+            }
+            run.step_until(Stop::Event);
+            check_everywhere(diagram_context(&run));
+        }
+    }
+    check_everywhere(long_logs_context(&long_logs()));
+}

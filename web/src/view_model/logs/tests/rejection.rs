@@ -1,0 +1,157 @@
+//! Tests of the four moments of a rejection, and of the arcs that it leaves.
+use super::*;
+use cluster::event::NetworkEvent;
+use cluster::input::Setting;
+use raft_core::{MessageType, ProbeStrategy};
+
+const WIDE: PaneSize = PaneSize::new(956.0, 640.0);
+
+/// Describes the outlines, pointers, notes and messages in a lane, with columns as indexes.
+fn describe(run: &Timeline, row: usize) -> String {
+    let vm = from_context(&diagram_context(run), WIDE);
+    let lane = &vm.lanes[row];
+    let index = |x: i32| (x - lane.cells[0].x) / lane.column_width + 1;
+    let outline = |it: &OutlineVm| {
+        format!(
+            "{:?} {}-{}",
+            it.kind,
+            index(it.extent.x),
+            index(it.extent.right() - 1)
+        )
+    };
+    let mut lines = Vec::from_iter(lane.outlines.iter().map(outline));
+    lines.extend(
+        lane.pointers
+            .iter()
+            .map(|pointer| format!("points at {}", index(pointer.to))),
+    );
+    let notes = lane
+        .labels
+        .iter()
+        .filter(|label| label.y == vm.geometry.bands.messages.centre());
+    lines.extend(notes.map(|label| label.text.clone()));
+    let in_lane = |marker: &&MessageMarkerVm| {
+        marker.at.y / vm.geometry.lane_height == row as i32
+            && marker.style != MessageStyle::Heartbeat
+    };
+    lines.extend(
+        vm.messages
+            .markers
+            .iter()
+            .filter(in_lane)
+            .map(|marker| marker.text.clone()),
+    );
+    let arcs = lane.carets.iter().flat_map(|carets| &carets.arcs);
+    lines.extend(arcs.map(|arc| format!("arc {} to {}", index(arc.from), index(arc.to))));
+    lines.join("\n")
+}
+
+fn step_until_sent(run: &mut Timeline, kind: MessageType, node: u64) {
+    step_until_event(
+        run,
+        |event| matches!(event, Event::Network(NetworkEvent::Sent { message }) if message.kind == kind && [message.from, message.to].contains(&node)),
+    );
+}
+
+fn step_until_backoff(run: &mut Timeline, node: u64) {
+    step_until_event(
+        run,
+        |event| matches!(event, Event::Log(LogEvent::RejectHandled { follower, stale: false, .. }) if *follower == node),
+    );
+}
+
+#[test]
+fn a_rejection_is_shown_from_the_append_to_the_next_append() {
+    let mut run = stale_tail();
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    step_until_sent(&mut run, MessageType::MsgApp, 3);
+    expect![[r#"
+        Compared 5-5
+        points at 5
+        ↓ MsgApp Index 5 LogTerm 3 Entries [6–7]"#]]
+    .assert_eq(&describe(&run, 2));
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::AppRejected { .. }))
+    });
+    expect![[r#"
+        Rejected 5-5
+        Found 4-4
+        points at 5
+        points at 4
+        no entry at 5
+        findConflictByTerm → RejectHint 4"#]]
+    .assert_eq(&describe(&run, 2));
+    step_until_sent(&mut run, MessageType::MsgAppResp, 3);
+    expect![[r#"
+        Rejected 5-5
+        Found 4-4
+        points at 4
+        ↑ MsgAppResp Reject Index 5 RejectHint 4 LogTerm 2"#]]
+    .assert_eq(&describe(&run, 2));
+    step_until_backoff(&mut run, 3);
+    expect![[r#"
+        Skipped 3-4
+        Found 2-2
+        points at 2
+        findConflictByTerm skips 3–4 (term > 2) and stops at 2"#]]
+    .assert_eq(&describe(&run, 0));
+    expect![[r#"
+        Rejected 5-5
+        Found 4-4
+        points at 5
+        points at 4
+        no entry at 5
+        RejectHint 4
+        arc 6 to 3"#]]
+    .assert_eq(&describe(&run, 2));
+    step_until_sent(&mut run, MessageType::MsgApp, 3);
+    expect![[r#"
+        Found 4-4
+        Compared 2-2
+        points at 2
+        RejectHint 4
+        ↓ MsgApp Index 2 LogTerm 1 Entries [3–7]
+        arc 6 to 3"#]]
+    .assert_eq(&describe(&run, 2));
+}
+
+#[test]
+fn a_rejection_shows_the_compared_terms() {
+    let mut run = figure_7();
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::AppRejected { follower: 7, .. }))
+    });
+    assert!(describe(&run, 6).contains("term 3, not 6"));
+}
+
+#[test]
+fn numbered_arcs_stay_until_the_logs_match_also_after_a_seek() {
+    let mut run = stale_tail();
+    push_input(
+        &mut run,
+        Input::Set(Setting::Probe(ProbeStrategy::Decrement)),
+    );
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    (0..3).for_each(|_| step_until_backoff(&mut run, 3));
+    run.step();
+    let position = run.position();
+    let carets = |run: &Timeline| {
+        from_context(&diagram_context(run), WIDE).lanes[2]
+            .carets
+            .clone()
+            .expect("n3 has a Progress")
+    };
+    let shown = carets(&run);
+    assert_eq!(
+        label_texts(&shown.labels),
+        "rejection 1 | 2 | 3 | Next | Match"
+    );
+    assert_eq!((shown.arcs.len(), shown.arcs[2].to), (3, shown.next));
+    step_until_event(
+        &mut run,
+        |event| matches!(event, Event::Log(LogEvent::ProgressChanged { follower: 3, after, .. }) if after.matched > 0),
+    );
+    assert!(carets(&run).arcs.is_empty());
+    run.seek(position);
+    assert_eq!(carets(&run), shown);
+}
