@@ -45,7 +45,7 @@ pub(crate) fn outcome(text: String) -> Html {
     html! { <p class="start-outcome" data-name="start-outcome">{ text }</p> }
 }
 
-/// Renders the start actions as one row, and the offer to compare.
+/// Renders the offer to compare, and the start actions as one row.
 pub(crate) fn next_actions(props: &Props<NextActionsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let compare = Button::new(
@@ -61,13 +61,13 @@ pub(crate) fn next_actions(props: &Props<NextActionsVm>) -> Html {
     };
     html! {
         <div class="next-actions">
+            if vm.offers_comparison { { compare.render(dispatch) } }
             if !vm.start_actions.is_empty() {
                 <div class="next-actions__start" role="group" aria-label={props.text(keys::START_AGAIN)}>
                     <span aria-hidden="true">{ props.text(keys::START_AGAIN) }</span>
                     { for vm.start_actions.iter().map(action) }
                 </div>
             }
-            if vm.offers_comparison { { compare.render(dispatch) } }
         </div>
     }
 }

@@ -74,12 +74,15 @@ fn backoff(vm: &BackoffVm, props: &Props) -> Html {
 fn strategy(vm: &StrategyVm, follower: &LogRowVm, props: &Props) -> Html {
     html! {
         <div class="replay__strategy" data-name="strategy">
-            <p><b>{ vm.name.clone() }</b>if vm.is_actual { <i>{ props.text(keys::COMPARE_IN_USE) }</i> }</p>
             <p>
-                <span>{ props.text(keys::COMPARE_REJECTIONS) }{ " " }<b data-name="rejections">{ vm.rejections }</b></span>
-                <span>{ props.text(keys::COMPARE_ROUND_TRIPS) }{ " " }<b data-name="round-trips">{ vm.round_trips }</b></span>
+                <b>{ vm.name.clone() }</b>
+                if vm.is_actual { <span>{ props.text(keys::COMPARE_IN_USE) }</span> }
                 <span>{ vm.outcome.clone() }</span>
             </p>
+            <div class="replay__counts">
+                <span>{ props.text(keys::COMPARE_REJECTIONS) }{ " " }<b data-name="rejections">{ vm.rejections }</b></span>
+                <span>{ props.text(keys::COMPARE_ROUND_TRIPS) }{ " " }<b data-name="round-trips">{ vm.round_trips }</b></span>
+            </div>
             <svg viewBox={view_box(ARCS_HEIGHT)} aria-hidden="true">
                 { log_row(follower, ARCS_HEIGHT) }
                 <g>

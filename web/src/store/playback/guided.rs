@@ -1,8 +1,8 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
 use super::{INPUTS_PER_FRAME, Speed};
-use crate::i18n::Sentence;
 use crate::store::Store;
+use cluster::event::{Event, LogEvent};
 use cluster::input::Input;
 use std::collections::VecDeque;
 use story::StepDescription;
@@ -51,6 +51,13 @@ fn slowdown(speed: Speed) -> f64 {
     Speed::default().factor() / speed.factor()
 }
 
+/// Returns whether a step applies a single entry. The default step skips that, but someone who
+/// follows a proposal should see its last stage.
+fn applies_one_entry(events: &[Event]) -> bool {
+    let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
+    events.iter().filter(is_applied).count() == 1
+}
+
 impl Store {
     /// Starts guided playback until `is_done` holds, and returns the position at which it will
     /// stop. No user input may be recorded after the current position.
@@ -87,8 +94,7 @@ impl Store {
             let headline = description.notable_headline();
             let is_new = headline.is_some() && headline != previous;
             let is_last = is_done(&lab) || steps == MAX_STEPS;
-            // A step skips this headline, but someone who only watches would miss `applied` moving.
-            if is_new || is_last || description.headline == Sentence::Applies {
+            if is_new || is_last || applies_one_entry(&events) {
                 stops.push_back(GuidedStop {
                     position: self.position() + steps,
                     travel_ms: (lab.now_ms() - previous_ms) as f64,

@@ -8,10 +8,10 @@ use crate::view_model::style::{Hue, hue};
 use raft_core::{Index, Term};
 
 /// The width of each drawing, in SVG units.
-pub(crate) const WIDTH: u64 = 340;
+pub(crate) const WIDTH: u64 = 280;
 /// The room for the node's name, left of the first column.
 const NAME_WIDTH: u64 = 40;
-const MAX_COLUMN_WIDTH: u64 = 52;
+const MAX_COLUMN_WIDTH: u64 = 60;
 /// In narrower columns, adjacent entries of one term merge into a block and arcs have no numbers.
 const MIN_LABELLED_WIDTH: u64 = 20;
 /// Maximum number of arcs that are drawn for one strategy.

@@ -123,34 +123,39 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n1 has written the empty entry of term 8, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n1 right here.
             n1 has the empty entry of term 8 on disk. | A crash no longer loses it here. The leader commits it once a majority has it on disk. | Press → to follow it.
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n1 sends the empty entry of term 8 to n2, n3, n4, n5, n6, n7. | Press → to follow it.
+            n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 asks about the entry before it. n2 accepts only if its own entry 10 has term 6. | Press → to follow it.
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n4 drops o=6: n1 sent another entry 11. | It was not committed. Every answer that a client got still holds.
+            n4 drops o=6: n1 sent another entry 11. | It was not committed. Every answer that a client got still holds. n1 needed no backoff, because the entry before the new ones matched. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
             n4 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 1. | Press → to follow it.
             n4 has written the empty entry of term 8, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n4 right here.
-            n3 refuses the append: its log ends at 4. | The new entries would go after 10, and leave a gap. Its answer carries a hint: at 4 it has term 4. | Press → to see where n1 tries next.
+            n3 rejects the MsgApp: its log ends at 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 4 at entry 4, which becomes the RejectHint. | Press → to follow it.
+            The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
+            n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint tells n1 that entry 4, of term 4, is the last one that might match. | Press → to see where n1 tries next.
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n4 has the empty entry of term 8 on disk, and can confirm it. | 2 of 7 disks have it; 4 are needed. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n7 refuses the append: its entry 10 has term 3, not 6. | Its answer carries a hint: at 10 it has term 3. | Press → to see where n1 tries next.
+            n7 rejects the MsgApp: its entry 10 has term 3, not 6. | Index 10 and LogTerm 6 must match an entry in its log. It searches back for a term of at most 6 and finds term 3 at entry 10, which becomes the RejectHint. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n6 refuses the append: its log ends at 7. | The new entries would go after 10, and leave a gap. Its answer carries a hint: at 7 it has term 4. | Press → to see where n1 tries next.
+            n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint tells n1 that entry 10, of term 3, is the last one that might match. | Press → to see where n1 tries next.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n2 refuses the append: its log ends at 9. | The new entries would go after 10, and leave a gap. Its answer carries a hint: at 9 it has term 6. | Press → to see where n1 tries next.
+            n6 rejects the MsgApp: its log ends at 7. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 4 at entry 7, which becomes the RejectHint. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n5 drops entries 11–12: n1 sent another entry 11. | They were not committed. Every answer that a client got still holds.
+            n2 rejects the MsgApp: its log ends at 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 6 at entry 9, which becomes the RejectHint. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
+            n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint tells n1 that entry 7, of term 4, is the last one that might match. | Press → to see where n1 tries next.
+            n5 drops entries 11–12: n1 sent another entry 11. | They were not committed. Every answer that a client got still holds. n1 needed no backoff, because the entry before the new ones matched. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
+            n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint tells n1 that entry 9, of term 6, is the last one that might match. | Press → to see where n1 tries next.
             n5 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 1. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n5 has written the empty entry of term 8, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n5 right here.
             n1 now sends to n4 without waiting for answers. | It knows that both logs agree up to 11. Probe becomes Replicate.
             n5 has the empty entry of term 8 on disk, and can confirm it. | 3 of 7 disks have it; 4 are needed. | Press → to follow it.
             The empty entry of term 8 is on 3 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n3 refused, so n1 goes back to entry 5, in one step. | n3’s hint is 4, so it tries right after that. | Press → to see whether n3 accepts.
+            n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 skips the entries after it and compares there next. | Press → to see whether n3 accepts.
             The empty entry of term 8 is on 3 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n1 sends entries 5–11 to n3. | Press → to follow it.
             The empty entry of term 8 is on 3 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n6 refused, so n1 goes back to entry 6, in one step. | n6’s hint is 7, term 4. Up to there, n1’s last entry of term 4 or lower is 5; what follows cannot match. | Press → to see whether n6 accepts.
+            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries after 5 have later terms and cannot match, so it skips them too. | Press → to see whether n6 accepts.
             The empty entry of term 8 is on 3 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n1 sends entries 6–11 to n6. | Press → to follow it.
             The empty entry of term 8 is on 3 of 7 disks. | 4 are needed to commit it. | Press → to follow it."#]],

@@ -112,7 +112,20 @@ fn the_decrement_strategy_is_kept_and_moves_back_by_one() {
 fn the_default_run_plays_one_undisturbed_rejection() {
     let mut store = Store::fresh();
     store.reduce(Command::CauseRejection);
-    expect![[""]].assert_eq(&store.watch_playback().join("\n"));
+    expect![[r#"
+        n3 is back, with its log up to 3.
+        n3 follows n2 in term 3.
+        n2 sends MsgApp to n3 with Index 5 and LogTerm 2.
+        n3 rejects the MsgApp: its log ends at 3.
+        n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
+        n3 rejected the MsgApp, so n2 moves Next back from 6 to 2.
+        n2 sends entries 2–6 to n3.
+        n3 drops entries 2–3: n2 sent another entry 2.
+        n2 sends entries 2–6 to n3.
+        n3 has entries 2–6 on disk, and can confirm it.
+        n3 applies z=1.
+        n2 now sends to n3 without waiting for answers."#]]
+    .assert_eq(&store.watch_playback().join("\n"));
 }
 
 #[test]

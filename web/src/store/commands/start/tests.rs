@@ -1,5 +1,6 @@
 //! Tests of the start page's run and its three actions.
 use crate::action::{Client, Command, Run, StartAction, Time, View};
+use crate::i18n::Sentence;
 use crate::store::Store;
 use crate::store::prefs::{Depth, StopAt};
 use cluster::input::{Input, NodeInput};
@@ -56,19 +57,51 @@ fn only_a_page_without_released_parameters_opens_the_start_run() {
 #[test]
 fn following_the_proposal_ends_when_it_is_applied() {
     let mut store = start_page();
-    expect![[""]].assert_eq(&watch(&mut store, StartAction::FollowProposal));
+    expect![[r#"
+        n1 takes x=1 as entry 7.
+        n1 has x=1 on disk.
+        n1 sends x=1 to n2.
+        n2 has x=1 in memory.
+        x=1 is committed: it is on 2 of 3 disks.
+        n1 knows that x=1 is committed.
+        n1 applies x=1.
+        n2 learns that x=1 is committed.
+        n2 applies x=1.
+        n1 leads term 4."#]]
+    .assert_eq(&watch(&mut store, StartAction::FollowProposal));
     assert!(!store.run.has_user_input);
 }
 
 #[test]
 fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
-    expect![[""]].assert_eq(&watch(&mut start_page(), StartAction::Reconnect));
+    expect![[r#"
+        Every link works again.
+        n3 follows n1 in term 4.
+        n1 sends MsgApp to n3 with Index 5 and LogTerm 3.
+        n3 rejects the MsgApp: its log ends at 4.
+        n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2.
+        n3 rejected the MsgApp, so n1 moves Next back from 6 to 3.
+        n1 sends entries 3–7 to n3.
+        n3 drops entries 3–4: n1 sent another entry 3.
+        n3 has entries 3–7 on disk, and can confirm it.
+        n3 applies b=2.
+        n1 now sends to n3 without waiting for answers."#]]
+    .assert_eq(&watch(&mut start_page(), StartAction::Reconnect));
 }
 
 #[test]
 fn crashing_the_leader_loses_the_proposal_and_ends_with_an_election() {
     let mut store = start_page();
-    expect![[""]].assert_eq(&watch(&mut store, StartAction::CrashLeader));
+    expect![[r#"
+        n1 crashes and loses x=1.
+        n3 stands for election in term 3.
+        n2 is in a later term already, and does not vote in term 3.
+        n3’s request for a vote does not reach n1.
+        n2 stands for election in term 5.
+        n2’s request for a vote does not reach n1.
+        n3 votes for n2 in term 5.
+        n2 leads term 5, with 2 of 3 votes."#]]
+    .assert_eq(&watch(&mut store, StartAction::CrashLeader));
     for node in 1..=3 {
         let log = store.lab().entries(node, 1..=9);
         assert!(log.iter().all(|entry| &*entry.text != "x=1"), "n{node}");
@@ -135,7 +168,15 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
             assert_eq!(store.position(), stop);
         }
     }
-    expect![[""]].assert_eq(&text.join("\n"));
+    expect![[r#"
+        n1 sends MsgApp to n3 with Index 5 and LogTerm 3. | Next is 6, so n1 asks about the entry before it. n3 accepts only if its own entry 5 has term 3.
+        n3 rejects the MsgApp: its log ends at 4. | It has no entry at Index 5 to compare with LogTerm 3. It searches back for a term of at most 3 and finds term 2 at entry 4, which becomes the RejectHint.
+        n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2. | The RejectHint tells n1 that entry 4, of term 2, is the last one that might match.
+        n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. | The RejectHint is entry 4, of term 2. n1’s entries after 2 have later terms and cannot match, so it skips them too.
+        n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | nextIndex is 6, so n1 asks about the entry before it. n3 accepts only if its own entry 5 has term 3.
+        n3 rejects the AppendEntries: its log ends at 4. | It has no entry at prevLogIndex 5 to compare with prevLogTerm 3. It searches back for a term of at most 3 and finds term 2 at entry 4, which becomes the hint.
+        n3 responds to the AppendEntries with success = false. | The hint tells n1 that entry 4, of term 2, is the last one that might match.
+        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries after 2 have later terms and cannot match, so it skips them too."#]].assert_eq(&text.join("\n"));
 }
 
 #[test]
@@ -145,5 +186,50 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
         "cluster nodes=3 clock=off\ndisk 1 1: 1:a=1\ndisk 2 1: 1:a=1\ndisk 3 1:\ncampaign 1\n\
          stabilize 1\ndrop to=3\nstabilize 1 2\ndeliver to=3 type=MsgApp\n",
     );
-    expect![[""]].assert_eq(&narration(&store));
+    expect!["n3 rejects the MsgApp: its log ends at 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches back for a term of at most 1 and finds term 1 at entry 1, which becomes the RejectHint. n3 also updates its term to 2."].assert_eq(&narration(&store));
+}
+
+#[test]
+fn ordinary_playback_holds_the_four_headlines_of_a_rejection() {
+    let mut store = start_page();
+    store.reduce(Command::Heal);
+    store.reduce(Time::TogglePlay);
+    let mut held = Vec::new();
+    for _ in 0..1_000 {
+        store.reduce(Time::Elapsed(100.0));
+        held.extend(
+            store
+                .playback
+                .is_holding()
+                .then(|| store.describe_step().headline),
+        );
+    }
+    held.dedup();
+    let stops = [
+        Sentence::ProbeSent,
+        Sentence::TooShort,
+        Sentence::RejectionSent,
+        Sentence::Back,
+    ];
+    held.retain(|headline| stops.contains(headline));
+    assert_eq!(held, stops);
+}
+
+#[test]
+fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
+    let elected = "cluster nodes=3\ncampaign 1\nrun until quiet\n";
+    let faults = [
+        "crash 3\npropose 1 a=1\nrun 1s\nrestart 3",
+        "crash 3\npropose 1 a=1\nrun 1s\ncampaign 2\nrun 1s\nrestart 3",
+        "isolate 1\npropose 1 a=1\ncampaign 2\nrun 1s\npropose 2 a=2\nrun 1s\nheal",
+    ];
+    let explanations = faults.map(|fault| {
+        let mut store = start_page();
+        store.open_script_text(&format!("{elected}{fault}\n"));
+        let has_tip = |store: &Store| store.describe_step().reasons.contains(&Sentence::HintTip);
+        let found = (0..500).any(|_| store.run.timeline.step() && has_tip(&store));
+        assert!(found, "{fault}");
+        narration(&store)
+    });
+    expect![[""]].assert_eq(&explanations.join("\n"));
 }
