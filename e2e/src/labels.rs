@@ -11,12 +11,14 @@ const MEASURE: &str = r"
   const root = document.querySelector('raft-glass')?.shadowRoot ?? document;
   const app = root.querySelector('.raftglass');
   const pen = document.createElement('canvas').getContext('2d');
+  const isForScreenReaders = (element) =>
+    element && (getComputedStyle(element).clipPath === 'inset(50%)' || isForScreenReaders(element.parentElement));
   const labels = [];
   const walker = document.createTreeWalker(app, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const node = walker.currentNode, element = node.parentElement, text = node.data.trim();
     const isVisible = element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-    if (!text || !isVisible || element.closest('.hidden, option, textarea, title, desc')) continue;
+    if (!text || !isVisible || element.closest('option, textarea, title, desc') || isForScreenReaders(element)) continue;
     const style = getComputedStyle(element);
     pen.font = `${style.fontStyle} ${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
     const ink = pen.measureText(text), range = document.createRange();

@@ -1,4 +1,4 @@
-//! Twelve named states of the web app, used for screenshots and for accessibility and layout
+//! Named states of the web app, used for screenshots and for accessibility and layout
 //! checks.
 
 use crate::{Page, Result, Site};
@@ -8,9 +8,10 @@ use crate::{Page, Result, Site};
 pub struct Moment {
     /// The name used on the command line and in file names.
     pub name: &'static str,
-    /// The URL query that selects the scenario and its options.
+    /// The URL query that selects the scenario and its options. If it sets `nodes`, the moment can
+    /// be reached with any of [`NODE_COUNTS`].
     pub query: &'static str,
-    /// Keys to press first.
+    /// Keys to press first. `@name` clicks the control with that `data-name`.
     pub first: &'static str,
     /// The key to press until `condition` holds; at most [`MAX_STEPS`] times.
     pub step: &'static str,
@@ -23,9 +24,12 @@ pub struct Moment {
 /// Maximum number of times that [`Moment::step`] is pressed.
 pub const MAX_STEPS: usize = 150;
 
+/// The cluster sizes that the checks cover.
+pub const NODE_COUNTS: [usize; 3] = [3, 5, 7];
+
 const LOGS_ARE_SHOWN: &str = "document.querySelectorAll('.lane').length > 0";
 
-/// The state right after the page opens.
+/// A new cluster that has just elected its leader.
 const OPENING: Moment = Moment {
     name: "opening",
     query: "nodes=3",
@@ -35,8 +39,25 @@ const OPENING: Moment = Moment {
     last: "",
 };
 
+/// The first stop of a rejection: the `MsgApp` is in flight. The other three stops follow it.
+const REJECTION: Moment = Moment {
+    name: "rejection-1-append",
+    query: "nodes=3&depth=etcd",
+    // The command starts playback, and the space bar pauses it.
+    first: "@cause-rejection Space",
+    step: "ArrowRight",
+    condition: "document.querySelector('[data-name=compare-rejection]')",
+    ..OPENING
+};
+
 /// All moments, in the order of their screenshots.
-pub const ALL: [Moment; 12] = [
+pub const ALL: [Moment; 20] = [
+    Moment {
+        name: "start-page",
+        query: "",
+        condition: "document.querySelector('[data-name=start-reject]')",
+        ..OPENING
+    },
     OPENING,
     Moment {
         name: "election",
@@ -119,16 +140,92 @@ pub const ALL: [Moment; 12] = [
         last: "s",
         ..OPENING
     },
+    REJECTION,
+    Moment {
+        name: "rejection-2-search",
+        last: "ArrowRight",
+        ..REJECTION
+    },
+    Moment {
+        name: "rejection-3-hint",
+        last: "ArrowRight ArrowRight",
+        ..REJECTION
+    },
+    Moment {
+        name: "rejection-4-backoff",
+        last: "ArrowRight ArrowRight ArrowRight",
+        ..REJECTION
+    },
+    Moment {
+        name: "three-way-partition",
+        query: "nodes=7",
+        // The panel starts with a majority on side A and the other nodes on side B.
+        first: "n @side-n1 @side-n1 @divide Escape p ArrowRight",
+        condition: "document.querySelectorAll('.logs__divider').length >= 2",
+        ..OPENING
+    },
+    Moment {
+        name: "leader-crash",
+        query: "nodes=5",
+        first: "p ArrowRight c",
+        step: "ArrowRight",
+        condition: "document.querySelector('.lane.is-candidate') && document.querySelector('.message-marker')",
+        ..OPENING
+    },
+    Moment {
+        name: "presenting",
+        query: "nodes=5",
+        first: "p f",
+        step: "ArrowRight",
+        condition: "document.querySelector('.presenting .message-marker')",
+        ..OPENING
+    },
 ];
+
+/// Returns every moment with the options of each variant that the checks cover: the etcd view with
+/// each of [`NODE_COUNTS`] and the Paper view, as far as the moment's query leaves them open.
+pub fn variants() -> Vec<(Moment, String)> {
+    let mut variants = Vec::new();
+    for moment in ALL {
+        let has_view = moment.query.is_empty() || moment.query.contains("depth=");
+        let etcd = if has_view { "" } else { "&depth=etcd" };
+        if moment.query.contains("nodes=") {
+            // Of two parameters with the same name, the page uses the later one.
+            variants.extend(NODE_COUNTS.map(|count| (moment, format!("&nodes={count}{etcd}"))));
+        } else {
+            variants.push((moment, etcd.to_owned()));
+        }
+        if !has_view {
+            variants.push((moment, "&depth=paper".to_owned()));
+        }
+    }
+    variants
+}
+
+/// Presses keys, and clicks the controls that are named as `@name`.
+async fn perform(page: &Page, inputs: &str) -> Result {
+    for input in inputs.split_whitespace() {
+        match input.strip_prefix('@') {
+            Some(name) => page.click(&format!("[data-name={name}]")).await?,
+            None => page.keys(input).await?,
+        }
+    }
+    Ok(())
+}
 
 impl Moment {
     /// Opens the web app and presses the keys that lead to this moment. `options` is appended to
     /// the query, such as `&theme=dark`. Fails on a browser error, or if the moment is not reached.
     pub async fn visit(&self, page: &Page, site: &Site, options: &str) -> Result {
+        // Forget the run and the preferences of the previous moment. The app saves them when it
+        // closes, so this must happen in another document of the same site.
+        page.goto(&site.url("icon.svg")).await?;
+        page.js("localStorage.clear(); sessionStorage.clear()")
+            .await?;
         page.visit(&site.url(&format!("?{}{options}", self.query)))
             .await?;
         page.until(LOGS_ARE_SHOWN).await?;
-        page.keys(self.first).await?;
+        perform(page, self.first).await?;
         let holds = format!("return !!({})", self.condition);
         for _ in 0..MAX_STEPS {
             if self.step.is_empty() || page.read(&holds).await? {
@@ -137,7 +234,7 @@ impl Moment {
             page.keys(self.step).await?;
         }
         page.until(self.condition).await?;
-        page.keys(self.last).await
+        perform(page, self.last).await
     }
 }
 

@@ -36,6 +36,13 @@ impl Page {
         self.wait_for_frame().await
     }
 
+    /// Moves the mouse to a point of the viewport.
+    pub async fn move_mouse(&self, x: u32, y: u32) -> Result {
+        let event = json!({ "type": "mouseMoved", "x": x, "y": y });
+        self.cdp("Input.dispatchMouseEvent", event).await?;
+        self.wait_for_frame().await
+    }
+
     /// Waits until the page has rendered the result of an input.
     async fn wait_for_frame(&self) -> Result {
         self.js(

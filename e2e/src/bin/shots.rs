@@ -9,7 +9,7 @@ use std::{
     process::ExitCode,
 };
 
-use e2e::moments::{self, LOCALES, THEMES};
+use e2e::moments::{self, LOCALES, Moment, THEMES};
 use e2e::{Page, Result, Site, Size};
 
 #[tokio::main]
@@ -50,17 +50,15 @@ async fn take_screenshots(dir: &Path, wanted: &[String]) -> Result<usize> {
         let mut sheet = Vec::new();
         for size @ Size { width, height, .. } in Size::ALL {
             let page = Page::open(size).await?;
-            for theme in THEMES {
-                for locale in LOCALES {
-                    let name = format!("{}-{width}x{height}-{theme}-{locale}.png", moment.name);
-                    let options = format!("&theme={theme}&locale={locale}");
-                    moment.visit(&page, &site, &options).await?;
-                    // Wait until the message animations have ended.
-                    tokio::time::sleep(std::time::Duration::from_millis(320)).await;
-                    page.screenshot_to(&dir.join(&name)).await?;
-                    sheet.push(name);
-                    count += 1;
-                }
+            for options in options(moment) {
+                let suffix = options.replace('&', "-").replace('=', "_");
+                let name = format!("{}-{width}x{height}{suffix}.png", moment.name);
+                moment.visit(&page, &site, &options).await?;
+                // Wait until the message animations have ended.
+                tokio::time::sleep(std::time::Duration::from_millis(320)).await;
+                page.screenshot_to(&dir.join(&name)).await?;
+                sheet.push(name);
+                count += 1;
             }
             page.finish().await?;
         }
@@ -68,6 +66,21 @@ async fn take_screenshots(dir: &Path, wanted: &[String]) -> Result<usize> {
         println!("{}: {} pictures", moment.name, sheet.len());
     }
     Ok(count)
+}
+
+/// Returns the options of each screenshot of a moment: every theme in every language, then its
+/// other views and numbers of nodes.
+fn options(moment: &Moment) -> Vec<String> {
+    let in_locales = |theme| LOCALES.map(|locale| format!("&theme={theme}&locale={locale}"));
+    let variants = moments::variants()
+        .into_iter()
+        .filter(|(it, variant)| it.name == moment.name && !variant.is_empty())
+        .map(|(_, variant)| format!("{variant}&theme=light&locale=en"));
+    THEMES
+        .into_iter()
+        .flat_map(in_locales)
+        .chain(variants)
+        .collect()
 }
 
 /// Writes a page with all screenshots of a moment side by side.

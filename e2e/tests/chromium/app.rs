@@ -142,6 +142,22 @@ impl App {
         self.page.read(include_str!("glass.js")).await
     }
 
+    /// Returns the visible labels inside the elements that match `css`, separated by spaces. Text
+    /// that only screen readers get is left out.
+    pub(crate) async fn labels(&self, css: &str) -> Result<String> {
+        let labels = self.page.label_sizes(css).await?;
+        let texts: Vec<String> = labels.into_iter().map(|(text, _)| text).collect();
+        Ok(texts.join(" "))
+    }
+
+    /// Waits until the visible labels inside `css` contain `text`, and returns them.
+    pub(crate) async fn wait_for_label(&self, css: &str, text: &str) -> Result<String> {
+        let name = format!("{css} shows {text:?}");
+        let poll = async || self.labels(css).await;
+        let has_text = |labels: &String| labels.contains(text);
+        self.page.wait_for(&name, poll, has_text).await
+    }
+
     /// Waits until the view meets a condition, and returns that view.
     #[track_caller]
     pub(crate) fn until<F: Fn(&View) -> bool>(

@@ -42,7 +42,7 @@ async fn an_entry_is_replicated_and_survives_a_leader_crash() -> Result {
         } else {
             Size::PROJECTOR
         };
-        let app = App::open(size, "?").await?;
+        let app = App::open(size, "?nodes=3").await?;
         let leader = app
             .view()
             .await?

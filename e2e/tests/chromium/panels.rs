@@ -28,7 +28,7 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
     app.until(|view| view.has("modified") && !view.has("menu"))
         .await?;
     app.keys("f").await?;
-    app.click("fold-rules").await?;
+    app.click("tab-safety").await?;
     app.keys("s").await?;
     app.click_css(rules).await?;
     app.click("set-persist-vote").await?;
@@ -46,9 +46,9 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
 async fn a_process_crashes_after_the_chosen_stage() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("p").await?;
-    app.click("fold-inside").await?;
+    app.click("tab-node").await?;
     app.click("stage-WalSave").await?;
-    app.wait_for_text("fold-inside", "fsync").await?;
+    app.wait_for_text("tab-summary", "fsync").await?;
     assert_eq!(app.page.count(".fsync-line").await?, 1);
     app.click("mode-crash").await?;
     app.click("stage-WalSync").await?;
@@ -138,9 +138,7 @@ async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
 async fn a_scenario_is_played_by_commands_and_a_typed_script_opens() -> Result {
     let app = App::open(Size::DESKTOP, "?scenario=split-vote").await?;
     app.keys("Home Home").await?;
-    app.click("pace").await?;
-    app.choose("stop", "one command").await?;
-    app.keys("Escape").await?;
+    app.choose("step-size", "Step: command").await?;
     let mut captions = Vec::new();
     for _ in 0..6 {
         app.keys("ArrowRight").await?;

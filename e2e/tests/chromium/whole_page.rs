@@ -99,17 +99,12 @@ async fn sampled_themes_are_accessible_with_open_panels_and_dialogs() -> Result 
         )
         .await?;
         app.until(|view| view.has("deliver")).await?;
-        for name in [
-            "fold-source",
-            "fold-majority",
-            "fold-beliefs",
-            "fold-inside",
-            "fold-messages",
-            "fold-rules",
+        for tab in [
+            "details", "message", "progress", "node", "quorum", "clients", "safety",
         ] {
-            app.click(name).await?;
+            app.click(&format!("tab-{tab}")).await?;
+            app.expect_accessible().await?;
         }
-        app.expect_accessible().await?;
         for key in ["o", "?", "l", "u", "e"] {
             app.keys(key).await?;
             app.expect_accessible().await?;

@@ -1,0 +1,73 @@
+//! Tests presentation mode with the mouse.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+/// The smallest font size that the back of a lecture hall can read, in pixels.
+const MIN_LABEL_SIZE: f64 = 16.0;
+
+/// Waits until the presenter's controls have this opacity.
+async fn wait_for_controls(app: &App, opacity: u8) -> Result {
+    let controls = "document.querySelector('[data-name=presenter-controls]')";
+    let condition = format!("getComputedStyle({controls}).opacity === '{opacity}'");
+    app.page.until(&condition).await.map(drop)
+}
+
+#[tokio::test]
+async fn five_nodes_use_the_whole_width_with_large_labels() -> Result {
+    let app = App::open(Size::PROJECTOR, "?nodes=5").await?;
+    for depth in ["etcd", "paper"] {
+        app.visit(&format!("?nodes=5&depth={depth}")).await?;
+        app.click("propose").await?;
+        app.click("step").await?;
+        app.click("present").await?;
+        app.wait_for_layout().await?;
+        let pane = app.page.find(".logs-pane").await?.rect().await?;
+        assert!(pane.width > 1_200.0, "{depth}: {pane:?}");
+        let mut labels = app.page.label_sizes(".logs").await?;
+        assert!(labels.len() > 20, "{depth}: {labels:?}");
+        labels.retain(|(_, size)| *size < MIN_LABEL_SIZE - 0.05);
+        assert_eq!(labels, [], "{depth}");
+        assert_eq!(app.page.label_problems().await?, [""; 0], "{depth}");
+    }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn moving_the_mouse_shows_controls_that_propose_step_and_exit() -> Result {
+    let app = App::open(Size::PROJECTOR, "?nodes=5&depth=etcd").await?;
+    app.click("present").await?;
+    wait_for_controls(&app, 0).await?;
+    app.page.move_mouse(640, 200).await?;
+    wait_for_controls(&app, 1).await?;
+    assert!(app.view().await?.has("play"));
+    app.click("propose").await?;
+    let proposed = app.wait_for_text("headline", "x=1").await?;
+    app.click("step").await?;
+    app.until(|view| view.lanes != proposed.lanes).await?;
+    app.page.move_mouse(640, 200).await?;
+    wait_for_controls(&app, 0).await?;
+    app.click("exit-presentation").await?;
+    app.until(|view| view.has("menu")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_narration_replaces_a_card_until_the_lecturer_returns() -> Result {
+    let app = App::open(Size::PROJECTOR, "?lesson=01&step=2").await?;
+    app.until(|view| view.has("lesson")).await?;
+    app.click("present").await?;
+    let card = app.until(|view| view.has("presenter-controls")).await?;
+    assert!(card.has("lesson") && !card.has("return-to-card"));
+    app.click("propose").await?;
+    let left = app.until(|view| view.has("return-to-card")).await?;
+    assert!(
+        !left.has("lesson") && left.headline_contains("x="),
+        "{left:?}"
+    );
+    app.click("return-to-card").await?;
+    let back = app.until(|view| view.has("lesson")).await?;
+    assert_eq!(back.text("lesson"), card.text("lesson"));
+    assert_eq!(back.lanes, card.lanes);
+    app.finish().await
+}

@@ -1,0 +1,84 @@
+//! Tests *Cause a rejection* and the comparison of probe strategies with the mouse.
+
+use crate::app::App;
+use e2e::moments::NODE_COUNTS;
+use e2e::{Result, Size, sample};
+
+/// The maximum number of steps from the command to the rejected `MsgApp`.
+const MAX_STEPS: usize = 20;
+
+/// Causes a rejection in a new cluster, and steps to its first stop.
+async fn open_rejection(nodes: usize) -> Result<App> {
+    let app = App::open(Size::DESKTOP, &format!("?nodes={nodes}&depth=etcd")).await?;
+    app.click("cause-rejection").await?;
+    app.click("play").await?;
+    for _ in 0..MAX_STEPS {
+        if app.view().await?.has("compare-rejection") {
+            return Ok(app);
+        }
+        app.click("step").await?;
+    }
+    panic!("there is no rejection with {nodes} nodes")
+}
+
+/// Returns the number that follows the last `name` in `labels`.
+fn number_after(labels: &str, name: &str) -> u64 {
+    let rest = labels.rsplit_once(name).map_or("", |(_, rest)| rest);
+    let number = rest.split_whitespace().next().map(str::parse);
+    match number {
+        Some(Ok(number)) => number,
+        _ => panic!("no number after {name:?} in {labels}"),
+    }
+}
+
+/// Uses three and seven nodes, and five too if `RAFTGLASS_ALL` is set.
+#[tokio::test]
+async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
+    for nodes in sample(&NODE_COUNTS, 2) {
+        let app = open_rejection(nodes).await?;
+        let append = app.wait_for_label(".message-marker", "MsgApp ").await?;
+        let index = number_after(&append, " Index ");
+        assert!(append.contains("LogTerm"), "{append}");
+
+        app.click("step").await?;
+        app.wait_for_text("headline", "rejects").await?;
+
+        app.click("step").await?;
+        let response = app.wait_for_label(".message-marker", "RejectHint").await?;
+        let hint = number_after(&response, "RejectHint ");
+        assert!(hint < index, "{append}, {response}");
+
+        app.click("step").await?;
+        let moved = format!("{} → ", index + 1);
+        let next = number_after(&app.wait_for_label(".logs", &moved).await?, &moved);
+        assert!(next <= hint + 1 && next < index, "Next {moved}{next}");
+        assert!(app.view().await?.headline_contains("Next"));
+        app.finish().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn compare_counts_the_rejections_of_each_strategy() -> Result {
+    let app = open_rejection(3).await?;
+    app.click("compare-rejection").await?;
+    app.until(|view| view.has("repairs")).await?;
+    let counts = async |name: &str| -> Result<Vec<u64>> {
+        let texts = app.page.texts(&format!("[data-name={name}]")).await?;
+        Ok(texts.iter().filter_map(|text| text.parse().ok()).collect())
+    };
+    let (rejections, round_trips) = (counts("rejections").await?, counts("round-trips").await?);
+    assert_eq!((rejections.len(), round_trips.len()), (3, 3));
+    for (rejections, round_trips) in rejections.iter().zip(&round_trips) {
+        assert!(
+            0 < *rejections && rejections < round_trips,
+            "{rejections}, {round_trips}"
+        );
+    }
+    assert!(
+        rejections.iter().min() < rejections.iter().max(),
+        "the hint saves rejections: {rejections:?}"
+    );
+    app.expect_accessible().await?;
+    app.finish().await
+}
