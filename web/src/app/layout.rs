@@ -10,6 +10,7 @@ mod side_panel;
 
 use crate::action::{Action, Panel, View};
 use crate::components::button::on_click;
+use crate::components::focus::{Reveal, Subject};
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
@@ -160,12 +161,26 @@ impl Layout<'_> {
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
-                        <div class="bench">{ self.logs_section() }{ self.side_column() }</div>
+                        <div class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.side_column() }</div>
                         { self.footer() }
                     }
                 </>
             },
         }
+    }
+
+    /// Scrolls a narrow page back to the logs when the side panel changes, so that the effect of a
+    /// button further down is visible.
+    fn scroll_reset(&self) -> Html {
+        let view = &self.store.view;
+        if !view.is_narrow() {
+            return html! {};
+        }
+        let subject = Subject::SidePanel {
+            panel: view.panel,
+            is_start_page: view_model::start::start(self.store).is_some(),
+        };
+        html! { <Reveal {subject} /> }
     }
 
     fn disabled_rules_warning(&self) -> Html {

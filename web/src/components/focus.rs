@@ -1,5 +1,6 @@
 //! Focus management. The focus moves into a panel when it opens and back when it closes, and to the
 //! heading of each new lesson card.
+use crate::action::Panel;
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
@@ -52,18 +53,29 @@ pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, sho
 /// How much of what follows a [`Reveal`] is scrolled into view, in CSS pixels.
 const REVEALED_HEIGHT: f64 = 300.0;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct RevealProps {
+/// What a [`Reveal`] follows.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Subject {
     /// The selected message.
-    pub message: Option<u64>,
+    Message(Option<u64>),
+    /// What the side panel shows.
+    SidePanel {
+        panel: Option<Panel>,
+        is_start_page: bool,
+    },
 }
 
-/// An empty marker that scrolls the content after it into view when it appears and when the message
+#[derive(Properties, PartialEq)]
+pub(crate) struct RevealProps {
+    pub subject: Subject,
+}
+
+/// An empty marker that scrolls the content after it into view when it appears and when its subject
 /// changes. Unlike `scrollIntoView`, it never scrolls the host page.
 #[component]
 pub(crate) fn Reveal(props: &RevealProps) -> Html {
     let marker = use_node_ref();
-    use_effect_with(props.message, {
+    use_effect_with(props.subject, {
         let marker = marker.clone();
         move |_| {
             let Some(marker) = marker.cast::<Element>() else {
@@ -75,7 +87,8 @@ pub(crate) fn Reveal(props: &RevealProps) -> Html {
                     pane.get_bounding_client_rect(),
                 );
                 let hidden = top + REVEALED_HEIGHT.min(pane_box.height()) - pane_box.bottom();
-                pane.set_scroll_top(pane.scroll_top() + hidden.max(0.0) as i32);
+                let distance = hidden.max(0.0).min(top - pane_box.top());
+                pane.set_scroll_top(pane.scroll_top() + distance as i32);
             }
         }
     });

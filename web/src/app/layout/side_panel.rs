@@ -1,7 +1,7 @@
 //! The side panel: the narration or the lesson card on top, and the tabs or an open panel below.
 
 use super::Layout;
-use crate::components::focus::Reveal;
+use crate::components::focus::{Reveal, Subject};
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::splitter::Splitter;
@@ -35,7 +35,7 @@ impl Layout<'_> {
             }),
             (None, None) => match self.start_page().filter(|_| self.store.selection.message.is_none()) {
                 Some(start) => html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> },
-                None => self.narration_above(html! { <>{ for self.next_actions() }{ self.tabs() }{ for self.faults() }</> }),
+                None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
             },
         };
         html! {
@@ -49,13 +49,22 @@ impl Layout<'_> {
     /// Renders the narration in a box of fixed height, so that `below` stays in place from step to
     /// step. Notices come last for the same reason.
     fn narration_above(&self, below: Html) -> Html {
-        let has_output = self.has_output() && self.store.view.panel.is_none();
+        let has_tabs = self.store.view.panel.is_none();
+        let has_output = has_tabs && self.has_output();
+        let class = classes!(
+            "story-box",
+            has_output.then_some("has-output"),
+            (has_tabs && self.store.has_start_actions()).then_some("has-start-actions"),
+        );
         html! {
             <>
-                <div class={classes!("story", "scrolls", has_output.then_some("has-output"))} tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
-                    { memo(self.shared_props(&self.narration), narration::narration) }
-                    { for vm::start::outcome(self.store).map(start::outcome) }
-                    if has_output { { self.output() } }
+                <div {class}>
+                    <div class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
+                        { memo(self.shared_props(&self.narration), narration::narration) }
+                        { for vm::start::outcome(self.store).map(start::outcome) }
+                        if has_output { { self.output() } }
+                    </div>
+                    if has_tabs { { for self.next_actions() } }
                 </div>
                 { below }
                 { self.notices() }
@@ -86,7 +95,7 @@ impl Layout<'_> {
     fn reveal(&self) -> Html {
         let (view, message) = (&self.store.view, self.store.selection.message);
         let is_wanted = view.is_narrow() && (message.is_some() || view.shows_embedded_tabs);
-        html! { if is_wanted { <Reveal {message} /> } }
+        html! { if is_wanted { <Reveal subject={Subject::Message(message)} /> } }
     }
 
     /// Renders the tab list and the open tab.
