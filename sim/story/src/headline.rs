@@ -35,7 +35,6 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     clients::request_retried_or_failed,
     clients::request_received,
     repair::append_rejected,
-    repair::next_lowered,
     leaders::leader_elected,
     leaders::leader_steps_down,
     leaders::transfer_started,
@@ -49,6 +48,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     elections::starts_following,
     membership::snapshot_event,
     membership::membership_change,
+    repair::next_lowered,
     repair::rejection_sent,
     repair::probe_sent,
 ];
