@@ -39,7 +39,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                     { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
                     <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 }
-                <button type="button" class="top" data-name="language" lang={vm.other_locale.lang()} title={props.text(keys::HEADER_LANGUAGE)}
+                <button type="button" class="top" data-name="language" lang={vm.other_locale.tag()} title={props.text(keys::HEADER_LANGUAGE)}
                     onclick={on_click(dispatch, View::Locale(vm.other_locale))}>{ vm.other_locale.name() }</button>
                 <button type="button" class={classes!("top", "dots", (vm.open_panel == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
                     aria-label={props.text(keys::MENU_TITLE)} aria-pressed={(vm.open_panel == Some(Panel::Menu)).to_string()}

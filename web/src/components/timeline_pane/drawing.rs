@@ -11,6 +11,8 @@ use yew::prelude::*;
 const NAME_GAP: i32 = 6;
 /// The space to the right of the note about omitted messages.
 const NOTE_MARGIN: i32 = 26;
+/// The baseline of that note, which leaves room for Chinese characters above it.
+const NOTE_BASELINE: i32 = 14;
 /// The height of the band of a follower or of a node that is down.
 const FOLLOWER_BAND_HEIGHT: i32 = 2;
 /// The distance from the top of the overview to its background.
@@ -40,7 +42,7 @@ pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
             }
             if let Some(text) = &drawing.omission_note {
                 // The margin avoids the cursor, which is usually at the end.
-                <text class="timeline__note" x={px(drawing.width - NOTE_MARGIN)} y="9">{ text }</text>
+                <text class="timeline__note" x={px(drawing.width - NOTE_MARGIN)} y={px(NOTE_BASELINE)}>{ text }</text>
             }
         </g>
     }
