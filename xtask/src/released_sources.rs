@@ -20,8 +20,13 @@ const DIRECTORIES: [&str; 3] = ["cli", "bench", "challenges"];
 /// Fails if the programs of a release no longer compile.
 pub(crate) fn check() -> Result<()> {
     let manifest = fs::read_to_string(root().join("Cargo.toml"))?;
+    // The releases share one directory. In separate directories their packages would still have the
+    // same fingerprint, and cargo would skip the second release as already checked.
+    let dir = target_dir().join("released");
     for release in RELEASES {
-        let dir = target_dir().join("released").join(release);
+        if dir.exists() {
+            fs::remove_dir_all(&dir)?;
+        }
         extract(release, &dir).with_context(|| {
             format!("cannot read {release}; in a shallow clone, run `git fetch --unshallow`")
         })?;
