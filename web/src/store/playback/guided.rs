@@ -1,6 +1,7 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
 use super::{INPUTS_PER_FRAME, Speed};
+use crate::i18n::Sentence;
 use crate::store::Store;
 use cluster::event::{Event, LogEvent};
 use cluster::input::Input;
@@ -94,7 +95,8 @@ impl Store {
             let headline = description.notable_headline();
             let is_new = headline.is_some() && headline != previous;
             let is_last = is_done(&lab) || steps == MAX_STEPS;
-            if is_new || is_last || applies_one_entry(&events) {
+            let is_apply = description.headline == Sentence::Applies && applies_one_entry(&events);
+            if is_new || is_last || is_apply {
                 stops.push_back(GuidedStop {
                     position: self.position() + steps,
                     travel_ms: (lab.now_ms() - previous_ms) as f64,

@@ -123,7 +123,6 @@ fn the_default_run_plays_one_undisturbed_rejection() {
         n3 drops entries 2–3: n2 sent another entry 2.
         n2 sends entries 2–6 to n3.
         n3 has entries 2–6 on disk, and can confirm it.
-        n3 applies z=1.
         n2 now sends to n3 without waiting for answers."#]]
     .assert_eq(&store.watch_playback().join("\n"));
 }

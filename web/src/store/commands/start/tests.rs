@@ -84,7 +84,6 @@ fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
         n1 sends entries 3–7 to n3.
         n3 drops entries 3–4: n1 sent another entry 3.
         n3 has entries 3–7 on disk, and can confirm it.
-        n3 applies b=2.
         n1 now sends to n3 without waiting for answers."#]]
     .assert_eq(&watch(&mut start_page(), StartAction::Reconnect));
 }
@@ -231,5 +230,8 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         assert!(found, "{fault}");
         narration(&store)
     });
-    expect![[""]].assert_eq(&explanations.join("\n"));
+    expect![[r#"
+        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | It ignores the RejectHint, because it already knows that the logs match up to 1. Only the Probe state uses the hint, and this Progress was in Replicate. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
+        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint, 1, saves nothing here, because the entry just before the rejected one might match. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
+        n1 drops a=1: n2 sent another entry 2. | It was not committed. Every answer that a client got still holds. n2 needed no backoff, because the entry before the new ones matched. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection."#]].assert_eq(&explanations.join("\n"));
 }

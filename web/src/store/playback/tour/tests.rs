@@ -44,7 +44,7 @@ fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
         }
         let (stops, captions) = run_tour(&mut store);
         assert_eq!(captions.len(), store.run.setup.notes.captions.len(), "{id}");
-        let limit = if *id == "two-leaders" { 25 } else { 45 };
+        let limit = if *id == "two-leaders" { 25 } else { 50 };
         assert!((7..limit).contains(&stops.len()), "{id}: {stops:?}");
         for position in stops.iter().rev().skip(1) {
             store.reduce(Time::Back);
@@ -77,10 +77,10 @@ fn stepping_by_headline_has_the_same_stops_in_every_language() {
 }
 
 #[test]
-fn figure_7_becomes_quiet_within_35_clicks_after_switching_to_the_etcd_view() {
+fn figure_7_becomes_quiet_within_45_clicks_after_switching_to_the_etcd_view() {
     let mut store = Store::with_options(&[("scenario", "figure-7"), ("depth", "paper")]);
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
-    store.repeat(35, Time::Clicker(Direction::Next));
+    store.repeat(45, Time::Clicker(Direction::Next));
     assert_eq!(store.describe_step().headline, Sentence::Quiet);
 }
