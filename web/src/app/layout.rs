@@ -1,7 +1,8 @@
 //! Arranges the components: the logs with the selected node, the narration or lesson card, and the
 //! timeline.
 //!
-//! An open panel replaces the tabs under the narration. The library replaces everything below the header.
+//! An open panel replaces the tabs under the narration. The library replaces everything below the
+//! header.
 
 mod embedded;
 mod panels;
@@ -255,8 +256,8 @@ impl Layout<'_> {
         lesson.is_some_and(|lesson| lesson.is_on_goal_card())
     }
 
-    /// Renders the logs pane. If neither a toolbar nor the presenter's controls have the actions for
-    /// the selected node, they float above the logs.
+    /// Renders the logs pane. If neither a toolbar nor the presenter's controls have the actions
+    /// for the selected node, they float above the logs.
     fn logs(&self) -> Html {
         let store = self.store;
         let has_bar = store.has_node_toolbar() || store.view.presentation.presenting;
