@@ -10,7 +10,7 @@ const MIN_RADIUS_FOR_SUBTITLE: f64 = 24.0;
 const TIMER_GAP: f64 = 5.0;
 /// How far the highlight extends beyond the disc.
 const HALO_GAP: f64 = 4.0;
-/// The distance from the edge of the disc to a candidate's inner ring.
+/// The maximum distance from the edge of the disc to a candidate's inner ring.
 const INNER_RING_INSET: f64 = 4.0;
 
 /// A badge, which is drawn around the origin of an `svg` element.
@@ -46,7 +46,7 @@ pub(crate) fn badge(badge: &Badge<'_>) -> Html {
             }
             <circle class="badge__disc" r={px(Tenths(radius))} />
             if has_inner_ring {
-                <circle class="badge__inner" r={px(Tenths(radius - INNER_RING_INSET))} />
+                <circle class="badge__inner" r={px(Tenths(radius - INNER_RING_INSET.min(radius / 4.0)))} />
             }
             <text class="badge__name" y={if subtitle.is_some() { "-1" } else { "5" }}>{ badge.name }</text>
             if let Some(subtitle) = subtitle {

@@ -35,7 +35,7 @@ const MIN_VALUE_COLUMN: i32 = 46;
 /// The width of a folded range.
 const FOLD_WIDTH: i32 = 48;
 /// From this height on, a cell shows its value below its term.
-const MIN_STACKED_CELL_HEIGHT: i32 = 42;
+const MIN_STACKED_CELL_HEIGHT: i32 = 41;
 /// A narrower cell shows only its term.
 const MIN_CELL_WIDTH_FOR_VALUE: i32 = 36;
 /// The width of a character of a value next to the term.

@@ -97,6 +97,8 @@ const NO_ZOOM: i32 = 100;
 const ZOOM_STEP: i32 = 20;
 /// The pane zooms in further than wanted only as long as the lanes keep this height.
 const MIN_ZOOMED_LANE: i32 = 130;
+/// The same for the Paper view, which has fewer labels.
+const MIN_ZOOMED_PAPER_LANE: i32 = 99;
 /// The pane zooms in further than wanted only as long as the log keeps this width.
 const MIN_ZOOMED_LOG_WIDTH: i32 = 500;
 /// The pane does not zoom in to less than this width.
@@ -129,6 +131,8 @@ const BLOCK_DISC_HEIGHT: i32 = 64;
 /// The minimum width of the log next to the head.
 const MIN_LOG_WIDTH: i32 = 120;
 
+/// The minimum distance between two bars that have labels at their ends.
+const MIN_LABELLED_BAR_SPACING: i32 = 16;
 /// The maximum height of a caret.
 const CARET_HEIGHT: i32 = 9;
 
@@ -168,12 +172,15 @@ impl Scale {
 impl Geometry {
     /// Returns the dimensions for a pane of this size, at the largest zoom that suits it.
     pub(crate) fn new(size: Size, lanes: usize, depth: Depth, zooms: ZoomRange) -> Self {
+        let min_lane = match depth {
+            Depth::Etcd => MIN_ZOOMED_LANE,
+            Depth::Paper => MIN_ZOOMED_PAPER_LANE,
+        };
         let mut zoom = zooms.max;
         loop {
             let geometry = Self::at_zoom(zoom, size, lanes, depth);
             let suits = if zoom > zooms.wanted {
-                geometry.lane_height >= MIN_ZOOMED_LANE
-                    && geometry.log_width >= MIN_ZOOMED_LOG_WIDTH
+                geometry.lane_height >= min_lane && geometry.log_width >= MIN_ZOOMED_LOG_WIDTH
             } else {
                 !geometry.scrolls(size, lanes) && geometry.lane_width() >= MIN_ZOOMED_WIDTH
             };
@@ -303,7 +310,10 @@ impl Geometry {
         let thickness = (height / 4).clamp(2, 4);
         let (gap, spacing) = match self.markers {
             // Each bar is in the middle of the line that holds its label.
-            MarkerLayout::Inline => (height / 4 - 1, height / 2),
+            MarkerLayout::Inline => (
+                height / 4 - 1,
+                (height * 4 / 9).max(MIN_LABELLED_BAR_SPACING),
+            ),
             _ => (height / 4, thickness + (height / 6).min(2)),
         };
         BarMetrics {

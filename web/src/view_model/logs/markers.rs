@@ -210,10 +210,12 @@ impl Markers {
             .applied
             .named(names[names.len() - 1], LabelStyle::Applied);
         if let Some(applying) = self.applying {
-            applied.texts.insert(
-                0,
-                format!("applied {}, applying {applying}", self.applied.now),
-            );
+            let now = self.applied.now;
+            let longer = [
+                format!("applied {now}, applying {applying}"),
+                format!("applied {now} (→{applying})"),
+            ];
+            applied.texts.splice(0..0, longer);
             applied.changed |= self.has_applied;
         }
         [committed, applied]

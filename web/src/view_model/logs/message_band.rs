@@ -12,7 +12,7 @@ const POINTER_INSET: i32 = 5;
 /// A pointer that would have to lean further than this is left out.
 const MAX_POINTER_SLANT: i32 = 24;
 /// The length of a pointer that does not reach the cells.
-const SHORT_POINTER: i32 = 5;
+const SHORT_POINTER: i32 = 4;
 
 /// A label that explains the current step.
 pub(super) struct Note {
@@ -162,7 +162,12 @@ fn pointer(layout: &Layout, label: &LabelVm, x: i32, style: LabelStyle) -> Optio
     let from = x
         .min(label.extent.right() - POINTER_INSET)
         .max(label.extent.x + POINTER_INSET);
-    let tip_y = layout.geometry.bands.cells.bottom() + 2;
+    let bands = layout.geometry.bands;
+    // A long pointer would strike through the lines of numbers between the label and the log.
+    let tip_y = match bands.numbers.height {
+        0 => bands.cells.bottom() + 2,
+        _ => bands.messages.top - SHORT_POINTER,
+    };
     ((from - x).abs() <= MAX_POINTER_SLANT).then_some(PointerVm {
         from,
         to: x,

@@ -15,8 +15,8 @@ use raft_core::ProgressState;
 
 /// The centre of each line of the `Progress` block at its minimum height, measured from its top.
 const BLOCK_LINES: [i32; 4] = [7, 26, 46, 62];
-/// The space between `Match` and `Next` in the block.
-const BLOCK_GAP: i32 = 4;
+/// The space between two fields on one line.
+const FIELD_GAP: i32 = 4;
 /// The space on each side of the text in a pill.
 const PILL_PADDING: i32 = 6;
 /// Half the distance between the state and the numbers in the `Progress` columns.
@@ -52,7 +52,7 @@ pub(super) fn block_lines(layout: &Layout) -> [Line; 4] {
         right: geometry.head_width,
         y: top + y * height / MIN_BLOCK_HEIGHT,
         font: geometry.font,
-        gap: BLOCK_GAP,
+        gap: FIELD_GAP,
     })
 }
 
@@ -107,18 +107,48 @@ impl<'m> ShownProgress<'m> {
         Draft::new(LabelStyle::Value, texts).changed(count.before.is_some())
     }
 
+    /// Returns the labels of `Match` and `Next` with their names.
+    fn named_indexes(&self) -> [Draft; 2] {
+        [
+            self.number(|progress| progress.matched)
+                .named("Match", LabelStyle::Value),
+            self.number(|progress| progress.next)
+                .named("Next", LabelStyle::Value),
+        ]
+    }
+
+    /// Lays out the `Progress` as a block of four lines, with the `state` in a pill.
+    fn block_labels(&self, layout: &Layout, state: Draft) -> Vec<LabelVm> {
+        let (context, geometry) = (layout.context, layout.geometry);
+        let (leader, follower) = (self.leader.id, self.now.follower);
+        let heading = [
+            context.fill(keys::PICTURE_PROGRESS_FOR, args![leader, follower]),
+            context.fill(keys::PICTURE_PROGRESS_OF, args![leader]),
+        ];
+        let style = match self.now.state {
+            ProgressState::Replicate => LabelStyle::SolidPill(hue(self.leader.term)),
+            _ => LabelStyle::HollowPill(hue(self.leader.term)),
+        };
+        let pill = Draft {
+            style,
+            padding: PILL_PADDING,
+            ..state
+        }
+        .at(Align::Start, geometry.name_x);
+        let [first, second, third, fourth] = block_lines(layout);
+        let mut labels = first.pack(&[Draft::new(LabelStyle::Caption, heading)]);
+        labels.extend(second.pack(&[pill]));
+        labels.extend(third.pack(&self.named_indexes()));
+        labels.extend(fourth.pack(&[self.inflights("Inflights ")]));
+        labels
+    }
+
     /// Returns the labels of the `Progress`, relative to the lane's head.
     pub(super) fn labels(&self, layout: &Layout) -> Vec<LabelVm> {
         let (context, geometry) = (layout.context, layout.geometry);
         let hue = hue(self.leader.term);
         let matched = self.number(|progress| progress.matched);
         let next = self.number(|progress| progress.next);
-        let named = || {
-            [
-                matched.named("Match", LabelStyle::Value),
-                next.named("Next", LabelStyle::Value),
-            ]
-        };
         let state = self.state(context, LabelStyle::Leader(hue));
         let line = |left, right, y| Line {
             left,
@@ -128,29 +158,7 @@ impl<'m> ShownProgress<'m> {
             gap: 0,
         };
         match geometry.progress {
-            ProgressLayout::Block => {
-                let (leader, follower) = (self.leader.id, self.now.follower);
-                let heading = [
-                    context.fill(keys::PICTURE_PROGRESS_FOR, args![leader, follower]),
-                    context.fill(keys::PICTURE_PROGRESS_OF, args![leader]),
-                ];
-                let style = match self.now.state {
-                    ProgressState::Replicate => LabelStyle::SolidPill(hue),
-                    _ => LabelStyle::HollowPill(hue),
-                };
-                let pill = Draft {
-                    style,
-                    padding: PILL_PADDING,
-                    ..state
-                }
-                .at(Align::Start, geometry.name_x);
-                let [first, second, third, fourth] = block_lines(layout);
-                let mut labels = first.pack(&[Draft::new(LabelStyle::Caption, heading)]);
-                labels.extend(second.pack(&[pill]));
-                labels.extend(third.pack(&named()));
-                labels.extend(fourth.pack(&[self.inflights("Inflights ")]));
-                labels
-            }
+            ProgressLayout::Block => self.block_labels(layout, state),
             ProgressLayout::Columns => {
                 let (left, y) = (geometry.name_x + geometry.name_width, geometry.disc.y);
                 let values = [
@@ -170,17 +178,16 @@ impl<'m> ShownProgress<'m> {
                 labels
             }
             ProgressLayout::Line => {
-                let [matched, next] = named();
+                let [matched, next] = self.named_indexes();
                 let (right, y) = (
                     geometry.lane_width() - EDGE_MARGIN,
                     geometry.bands.progress.centre(),
                 );
-                line(geometry.line_x(), right, y).pack(&[
-                    state,
-                    matched,
-                    next,
-                    self.inflights("Inflights "),
-                ])
+                Line {
+                    gap: FIELD_GAP,
+                    ..line(geometry.line_x(), right, y)
+                }
+                .pack(&[state, matched, next, self.inflights("Inflights ")])
             }
             ProgressLayout::StateOnly => {
                 // The state starts to the right of the line that joins the discs, if there is one.

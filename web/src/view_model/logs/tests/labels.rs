@@ -28,7 +28,7 @@ fn an_entry_stays_unstable_until_advance() {
     expect!["committed 6 | applied 6 | Storage 1–7 | unstable: none*"]
         .assert_eq(&lane_labels(&run, 0));
     step_until_stage(&mut run, 1, HostStage::Apply);
-    expect!["committed 7 | applied 6* | Storage 1–7 | unstable: none"]
+    expect!["committed 7 | applied 6 (→7)* | Storage 1–7 | unstable: none"]
         .assert_eq(&lane_labels(&run, 0));
     step_until_stage(&mut run, 1, HostStage::Advance);
     expect!["committed 7 | applied 6 → 7* | Storage 1–7 | unstable: none"]
