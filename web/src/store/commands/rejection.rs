@@ -53,7 +53,7 @@ impl Store {
             Preparation::Lag => keys::REJECTION_LAGGING,
         };
         let args = vec![("node", plan.follower.to_string())];
-        let undo = Offer::new(keys::NOTICE_UNDO, Run::Undo);
+        let undo = Offer::new(keys::REJECTION_UNDO, Run::Undo);
         self.view.notices.show_offer(key, args, undo);
         self.view.panel = None;
         self.select_leader();

@@ -45,6 +45,7 @@ impl Store {
         let has_own_inputs = self.run.has_user_input && self.run.start_action.is_none();
         let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
         self.return_to_opening();
+        self.select_leader();
         let inputs = start_inputs(action, self.lab());
         self.push_rehearsed(&inputs);
         if !inputs.is_empty() || self.run.timeline.branches().len() > branches {
@@ -54,7 +55,7 @@ impl Store {
         if !has_own_inputs {
             self.view.notices.expire();
         }
-        self.on_start_action_applied(action);
+        self.play_to_end_of(action);
         true
     }
 
@@ -70,9 +71,9 @@ impl Store {
         self.run.recent = Default::default();
     }
 
-    fn on_start_action_applied(&mut self, action: StartAction) {
+    /// Closes the open panel and plays until the action has had its effect.
+    fn play_to_end_of(&mut self, action: StartAction) {
         self.view.panel = None;
-        self.select_leader();
         let end = self.play_guided(&|lab| match action {
             StartAction::FollowProposal => is_proposal_applied(lab),
             StartAction::Reconnect => has_caught_up(lab, STALE_FOLLOWER),
