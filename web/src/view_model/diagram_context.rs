@@ -9,7 +9,7 @@ use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
     EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, StorageView,
 };
-use raft_core::{Index, NodeId, StateType, Term};
+use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
 use timeline::{Backoff, Timeline};
@@ -68,6 +68,7 @@ pub(crate) struct DiagramContext<'a> {
     pub logs_before: Vec<(NodeId, LogView)>,
     /// The backoffs so far, oldest first.
     pub backoffs: &'a [Backoff],
+    pub probe: ProbeStrategy,
     pub entries: &'a dyn EntrySource,
     /// The virtual time to display. During playback it can be between two steps.
     pub display_ms: f64,
@@ -113,6 +114,7 @@ impl<'a> DiagramContext<'a> {
                 .timeline
                 .chronicle()
                 .backoffs_until(store.position()),
+            probe: lab.probe(),
             entries: lab,
             display_ms: store.display_ms(),
             read_only: !store.accepts_input(),
@@ -140,6 +142,12 @@ impl<'a> DiagramContext<'a> {
     /// Returns whether the etcd view is selected rather than the Paper view.
     pub(crate) fn is_etcd_view(&self) -> bool {
         self.depth == Depth::Etcd
+    }
+
+    /// Returns whether to mark the `RejectHint` of a rejection. The paper has no hint, and a leader
+    /// that goes back by one index does not use it.
+    pub(crate) fn shows_hints(&self) -> bool {
+        self.is_etcd_view() && self.probe != ProbeStrategy::Decrement
     }
 
     /// Lists the nodes at these positions in `self.nodes`, for example `n1, n3`.

@@ -19,6 +19,7 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         nodes: lab.nodes(),
         messages: lab.messages(),
         cuts: lab.cuts(),
+        probe: lab.probe(),
         entries: lab,
         events: run.events(),
         logs_before: logs_before_advance(run),

@@ -33,6 +33,8 @@ pub(crate) fn marker_names(depth: Depth) -> &'static [&'static str] {
 struct Entries {
     first: Index,
     last: Index,
+    /// The last index of the snapshot that precedes the entries, or 0 if there is none.
+    snapshot: Index,
     /// Whether the range changed in this step.
     changed: bool,
 }
@@ -44,7 +46,9 @@ impl Entries {
 
     /// Returns a label such as `Storage 1–6`. `prefix` is empty or ends with a space.
     fn draft(self, prefix: &str) -> Draft {
-        let values = if self.is_empty() {
+        let values = if self.is_empty() && self.snapshot > 0 {
+            vec![format!("≤{}", self.snapshot), last_digits(self.snapshot)]
+        } else if self.is_empty() {
             vec![NONE.to_owned()]
         } else if self.first == self.last {
             vec![self.last.to_string(), last_digits(self.last)]
@@ -121,11 +125,18 @@ impl Markers {
             storage: Entries {
                 first: storage.first,
                 last: storage.last,
+                snapshot: storage.first.saturating_sub(1),
                 changed: storage_changed,
             },
             unstable: Entries {
                 first: log.unstable_offset.max(log.first),
                 last: log.last,
+                // A received snapshot is unstable until the host has installed it in `Storage`.
+                snapshot: if log.first > storage.first {
+                    log.snapshot.0
+                } else {
+                    0
+                },
                 changed: unstable_changed,
             },
             committed: Number::new(log.committed, committed_before),
@@ -263,7 +274,12 @@ impl Markers {
 
     fn bracket_labels(&self, layout: &Layout) -> Vec<LabelVm> {
         let above = |entries: Entries, draft: Draft| {
-            if entries.is_empty() {
+            if entries.is_empty() && entries.snapshot > 0 {
+                draft.at(
+                    Align::Centre,
+                    layout.columns.extent(1, entries.snapshot).centre(),
+                )
+            } else if entries.is_empty() {
                 draft.at(
                     Align::Start,
                     layout.columns.right(entries.first.saturating_sub(1)),
@@ -276,7 +292,9 @@ impl Markers {
             }
         };
         let mut unstable = self.unstable.draft("unstable ");
-        let long = if self.unstable.is_empty() {
+        let long = if self.unstable.is_empty() && self.unstable.snapshot > 0 {
+            format!("unstable.snapshot {}", self.unstable.snapshot)
+        } else if self.unstable.is_empty() {
             layout.context.text(keys::PICTURE_MARKER_NO_UNSTABLE)
         } else {
             format!("unstable, offset {}", self.unstable.first)
@@ -294,7 +312,17 @@ impl Markers {
         }
         let band = layout.geometry.bands.brackets;
         let y = band.bottom() - (band.height * 2 / 3).max(BRACKET_LABEL_RISE);
-        let storage = above(self.readable_storage(), self.storage.draft("Storage "));
+        let mut storage = self.storage.draft("Storage ");
+        if self.storage.is_empty() {
+            storage.texts.insert(
+                0,
+                match self.storage.snapshot {
+                    0 => layout.context.text(keys::PICTURE_MARKER_NO_STORAGE),
+                    index => format!("Storage: snapshot {index}"),
+                },
+            );
+        }
+        let storage = above(self.readable_storage(), storage);
         layout.line(y, LABEL_GAP).pack(&[storage, unstable])
     }
 

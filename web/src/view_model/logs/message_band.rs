@@ -1,5 +1,6 @@
 //! Packs the band under a log, which the lane's messages share with notes about the current step.
 
+use super::bands::MarkerLayout;
 use super::label::{Align, Draft, LabelStyle, LabelVm, Line};
 use super::messages::LaneMessage;
 use super::{Layout, MessageMarkerVm, MessageStyle, PointerVm, RemovedEntryVm};
@@ -102,6 +103,8 @@ pub(super) fn pack(
                 _ if message.is_probe(layout) => {
                     pointer(layout, &label, x, LabelStyle::Leader(marker.hue))
                 }
+                // Even a tip would touch the label at the end of the applied bar.
+                _ if layout.geometry.markers == MarkerLayout::Inline => None,
                 // Routine messages only have a tip, which does not cross the labels above them.
                 style => {
                     let style = match style {

@@ -143,7 +143,9 @@ impl<'m> LaneMessage<'m> {
     pub(super) fn target(&self, layout: &Layout) -> Option<Index> {
         let (message, is_etcd_view) = (self.message, layout.context.is_etcd_view());
         match message.kind {
-            MessageType::MsgAppResp if message.reject && is_etcd_view => Some(message.reject_hint),
+            MessageType::MsgAppResp if message.reject && layout.context.shows_hints() => {
+                Some(message.reject_hint)
+            }
             MessageType::MsgAppResp => Some(message.index),
             MessageType::MsgApp if is_etcd_view || self.is_probe(layout) => Some(message.index),
             MessageType::MsgApp => Some(message.entries.map_or(message.index, |(first, _)| first)),

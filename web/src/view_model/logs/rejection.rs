@@ -108,7 +108,7 @@ impl Marker<'_> {
                 } if follower == id => {
                     self.mismatch(index, leader_term);
                     let start = index.min(self.node.log.last);
-                    if context.is_etcd_view() && hint < start {
+                    if context.shows_hints() && hint < start {
                         self.outline(OutlineKind::Skipped, hint + 1, start);
                     }
                     self.hint(
@@ -223,16 +223,16 @@ impl Marker<'_> {
         });
     }
 
-    /// Outlines the hinted entry. The paper has no hint, so the Paper view does not.
+    /// Outlines the hinted entry.
     fn outline_hint(&mut self, hint: Index) {
-        if self.layout.context.is_etcd_view() {
+        if self.layout.context.shows_hints() {
             self.outline(OutlineKind::Found, hint, hint);
         }
     }
 
     /// Outlines and labels the hinted entry. `long_text` is used if there is room for it.
     fn hint(&mut self, hint: Index, long_text: Option<String>) {
-        if !self.layout.context.is_etcd_view() {
+        if !self.layout.context.shows_hints() {
             return;
         }
         self.outline_hint(hint);

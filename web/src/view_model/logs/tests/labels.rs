@@ -182,3 +182,25 @@ fn labels_never_overlap_and_the_markers_never_disappear() {
     }
     check_everywhere(long_logs_context(&long_logs()));
 }
+
+#[test]
+fn a_received_snapshot_is_unstable_until_it_is_in_storage() {
+    let source = script::library::source("follower-into-snapshot").expect("it is built in");
+    let mut run = script::open(source, &Default::default()).expect("the scenario runs");
+    run.seek(0);
+    step_until_event(
+        &mut run,
+        |event| matches!(event, Event::Network(cluster::event::NetworkEvent::Delivered { message }) if message.kind == raft_core::MessageType::MsgSnap),
+    );
+    assert!(
+        lane_labels(&run, 2).contains("unstable.snapshot 3"),
+        "{}",
+        lane_labels(&run, 2)
+    );
+    step_until_stage(&mut run, 3, HostStage::SnapInstall);
+    assert!(
+        lane_labels(&run, 2).contains("Storage: snapshot 3*"),
+        "{}",
+        lane_labels(&run, 2)
+    );
+}

@@ -141,6 +141,10 @@ fn numbered_arcs_stay_until_the_logs_match_also_after_a_seek() {
             .clone()
             .expect("n3 has a Progress")
     };
+    assert!(
+        !describe(&run, 2).contains("RejectHint"),
+        "this strategy uses no hint"
+    );
     let shown = carets(&run);
     assert_eq!(
         label_texts(&shown.labels),
