@@ -249,7 +249,6 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::HealedTwo
         | Sentence::Hint
         | Sentence::HintLast
-        | Sentence::HintTip
         | Sentence::Ignores
         | Sentence::IgnoresWhy
         | Sentence::InMemoryWhy

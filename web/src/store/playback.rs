@@ -8,6 +8,7 @@ use super::prefs::Motion;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
+pub(super) use guided::Focus;
 use guided::Itinerary;
 use story::NotableHeadline;
 use timeline::{Direction, EventFilter, Stop};

@@ -47,6 +47,11 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
     // A scenario's caption replaces the generated explanation, unless an invariant is violated.
     let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
         Some(caption) => vec![Segment::Plain(caption)],
+        None if store.has_missed_hint(&description) => {
+            let tip = Segment::Plain(store.text(keys::REJECTION_TIP));
+            let tip = vec![::story::rich_text::space(locale), tip];
+            [description.render_reasons(locale), tip].concat()
+        }
         None => description.render_reasons(locale),
     };
     NarrationVm {

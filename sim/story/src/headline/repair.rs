@@ -37,8 +37,7 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
         });
     let draft = Draft::new(Sentence::Drops, args)
         .first_true_reason(&reason)
-        .reason_if(is_first_try, Sentence::DropsWithoutBackoff)
-        .reason_if(is_first_try, Sentence::HintTip);
+        .reason_if(is_first_try, Sentence::DropsWithoutBackoff);
     Some(
         draft
             .fall_back_to(Sentence::DropsUnchecked)
@@ -95,7 +94,7 @@ fn is_headed_for_rejection(step: &StepContext, append: &MessageView) -> bool {
         .any(supplies_entry)
 }
 
-/// Describes a follower that rejects a `MsgApp`, and mentions a term that the message made it adopt.
+/// Describes a follower that rejects a `MsgApp`, and mentions any change of its term.
 pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
@@ -212,17 +211,16 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         return Some(draft(Sentence::BackStale).reason(Sentence::BackStaleWhy));
     }
     let by_one = next_before.saturating_sub(*next_after) == 1;
-    let can_act = step.lab.is_interactive();
     let draft = match () {
-        () if *state == ProgressState::Replicate => draft(Sentence::BackSure)
-            .reason(Sentence::BackSureWhy)
-            .reason_if(can_act, Sentence::HintTip),
+        () if *state == ProgressState::Replicate => {
+            draft(Sentence::BackSure).reason(Sentence::BackSureWhy)
+        }
         () if *strategy == ProbeStrategy::Decrement => {
             draft(Sentence::BackOne).reason(Sentence::BackOnePaper)
         }
-        () if by_one => draft(Sentence::BackOne)
-            .reason_if(search + 1 >= *rejected, Sentence::BackOneWhy)
-            .reason_if(can_act, Sentence::HintTip),
+        () if by_one => {
+            draft(Sentence::BackOne).reason_if(search + 1 >= *rejected, Sentence::BackOneWhy)
+        }
         () if search < hint => draft(Sentence::Back).reason(Sentence::BackSearched),
         () => draft(Sentence::Back).reason(Sentence::BackHint),
     };

@@ -6,17 +6,42 @@ mod tests;
 use super::rehearsal::{MAX_WAIT_STEPS, has_caught_up};
 use super::rejection_notice;
 use crate::action::Run;
-use crate::i18n::keys;
+use crate::i18n::{Sentence, keys};
 use crate::store::Store;
 use crate::store::notice::Offer;
+use crate::store::playback::Focus;
 use cluster::input::InputError;
 use plan::{Obstacle, Preparation};
+use raft_core::ProgressState;
+use story::StepDescription;
 use timeline::INPUT_LIMIT;
 
 impl Store {
     /// Returns whether to offer the command. In a lesson it would do the learner's task.
     pub(crate) fn can_cause_rejection(&self) -> bool {
         self.accepts_input() && self.study.lesson.is_none()
+    }
+
+    /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
+    /// the narration should say what would. It does not while another follower's backoff is in
+    /// progress, because a hint may be at work there.
+    pub(crate) fn has_missed_hint(&self, step: &StepDescription) -> bool {
+        let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
+            Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),
+            Sentence::DropsWithoutBackoff => Some(0),
+            _ => None,
+        });
+        let is_free_play = self.run.has_user_input && self.can_cause_rejection();
+        own_backoffs.filter(|_| is_free_play).is_some_and(|own| {
+            let rows = self
+                .lab()
+                .nodes()
+                .into_iter()
+                .flat_map(|node| node.progress);
+            let backoffs =
+                rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
+            backoffs.count() <= own
+        })
     }
 
     /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
@@ -57,7 +82,7 @@ impl Store {
         self.view.notices.show_offer(key, args, undo);
         self.view.panel = None;
         self.select_leader();
-        self.play_guided(&|lab| has_caught_up(lab, plan.follower));
+        self.play_guided(Focus::Rejection, &|lab| has_caught_up(lab, plan.follower));
         true
     }
 }

@@ -6,6 +6,7 @@ mod tests;
 use super::rehearsal::{Rehearsal, has_caught_up};
 use crate::action::StartAction;
 use crate::store::Store;
+use crate::store::playback::Focus;
 use crate::store::selection::current_leader;
 use crate::store::setup::{START_SCENARIO, Source};
 use cluster::input::{Input, NetworkInput, NodeInput};
@@ -74,7 +75,11 @@ impl Store {
     /// Closes the open panel and plays until the action has had its effect.
     fn play_to_end_of(&mut self, action: StartAction) {
         self.view.panel = None;
-        let end = self.play_guided(&|lab| match action {
+        let focus = match action {
+            StartAction::Reconnect => Focus::Rejection,
+            StartAction::FollowProposal | StartAction::CrashLeader => Focus::Everything,
+        };
+        let end = self.play_guided(focus, &|lab| match action {
             StartAction::FollowProposal => is_proposal_applied(lab),
             StartAction::Reconnect => has_caught_up(lab, STALE_FOLLOWER),
             StartAction::CrashLeader => current_leader(&lab.nodes()).is_some(),

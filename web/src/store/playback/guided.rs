@@ -16,11 +16,21 @@ const MAX_STEPS: usize = 4_000;
 const MAX_TRAVEL_MS: f64 = 1_000.0;
 /// Real time for reading one byte of narration at the default speed. Counting bytes gives a Chinese
 /// character the time of three letters.
-const READING_MS_PER_BYTE: f64 = 22.0;
+const READING_MS_PER_BYTE: f64 = 18.0;
 /// Minimum real time at a stop, at the default speed.
 const MIN_READING_MS: f64 = 1_500.0;
 /// Maximum real time at a stop, at the default speed.
 const MAX_READING_MS: f64 = 4_500.0;
+/// Real time for which the diagram rests before playback heads for a rejection.
+const GLANCE_MS: f64 = 500.0;
+
+/// The headlines that guided playback waits at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::store) enum Focus {
+    Everything,
+    /// Those from the first rejected `MsgApp` on.
+    Rejection,
+}
 
 /// A step at which guided playback waits.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -62,13 +72,20 @@ fn applies_one_entry(events: &[Event]) -> bool {
 impl Store {
     /// Starts guided playback until `is_done` holds, and returns the position at which it will
     /// stop. No user input may be recorded after the current position.
-    pub(in crate::store) fn play_guided(&mut self, is_done: &dyn Fn(&Lab) -> bool) -> usize {
+    pub(in crate::store) fn play_guided(
+        &mut self,
+        focus: Focus,
+        is_done: &dyn Fn(&Lab) -> bool,
+    ) -> usize {
         self.pause();
-        self.playback.itinerary = self.find_itinerary(is_done);
+        self.playback.itinerary = self.find_itinerary(focus, is_done);
         let end = self.playback.itinerary.0.back().map(|stop| stop.position);
         self.playback.playing = end.is_some();
         self.playback.seek_target = None;
-        self.playback.hold_remaining_ms = MIN_READING_MS * slowdown(self.playback.speed);
+        self.playback.hold_remaining_ms = match focus {
+            Focus::Everything => self.reading_ms(&self.describe_step()),
+            Focus::Rejection => GLANCE_MS * slowdown(self.playback.speed),
+        };
         self.run.has_user_moved = true;
         self.show_position();
         end.unwrap_or(self.position())
@@ -83,9 +100,10 @@ impl Store {
 
     /// Finds the stops on a copy of the simulator. Recording the steps instead would turn an input
     /// during playback into a new branch.
-    fn find_itinerary(&self, is_done: &dyn Fn(&Lab) -> bool) -> Itinerary {
+    fn find_itinerary(&self, focus: Focus, is_done: &dyn Fn(&Lab) -> bool) -> Itinerary {
         let (mut lab, mut stops) = (self.lab().clone(), VecDeque::new());
         let (mut previous, mut previous_ms) = (self.notable_headline(), lab.now_ms());
+        let mut is_in_focus = focus == Focus::Everything;
         for steps in 1..=MAX_STEPS {
             if lab.peek().is_none() {
                 break;
@@ -96,7 +114,11 @@ impl Store {
             let is_new = headline.is_some() && headline != previous;
             let is_last = is_done(&lab) || steps == MAX_STEPS;
             let is_apply = description.headline == Sentence::Applies && applies_one_entry(&events);
-            if is_new || is_last || is_apply {
+            is_in_focus |= matches!(
+                description.headline,
+                Sentence::ProbeSent | Sentence::TooShort | Sentence::RefusesAppend
+            );
+            if is_last || is_in_focus && (is_new || is_apply) {
                 stops.push_back(GuidedStop {
                     position: self.position() + steps,
                     travel_ms: (lab.now_ms() - previous_ms) as f64,

@@ -125,7 +125,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 asks about the entry before it. n2 accepts only if its own entry 10 has term 6. | Press → to follow it.
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n4 drops o=6: n1 sent another entry 11. | It was not committed. Every answer that a client got still holds. n1 needed no backoff, because the entry before the new ones matched. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
+            n4 drops o=6: n1 sent another entry 11. | It was not committed. Every answer that a client got still holds. n1 needed no backoff, because the entry before the new ones matched.
             n4 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 1. | Press → to follow it.
             n4 has written the empty entry of term 8, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n4 right here.
             n3 rejects the MsgApp: its log ends at 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 4 at entry 4, which becomes the RejectHint. | Press → to follow it.
@@ -143,7 +143,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n2 rejects the MsgApp: its log ends at 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 6 at entry 9, which becomes the RejectHint. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint tells n1 that entry 7, of term 4, is the last one that might match. | Press → to see where n1 tries next.
-            n5 drops entries 11–12: n1 sent another entry 11. | They were not committed. Every answer that a client got still holds. n1 needed no backoff, because the entry before the new ones matched. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
+            n5 drops entries 11–12: n1 sent another entry 11. | They were not committed. Every answer that a client got still holds. n1 needed no backoff, because the entry before the new ones matched.
             n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint tells n1 that entry 9, of term 6, is the last one that might match. | Press → to see where n1 tries next.
             n5 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 1. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.

@@ -17,10 +17,8 @@ const STALE_VALUES: [&str; 2] = ["y=1", "y=2"];
 /// The proposals that the follower misses. With one more than [`STALE_VALUES`], each probe strategy
 /// needs a different number of rejections.
 const MISSED_VALUES: [&str; 3] = ["z=1", "z=2", "z=3"];
-/// The number of moments at which the follower's return is tried.
-const TIMINGS: usize = 12;
-/// The number of steps between two of those moments.
-const STEPS_BETWEEN_TIMINGS: usize = 8;
+/// The number of heartbeat intervals in which the follower's return is tried.
+const TIMINGS: usize = 24;
 /// How often a leadership transfer is requested, because its messages can be lost.
 const TRANSFER_ATTEMPTS: usize = 5;
 
@@ -149,6 +147,8 @@ fn transfer_leadership(rehearsal: &mut Rehearsal) -> Option<()> {
 /// Ends the faults at the first moment from which the rejection is undisturbed. A heartbeat
 /// response that arrives during the backoff, for example, makes the leader repeat its probe.
 fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> {
+    let config = rehearsal.lab.config()?;
+    let heartbeat_ms = config.tick_ms * config.heartbeat_tick;
     let (mut waiting, mut fallback) = (rehearsal.clone(), None);
     for _ in 0..TIMINGS {
         let mut attempt = waiting.clone();
@@ -157,9 +157,8 @@ fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> 
             Some(plan) if plan.is_undisturbed => return Some(plan),
             plan => fallback = fallback.or(plan),
         }
-        for _ in 0..STEPS_BETWEEN_TIMINGS {
-            waiting.apply(Input::Next);
-        }
+        let next_ms = waiting.lab.now_ms() + heartbeat_ms;
+        waiting.run_until(&|lab| lab.now_ms() >= next_ms);
     }
     fallback
 }

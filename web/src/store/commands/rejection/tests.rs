@@ -114,7 +114,6 @@ fn the_default_run_plays_one_undisturbed_rejection() {
     store.reduce(Command::CauseRejection);
     expect![[r#"
         n3 is back, with its log up to 3.
-        n3 follows n2 in term 3.
         n2 sends MsgApp to n3 with Index 5 and LogTerm 2.
         n3 rejects the MsgApp: its log ends at 3.
         n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
@@ -125,6 +124,27 @@ fn the_default_run_plays_one_undisturbed_rejection() {
         n3 has entries 2–6 on disk, and can confirm it.
         n2 now sends to n3 without waiting for answers."#]]
     .assert_eq(&store.watch_playback().join("\n"));
+}
+
+#[test]
+fn no_other_headline_interrupts_the_four_stops_at_any_size() {
+    for (nodes, seed) in (3..=9).flat_map(|nodes| (1..=3).map(move |seed| (nodes, seed))) {
+        let (nodes, seed) = (nodes.to_string(), seed.to_string());
+        let mut store = Store::with_options(&[("nodes", &nodes), ("seed", &seed)]);
+        store.reduce(Command::CauseRejection);
+        let held = store.watch_playback();
+        let stops = [
+            "sends MsgApp",
+            "rejects the",
+            "MsgAppResp",
+            "moves Next back",
+        ];
+        let is_in_order = held[1..5]
+            .iter()
+            .zip(stops)
+            .all(|(text, stop)| text.contains(stop));
+        assert!(is_in_order, "{nodes} nodes, seed {seed}: {held:#?}");
+    }
 }
 
 #[test]

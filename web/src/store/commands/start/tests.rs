@@ -76,7 +76,6 @@ fn following_the_proposal_ends_when_it_is_applied() {
 fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
     expect![[r#"
         Every link works again.
-        n3 follows n1 in term 4.
         n1 sends MsgApp to n3 with Index 5 and LogTerm 3.
         n3 rejects the MsgApp: its log ends at 4.
         n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2.
@@ -225,13 +224,18 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
     let explanations = faults.map(|fault| {
         let mut store = start_page();
         store.open_script_text(&format!("{elected}{fault}\n"));
-        let has_tip = |store: &Store| store.describe_step().reasons.contains(&Sentence::HintTip);
+        let has_tip = |store: &Store| store.has_missed_hint(&store.describe_step());
+        store.run.has_user_input = true;
         let found = (0..500).any(|_| store.run.timeline.step() && has_tip(&store));
         assert!(found, "{fault}");
+        let explanation = crate::view_model::narration::narration(&store).explanation;
+        assert!(story::rich_text::plain(&explanation).ends_with("click Cause a rejection."));
+        store.run.has_user_input = false;
+        assert!(!has_tip(&store), "a scenario gets no advice");
         narration(&store)
     });
     expect![[r#"
-        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | It ignores the RejectHint, because it already knows that the logs match up to 1. Only the Probe state uses the hint, and this Progress was in Replicate. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
-        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint, 1, saves nothing here, because the entry just before the rejected one might match. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection.
-        n1 drops a=1: n2 sent another entry 2. | It was not committed. Every answer that a client got still holds. n2 needed no backoff, because the entry before the new ones matched. To see a hint skip entries, elect a new leader while a follower is several entries behind, or click Cause a rejection."#]].assert_eq(&explanations.join("\n"));
+        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | It ignores the RejectHint, because it already knows that the logs match up to 1. Only the Probe state uses the hint, and this Progress was in Replicate.
+        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint, 1, saves nothing here, because the entry just before the rejected one might match.
+        n1 drops a=1: n2 sent another entry 2. | It was not committed. Every answer that a client got still holds. n2 needed no backoff, because the entry before the new ones matched."#]].assert_eq(&explanations.join("\n"));
 }
