@@ -54,7 +54,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
     match symbol {
         LegendSymbol::NoOp => html! { <text class="cell__text" x="12" y="13">{ "∅" }</text> },
         LegendSymbol::Entry => {
-            html! { <text class="cell__term is-centered" x="12" y="13">{ "4" }</text> }
+            html! { <g class="term-1">{ cell("cell--stored") }<text class="cell__term" x="8" y="12.5">{ "1" }</text></g> }
         }
         LegendSymbol::Stored => cell("cell--stored"),
         LegendSymbol::Written => cell("cell--written"),

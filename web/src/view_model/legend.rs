@@ -156,14 +156,15 @@ const FONT_SIZE: i32 = 14;
 const LARGE_FONT_SIZE: i32 = 16;
 
 /// The symbols that the legend line explains while they are visible, most important first.
-const OPTIONAL_ITEMS: [(LegendSymbol, Key); 7] = [
+const OPTIONAL_ITEMS: [(LegendSymbol, Key); 8] = [
     (LegendSymbol::Written, keys::MARKS_WRITTEN),
+    (LegendSymbol::Entry, keys::MARKS_TERM),
+    (LegendSymbol::NoOp, keys::MARKS_EMPTY),
     (LegendSymbol::RemovedEntry, keys::MARKS_LOST),
+    (LegendSymbol::Changed, keys::MARKS_CHANGED),
     (LegendSymbol::CommittedElsewhere, keys::MARKS_UNKNOWN),
     (LegendSymbol::QuorumDots, keys::MARKS_DISKS),
-    (LegendSymbol::Changed, keys::MARKS_CHANGED),
     (LegendSymbol::CommitUpdate, keys::MARKS_COMMIT_UPDATE),
-    (LegendSymbol::NoOp, keys::MARKS_EMPTY),
 ];
 
 /// Returns the four markers, followed by the other visible symbols that fit in `width` pixels.
@@ -212,6 +213,7 @@ fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
             .prefix_bars
             .iter()
             .any(|bar| bar.kind == PrefixKind::CommittedElsewhere),
+        LegendSymbol::Entry => !lane.cells.is_empty(),
         LegendSymbol::QuorumDots => !lane.dots.is_empty(),
         LegendSymbol::Changed => lane
             .labels

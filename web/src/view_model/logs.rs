@@ -2,6 +2,7 @@
 //! `components::logs` renders it.
 
 mod bands;
+mod bars;
 mod cell_size;
 mod columns;
 mod dots;

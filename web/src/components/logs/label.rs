@@ -25,7 +25,7 @@ pub(super) fn style_classes(style: LabelStyle) -> Classes {
     }
 }
 
-/// Renders a label. Only pills and changed values have a background, which keeps the DOM small.
+/// Renders a label. Most have no background, which keeps the DOM small.
 pub(super) fn label(label: &LabelVm) -> Html {
     let is_pill = matches!(
         label.style,
@@ -44,7 +44,7 @@ pub(super) fn label(label: &LabelVm) -> Html {
     };
     html! {
         <g class={classes!("label", style_classes(label.style), label.changed.then_some("is-changed"))}>
-            if is_pill || label.changed {
+            if is_pill || label.changed || label.has_backdrop {
                 <rect x={px(extent.x)} y={px(label.y - height / 2)} width={px(extent.width)} height={px(height)} rx={px(radius)} />
             }
             <text x={px(x)} y={px(label.y + SMALL_TEXT_BASELINE)} text-anchor={anchor}>{ &label.text }</text>

@@ -183,10 +183,10 @@ fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
     let fitting = |width: i32| ((available / width) as Index).clamp(end, rounded_up(COLUMN_GROUP));
     let middle = widths.value.min(MIN_SPARE_COLUMN);
     let choices = [
-        (rounded_up(COLUMN_GROUP), widths.value),
+        // Four more columns at once would shrink the cells abruptly, unless they are at full width.
+        (rounded_up(COLUMN_GROUP), widths.max),
         (rounded_up(2), widths.value),
         (fitting(widths.value), widths.value),
-        (rounded_up(COLUMN_GROUP), middle),
         (rounded_up(2), middle),
         (fitting(middle), middle),
         (rounded_up(2), widths.min),

@@ -47,6 +47,8 @@ pub(crate) struct LabelVm {
     pub style: LabelStyle,
     /// Whether the value changed in this step.
     pub changed: bool,
+    /// Whether the label is on top of a bar, and therefore needs a background.
+    pub has_backdrop: bool,
 }
 
 /// A label that has not been placed yet.
@@ -103,6 +105,7 @@ impl Draft {
             text: self.texts[choice].clone(),
             style: self.style,
             changed: self.changed,
+            has_backdrop: false,
         }
     }
 }

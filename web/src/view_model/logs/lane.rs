@@ -1,12 +1,13 @@
 //! Builds the lanes of the logs pane. A lane shows one node's entries and everything around them.
 
 use super::bands::ProgressLayout;
+use super::bars::{UnderLog, prefix_bars};
 use super::cell_size::CellText;
 use super::columns::{Columns, GUTTER, Span};
 use super::geometry::CELL_GAP;
 use super::head::{head, outbox_texts, shows_ready};
 use super::label::{Align, Draft, LabelStyle};
-use super::markers::{Markers, prefix_bars};
+use super::markers::Markers;
 use super::message_band::{self, Note};
 use super::messages::LaneMessage;
 use super::progress::ShownProgress;
@@ -28,6 +29,8 @@ use raft_core::Index;
 const FONT_SIZE: i32 = 13;
 /// The value of a no-op entry in a cell of the etcd view that is wide enough for it.
 pub(crate) const NO_OP: &str = "no-op";
+/// The width of [`NO_OP`], which is set in a small font.
+const NO_OP_WIDTH: i32 = 36;
 /// The total horizontal padding of a snapshot's label.
 const SNAPSHOT_PADDING: i32 = 4;
 
@@ -52,7 +55,14 @@ pub(super) fn lane(
     notes.extend(stale_note(context, &stale, columns));
     let remarks = remarks(layout, row, progress.is_some());
     let band = message_band::pack(layout, &stale, notes, messages, remarks);
-    let mut labels = markers.labels(layout, &bars, &dots);
+    let mut labels = markers.labels(
+        layout,
+        &UnderLog {
+            bars: &bars,
+            dots: &dots,
+            pointers: &band.pointers,
+        },
+    );
     labels.extend(band.labels);
     let entries = columns
         .expanded()
@@ -291,7 +301,7 @@ fn cell_vm(
     };
     let spells_no_op = context.is_etcd_view()
         && display_value(cell) == "∅"
-        && NO_OP.len() as i32 * geometry.char_width() <= geometry.value_width(columns.column_width);
+        && NO_OP_WIDTH <= geometry.value_width(columns.column_width);
     CellVm {
         index: cell.index,
         x: columns.left(cell.index),

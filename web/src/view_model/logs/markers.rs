@@ -2,16 +2,17 @@
 //! The Paper view has only the last two, as `commitIndex` and `lastApplied`.
 
 use super::bands::MarkerLayout;
-use super::geometry::{CELL_GAP, EDGE_MARGIN, marker_columns};
+use super::bars::UnderLog;
+use super::geometry::{EDGE_MARGIN, marker_columns};
 use super::label::{Align, Draft, LabelStyle, LabelVm, Line, Number, in_columns, last_digits};
-use super::{BracketVm, Extent, Layout, PrefixBarVm, PrefixKind, QuorumDotsVm};
+use super::{BracketVm, Extent, Layout};
 use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels::range;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView, StorageView};
-use raft_core::{Index, StateType};
+use raft_core::Index;
 
 /// The value of an empty range.
 const NONE: &str = "–";
@@ -74,6 +75,7 @@ pub(super) struct Markers {
     applying: Option<Index>,
     /// Whether the state machine applied an entry in this step.
     has_applied: bool,
+    is_down: bool,
 }
 
 impl Markers {
@@ -143,6 +145,7 @@ impl Markers {
             applied,
             applying,
             has_applied: machine_before.is_some(),
+            is_down: !node.up,
         }
     }
 
@@ -172,17 +175,12 @@ impl Markers {
         }
     }
 
-    /// Returns the labels of the markers. Inline labels follow the `bars` and the quorum `dots`.
-    pub(super) fn labels(
-        &self,
-        layout: &Layout,
-        bars: &[PrefixBarVm],
-        dots: &[QuorumDotsVm],
-    ) -> Vec<LabelVm> {
+    /// Returns the labels of the markers. Inline labels avoid what else is `under_log`.
+    pub(super) fn labels(&self, layout: &Layout, under_log: &UnderLog) -> Vec<LabelVm> {
         let (geometry, depth) = (layout.geometry, layout.context.depth);
         match geometry.markers {
             MarkerLayout::Inline => {
-                let mut labels = self.bar_labels(layout, bars, dots);
+                let mut labels = under_log.place_labels(layout, self.prefix_drafts(layout.context));
                 if depth == Depth::Etcd {
                     labels.extend(self.bracket_labels(layout));
                 }
@@ -212,14 +210,22 @@ impl Markers {
     }
 
     /// Returns the labels of the committed and the applied prefix.
-    fn prefix_drafts(&self, depth: Depth) -> [Draft; 2] {
-        let names = marker_names(depth);
-        let committed = self
+    fn prefix_drafts(&self, context: &DiagramContext) -> [Draft; 2] {
+        let names = marker_names(context.depth);
+        let mut committed = self
             .committed
             .named(names[names.len() - 2], LabelStyle::Committed);
         let mut applied = self
             .applied
             .named(names[names.len() - 1], LabelStyle::Applied);
+        // A crashed node shows the commit index on its disk, which can be behind what it knew.
+        if self.is_down {
+            let text = context.fill(
+                keys::PICTURE_MARKER_ON_DISK,
+                args![marker = committed.texts[0]],
+            );
+            committed.texts.insert(0, text);
+        }
         if let Some(applying) = self.applying {
             let now = self.applied.now;
             let longer = [
@@ -230,46 +236,6 @@ impl Markers {
             applied.changed |= self.has_applied;
         }
         [committed, applied]
-    }
-
-    /// Places a label after each bar, and after anything else that is on the bar's line.
-    fn bar_labels(
-        &self,
-        layout: &Layout,
-        bars: &[PrefixBarVm],
-        dots: &[QuorumDotsVm],
-    ) -> Vec<LabelVm> {
-        let metrics = layout.geometry.bar_metrics();
-        let place = |(row, draft): (usize, Draft)| {
-            let bars = bars
-                .iter()
-                .filter(|bar| usize::from(bar.kind == PrefixKind::Applied) == row);
-            let dots = dots.iter().filter(|dots| dots.rows.len() > row);
-            let ends = bars
-                .map(|bar| bar.x + bar.width + CELL_GAP)
-                .chain(dots.map(|dots| dots.x + layout.columns.column_width / 2));
-            let x = ends.max().unwrap_or(layout.columns.right(0));
-            let line = layout.line(
-                metrics.top + row as i32 * metrics.spacing + metrics.thickness / 2,
-                LABEL_GAP,
-            );
-            let drafts = [draft.at(Align::Start, x)];
-            // Only a label that does not fit even when shortened covers the end of its bar.
-            let after_bar = Line { left: x, ..line }.pack(&drafts);
-            if after_bar.is_empty() {
-                let shortest = drafts[0].texts.last().cloned();
-                return line.pack(&[Draft {
-                    texts: Vec::from_iter(shortest),
-                    ..drafts[0].clone()
-                }]);
-            }
-            after_bar
-        };
-        self.prefix_drafts(layout.context.depth)
-            .into_iter()
-            .enumerate()
-            .flat_map(place)
-            .collect()
     }
 
     fn bracket_labels(&self, layout: &Layout) -> Vec<LabelVm> {
@@ -333,7 +299,7 @@ impl Markers {
         const SHORT_NAMES: [&str; 4] = ["stor.", "unst.", "comm.", "appl."];
         let geometry = layout.geometry;
         let left = geometry.line_x() - geometry.head_width;
-        let [committed, applied] = self.prefix_drafts(Depth::Etcd);
+        let [committed, applied] = self.prefix_drafts(layout.context);
         let mut drafts = [
             self.storage.draft("Storage "),
             self.unstable.draft("unstable "),
@@ -362,39 +328,4 @@ impl Markers {
         }
         .pack(&drafts)
     }
-}
-
-/// Returns the bars under a log that show its committed and applied prefixes.
-pub(super) fn prefix_bars(layout: &Layout, node: &NodeView) -> Vec<PrefixBarVm> {
-    use PrefixKind::{Applied, Committed, CommittedElsewhere};
-    let (context, columns) = (layout.context, layout.columns);
-    let mut bars = Vec::new();
-    let mut add = |kind, after: Index, index: Index, key| {
-        if index > after {
-            bars.push(PrefixBarVm {
-                kind,
-                x: columns.right(after),
-                width: columns.right(index) - columns.right(after) - CELL_GAP,
-                title: context.fill(key, args![index]),
-            });
-        }
-    };
-    // A running leader has quorum dots in place of this bar.
-    if !node.up || node.role != StateType::Leader {
-        let actual = context.last_unknowingly_committed_index(node);
-        add(
-            CommittedElsewhere,
-            node.log.committed,
-            actual,
-            keys::PICTURE_RAIL_UNKNOWN,
-        );
-    }
-    add(
-        Committed,
-        0,
-        node.log.committed,
-        keys::PICTURE_RAIL_COMMITTED,
-    );
-    add(Applied, 0, node.log.machine, keys::PICTURE_RAIL_APPLIED);
-    bars
 }

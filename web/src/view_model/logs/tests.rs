@@ -150,7 +150,7 @@ fn a_crash_shows_the_lost_unstable_tail() {
                committed to 1
                applied to 1
             n2 Down term 1 | 1:no-op
-               committed 0 | applied 0 | Storage 1 | unstable: none*
+               committed 0 (on disk) | applied 0 | Storage 1 | unstable: none*
                committed to 1, which this node does not know yet
                gone 1:x=1
             n3 Follower term 1 | 1:no-op

@@ -159,3 +159,27 @@ fn numbered_arcs_stay_until_the_logs_match_also_after_a_seek() {
     run.seek(position);
     assert_eq!(carets(&run), shown);
 }
+
+#[test]
+fn no_pointer_crosses_the_label_of_a_bar() {
+    let mut run = stale_tail();
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    step_until_backoff(&mut run, 3);
+    for width in (600..1000).step_by(20) {
+        let vm = from_context(
+            &diagram_context(&run),
+            PaneSize::new(f64::from(width), 640.0),
+        );
+        let lane = &vm.lanes[2];
+        assert!(!lane.pointers.is_empty());
+        // The labels of the two bars come first.
+        for label in &lane.labels[..2] {
+            assert!(
+                lane.pointers
+                    .iter()
+                    .all(|pointer| !label.extent.contains(pointer.to)),
+                "{width}: {label:?}"
+            );
+        }
+    }
+}
