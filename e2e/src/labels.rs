@@ -39,7 +39,7 @@ const MEASURE: &str = r"
 /// A script that follows [`MEASURE`] and returns the problems.
 ///
 /// Text that the user can scroll to is not clipped, and only its visible part can overlap. A popup
-/// is meant to cover the page, so it is only compared with itself.
+/// or a phone's notice is meant to cover the page, so it is only compared with itself.
 const FIND_PROBLEMS: &str = r"
   const TOLERANCE = 1; // in pixels, for rounding and the side bearings of glyphs
   const found = new Set();
@@ -49,7 +49,7 @@ const FIND_PROBLEMS: &str = r"
   };
   const describe = ({ text, element, box }) =>
     `“${text.slice(0, 40)}” (${name(element)} at ${Math.round(box.left)},${Math.round(box.top)})`;
-  const popup = (element) => element.closest('dialog, [popover], .popover, [role=menu], [role=tooltip]');
+  const popup = (element) => element.closest('dialog, [popover], .popover, [role=menu], [role=tooltip], .narrow .notices');
   const AXES = [['left', 'right', 'overflowX', 'scrollLeft'], ['top', 'bottom', 'overflowY', 'scrollTop']];
 
   const clip = (label) => {

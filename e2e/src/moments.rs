@@ -79,7 +79,7 @@ pub const ALL: [Moment; 20] = [
         name: "figure-7-probing",
         query: "scenario=figure-7&depth=etcd",
         step: "]",
-        condition: "document.querySelector('.search')",
+        condition: "document.querySelector('.outline--found')",
         ..OPENING
     },
     Moment {
@@ -219,7 +219,7 @@ impl Moment {
     pub async fn visit(&self, page: &Page, site: &Site, options: &str) -> Result {
         // Forget the run and the preferences of the previous moment. The app saves them when it
         // closes, so this must happen in another document of the same site.
-        page.goto(&site.url("icon.svg")).await?;
+        page.goto(&site.url("speaker.html")).await?;
         page.js("localStorage.clear(); sessionStorage.clear()")
             .await?;
         page.visit(&site.url(&format!("?{}{options}", self.query)))

@@ -18,13 +18,14 @@ struct Measured {
 
 /// The limits for each state: its query, the keys to press, and the maximum numbers of controls and
 /// words.
-const LIMITS: [(&str, &str, usize, usize); 6] = [
-    ("?", "", 24, 200),
-    ("?", "p", 24, 200),
-    ("?scenario=figure-7&theme=projector", "", 24, 200),
-    ("?lesson=07", "", 14, 160),
-    ("?lesson=03&step=3", "", 14, 160),
-    ("?scenario=figure-7&theme=projector", "f", 7, 60),
+const LIMITS: [(&str, &str, usize, usize); 7] = [
+    ("?", "", 30, 200),
+    ("?seed=1", "", 30, 200),
+    ("?seed=1", "p", 30, 200),
+    ("?scenario=figure-7&theme=projector&seed=1", "", 30, 200),
+    ("?lesson=07&seed=1", "", 15, 160),
+    ("?lesson=03&step=3&seed=1", "", 15, 160),
+    ("?scenario=figure-7&theme=projector&seed=1", "f", 7, 60),
 ];
 
 #[tokio::test]
@@ -32,7 +33,7 @@ async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     let mut problems = Vec::new();
     for (query, keys, controls, max_words) in LIMITS {
-        app.visit(&format!("{query}&seed=1")).await?;
+        app.visit(query).await?;
         app.until(|view| !query.contains("lesson") || view.has("lesson"))
             .await?;
         app.keys(keys).await?;

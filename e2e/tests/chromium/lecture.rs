@@ -65,7 +65,7 @@ async fn the_first_key_on_a_black_screen_only_restores_the_page() -> Result {
 
 #[tokio::test]
 async fn a_crash_can_be_undone_redone_and_avoided_in_a_new_branch() -> Result {
-    let app = App::open(Size::DESKTOP, "?").await?;
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     let leader = app.view().await?.leader().expect("there is a leader");
     let is_down = |view: &View| view.lane(leader).role == "Down";
     app.keys("p ArrowRight c").await?;

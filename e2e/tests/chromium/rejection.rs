@@ -49,10 +49,12 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
         assert!(hint < index, "{append}, {response}");
 
         app.click("step").await?;
-        let moved = format!("{} → ", index + 1);
-        let next = number_after(&app.wait_for_label(".logs", &moved).await?, &moved);
+        // The etcd view shows a change as `6 → 2`, or as `6→2` in a column.
+        let logs = app.wait_for_label(".logs", "rejection 1").await?;
+        let moved = format!("{}→", index + 1);
+        let next = number_after(&logs.replace(" → ", "→"), &moved);
         assert!(next <= hint + 1 && next < index, "Next {moved}{next}");
-        assert!(app.view().await?.headline_contains("Next"));
+        assert!(app.view().await?.headline_contains("moves Next back"));
         app.finish().await?;
     }
     Ok(())

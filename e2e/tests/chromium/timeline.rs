@@ -67,11 +67,11 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
 #[tokio::test]
 async fn an_entry_is_animated_to_its_index_but_not_when_stepping_back() -> Result {
     const COPIES: &str = "[...document.querySelectorAll('.message-marker')].filter((it) => it.textContent.includes('x=1'))";
-    let app = App::open(Size::DESKTOP, "?").await?;
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     let page = &app.page;
     page.emulate_media(&[("prefers-reduced-motion", "no-preference")])
         .await?;
-    app.visit("?").await?;
+    app.visit("?nodes=3").await?;
     // Count the animations that start, so that a short one cannot be missed.
     page.js(
         "window.moved = 0;

@@ -64,7 +64,7 @@ async fn language_and_theme_are_saved_for_the_next_visit() -> Result {
     app.page.until(kept).await?;
     app.page.visit(&app.site.url("")).await?;
     app.page.until(kept).await?;
-    assert!(app.view().await?.text_contains("welcome", "三台机器"));
+    assert!(app.view().await?.text_contains("welcome", "单步观察"));
     app.finish().await
 }
 
@@ -115,7 +115,7 @@ async fn sampled_themes_are_accessible_with_open_panels_and_dialogs() -> Result 
 
 #[tokio::test]
 async fn messages_can_be_selected_delivered_and_dropped() -> Result {
-    let app = App::open(Size::DESKTOP, "?").await?;
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     app.keys("p ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight m")
         .await?;
     app.until(|view| view.has("deliver")).await?;
@@ -139,7 +139,7 @@ async fn an_error_at_startup_is_shown() -> Result {
 /// A demo often starts with the mouse and continues with a presentation clicker.
 #[tokio::test]
 async fn space_plays_after_a_click_and_enter_leaves_a_field() -> Result {
-    let app = App::open(Size::DESKTOP, "?").await?;
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     app.click("begin-propose").await?;
     app.click("propose").await?;
     app.click_css(".lane:first-child .lane__head").await?;
