@@ -84,6 +84,7 @@ pub(crate) struct DiagramContext<'a> {
     /// Whether to use large type, as on a projector.
     pub large_type: bool,
     pub presenting: bool,
+    pub in_lesson: bool,
     /// The highlights of a lesson.
     pub highlights: LessonHighlights,
 }
@@ -125,6 +126,7 @@ impl<'a> DiagramContext<'a> {
             depth: store.depth(),
             large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
+            in_lesson: store.study.lesson.is_some(),
             highlights: LessonHighlights::from_store(store),
         }
     }

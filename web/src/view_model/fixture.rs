@@ -33,6 +33,7 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         depth: Depth::Etcd,
         large_type: false,
         presenting: false,
+        in_lesson: false,
         highlights: Default::default(),
     }
 }

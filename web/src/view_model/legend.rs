@@ -150,6 +150,8 @@ pub(crate) fn all(context: &DiagramContext) -> LegendItems {
 const ITEM_PADDING: i32 = 47;
 /// The width of the controls that share the line with the legend.
 const CONTROLS_WIDTH: i32 = 260;
+/// The space around the legend on a lesson card, which has no controls on that line.
+const LINE_PADDING: i32 = 36;
 /// The font size of the legend line.
 const FONT_SIZE: i32 = 14;
 /// The font size of the legend line in large type.
@@ -181,8 +183,12 @@ pub(crate) fn visible(
     };
     let item_width = |text: &str| proportional_width(text, font) + ITEM_PADDING;
     let mut items = markers(context);
-    let mut room =
-        width - CONTROLS_WIDTH - items.iter().map(|(_, text)| item_width(text)).sum::<i32>();
+    let reserved = if context.in_lesson {
+        LINE_PADDING
+    } else {
+        CONTROLS_WIDTH
+    };
+    let mut room = width - reserved - items.iter().map(|(_, text)| item_width(text)).sum::<i32>();
     for (symbol, key) in OPTIONAL_ITEMS {
         let is_drawn = match symbol {
             LegendSymbol::CommitUpdate => messages
