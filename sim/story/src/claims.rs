@@ -161,6 +161,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::HealNext => &[SomeLinkIsCut],
         Sentence::Healed => &[Not(&SomeLinkIsCut)],
         Sentence::CrashLedNext | Sentence::PlayNext => &[CanElect],
+        Sentence::CrashBlocksElection => &[Not(&CanElect), SomeLinkIsCut],
         Sentence::TooFew | Sentence::StuckNext => &[Not(&CanElect)],
 
         Sentence::VotesWhy | Sentence::WouldVoteWhy => &[RuleEnabled(Raft(UpToDateVote))],

@@ -214,7 +214,7 @@ impl Judge<'_> {
             }
             Sentence::VotesNext => self.reachability("node")?.0,
             Sentence::CrashLedNext | Sentence::PlayNext => can_elect(),
-            Sentence::TooFew => !can_elect(),
+            Sentence::TooFew | Sentence::CrashBlocksElection => !can_elect(),
             Sentence::Nobody => oracle.leader().is_none(),
             Sentence::Leads => oracle.leader()?.term == self.number("term"),
             Sentence::RestartNext => {

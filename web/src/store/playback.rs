@@ -8,6 +8,7 @@ use super::prefs::Motion;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
+use cluster::input::Input;
 pub(super) use guided::Focus;
 use guided::Itinerary;
 use story::NotableHeadline;
@@ -180,6 +181,22 @@ impl Store {
     /// Returns whether the app needs animation frames.
     pub(crate) fn is_playing(&self) -> bool {
         self.playback.playing
+    }
+
+    /// Returns whether playback continues by itself, as opposed to animating a single step.
+    pub(crate) fn is_playing_on(&self) -> bool {
+        self.playback.playing && self.playback.target.is_none()
+    }
+
+    /// Returns whether the user has just applied an input, and nothing follows until they play or
+    /// step.
+    pub(crate) fn is_paused_after_input(&self) -> bool {
+        let is_input = self
+            .run
+            .timeline
+            .last_input()
+            .is_some_and(|input| input != Input::Next);
+        is_input && !self.playback.playing && self.position() > self.run.setup.notes_valid_until
     }
 
     /// Returns the virtual time on display.

@@ -43,7 +43,15 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
     let is_running = store.playback.playing;
     let next = description
         .suggestion
-        .filter(|sentence| !is_running || !starts_time(*sentence));
+        .filter(|sentence| !is_running || !starts_time(*sentence))
+        .filter(|_| !(description.suggests_step && store.is_playing_on()));
+    let mut next = next.map(render).unwrap_or_default();
+    if description.suggests_step && store.is_paused_after_input() {
+        next.extend([
+            ::story::rich_text::space(locale),
+            Segment::Plain(store.text(keys::STORY_PAUSED)),
+        ]);
+    }
     // A scenario's caption replaces the generated explanation, unless an invariant is violated.
     let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
         Some(caption) => vec![Segment::Plain(caption)],
@@ -57,7 +65,7 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
     NarrationVm {
         headline: render(description.headline),
         explanation,
-        next: next.map(render).unwrap_or_default(),
+        next,
         suggests_step: description.suggests_step,
         next_input_note: store
             .next_recorded_input()

@@ -29,7 +29,9 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             node,
             was: before_crash,
             ..
-        } => crash_draft(step, step.node(*node)?, before_crash).suggest(Sentence::RestartNext),
+        } => crash_draft(step, step.node(*node)?, before_crash)
+            .reason(Sentence::CrashBlocksElection)
+            .suggest(Sentence::RestartNext),
         MachineEvent::DiskLost { node } => node_draft(node, Sentence::DiskLost)
             .reason(Sentence::DiskLostWhy)
             .suggest(Sentence::DiskLostNext),
@@ -150,6 +152,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     Draft::new(Sentence::CrashLoses, args)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
         .reason(Sentence::CrashLosesWhy)
+        .reason(Sentence::CrashBlocksElection)
         .suggest(Sentence::RestartNext)
         .fall_back_to(Sentence::CrashCopy)
         .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly])

@@ -56,15 +56,11 @@ pub(super) fn has_caught_up(lab: &Lab, follower: NodeId) -> bool {
 }
 
 impl Store {
-    /// Applies rehearsed inputs at the current position. User inputs that are recorded after them
+    /// Applies rehearsed inputs at the current position. Steps that are recorded after them
     /// move to a branch, so that the run continues as it did in the rehearsal.
     pub(super) fn push_rehearsed(&mut self, inputs: &[Input]) {
         self.push_accepted(inputs);
-        let timeline = &mut self.run.timeline;
-        let last_action = timeline.inputs().actions().next_back().map(|(at, _)| at);
-        if last_action.is_some_and(|at| at >= timeline.position()) {
-            timeline.branch_off();
-        }
+        self.run.timeline.branch_off();
     }
 
     /// Applies inputs that the simulator is known to accept. Shows a notice if the run is full.

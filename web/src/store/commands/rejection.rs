@@ -58,7 +58,6 @@ impl Store {
             Err(obstacle) => {
                 let key = match obstacle {
                     Obstacle::NotSimulated => keys::REJECTION_NOT_SIMULATED,
-                    Obstacle::NoLeader => keys::REJECTION_NO_LEADER,
                     Obstacle::NoFollower => keys::REJECTION_NO_FOLLOWER,
                     Obstacle::Faults => keys::REJECTION_FAILED,
                 };
@@ -72,6 +71,7 @@ impl Store {
         let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
         self.push_rehearsed(&plan.inputs);
         self.after_input(before, branches);
+        self.view.notices.expire();
         let key = match plan.preparation {
             Preparation::Repair => keys::REJECTION_REPAIRED,
             Preparation::StaleTail => keys::REJECTION_STALE_TAIL,
@@ -82,7 +82,7 @@ impl Store {
         self.view.notices.show_offer(key, args, undo);
         self.view.panel = None;
         self.select_leader();
-        self.play_guided(Focus::Rejection, &|lab| has_caught_up(lab, plan.follower));
+        self.play_guided(Focus::Everything, &|lab| has_caught_up(lab, plan.follower));
         true
     }
 }

@@ -43,7 +43,6 @@ impl Store {
         if !self.has_start_actions() {
             return false;
         }
-        let has_own_inputs = self.run.has_user_input && self.run.start_action.is_none();
         let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
         self.return_to_opening();
         self.select_leader();
@@ -52,10 +51,8 @@ impl Store {
         if !inputs.is_empty() || self.run.timeline.branches().len() > branches {
             self.after_input(before, branches);
         }
-        // Switching between the actions also makes branches, but loses none of the user's work.
-        if !has_own_inputs {
-            self.view.notices.expire();
-        }
+        // The buttons say that they return to the start, so a new branch needs no notice.
+        self.view.notices.expire();
         self.play_to_end_of(action);
         true
     }

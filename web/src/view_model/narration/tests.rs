@@ -54,7 +54,7 @@ fn follows_a_value_to_the_disks() {
     assert_text(
         narrate_steps(&mut store, 30),
         expect![[r#"
-            n3 takes x=1 as entry 2. | So far it is only in n3’s memory: a crash now would lose it. | Press → to follow it to the disks, or C to crash n3 and see what is left.
+            n3 takes x=1 as entry 2. | So far it is only in n3’s memory: a crash now would lose it. | Press → to follow it to the disks, or C to crash n3 and see what is left. Playback is paused: use the play or step button below.
             n3 is about to write x=1 to its disk. | Messages that wait until it is there: 2. | Press → to follow it.
             n3 has written x=1, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n3 right here.
             n3 has x=1 on disk. | A crash no longer loses it here. The leader commits it once a majority has it on disk. | Press → to follow it.
@@ -191,7 +191,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
             n5 learns that the empty entry of term 2 is committed. | n1 told it. It is no safer than before; but now n5 may apply it.
             n5 learns that the empty entry of term 2 is committed. | n1 told it. It is no safer than before; but now n5 may apply it.
             n5 learns that the empty entry of term 2 is committed. | n1 told it. It is no safer than before; but now n5 may apply it.
-            Every link works again. | n3 leads term 1, n1 a later one. n3 steps down when it hears of it. | Press → to see what they tell each other."#]],
+            Every link works again. | n3 leads term 1, n1 a later one. n3 steps down when it hears of it. | Press → to see what they tell each other. Playback is paused: use the play or step button below."#]],
     );
 }
 

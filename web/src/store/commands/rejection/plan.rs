@@ -22,7 +22,7 @@ const TIMINGS: usize = 24;
 /// How often a leadership transfer is requested, because its messages can be lost.
 const TRANSFER_ATTEMPTS: usize = 5;
 
-/// The inputs that prepare a rejection. The rejection itself follows as virtual time passes.
+/// The inputs that prepare a rejection. They end with the rejected `MsgApp` in flight.
 pub(super) struct Plan {
     pub inputs: Vec<Input>,
     /// The node that will reject.
@@ -48,7 +48,6 @@ pub(super) enum Preparation {
 pub(super) enum Obstacle {
     /// The run is a trace or an etcd test script.
     NotSimulated,
-    NoLeader,
     NoFollower,
     /// Every rehearsal failed, for example because the network loses most messages.
     Faults,
@@ -58,8 +57,8 @@ pub(super) enum Obstacle {
 pub(super) fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
     let config = lab.config().filter(|_| lab.is_interactive());
     let has_clock = config.ok_or(Obstacle::NotSimulated)?.clock;
-    let leader = leader(lab).ok_or(Obstacle::NoLeader)?;
-    if leader.progress.iter().all(|row| row.follower == leader.id) {
+    let is_alone = |leader: NodeView| leader.progress.iter().all(|row| row.follower == leader.id);
+    if lab.nodes().len() < 2 || leader(lab).is_some_and(is_alone) {
         return Err(Obstacle::NoFollower);
     }
     let mut rehearsal = Rehearsal::new(lab);
@@ -174,18 +173,23 @@ fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
                 Event::Network(NetworkEvent::Sent { message })
                     if message.kind == MessageType::MsgApp && backoff.is_none() =>
                 {
-                    appends.push(message.to);
+                    appends.push((message.to, future.inputs.len()));
                 }
                 Event::Log(LogEvent::RejectHandled { stale: true, .. }) => {
                     has_stale_rejection = true;
                 }
-                _ => backoff = backoff.or(backed_off(&event).filter(|id| appends.contains(id))),
+                _ => {
+                    backoff = backoff.or_else(|| {
+                        let follower = backed_off(&event)?;
+                        appends.iter().copied().find(|(to, _)| *to == follower)
+                    })
+                }
             }
         }
         match backoff {
-            Some(follower) if has_caught_up(&future.lab, follower) => {
+            Some((follower, steps_to_probe)) if has_caught_up(&future.lab, follower) => {
                 return Some(Plan {
-                    inputs: prepared.inputs,
+                    inputs: [&prepared.inputs, &future.inputs[..steps_to_probe]].concat(),
                     follower,
                     preparation,
                     is_undisturbed: appends.len() == 1 && !has_stale_rejection,

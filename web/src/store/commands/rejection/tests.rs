@@ -70,7 +70,7 @@ fn a_hint_skips_entries_with_any_size_settings_seed_and_moment() {
         if seed % 5 == 0 {
             store.reduce(Input::SetClock { on: false });
         }
-        if store.leader().is_some() && longest_backoff(&mut store) < 2 {
+        if longest_backoff(&mut store) < 2 {
             failures.push((nodes, seed, settings, store.notice_keys()));
         }
     }
@@ -80,6 +80,9 @@ fn a_hint_skips_entries_with_any_size_settings_seed_and_moment() {
 #[test]
 fn it_works_repeatedly_and_after_faults() {
     let faults = [
+        "crash 1",
+        "isolate 3\ncrash 1",
+        "crash 1\ncrash 2\ncrash 3",
         "crash 2",
         "pause 3",
         "isolate 1",
@@ -103,6 +106,19 @@ fn the_start_page_only_needs_its_partition_healed() {
 }
 
 #[test]
+fn crashing_the_leader_of_the_start_page_is_no_dead_end() {
+    let mut store = Store::with_scenario("stale-tail");
+    store.reduce(Input::Node(1, NodeInput::Crash));
+    assert!(
+        store
+            .describe_step()
+            .reasons
+            .contains(&story::Sentence::CrashBlocksElection)
+    );
+    assert!(longest_backoff(&mut store) > 1);
+}
+
+#[test]
 fn the_decrement_strategy_is_kept_and_moves_back_by_one() {
     let mut store = Store::with_options(&[("probe", "decrement")]);
     assert_eq!(longest_backoff(&mut store), 1);
@@ -113,7 +129,6 @@ fn the_default_run_plays_one_undisturbed_rejection() {
     let mut store = Store::fresh();
     store.reduce(Command::CauseRejection);
     expect![[r#"
-        n3 is back, with its log up to 3.
         n2 sends MsgApp to n3 with Index 5 and LogTerm 2.
         n3 rejects the MsgApp: its log ends at 3.
         n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
@@ -139,7 +154,7 @@ fn no_other_headline_interrupts_the_four_stops_at_any_size() {
             "MsgAppResp",
             "moves Next back",
         ];
-        let is_in_order = held[1..5]
+        let is_in_order = held[..4]
             .iter()
             .zip(stops)
             .all(|(text, stop)| text.contains(stop));
@@ -175,7 +190,7 @@ fn inputs_recorded_ahead_are_not_replayed() {
 #[test]
 fn an_impossible_rejection_is_explained_and_changes_nothing() {
     let elected = "cluster nodes=3\ncampaign 1\nrun until quiet\n";
-    let cases: [(Store, Key); 5] = [
+    let cases: [(Store, Key); 4] = [
         (
             Store::with_options(&[("nodes", "1")]),
             keys::REJECTION_NO_FOLLOWER,
@@ -183,10 +198,6 @@ fn an_impossible_rejection_is_explained_and_changes_nothing() {
         (
             Store::with_options(&[("readonly", "")]),
             keys::REFUSAL_READONLY,
-        ),
-        (
-            open(&format!("{elected}crash 1\n")),
-            keys::REJECTION_NO_LEADER,
         ),
         (
             open(&format!("{elected}set loss=100%\n")),
