@@ -93,6 +93,8 @@ const PAPER_MARKER_COLUMNS: [i32; 2] = [82, 74];
 const INLINE_LABEL_RESERVE: i32 = 56;
 
 const NO_ZOOM: i32 = 100;
+/// The zooms that are tried before a pane scrolls. Seeing every node matters more than large text.
+const REDUCED_ZOOMS: [i32; 3] = [90, 80, 75];
 /// The difference between two zoom levels, in percent.
 const ZOOM_STEP: i32 = 20;
 /// The pane zooms in further than wanted only as long as the lanes keep this height.
@@ -184,8 +186,15 @@ impl Geometry {
             } else {
                 !geometry.scrolls(size, lanes) && geometry.lane_width() >= MIN_ZOOMED_WIDTH
             };
-            if suits || zoom <= NO_ZOOM {
+            if suits {
                 return geometry;
+            }
+            if zoom <= NO_ZOOM {
+                let zooms = [NO_ZOOM].into_iter().chain(REDUCED_ZOOMS);
+                let mut smaller = zooms.map(|zoom| Self::at_zoom(zoom, size, lanes, depth));
+                return smaller
+                    .find(|it| !it.scrolls(size, lanes))
+                    .unwrap_or(geometry);
             }
             zoom -= ZOOM_STEP;
         }

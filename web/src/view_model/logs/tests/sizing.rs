@@ -10,7 +10,11 @@ fn seven_lanes_fit_into_the_design_sizes_without_scrolling() {
         (360.0, 458.0),
     ] {
         let size = PaneSize { width, height };
-        assert!(!unzoomed(size, 7).scrolls(size, 7), "{size:?}");
+        let geometry = unzoomed(size, 7);
+        assert!(
+            !geometry.scrolls(size, 7) && geometry.zoom == 100,
+            "{size:?}"
+        );
     }
 }
 
@@ -76,4 +80,12 @@ fn an_entry_lost_in_a_crash_keeps_its_value_on_a_narrow_projector() {
         .expect("a lost entry");
     assert_eq!(removed.cells[0].text, "x=1");
     assert!(!removed.replaced, "nothing took its place");
+}
+
+#[test]
+fn a_small_embed_zooms_out_to_show_every_node() {
+    for (width, height) in [(370.0, 428.0), (416.0, 388.0), (370.0, 368.0)] {
+        let vm = from_context(&diagram_context(&figure_7()), PaneSize { width, height });
+        assert!(!vm.scrolls && vm.geometry.zoom < 100, "{:?}", vm.geometry);
+    }
 }
