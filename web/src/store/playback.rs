@@ -113,6 +113,8 @@ pub(crate) struct Playback {
     target: Option<PlayTarget>,
     /// The remaining stops if playback is guided. They survive toggling play, but not a step.
     itinerary: Itinerary,
+    /// The narration of the last stop of guided playback.
+    last_stop: Option<story::StepDescription>,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     /// The last headline that playback held.

@@ -25,7 +25,7 @@ pub(crate) struct NarrationVm {
 
 /// Builds the narration for the current position.
 pub(crate) fn narration(store: &Store) -> NarrationVm {
-    let (mut description, locale) = (store.describe_step(), store.view.prefs.locale);
+    let (mut description, locale) = (store.narrated_step(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
     if store.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));

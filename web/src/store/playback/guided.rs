@@ -82,6 +82,7 @@ impl Store {
         let end = self.playback.itinerary.0.back().map(|stop| stop.position);
         self.playback.playing = end.is_some();
         self.playback.seek_target = None;
+        self.playback.last_stop = Some(self.describe_step());
         self.playback.hold_remaining_ms = match focus {
             Focus::Everything => self.reading_ms(&self.describe_step()),
             Focus::Rejection => GLANCE_MS * slowdown(self.playback.speed),
@@ -89,6 +90,14 @@ impl Store {
         self.run.has_user_moved = true;
         self.show_position();
         end.unwrap_or(self.position())
+    }
+
+    /// Returns the description to show. Between two stops of guided playback it is that of the last
+    /// stop, because the steps in between pass too quickly to read.
+    pub(crate) fn narrated_step(&self) -> StepDescription {
+        let is_guided = self.playback.playing && !self.playback.itinerary.is_empty();
+        let last_stop = self.playback.last_stop.as_ref().filter(|_| is_guided);
+        last_stop.map_or_else(|| self.describe_step(), Clone::clone)
     }
 
     /// Pauses if playback is guided, because its stops no longer apply after a user's input.
@@ -160,7 +169,9 @@ impl Store {
         if self.playback.itinerary.is_empty() {
             self.pause_and_redraw();
         } else {
-            self.playback.hold_remaining_ms = self.reading_ms(&self.describe_step());
+            let description = self.describe_step();
+            self.playback.hold_remaining_ms = self.reading_ms(&description);
+            self.playback.last_stop = Some(description);
         }
         true
     }

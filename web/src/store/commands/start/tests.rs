@@ -239,3 +239,19 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint, 1, saves nothing here, because the entry just before the rejected one might match.
         n1 drops a=1: n2 sent another entry 2. | It was not committed. Every answer that a client got still holds. n2 needed no backoff, because the entry before the new ones matched."#]].assert_eq(&explanations.join("\n"));
 }
+
+#[test]
+fn the_narration_changes_only_at_the_stops_of_guided_playback() {
+    let mut store = start_page();
+    store.reduce(Command::Start(StartAction::Reconnect));
+    let mut shown = Vec::new();
+    while store.is_playing() {
+        store.reduce(Time::Elapsed(16.0));
+        shown.push(store.narrated_step().headline_text(store.locale()));
+    }
+    shown.dedup();
+    assert_eq!(
+        shown.join("\n"),
+        watch(&mut start_page(), StartAction::Reconnect)
+    );
+}
