@@ -9,7 +9,7 @@ use crate::components::narration;
 use crate::components::presenter_controls::PresenterControls;
 use crate::i18n::keys;
 use crate::view_model::rich_text::plain;
-use crate::view_model::script;
+use crate::view_model::{header, script};
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -17,6 +17,8 @@ impl Layout<'_> {
     pub(super) fn presentation(&self) -> Html {
         html! {
             <>
+                // An embed leaves the top-level heading to its host page.
+                if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store) }</h1> }
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 <div class="bench">{ self.logs() }{ for self.selected_message() }</div>
