@@ -215,7 +215,6 @@ impl Layout<'_> {
     /// Renders the logs with the toolbar above them and the legend below.
     fn logs_section(&self) -> Html {
         let in_lesson = self.card.is_some() && !self.is_on_goal_card();
-        let view_choices = menu::view_choices(self.store);
         html! {
             <section class={classes!("sheet", (!in_lesson).then_some("has-toolbar"))} aria-label={self.store.text(keys::APP_LOGS)}>
                 if !in_lesson {
@@ -225,17 +224,37 @@ impl Layout<'_> {
                     </div>
                 }
                 { self.logs() }
-                <div class="marks-line">
-                    { memo(self.logs.legend.clone(), legend::line) }
-                    if !in_lesson && !self.store.view.is_small() {
-                        { segmented_control("depth", self.store.text(keys::DEPTH_LABEL), &view_choices, self.dispatch) }
-                        <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
-                            <u>{ self.store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
-                        </button>
-                    }
-                </div>
+                // The actions take the place of the legend, so that the logs keep their size.
+                { self.node_actions().unwrap_or_else(|| self.legend_line()) }
             </section>
         }
+    }
+
+    /// Renders the legend and the controls beside it.
+    fn legend_line(&self) -> Html {
+        let store = self.store;
+        html! {
+            <div class="marks-line">
+                { memo(self.logs.legend.clone(), legend::line) }
+                if store.has_node_toolbar() && !store.view.is_small() {
+                    // A lesson chooses its own view.
+                    if self.card.is_none() {
+                        { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store), self.dispatch) }
+                    }
+                    <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
+                        <u>{ store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
+                    </button>
+                }
+            </div>
+        }
+    }
+
+    /// Renders the actions for the selected node below the logs, unless a toolbar has them.
+    fn node_actions(&self) -> Option<Html> {
+        let store = self.store;
+        let has_node = store.accepts_input() && store.highlighted_node().is_some();
+        (has_node && !store.has_node_toolbar())
+            .then(|| html! { <div class="node-actions">{ self.node() }</div> })
     }
 
     /// Returns the classes that fit the toolbar to its width. They do not depend on the buttons
@@ -256,17 +275,11 @@ impl Layout<'_> {
         lesson.is_some_and(|lesson| lesson.is_on_goal_card())
     }
 
-    /// Renders the logs pane. If neither a toolbar nor the presenter's controls have the actions
-    /// for the selected node, they float above the logs.
+    /// Renders the logs pane.
     fn logs(&self) -> Html {
-        let store = self.store;
-        let has_bar = store.has_node_toolbar() || store.view.presentation.presenting;
         html! {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { memo(self.shared_props(&self.logs), logs::pane) }
-                if !has_bar && store.accepts_input() && store.highlighted_node().is_some() {
-                    <div class="floating-actions">{ self.node() }</div>
-                }
             </Measured>
         }
     }

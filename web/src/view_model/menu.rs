@@ -55,7 +55,7 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
 pub(crate) fn view_choices(store: &Store) -> Vec<Choice> {
     let choice = |depth, key| Choice {
         label: store.text(key),
-        selected: depth == store.view.prefs.depth,
+        selected: depth == store.depth(),
         action: View::Depth(depth).into(),
     };
     vec![

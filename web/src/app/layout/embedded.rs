@@ -33,6 +33,7 @@ impl Layout<'_> {
                     if self.shows(Pane::Logs) { { self.logs() } }
                     { self.embedded_side() }
                 </div>
+                if self.shows(Pane::Logs) { { for self.node_actions() } }
                 if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
                     { narration::caption(&self.narration, None, propose, self.dispatch) }
                 }
