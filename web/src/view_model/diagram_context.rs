@@ -209,8 +209,8 @@ impl<'a> DiagramContext<'a> {
             .unwrap_or(0)
     }
 
-    /// Returns the contents of a node's `Storage`. If they are unknown, as for a crashed node, these
-    /// are the entries of its log that are not unstable.
+    /// Returns the contents of a node's `Storage`. If they are unknown, as for a crashed node,
+    /// these are the entries of its log that are not unstable.
     pub(crate) fn storage(&self, node: &NodeView) -> StorageView {
         self.entries
             .storage(node.id)
