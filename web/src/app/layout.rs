@@ -215,8 +215,14 @@ impl Layout<'_> {
     /// Renders the logs with the toolbar above them and the legend below.
     fn logs_section(&self) -> Html {
         let in_lesson = self.card.is_some() && !self.is_on_goal_card();
+        let node_actions = self.node_actions();
+        let class = classes!(
+            "sheet",
+            (!in_lesson).then_some("has-toolbar"),
+            node_actions.is_some().then_some("has-node-actions"),
+        );
         html! {
-            <section class={classes!("sheet", (!in_lesson).then_some("has-toolbar"))} aria-label={self.store.text(keys::APP_LOGS)}>
+            <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
                 if !in_lesson {
                     <div class={self.toolbar_classes()}>
                         { self.node() }
@@ -225,7 +231,7 @@ impl Layout<'_> {
                 }
                 { self.logs() }
                 // The actions take the place of the legend, so that the logs keep their size.
-                { self.node_actions().unwrap_or_else(|| self.legend_line()) }
+                { node_actions.unwrap_or_else(|| self.legend_line()) }
             </section>
         }
     }
