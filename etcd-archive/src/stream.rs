@@ -5,6 +5,7 @@ use crate::sink::{Completeness, Error, Output, UnsupportedFormat};
 use crate::tar::TarDecoder;
 use crate::xz::XzDecoder;
 use crate::zip::ZipDecoder;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 
 /// The most layers that are decoded. A `.wal.gz` in a `.tar.gz` in a `.zip` has four.
 pub(crate) const MAX_DEPTH: usize = 6;
@@ -13,7 +14,9 @@ pub(crate) const MAX_DEPTH: usize = 6;
 pub(crate) const BUFFER_SIZE: usize = 1 << 16;
 
 /// A decompressor or an archive reader. It passes what it decodes to its [`Contents`].
-pub(crate) trait Decoder {
+///
+/// The bounds keep the auto traits of `etcd_logs::Reader`, which contains boxed decoders.
+pub(crate) trait Decoder: Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Decodes the next bytes. After an error, the decoder is not used again.
     fn push(&mut self, bytes: &[u8], to: &mut Contents, out: &mut Output) -> Result<(), Error>;
 
@@ -34,7 +37,7 @@ enum State {
     /// The format is not known yet. Holds the bytes so far.
     Detecting(Vec<u8>),
     Plain,
-    Decoding(Box<dyn Decoder + Send + Sync>, Box<Contents>),
+    Decoding(Box<dyn Decoder>, Box<Contents>),
     /// The rest of the file is ignored.
     Done,
 }
@@ -130,7 +133,7 @@ impl Stream {
     /// Returns the state that reads a file in `format`, or an error if the format is unsupported or
     /// nested too deeply.
     fn state_for(&self, format: Format, out: &Output) -> Result<State, Error> {
-        let decoder: Box<dyn Decoder + Send + Sync> = match format {
+        let decoder: Box<dyn Decoder> = match format {
             Format::Plain => return Ok(State::Plain),
             Format::Unsupported(format) => return Err(Error::Unsupported(format)),
             Format::Xz if out.state.rejects_xz => {

@@ -1,6 +1,7 @@
 //! Decompresses xz files, which may consist of several concatenated streams.
 use crate::sink::{Error, Output};
 use crate::stream::{BUFFER_SIZE, Contents, Decoder};
+use std::panic::UnwindSafe;
 
 pub(crate) const MAGIC: &[u8] = b"\xfd7zXZ";
 
@@ -14,6 +15,9 @@ pub(crate) struct XzDecoder {
     buffer: Vec<u8>,
     position: Position,
 }
+
+// `xz4rust::XzDecoder` can borrow its dictionary, but ours is allocated, so nothing is borrowed.
+impl UnwindSafe for XzDecoder {}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Position {

@@ -26,3 +26,15 @@ fn old_names_still_work() {
     assert_eq!(Granted, etcd_logs::VoteOutcome::Granted);
     assert_eq!(NoLeaderYet, etcd_logs::FindingKind::NoLeaderYet);
 }
+
+#[test]
+fn the_reader_keeps_its_auto_traits() {
+    fn is_usable_in_catch_unwind<
+        T: Send + Sync + std::panic::UnwindSafe + std::panic::RefUnwindSafe,
+    >(
+        value: T,
+    ) -> bool {
+        std::panic::catch_unwind(move || drop(value)).is_ok()
+    }
+    assert!(is_usable_in_catch_unwind(etcd_logs::Reader::default()));
+}
