@@ -102,7 +102,8 @@ impl Logs {
         found
     }
 
-    /// Performs an action. The meaning of the numbers depends on `name`.
+    /// Performs a UI action from `static/logs.js`, such as resizing the page or going to an event.
+    /// The meaning of the numbers depends on `name`. An unknown action does nothing.
     pub fn act(&mut self, name: &str, first: f64, second: f64) {
         self.page.act(name, first, second);
     }

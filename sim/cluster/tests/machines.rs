@@ -220,6 +220,8 @@ fn the_transport_reports_an_unreachable_peer_if_configured() {
     }
 }
 
+/// `took_over` is set for a leader that a transfer elected, but not for the winner of an ordinary
+/// election. `Campaign` starts that election in place of a timeout.
 #[test]
 fn transferred_leadership_is_distinguished_from_an_election_timeout() {
     let (mut cluster, old) = stable_cluster(3, 11);

@@ -34,6 +34,8 @@ fn a_machine_that_joins_a_compacted_cluster_gets_a_snapshot_with_its_membership(
     assert_eq!(cluster.violations(), []);
 }
 
+/// Tests the commit quorum, not elections: the learner's acknowledgement does not commit an entry
+/// while one of the two voters is down.
 #[test]
 fn learners_receive_the_log_but_do_not_vote() {
     let (mut cluster, leader) = cluster_with_leader(1, |c| {

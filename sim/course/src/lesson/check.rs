@@ -222,7 +222,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that a card has the sections that its kind requires.
+    /// Checks that a card has a body and the sections that it needs: notes in a lesson, except on
+    /// the summary card, and hints, `Missing` and `Done` for the goal. Checks the answers of a
+    /// question, and reports answers on any other card.
     fn check_card(&mut self, card: &Card) {
         let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {

@@ -107,6 +107,8 @@ fn compile_print(args: &Args<'_>) -> ParseResult<Command> {
     }
 }
 
+/// Builds the cue that selects a node in the web app, and optionally a follower and a log index.
+/// `line` and `position` are 0 until the player runs the command.
 fn compile_look(args: &Args<'_>) -> ParseResult<Command> {
     Ok(Command::Look(SelectionCue {
         line: 0,
@@ -117,6 +119,8 @@ fn compile_look(args: &Args<'_>) -> ParseResult<Command> {
     }))
 }
 
+/// Builds a goal, and fails if `allow=` has a word other than `rules` or `settings`. `line` and
+/// `position` are 0 until the player runs the command.
 fn compile_goal(args: &Args<'_>) -> ParseResult<Command> {
     let mut allowed = Allowed::default();
     if let Some(Value::Choices(words)) = args.statement.get("allow") {

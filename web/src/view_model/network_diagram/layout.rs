@@ -107,7 +107,8 @@ pub(super) struct CircleLayout {
 
 impl CircleLayout {
     /// Lays out `count` nodes, with a radius of at most `max_radius`, in a pane of this size. Only
-    /// the first [`MAX_NODES`] nodes get their own position.
+    /// the first [`MAX_NODES`] nodes get their own position. A `max_radius` below
+    /// [`MIN_INITIAL_RADIUS`] is raised to that value.
     pub(super) fn new(count: usize, Size { width, height }: Size, max_radius: f64) -> Self {
         let max_radius = max_radius
             .min(width.min(height) / RADII_PER_PANE)
