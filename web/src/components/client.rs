@@ -52,5 +52,6 @@ pub(crate) fn client(props: &Props) -> Html {
 /// Renders the outcome of the last proposal.
 fn outcome(vm: &OutcomeVm) -> Html {
     let tone = vm.tone.class();
-    html! { <span class={classes!("client-answer", tone)} role="status" data-name="client-answer">{ vm.text.clone() }</span> }
+    // A long text scrolls, so the keyboard must be able to reach it.
+    html! { <span class={classes!("client-answer", tone)} role="status" tabindex="0" data-name="client-answer">{ vm.text.clone() }</span> }
 }
