@@ -27,7 +27,7 @@ use crate::view::{
     EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
 };
 use checker_state::Hosts;
-use raft_core::{ConfState, Entry, Index, NodeId, ProbeStrategy, ReadState, StateType};
+use raft_core::{ConfState, Entry, Index, Message, NodeId, ProbeStrategy, ReadState, StateType};
 use std::ops::RangeInclusive;
 
 /// The PRNG stream of the network. Each host uses the stream with its node id.
@@ -197,6 +197,13 @@ impl Cluster {
     /// Returns the contents of a node's `Storage`, or `None` if the node is down or does not exist.
     pub fn storage(&self, node: NodeId) -> Option<StorageView> {
         self.existing_host(node).ok()?.raw().map(storage_view)
+    }
+
+    /// Returns the messages that a node has queued for its next `Ready`, except for vote responses
+    /// and `MsgAppResp`. They move to the outbox when the host takes that `Ready`.
+    pub fn outgoing(&self, node: NodeId) -> &[Message] {
+        let raw = self.existing_host(node).ok().and_then(Host::raw);
+        raw.map_or(&[], |raw| raw.raft().outgoing())
     }
 
     /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.

@@ -9,7 +9,7 @@ use cluster::view::{
     EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
 };
 use cluster::{Cluster, ClusterConfig};
-use raft_core::{ConfState, Index, NodeId, ProbeStrategy, Term};
+use raft_core::{ConfState, Index, Message, NodeId, ProbeStrategy, Term};
 use rafttest::interaction::Interaction;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -82,6 +82,16 @@ impl Lab {
             Self::Cluster(cluster) => cluster.storage(node),
             Self::Interaction(script) => script.storage(node),
             Self::Recording(_) => None,
+        }
+    }
+
+    /// Returns the messages that a node has queued for its next `Ready`, except for vote responses
+    /// and `MsgAppResp`. A trace does not record them.
+    pub fn outgoing(&self, node: NodeId) -> &[Message] {
+        match self {
+            Self::Cluster(cluster) => cluster.outgoing(node),
+            Self::Interaction(script) => script.outgoing(node),
+            Self::Recording(_) => &[],
         }
     }
 

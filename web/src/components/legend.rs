@@ -4,7 +4,7 @@ use super::hatches::hatch_fill;
 use super::message_layer::marker_svg;
 use super::props::Props;
 use crate::i18n::keys;
-use crate::view_model::legend::{LegendItems, LegendSymbol};
+use crate::view_model::legend::{LegendItems, LegendLine, LegendSymbol};
 use crate::view_model::logs::{MessageMarkerVm, MessageStyle, Size};
 use crate::view_model::style::RoleStyle;
 use std::rc::Rc;
@@ -23,8 +23,9 @@ const BADGE_RADIUS: f64 = 6.0;
 const BADGE_RADIUS_WITH_TIMER: f64 = 2.0;
 
 /// Renders the legend line under the logs.
-pub(crate) fn line(items: &Rc<LegendItems>) -> Html {
-    html! { <ul class="legend" data-name="marks">{ for items.iter().map(item) }</ul> }
+pub(crate) fn line(line: &Rc<LegendLine>) -> Html {
+    let class = classes!("legend", line.is_split.then_some("legend--split"));
+    html! { <ul {class} data-name="marks">{ for line.items.iter().map(item) }</ul> }
 }
 
 /// Renders the panel that explains every symbol.
@@ -58,6 +59,9 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         }
         LegendSymbol::Stored => cell("cell--stored"),
         LegendSymbol::Written => cell("cell--written"),
+        LegendSymbol::StillUnstable => html! {
+            <>{ cell("cell--stored") }<rect class="cell__hatch" x="2" y="2" width="20" height="12" rx="3" fill={hatch_fill(0)} /></>
+        },
         LegendSymbol::Unstable => cell("cell--unstable"),
         LegendSymbol::Changed => {
             html! { <rect class="halo" x="2" y="1" width="20" height="14" rx="5" /> }

@@ -9,7 +9,7 @@ use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
     EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, StorageView,
 };
-use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
+use raft_core::{Index, Message, NodeId, ProbeStrategy, StateType, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
 use timeline::{Backoff, Timeline};
@@ -30,6 +30,11 @@ pub(crate) trait EntrySource {
         None
     }
 
+    /// Returns the messages that a node has queued for its next Ready, if they are known.
+    fn outgoing(&self, _: NodeId) -> &[Message] {
+        &[]
+    }
+
     /// Returns the term of the entry that was committed at an index.
     fn committed_term(&self, _: Index) -> Option<Term> {
         None
@@ -47,6 +52,10 @@ impl EntrySource for Lab {
 
     fn storage(&self, node: NodeId) -> Option<StorageView> {
         Lab::storage(self, node)
+    }
+
+    fn outgoing(&self, node: NodeId) -> &[Message] {
+        Lab::outgoing(self, node)
     }
 
     fn committed_term(&self, index: Index) -> Option<Term> {
@@ -85,6 +94,7 @@ pub(crate) struct DiagramContext<'a> {
     pub large_type: bool,
     pub presenting: bool,
     pub in_lesson: bool,
+    pub is_embedded: bool,
     /// The highlights of a lesson.
     pub highlights: LessonHighlights,
 }
@@ -127,6 +137,7 @@ impl<'a> DiagramContext<'a> {
             large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
             in_lesson: store.study.lesson.is_some(),
+            is_embedded: store.view.embed.is_embedded,
             highlights: LessonHighlights::from_store(store),
         }
     }

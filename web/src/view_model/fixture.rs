@@ -34,6 +34,7 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         large_type: false,
         presenting: false,
         in_lesson: false,
+        is_embedded: false,
         highlights: Default::default(),
     }
 }

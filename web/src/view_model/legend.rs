@@ -20,6 +20,8 @@ pub(crate) enum LegendSymbol {
     Stored,
     /// An entry that is written but not fsynced.
     Written,
+    /// An entry that is fsynced but still in `unstable`.
+    StillUnstable,
     /// An entry that is only in memory.
     Unstable,
     /// The line under committed entries.
@@ -63,7 +65,7 @@ pub(crate) enum LegendSymbol {
 }
 
 /// Every symbol, with the locale key of its text and the only view that shows it, if not both do.
-const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 29] = {
+const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 30] = {
     use LegendSymbol as S;
     const ETCD: Option<Depth> = Some(Depth::Etcd);
     [
@@ -71,6 +73,7 @@ const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 29] = {
         (S::NoOp, keys::PICTURE_LEGEND_EMPTY, None),
         (S::Unstable, keys::PICTURE_LEGEND_UNSTABLE, None),
         (S::Written, keys::PICTURE_LEGEND_WRITTEN, None),
+        (S::StillUnstable, keys::PICTURE_LEGEND_STILL_UNSTABLE, ETCD),
         (S::Stored, keys::PICTURE_LEGEND_STORED, None),
         (S::Snapshot, keys::PICTURE_LEGEND_SNAPSHOT, None),
         (S::QuorumDots, keys::PICTURE_LEGEND_DOTS, None),
@@ -148,6 +151,8 @@ pub(crate) fn all(context: &DiagramContext) -> LegendItems {
 
 /// The width of an item's icon and of the space around it.
 const ITEM_PADDING: i32 = 47;
+/// The part of [`ITEM_PADDING`] that the last item of a row does not need.
+const ITEM_GAP: i32 = 16;
 /// The width of the controls that share the line with the legend.
 const CONTROLS_WIDTH: i32 = 260;
 /// The space around the legend on a lesson card, which has no controls on that line.
@@ -157,17 +162,32 @@ const FONT_SIZE: i32 = 14;
 /// The font size of the legend line in large type.
 const LARGE_FONT_SIZE: i32 = 16;
 
-/// The symbols that the legend line explains while they are visible, most important first.
-const OPTIONAL_ITEMS: [(LegendSymbol, Key); 8] = [
-    (LegendSymbol::Written, keys::MARKS_WRITTEN),
-    (LegendSymbol::Entry, keys::MARKS_TERM),
-    (LegendSymbol::NoOp, keys::MARKS_EMPTY),
-    (LegendSymbol::RemovedEntry, keys::MARKS_LOST),
-    (LegendSymbol::Changed, keys::MARKS_CHANGED),
+/// The number of rows that fit in the legend line.
+const ROWS: usize = 2;
+
+/// The symbols that the legend line explains while they are visible, most important first. Those
+/// that have no label in the diagram come first.
+const OPTIONAL_ITEMS: [(LegendSymbol, Key); 9] = [
     (LegendSymbol::CommittedElsewhere, keys::MARKS_UNKNOWN),
     (LegendSymbol::QuorumDots, keys::MARKS_DISKS),
+    (LegendSymbol::Written, keys::MARKS_WRITTEN),
+    (LegendSymbol::StillUnstable, keys::MARKS_STILL_UNSTABLE),
+    (LegendSymbol::RemovedEntry, keys::MARKS_LOST),
+    (LegendSymbol::Entry, keys::MARKS_TERM),
+    (LegendSymbol::NoOp, keys::MARKS_EMPTY),
+    (LegendSymbol::Changed, keys::MARKS_CHANGED),
     (LegendSymbol::CommitUpdate, keys::MARKS_COMMIT_UPDATE),
 ];
+
+/// The legend line under the logs.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct LegendLine {
+    /// The four markers, followed by other symbols that are visible.
+    pub items: LegendItems,
+    /// Whether the markers have the first row to themselves, which keeps them from moving when
+    /// other symbols come and go. In a narrow line they need a part of the second row too.
+    pub is_split: bool,
+}
 
 /// Returns the four markers, followed by the other visible symbols that fit in `width` pixels.
 pub(crate) fn visible(
@@ -175,7 +195,7 @@ pub(crate) fn visible(
     lanes: &[Rc<LaneVm>],
     messages: &MessageLayerVm,
     width: i32,
-) -> LegendItems {
+) -> LegendLine {
     let font = if context.large_type {
         LARGE_FONT_SIZE
     } else {
@@ -188,7 +208,20 @@ pub(crate) fn visible(
     } else {
         CONTROLS_WIDTH
     };
-    let mut room = width - reserved - items.iter().map(|(_, text)| item_width(text)).sum::<i32>();
+    let row_width = width - reserved + ITEM_GAP;
+    let (mut rows, mut room) = (1, row_width);
+    for (_, text) in &items {
+        if item_width(text) > room {
+            (rows, room) = (rows + 1, row_width);
+        }
+        room -= item_width(text);
+    }
+    let is_split = rows < ROWS;
+    if is_split {
+        room = row_width;
+    } else if rows > ROWS {
+        room = 0;
+    }
     for (symbol, key) in OPTIONAL_ITEMS {
         let is_drawn = match symbol {
             LegendSymbol::CommitUpdate => messages
@@ -203,7 +236,7 @@ pub(crate) fn visible(
             items.push((symbol, text.into_owned()));
         }
     }
-    items
+    LegendLine { items, is_split }
 }
 
 /// Returns whether a lane shows `symbol`, which is one of the [`OPTIONAL_ITEMS`].
@@ -211,6 +244,7 @@ fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
     let mut cells = lane.cells.iter();
     match symbol {
         LegendSymbol::Written => cells.any(|cell| cell.durability == Durability::Written),
+        LegendSymbol::StillUnstable => cells.any(|cell| cell.is_still_unstable),
         LegendSymbol::RemovedEntry => lane
             .removed
             .as_ref()

@@ -121,7 +121,11 @@ pub(crate) fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
         (_, true) => ZoomRange::LARGE_TYPE,
         _ => ZoomRange::NORMAL,
     };
-    let geometry = Geometry::new(size, count, context.depth, zooms);
+    let mut geometry = Geometry::new(size, count, context.depth, zooms);
+    // A lesson, an embed or a talk is about all of its nodes, so there they have to stay in view.
+    if !(context.in_lesson || context.is_embedded || context.presenting) {
+        geometry = geometry.with_progress_numbers(size, count);
+    }
     let widths = geometry.column_widths(longest_value_chars(context));
     let columns = Columns::choose(context, geometry.log_width, widths);
     let geometry = geometry.for_columns(columns.column_width);

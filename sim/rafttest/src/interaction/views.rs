@@ -30,6 +30,13 @@ impl Interaction {
         Some(observe::storage_view(&self.env.nodes[idx].raw))
     }
 
+    /// Returns the messages that `node` has queued for its next `Ready`, except for vote responses
+    /// and `MsgAppResp`.
+    pub fn outgoing(&self, node: NodeId) -> &[Message] {
+        let idx = self.env.node_index(node);
+        idx.map_or(&[], |idx| self.env.nodes[idx].raw.raft().outgoing())
+    }
+
     /// Returns the active configuration of `node`, or `None` if the node does not exist.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         let idx = self.env.node_index(node).ok()?;

@@ -44,7 +44,7 @@ fn corner_radius(geometry: &Geometry) -> String {
 }
 
 /// Renders an entry: solid if it is fsynced, dashed if it is only written, and hatched if it is
-/// only in memory.
+/// only in memory. A fsynced entry keeps a faint hatching for as long as it is in `unstable`.
 pub(crate) fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
     let (width, height) = (column - CELL_GAP, geometry.cell_height);
     let durability = match cell.durability {
@@ -61,6 +61,9 @@ pub(crate) fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
                 <rect class="halo" x="-2.5" y="-2.5" width={px(width + HALO_GROWTH)} height={px(height + HALO_GROWTH)} rx="9" />
             }
             <rect class="cell__box" width={px(width)} height={px(height)} rx={corner_radius(geometry)} {fill} />
+            if cell.is_still_unstable {
+                <rect class="cell__hatch" x="1" y="1" width={px(width - 2)} height={px(height - 2)} rx={corner_radius(geometry)} fill={hatch_fill(cell.hue)} />
+            }
             { cell_texts((&cell.term, &cell.text), width, geometry) }
         </g>
     }

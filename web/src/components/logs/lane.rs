@@ -140,9 +140,10 @@ fn bracket(bracket: &BracketVm, geometry: &Geometry) -> Html {
         bracket.extent.x + CELL_GAP / 2 + 1,
         bracket.extent.right() - CELL_GAP / 2 - 2,
     );
+    let gap = if bracket.is_lowered { 0 } else { BRACKET_GAP };
     let path = format!(
         "M{left} {}v-{BRACKET_DEPTH}H{right}v{BRACKET_DEPTH}",
-        geometry.cell_top - BRACKET_GAP
+        geometry.cell_top - gap
     );
     html! { <path class={classes!("bracket", bracket.is_unstable.then_some("bracket--unstable"))} d={path} /> }
 }

@@ -39,7 +39,8 @@ const MIN_PAPER_INLINE_LANE: i32 = 99;
 const MIN_MARKER_COLUMNS_WIDTH: i32 = 760;
 const MIN_PAPER_COLUMNS_WIDTH: i32 = 640;
 const MIN_PROGRESS_COLUMNS_WIDTH: i32 = 580;
-const MIN_PROGRESS_LINE_LANE: i32 = 78;
+/// `--logs-height` in `base.css` asks for this height.
+pub(super) const MIN_PROGRESS_LINE_LANE: i32 = 78;
 
 /// Returns the most explicit layouts that fit a pane of this width with lanes of this height.
 pub(super) fn choose_layouts(

@@ -6,8 +6,8 @@ use crate::i18n::{args, keys};
 use cluster::view::NodeView;
 use raft_core::{Index, StateType};
 
-/// The space that a label keeps from a pointer.
-const POINTER_CLEARANCE: i32 = 4;
+/// The space that a label keeps from a pointer's line. Half of it is taken by the arrowhead.
+const POINTER_CLEARANCE: i32 = 9;
 /// A label interrupts a dashed bar only if this much of the bar stays visible.
 const MIN_VISIBLE_BAR: i32 = 30;
 

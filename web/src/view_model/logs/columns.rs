@@ -198,7 +198,8 @@ fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
 }
 
 /// Returns the highest index that the diagram must cover: the free slot after the longest log, any
-/// leader's Next, and the indexes that this step rejected or truncated.
+/// leader's Next, the stale entries in `Storage`, and the indexes that this step rejected or
+/// truncated.
 fn last_needed_index(context: &DiagramContext) -> Index {
     let progresses = context.nodes.iter().flat_map(|node| &node.progress);
     let next = progresses.map(|progress| progress.next);
@@ -209,7 +210,15 @@ fn last_needed_index(context: &DiagramContext) -> Index {
         LogEvent::RejectHandled { next_before, .. } => Some(*next_before),
         _ => None,
     });
-    logs.chain(next).chain(events).max().unwrap_or(1)
+    let can_have_stale =
+        |node: &&NodeView| context.is_etcd_view() && node.log.unstable_offset <= node.log.last;
+    let unsettled = context.nodes.iter().filter(can_have_stale);
+    let stored = unsettled.map(|node| context.storage(node).last);
+    logs.chain(next)
+        .chain(stored)
+        .chain(events)
+        .max()
+        .unwrap_or(1)
 }
 
 /// Returns the first differing index of every log that conflicts with the most up-to-date log.

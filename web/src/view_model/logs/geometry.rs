@@ -4,7 +4,8 @@
 
 use super::Point;
 use super::bands::{
-    Band, Bands, MIN_LABELLED_CARET_BAND, MarkerLayout, ProgressLayout, choose_layouts,
+    Band, Bands, MIN_LABELLED_CARET_BAND, MIN_PROGRESS_LINE_LANE, MarkerLayout, ProgressLayout,
+    choose_layouts,
 };
 use super::cell_size::CellText;
 use crate::store::prefs::Depth;
@@ -95,6 +96,8 @@ const INLINE_LABEL_RESERVE: i32 = 56;
 const NO_ZOOM: i32 = 100;
 /// The zooms that are tried before a pane scrolls. Seeing every node matters more than large text.
 const REDUCED_ZOOMS: [i32; 3] = [90, 80, 75];
+/// A pane scrolls to make room for `Match` and `Next` only if this many lanes stay visible.
+const MIN_VISIBLE_LANES: usize = 5;
 /// The difference between two zoom levels, in percent.
 const ZOOM_STEP: i32 = 20;
 /// The pane zooms in further than wanted only as long as the lanes keep this height.
@@ -197,6 +200,26 @@ impl Geometry {
                     .unwrap_or(geometry);
             }
             zoom -= ZOOM_STEP;
+        }
+    }
+
+    /// Makes room for the `Progress` numbers if this geometry shows only the state, by zooming out
+    /// slightly or else by scrolling.
+    pub(super) fn with_progress_numbers(self, size: Size, lanes: usize) -> Self {
+        if self.progress != ProgressLayout::StateOnly {
+            return self;
+        }
+        let smaller = Self::at_zoom(REDUCED_ZOOMS[0], size, lanes, Depth::Etcd);
+        if smaller.progress != ProgressLayout::StateOnly && !smaller.scrolls(size, lanes) {
+            return smaller;
+        }
+        let height = RULER_HEIGHT + MIN_PROGRESS_LINE_LANE * lanes as i32;
+        let tall = Size::new(size.width, height.into());
+        let scrolling = Self::at_zoom(NO_ZOOM, tall, lanes, Depth::Etcd);
+        if scrolling.scrolls(size, MIN_VISIBLE_LANES) {
+            self
+        } else {
+            scrolling
         }
     }
 

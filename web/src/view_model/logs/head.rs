@@ -80,17 +80,17 @@ pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProg
     }
 }
 
-/// Describes the messages that wait in a node's outbox, longest text first. Returns `None` if there
-/// are only heartbeats, which come and go too often to be read.
+/// Describes the messages that wait in a node's outbox or for its next Ready, longest text first.
+/// Returns `None` if there are only heartbeats, which come and go too often to be read.
 pub(super) fn outbox_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
-    let waiting = node
-        .host
-        .outbox
-        .iter()
-        .filter(|message| !message.kind.is_heartbeat());
-    let (kind, count) = (waiting.clone().next()?.kind, waiting.clone().count());
+    let taken = node.host.outbox.iter().map(|message| message.kind);
+    let queued = context.entries.outgoing(node.id).iter();
+    let waiting = taken
+        .chain(queued.map(|message| message.msg_type))
+        .filter(|kind| !kind.is_heartbeat());
+    let (kind, count) = (waiting.clone().next()?, waiting.clone().count());
     let short = context.fill(keys::PICTURE_READY_SEND, args![count]);
-    let long = if waiting.clone().all(|message| message.kind == kind) {
+    let long = if waiting.clone().all(|other| other == kind) {
         context.fill(
             keys::PICTURE_READY_SEND_TYPE,
             args![count, kind = labels::message(context.depth, kind)],

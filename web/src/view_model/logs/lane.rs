@@ -22,7 +22,7 @@ use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::style::{hue, text_width};
-use cluster::view::{EntryView, NodeView, StorageView};
+use cluster::view::{Durability, EntryView, NodeView, StorageView};
 use raft_core::Index;
 
 /// The largest font size of the label of a snapshot or a fold.
@@ -150,8 +150,8 @@ fn stale_note(
     })
 }
 
-/// Returns the remarks that a lane shows if its messages leave room: the messages that wait for
-/// the disk, and the side of a partition.
+/// Returns the remarks that a lane shows if its messages leave room: the messages that wait to
+/// be sent, and the side of a partition.
 fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
     let (context, node) = (layout.context, layout.rows.nodes[row]);
     let mut remarks = Vec::new();
@@ -302,6 +302,14 @@ fn cell_vm(
     let spells_no_op = context.is_etcd_view()
         && display_value(cell) == "∅"
         && NO_OP_WIDTH <= geometry.value_width(columns.column_width);
+    let is_still_unstable = context.is_etcd_view()
+        && cell.durability == Durability::Stored
+        && cell.index >= node.log.unstable_offset;
+    let state = if is_still_unstable {
+        keys::PICTURE_CELL_STILL_UNSTABLE
+    } else {
+        screen_reader::durability_key(cell.durability)
+    };
     CellVm {
         index: cell.index,
         x: columns.left(cell.index),
@@ -313,6 +321,7 @@ fn cell_vm(
             truncated_value(cell, columns, geometry)
         },
         durability: cell.durability,
+        is_still_unstable,
         highlighted: step_effects::cell_changed(context, node.id, cell.index),
         title: context.fill(
             keys::PICTURE_CELL_TITLE,
@@ -321,7 +330,7 @@ fn cell_vm(
                 index = cell.index,
                 term = cell.term,
                 value = value,
-                state = context.text(screen_reader::durability_key(cell.durability))
+                state = context.text(state)
             ],
         ),
     }

@@ -149,15 +149,18 @@ impl Markers {
         }
     }
 
-    /// Returns the brackets above the entries that the log reads from `Storage` and `unstable`.
+    /// Returns the brackets above the indexes that `Storage` and `unstable` hold. They overlap
+    /// while `Storage` has stale entries, and from the write of an entry until raft is told of it.
     pub(super) fn brackets(&self, layout: &Layout) -> Vec<BracketVm> {
         if layout.geometry.bands.brackets.height == 0 {
             return Vec::new();
         }
-        let ranges = [(self.readable_storage(), false), (self.unstable, true)];
+        let ranges = [(self.storage, false), (self.unstable, true)];
+        let overlap = !self.unstable.is_empty() && self.unstable.first <= self.storage.last;
         let bracket = |(entries, is_unstable): (Entries, bool)| BracketVm {
             extent: layout.columns.extent(entries.first, entries.last),
             is_unstable,
+            is_lowered: !is_unstable && overlap,
         };
         ranges
             .into_iter()
@@ -288,6 +291,7 @@ impl Markers {
                 },
             );
         }
+        // The overlap is left to the label of `unstable`.
         let storage = above(self.readable_storage(), storage);
         layout.line(y, LABEL_GAP).pack(&[storage, unstable])
     }

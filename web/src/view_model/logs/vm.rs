@@ -2,7 +2,7 @@
 use super::geometry::Geometry;
 use super::label::{LabelStyle, LabelVm};
 use crate::view_model::highlights::LessonHighlight;
-use crate::view_model::legend::LegendSymbol;
+use crate::view_model::legend::LegendLine;
 use crate::view_model::style::{Hue, RoleStyle};
 pub(crate) use cluster::view::Durability;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ pub(crate) struct LogsVm {
     /// The accessible name of the pane.
     pub label: String,
     /// The legend items for the visible symbols.
-    pub legend: Rc<Vec<(LegendSymbol, String)>>,
+    pub legend: Rc<LegendLine>,
     /// The elapsed part of each lane's election timeout in percent, if its timer is shown. The
     /// timers are not part of the lanes, because they change in every frame.
     pub timers: Vec<Option<i32>>,
@@ -303,6 +303,8 @@ pub(crate) struct CellVm {
     /// The part of the value that fits.
     pub text: String,
     pub durability: Durability,
+    /// Whether the entry is fsynced but still in `unstable`. Only the etcd view shows this.
+    pub is_still_unstable: bool,
     /// Whether the entry was appended or changed its durability in this step.
     pub highlighted: bool,
     /// The tooltip.
@@ -351,6 +353,8 @@ pub(crate) struct ProgressCaretsVm {
 pub(crate) struct BracketVm {
     pub extent: Extent,
     pub is_unstable: bool,
+    /// Whether the bracket runs under the other one, because their ranges overlap.
+    pub is_lowered: bool,
 }
 
 /// The part that some entries play in a rejection.

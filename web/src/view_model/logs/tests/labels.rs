@@ -1,5 +1,6 @@
 //! Tests of the values that the labels show, and that they never overlap or disappear.
 use super::*;
+use crate::view_model::legend::LegendSymbol;
 use cluster::view::HostStage;
 use timeline::Stop;
 
@@ -57,12 +58,110 @@ fn storage_keeps_stale_entries_until_the_host_overwrites_them() {
     assert!(stale(&run).is_empty());
 }
 
+/// Returns the first and the last index under each bracket of a lane.
+fn bracketed(lane: &LaneVm) -> Vec<(u64, u64)> {
+    let range = |bracket: &BracketVm| {
+        let is_under = |cell: &&CellVm| bracket.extent.contains(cell.x);
+        let under = Vec::from_iter(lane.cells.iter().filter(is_under));
+        (under[0].index, under[under.len() - 1].index)
+    };
+    lane.brackets.iter().map(range).collect()
+}
+
+#[test]
+fn brackets_and_cells_show_an_entry_that_is_in_both_storage_and_unstable() {
+    let lane =
+        |run: &Timeline, row: usize| from_context(&diagram_context(run), WIDE).lanes[row].clone();
+    let marked = |lane: &LaneVm| {
+        let cells = lane.cells.iter().filter(|cell| cell.is_still_unstable);
+        Vec::from_iter(cells.map(|cell| cell.index))
+    };
+    let mut run = stale_tail();
+    assert_eq!(bracketed(&lane(&run, 0)), [(1, 6), (7, 7)]);
+    assert!(!lane(&run, 0).brackets[0].is_lowered && marked(&lane(&run, 0)).is_empty());
+    step_until_stage(&mut run, 1, HostStage::StorageAppend);
+    assert_eq!(bracketed(&lane(&run, 0)), [(1, 7), (7, 7)]);
+    assert!(lane(&run, 0).brackets[0].is_lowered);
+    assert_eq!(marked(&lane(&run, 0)), [7]);
+    step_until_stage(&mut run, 1, HostStage::Advance);
+    assert_eq!(bracketed(&lane(&run, 0)), [(1, 7)]);
+    assert!(marked(&lane(&run, 0)).is_empty());
+
+    let mut run = stale_tail();
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::Truncated { node: 3, .. }))
+    });
+    assert_eq!(bracketed(&lane(&run, 2)), [(1, 4), (3, 7)]);
+}
+
+#[test]
+fn a_ready_lists_its_messages_before_and_after_the_host_takes_it() {
+    let mut run = stale_tail();
+    let ready = |run: &Timeline| {
+        label_texts(
+            &from_context(&diagram_context(run), WIDE).lanes[0]
+                .head
+                .labels,
+        )
+    };
+    assert_eq!(ready(&run), "Ready | persist entry 7 | send 1 MsgApp");
+    step_until_stage(&mut run, 1, HostStage::TakeReady);
+    assert_eq!(ready(&run), "Ready | persist entry 7 | send 1 MsgApp");
+}
+
+#[test]
+fn the_legend_explains_the_dashed_bar_and_the_dots_whenever_they_are_visible() {
+    let (mut run, mut has_seen_both) = (cluster_with_proposal("x=1").0, false);
+    for _ in 0..60 {
+        for width in [756.0, 846.0, 956.0] {
+            let vm = from_context(&diagram_context(&run), PaneSize::new(width, 640.0));
+            let mut bars = vm.lanes.iter().flat_map(|lane| &lane.prefix_bars);
+            let drawn = [
+                bars.any(|bar| bar.kind == PrefixKind::CommittedElsewhere),
+                vm.lanes.iter().any(|lane| !lane.dots.is_empty()),
+            ];
+            let explained = [LegendSymbol::CommittedElsewhere, LegendSymbol::QuorumDots]
+                .map(|symbol| vm.legend.items.iter().any(|item| item.0 == symbol));
+            assert_eq!(explained, drawn, "{width}");
+            has_seen_both |= drawn == [true, true];
+        }
+        run.step_until(Stop::Event);
+    }
+    assert!(has_seen_both);
+}
+
+#[test]
+fn the_labels_of_the_bars_keep_clear_of_the_arrowheads() {
+    const ARROWHEAD_WITH_MARGIN: i32 = 8;
+    let (mut run, mut checked) = (stale_tail(), 0);
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::AppRejected { .. }))
+    });
+    for width in (600..1000).step_by(10) {
+        let vm = from_context(&diagram_context(&run), PaneSize::new(width.into(), 500.0));
+        let lane = &vm.lanes[2];
+        let is_committed = |label: &&LabelVm| label.style == LabelStyle::Committed;
+        let label = lane.labels.iter().find(is_committed).expect("a label");
+        for pointer in &lane.pointers {
+            let head = Extent {
+                x: pointer.to - ARROWHEAD_WITH_MARGIN,
+                width: 2 * ARROWHEAD_WITH_MARGIN,
+            };
+            assert!(!head.overlaps(label.extent), "{width}");
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
+}
+
 #[test]
 fn the_legend_always_names_the_four_markers() {
     let run = stale_tail();
     for width in [360.0, 956.0] {
         let vm = from_context(&diagram_context(&run), PaneSize::new(width, 640.0));
-        let names = Vec::from_iter(vm.legend.iter().take(4).map(|(_, name)| &**name));
+        let names = Vec::from_iter(vm.legend.items.iter().take(4).map(|(_, name)| &**name));
         assert_eq!(names, marker_names(Depth::Etcd));
     }
 }

@@ -83,9 +83,27 @@ fn an_entry_lost_in_a_crash_keeps_its_value_on_a_narrow_projector() {
 }
 
 #[test]
+fn a_phone_shows_match_and_next_and_scrolls_only_from_seven_nodes() {
+    for (nodes, height) in [(5, 416.0), (6, 464.0), (7, 464.0), (9, 464.0)] {
+        let run = elected_cluster(nodes);
+        let vm = from_context(&diagram_context(&run), PaneSize::new(370.0, height));
+        let has_numbers =
+            |lane: &&Rc<LaneVm>| label_texts(&lane.head.labels).contains("Match 1 | Next 2");
+        assert_eq!(
+            vm.lanes.iter().filter(has_numbers).count() as u64,
+            nodes - 1
+        );
+        assert_eq!(vm.scrolls, nodes >= 7, "{nodes}");
+    }
+}
+
+#[test]
 fn a_small_embed_zooms_out_to_show_every_node() {
     for (width, height) in [(370.0, 428.0), (416.0, 388.0), (370.0, 368.0)] {
-        let vm = from_context(&diagram_context(&figure_7()), PaneSize { width, height });
+        let run = figure_7();
+        let mut context = diagram_context(&run);
+        context.is_embedded = true;
+        let vm = from_context(&context, PaneSize { width, height });
         assert!(!vm.scrolls && vm.geometry.zoom < 100, "{:?}", vm.geometry);
     }
 }
