@@ -323,11 +323,7 @@ impl Store {
     /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
     /// changes only the appearance and the speed.
     fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
-        let stored = if self.view.is_standalone {
-            self.view.prefs
-        } else {
-            Prefs::default()
-        };
+        let stored = self.view.prefs_without_options();
         if !is_new_run {
             self.view.set_appearance(&options, stored);
             if let Some(speed) = options.speed {

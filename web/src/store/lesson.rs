@@ -9,10 +9,11 @@ pub(crate) use study::StudyState;
 
 use super::catalogue;
 use super::path::PathPosition;
+use super::prefs::Depth;
 use crate::i18n::Locale;
 use course::challenge::count_actions;
 use course::legacy_names;
-use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text};
+use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
 use script::{self, AnswerKind, Datum, Goal, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -40,6 +41,8 @@ pub(crate) struct Lesson {
     pub kind: Kind,
     /// The number of inputs in the worked solution, not counting the passing of time.
     pub solution_inputs: usize,
+    /// The view that the front matter chooses.
+    view: Option<View>,
     /// The parsed texts by language tag.
     texts: BTreeMap<String, Rc<Text>>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
@@ -219,10 +222,15 @@ impl Lesson {
         self.anchor().name == GOAL
     }
 
-    /// Returns whether any card focuses on a follower's Progress.
-    pub(crate) fn shows_progress(&self) -> bool {
+    /// Returns the view that the lesson chooses. If it chooses none, that is the etcd view only if
+    /// a card focuses on a follower's Progress.
+    pub(crate) fn depth(&self) -> Depth {
         let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
-        looks.any(|look| look.follower.is_some())
+        match self.view {
+            Some(View::Etcd) => Depth::Etcd,
+            None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
+            Some(View::Paper) | None => Depth::Paper,
+        }
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.

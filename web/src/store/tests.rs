@@ -431,3 +431,29 @@ fn opening_the_speaker_window_closes_the_panel() {
     assert_eq!(store.view.panel, None);
     assert_ne!(store.revision, drawn);
 }
+
+#[test]
+fn an_embed_keeps_its_view_when_another_option_changes() {
+    use super::prefs::Depth;
+    for is_new_run in [false, true] {
+        let set = |store: &mut Store, name: &str, value: &str| {
+            let options = Box::new(Options::parse([(name.to_owned(), value.to_owned())]));
+            store.reduce(crate::action::Action::SetOptions {
+                options,
+                is_new_run,
+            });
+            store.depth()
+        };
+        let mut store = Store::fresh();
+        for depth in [Depth::Etcd, Depth::Paper] {
+            store.reduce(crate::action::View::Depth(depth));
+            assert_eq!(set(&mut store, "theme", "dark"), depth);
+        }
+        assert_eq!(set(&mut store, "depth", "etcd"), Depth::Etcd);
+        assert_eq!(
+            set(&mut store, "theme", "dark"),
+            Depth::Paper,
+            "depth was removed"
+        );
+    }
+}

@@ -30,6 +30,8 @@ const LARGE_TYPE_SCALE: f64 = 1.18;
 /// The part of the state that affects only the appearance.
 pub(crate) struct ViewState {
     pub prefs: Prefs,
+    /// Whether the `depth` option is set.
+    has_depth_option: bool,
     pub presentation: Presentation,
     pub embed: EmbedOptions,
     /// The open panel, if any.
@@ -58,6 +60,7 @@ impl ViewState {
         notices.show_combined(options.notices.clone());
         ViewState {
             prefs: options.override_prefs(prefs),
+            has_depth_option: options.depth.is_some(),
             presentation: Presentation {
                 presenting: options.presenting,
                 ..Presentation::default()
@@ -75,6 +78,23 @@ impl ViewState {
         }
     }
 
+    /// Returns the preferences on top of which changed options apply. An embed stores none, but it
+    /// keeps its view unless that came from the `depth` option, which may have been removed.
+    pub(crate) fn prefs_without_options(&self) -> Prefs {
+        if self.is_standalone {
+            return self.prefs;
+        }
+        let depth = if self.has_depth_option {
+            Depth::Paper
+        } else {
+            self.prefs.depth
+        };
+        Prefs {
+            depth,
+            ..Prefs::default()
+        }
+    }
+
     /// Applies the options that do not select a run: the overrides of the `stored` preferences, the
     /// embed options and the base URL. Shows a notice if any option is invalid.
     pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
@@ -84,6 +104,7 @@ impl ViewState {
             tab,
             ..options.override_prefs(stored)
         };
+        self.has_depth_option = options.depth.is_some();
         self.embed = options.embed.clone();
         self.base_url.clone_from(&options.base_url);
         self.notices.show_combined(options.notices.clone());
@@ -149,8 +170,7 @@ impl Store {
     /// `panes` option selects the Progress pane, else the preferred one.
     pub(crate) fn depth(&self) -> Depth {
         match &self.study.lesson {
-            Some(lesson) if lesson.shows_progress() => Depth::Etcd,
-            Some(_) => Depth::Paper,
+            Some(lesson) => lesson.depth(),
             // The Paper view has nothing to show in the Progress pane.
             None if self.view.embed.panes.contains(&Pane::Progress) => Depth::Etcd,
             None => self.view.prefs.depth,

@@ -1,6 +1,6 @@
 //! Validates the script and the texts of a lesson, and checks that they agree.
 use super::markdown::word_count;
-use super::text::{Answer, Card, Text, read};
+use super::text::{Answer, Card, Text, View, chosen_view, read};
 use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, run, without_solution};
 use crate::challenge::count_actions;
 use script::{AnswerKind, Datum, Goal, Predicate, Question, Run, ScriptError, command_text};
@@ -60,6 +60,7 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
         let missing = Problem::new("en.md", 0, "it is missing");
         report.problems.push(missing);
     }
+    check_views(sources, &mut report);
     match run(script) {
         Ok(run) => check_run(kind, script, &run, &mut report),
         Err(errors) => {
@@ -68,6 +69,22 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
         }
     }
     report
+}
+
+/// Checks that all translations choose the same view as the English text.
+fn check_views(sources: &[(String, String)], report: &mut Report) {
+    let Some((_, english)) = sources.iter().find(|(file, _)| file == "en.md") else {
+        return;
+    };
+    let view = |source| chosen_view(source).map_or("not set", View::as_str);
+    let expected = view(english);
+    for (file, source) in sources {
+        let found = view(source);
+        if found != expected {
+            let message = format!("view is {found} here and {expected} in en.md");
+            report.problems.push(Problem::new(file, 1, message));
+        }
+    }
 }
 
 /// Runs the checks that need a successful run of the script, and adds their problems, the run's

@@ -50,6 +50,28 @@ fn headings_accept_typographic_and_full_width_punctuation() {
 }
 
 #[test]
+fn a_view_is_optional_validated_and_the_same_in_all_languages() {
+    let with = |text: &str, view| text.replacen("watch:", &format!("view: {view}\nwatch:"), 1);
+    assert_eq!(chosen_view(ENGLISH), None);
+    for view in [View::Paper, View::Etcd] {
+        let [english, chinese] = [ENGLISH, CHINESE].map(|text| with(text, view.as_str()));
+        assert_eq!(chosen_view(&english.replace('\n', "\r\n")), Some(view));
+        assert_eq!(
+            find_problems(Kind::Lesson, SCRIPT, &english, &chinese),
+            [""; 0]
+        );
+    }
+    assert_eq!(
+        lesson_problems(SCRIPT, &with(ENGLISH, "etcd")),
+        ["zh.md:1: view is not set here and etcd in en.md"]
+    );
+    assert_eq!(
+        lesson_problems(SCRIPT, &with(ENGLISH, "full")),
+        [r#"en.md:5: view: expected paper or etcd, found "full""#]
+    );
+}
+
+#[test]
 fn errors_in_the_text_are_reported() {
     for (from, to, expected) in [
         ("minutes: 6", "minutes: six", "minutes"),

@@ -31,6 +31,25 @@ pub struct Meta {
     pub watch: String,
 }
 
+/// The view that a lesson chooses with `view:` in its front matter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum View {
+    /// The names of the paper's Figure 2.
+    Paper,
+    /// etcd's names, with `Storage`, `unstable` and `Progress`.
+    Etcd,
+}
+
+impl View {
+    /// Returns the value as the front matter spells it.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Paper => "paper",
+            Self::Etcd => "etcd",
+        }
+    }
+}
+
 /// One `##` section of a lesson text, which is shown at one point of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
@@ -102,11 +121,7 @@ impl Text {
 /// # Errors
 /// Returns all problems in the text.
 pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
-    let mut parser = Parser {
-        file,
-        text: Text::default(),
-        problems: Vec::new(),
-    };
+    let mut parser = Parser::new(file);
     if source.len() > SIZE_LIMIT {
         parser.report_problem(0, format!("{} bytes; at most {SIZE_LIMIT}", source.len()));
         return Err(parser.problems);
@@ -121,13 +136,31 @@ pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
     }
 }
 
+/// Returns the view that the lesson text `source` chooses, if any. [`read`] reports an invalid one.
+pub fn chosen_view(source: &str) -> Option<View> {
+    let mut parser = Parser::new("");
+    parser.parse_front_matter(source);
+    parser.view
+}
+
 struct Parser<'a> {
     file: &'a str,
     text: Text,
+    /// Not part of [`Meta`], because a new field there would break code that builds it.
+    view: Option<View>,
     problems: Vec<Problem>,
 }
 
-impl Parser<'_> {
+impl<'a> Parser<'a> {
+    fn new(file: &'a str) -> Self {
+        Parser {
+            file,
+            text: Text::default(),
+            view: None,
+            problems: Vec::new(),
+        }
+    }
+
     fn report_problem(&mut self, line: usize, message: impl Into<String>) {
         self.problems.push(Problem::new(self.file, line, message));
     }
@@ -174,9 +207,19 @@ impl Parser<'_> {
                 "paper" => self.text.meta.paper = value,
                 "functions" => self.text.meta.functions = value,
                 "watch" => self.text.meta.watch = value,
+                "view" => {
+                    let mut views = [View::Paper, View::Etcd].into_iter();
+                    self.view = views.find(|view| view.as_str() == value);
+                    if self.view.is_none() {
+                        let message = format!("view: expected paper or etcd, found {value:?}");
+                        self.report_problem(number, message);
+                    }
+                }
                 other => self.report_problem(
                     number,
-                    format!("{other:?} is unknown: expected minutes, paper, functions or watch"),
+                    format!(
+                        "{other:?} is unknown: expected minutes, paper, functions, watch or view"
+                    ),
                 ),
             }
             seen.push(name);

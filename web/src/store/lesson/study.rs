@@ -283,6 +283,7 @@ impl Store {
             id: files.id.clone(),
             kind: files.kind,
             solution_inputs,
+            view: (files.texts.iter()).find_map(|(_, source)| lesson::chosen_view(source)),
             texts,
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
             requested_tag: None,

@@ -5,7 +5,7 @@ use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
-use crate::store::prefs::{Motion, Prefs};
+use crate::store::prefs::{Depth, Motion, Prefs};
 use crate::view_model;
 use cluster::input::{Input, NetworkInput, NodeInput};
 
@@ -518,4 +518,22 @@ fn a_step_leaves_the_card_until_the_lecturer_returns_to_it() {
     assert!(store.has_left_card());
     store.reduce(Study::ReturnToCard);
     assert_eq!((store.has_left_card(), store.position()), (false, position));
+}
+
+#[test]
+fn a_chosen_view_overrides_the_one_that_the_script_implies() {
+    for (id, line, expected) in [
+        ("05-the-ready-loop", "view: etcd\n", Depth::Etcd),
+        ("05-the-ready-loop", "", Depth::Paper),
+        ("07-when-logs-disagree", "view: paper\n", Depth::Paper),
+        ("07-when-logs-disagree", "", Depth::Etcd),
+    ] {
+        let mut files = crate::store::fixture::lesson_files(id);
+        assert!(files.texts[0].1.contains("view: etcd\n"), "{id}");
+        files.texts[0].1 = files.texts[0].1.replace("view: etcd\n", line);
+        let mut store = Store::fresh();
+        store.reduce(Study::Start(Box::new(files)));
+        assert!(store.study.lesson.is_some());
+        assert_eq!(store.depth(), expected, "{id} with {line:?}");
+    }
 }
