@@ -4,7 +4,7 @@ use super::button::{Button, on_click};
 use super::props::Props;
 use crate::action::Run;
 use crate::i18n::keys;
-use crate::view_model::start::{NextActionsVm, StartActionVm, StartLinkVm, StartVm};
+use crate::view_model::start::{NextActionsVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
 
 /// Renders the start page, which introduces Raftglass and offers a few ways to start.
@@ -40,7 +40,17 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
     }
 }
 
-/// Renders the result of a start action.
+/// Renders what *Cause a rejection* did, with a button that undoes it.
+pub(crate) fn preparation(props: &Props<PreparationVm>) -> Html {
+    html! {
+        <p class={classes!("preparation", props.vm.is_first_stop.then_some("is-new"))} data-name="preparation">
+            { props.vm.text.clone() }{ " " }
+            <button type="button" data-name="undo-rejection" onclick={on_click(&props.dispatch, Run::Undo)}>{ props.text(keys::REJECTION_UNDO) }</button>
+        </p>
+    }
+}
+
+/// Renders the result of a start action or a caused rejection.
 pub(crate) fn outcome(text: String) -> Html {
     html! { <p class="start-outcome" data-name="start-outcome">{ text }</p> }
 }

@@ -3,6 +3,7 @@
 mod rehearsal;
 mod rejection;
 mod start;
+pub(super) use rejection::CausedRejection;
 
 use super::Store;
 use super::history::Cursor;
@@ -207,6 +208,7 @@ impl Store {
     pub(crate) fn after_input(&mut self, before: Cursor, branches: usize) {
         (self.run.has_user_moved, self.run.has_user_input) = (true, true);
         self.run.start_action = None;
+        self.run.caused_rejection = None;
         self.cancel_guided_playback();
         self.record_undo(before);
         self.run.update_notes_validity();

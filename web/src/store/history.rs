@@ -235,6 +235,7 @@ impl Store {
         self.run.progress_changes = Default::default();
         self.run.comparison = Default::default();
         self.run.start_action = None;
+        self.run.caused_rejection = None;
         self.show_position();
         self.refresh_comparison();
     }

@@ -9,8 +9,8 @@ use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
-pub(super) use guided::Focus;
 use guided::Itinerary;
+pub(super) use guided::{Focus, Waypoint};
 use story::NotableHeadline;
 use timeline::{Direction, EventFilter, Stop};
 

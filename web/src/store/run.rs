@@ -1,5 +1,6 @@
 //! The current run: its timeline, how it was started, and what the user has done in it.
 
+use super::commands::CausedRejection;
 use super::compare::Comparison;
 use super::history::UndoStack;
 use super::options::Options;
@@ -28,6 +29,8 @@ pub(crate) struct RunState {
     /// The start page's action that was played last, and the position at which it ends. Cleared by
     /// any other input.
     pub start_action: Option<(StartAction, usize)>,
+    /// What *Cause a rejection* did last. Cleared by any other input.
+    pub caused_rejection: Option<CausedRejection>,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
     /// Whether the user has stepped, played or applied a command in this run.
@@ -62,6 +65,7 @@ impl RunState {
             tour_stops: Vec::new(),
             path_span: None,
             start_action: None,
+            caused_rejection: None,
             proposal_count: 0,
             has_user_moved: false,
             is_user_script: false,

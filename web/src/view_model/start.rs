@@ -54,6 +54,14 @@ pub(crate) struct NextActionsVm {
     pub start_actions: Vec<StartActionVm>,
 }
 
+/// The note above the narration that says what *Cause a rejection* did.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct PreparationVm {
+    pub text: String,
+    /// Whether this is the backoff's first stop, the only one at which a small page shows the note.
+    pub is_first_stop: bool,
+}
+
 /// Builds the start page. Returns `None` once the user has done anything, in an embed, and in any
 /// scenario other than the start scenario and the default one.
 pub(crate) fn start(store: &Store) -> Option<StartVm> {
@@ -89,8 +97,25 @@ pub(crate) fn next_actions(store: &Store) -> Option<NextActionsVm> {
     })
 }
 
-/// Returns the result of the start action that has just finished.
+/// Builds the note about *Cause a rejection*. Returns `None` outside the backoff that it caused.
+pub(crate) fn preparation(store: &Store) -> Option<PreparationVm> {
+    let caused = store.caused_rejection()?;
+    let sentences = caused.sentences.iter();
+    let sentences: Vec<String> = sentences
+        .map(|key| store.fill(*key, &caused.args))
+        .collect();
+    Some(PreparationVm {
+        text: sentences.join(" "),
+        is_first_stop: store.position() == *caused.positions.start(),
+    })
+}
+
+/// Returns the result of the start action or the caused rejection that has just finished.
 pub(crate) fn outcome(store: &Store) -> Option<String> {
+    if let Some(caused) = store.caused_rejection() {
+        let is_done = store.position() == *caused.positions.end();
+        return is_done.then(|| store.fill(keys::REJECTION_DONE, &caused.args));
+    }
     Some(store.text(match store.finished_start_action()? {
         StartAction::FollowProposal => keys::START_FOLLOW_DONE,
         StartAction::Reconnect => keys::START_REJECT_DONE,
@@ -222,6 +247,29 @@ mod tests {
         let finished = next_actions(&store).expect("the actions are shown");
         assert!(outcome(&store).is_some() && finished.offers_comparison);
         assert_eq!(finished.start_actions, actions);
+    }
+
+    #[test]
+    fn a_caused_rejection_is_explained_until_the_user_moves_on() {
+        let mut store = Store::fresh();
+        store.reduce(Command::CauseRejection);
+        let note = preparation(&store).expect("the note is shown");
+        assert_eq!(
+            note.text,
+            "To set this up, Raftglass crashed n3 with two unreplicated entries, held an election, \
+             proposed three values, transferred leadership to n2 and restarted n3."
+        );
+        assert!(note.is_first_stop && outcome(&store).is_none());
+        store.watch_playback();
+        assert_eq!(preparation(&store).map(|last| last.text), Some(note.text));
+        let done = outcome(&store).expect("the result is shown");
+        assert_eq!(done, "n3’s log now matches the leader’s.");
+        store.reduce(Time::Step);
+        assert_eq!((preparation(&store), outcome(&store)), (None, None));
+        store.reduce(Time::Back);
+        assert!(preparation(&store).is_some());
+        store.reduce(Run::Undo);
+        assert!(store.run.caused_rejection.is_none());
     }
 
     #[test]

@@ -51,31 +51,30 @@ impl Layout<'_> {
     fn narration_above(&self, below: Html) -> Html {
         let has_tabs = self.store.view.panel.is_none();
         let has_output = has_tabs && self.has_output();
+        let actions = vm::start::next_actions(self.store).filter(|_| has_tabs);
+        let offers_comparison = actions.as_ref().is_some_and(|it| it.offers_comparison);
+        let preparation = vm::start::preparation(self.store).filter(|_| has_tabs);
         let class = classes!(
             "story-box",
             has_output.then_some("has-output"),
             (has_tabs && self.store.has_start_actions()).then_some("has-start-actions"),
+            (has_tabs && !has_output && !offers_comparison).then_some("has-spare-row"),
         );
         html! {
             <>
                 <div {class}>
                     <div class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
+                        <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }
                         { for vm::start::outcome(self.store).map(start::outcome) }
                         if has_output { { self.output() } }
                     </div>
-                    if has_tabs { { for self.next_actions() } }
+                    { for actions.map(|actions| memo(self.props(actions), start::next_actions)) }
                 </div>
                 { below }
                 { self.notices() }
             </>
         }
-    }
-
-    /// Renders the start page's actions and the offer to compare, if they apply.
-    fn next_actions(&self) -> Option<Html> {
-        let actions = vm::start::next_actions(self.store)?;
-        Some(memo(self.props(actions), start::next_actions))
     }
 
     /// Renders the line that lists the network faults, if there are any.

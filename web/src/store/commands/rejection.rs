@@ -1,22 +1,38 @@
 //! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
 mod plan;
+mod stops;
 #[cfg(test)]
 mod tests;
 
-use super::rehearsal::{MAX_WAIT_STEPS, has_caught_up};
+use super::rehearsal::MAX_WAIT_STEPS;
 use super::rejection_notice;
-use crate::action::Run;
-use crate::i18n::{Sentence, keys};
+use crate::i18n::{Key, Sentence, keys};
 use crate::store::Store;
-use crate::store::notice::Offer;
-use crate::store::playback::Focus;
+use crate::store::notice::Args;
 use cluster::input::InputError;
 use plan::{Obstacle, Preparation};
-use raft_core::ProgressState;
+use raft_core::{NodeId, ProgressState};
+use std::ops::RangeInclusive;
 use story::StepDescription;
 use timeline::INPUT_LIMIT;
 
+/// What *Cause a rejection* did to the run.
+pub(crate) struct CausedRejection {
+    /// The locale keys of the sentences that say so.
+    pub sentences: Vec<Key>,
+    /// The values of the placeholders in those sentences.
+    pub args: Args,
+    /// The positions from the first rejected `MsgApp` to the one at which the logs match.
+    pub positions: RangeInclusive<usize>,
+}
+
 impl Store {
+    /// Returns what *Cause a rejection* did, if the current position is within its backoff.
+    pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
+        let caused = self.run.caused_rejection.as_ref();
+        caused.filter(|caused| caused.positions.contains(&self.position()))
+    }
+
     /// Returns whether to offer the command. In a lesson it would do the learner's task.
     pub(crate) fn can_cause_rejection(&self) -> bool {
         self.accepts_input() && self.study.lesson.is_none()
@@ -69,20 +85,37 @@ impl Store {
             return self.view.notices.show(rejection_notice(&error));
         }
         let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
+        let leadership = |store: &Store| plan::leader(store.lab()).map(|node| (node.id, node.term));
+        let (had_faults, old_leadership) = (plan::has_faults(self.lab()), leadership(self));
         self.push_rehearsed(&plan.inputs);
         self.after_input(before, branches);
         self.view.notices.expire();
-        let key = match plan.preparation {
-            Preparation::Repair => keys::REJECTION_REPAIRED,
-            Preparation::StaleTail => keys::REJECTION_STALE_TAIL,
-            Preparation::Lag => keys::REJECTION_LAGGING,
-        };
-        let args = vec![("node", plan.follower.to_string())];
-        let undo = Offer::new(keys::REJECTION_UNDO, Run::Undo);
-        self.view.notices.show_offer(key, args, undo);
         self.view.panel = None;
         self.select_leader();
-        self.play_guided(Focus::Everything, &|lab| has_caught_up(lab, plan.follower));
+        let has_new_leader = leadership(self) != old_leadership;
+        let (key, node): (Key, NodeId) = match plan.preparation {
+            Preparation::Repair if has_new_leader => {
+                (keys::REJECTION_REPAIRED_ELECTED, plan.follower)
+            }
+            Preparation::Repair => (keys::REJECTION_REPAIRED, plan.follower),
+            Preparation::StaleTail { old_leader } => (keys::REJECTION_STALE_TAIL, old_leader),
+            Preparation::Lag => (keys::REJECTION_LAGGING, plan.follower),
+        };
+        let mut sentences = vec![key];
+        if had_faults && plan.preparation != Preparation::Repair {
+            sentences.push(keys::REJECTION_FAULTS_ENDED);
+        }
+        let leader = leadership(self).map_or(0, |(id, _)| id);
+        let args = [
+            ("node", node),
+            ("follower", plan.follower),
+            ("leader", leader),
+        ];
+        self.run.caused_rejection = Some(CausedRejection {
+            sentences,
+            args: args.map(|(name, id)| (name, id.to_string())).into(),
+            positions: self.position()..=self.play_waypoints(&plan.stops),
+        });
         true
     }
 }

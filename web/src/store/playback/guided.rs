@@ -6,6 +6,7 @@ use crate::store::Store;
 use cluster::event::{Event, LogEvent};
 use cluster::input::Input;
 use std::collections::VecDeque;
+use std::slice;
 use story::StepDescription;
 use story::rich_text::plain;
 use timeline::lab::Lab;
@@ -23,6 +24,8 @@ const MIN_READING_MS: f64 = 1_500.0;
 const MAX_READING_MS: f64 = 4_500.0;
 /// Real time for which the diagram rests before playback heads for a rejection.
 const GLANCE_MS: f64 = 500.0;
+/// Additional real time at the first waypoint, at the default speed.
+const INTRO_MS: f64 = 2_500.0;
 
 /// The headlines that guided playback waits at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,12 +35,24 @@ pub(in crate::store) enum Focus {
     Rejection,
 }
 
+/// A step at which a caller wants guided playback to wait.
+#[derive(Clone, Debug)]
+pub(in crate::store) struct Waypoint {
+    /// The number of steps from the start of the playback.
+    pub steps: usize,
+    pub at_ms: u64,
+    /// The event to narrate, even if another event of the step would win the headline.
+    pub subject: Option<Event>,
+}
+
 /// A step at which guided playback waits.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 struct GuidedStop {
     position: usize,
     /// The virtual time since the previous stop.
     travel_ms: f64,
+    /// See [`Waypoint::subject`].
+    subject: Option<Event>,
 }
 
 /// The stops that guided playback has yet to reach. It is empty during ordinary playback.
@@ -77,19 +92,57 @@ impl Store {
         focus: Focus,
         is_done: &dyn Fn(&Lab) -> bool,
     ) -> usize {
-        self.pause();
-        self.playback.itinerary = self.find_itinerary(focus, is_done);
-        let end = self.playback.itinerary.0.back().map(|stop| stop.position);
-        self.playback.playing = end.is_some();
-        self.playback.seek_target = None;
-        self.playback.last_stop = Some(self.describe_step());
-        self.playback.hold_remaining_ms = match focus {
-            Focus::Everything => self.reading_ms(&self.describe_step()),
+        let description = self.describe_step();
+        let hold_ms = match focus {
+            Focus::Everything => self.reading_ms(&description),
             Focus::Rejection => GLANCE_MS * slowdown(self.playback.speed),
         };
+        self.start_itinerary(self.find_itinerary(focus, is_done), description, hold_ms)
+    }
+
+    /// Starts guided playback that waits only at `waypoints`, the first of which is the current
+    /// step. Returns the position at which it will stop.
+    pub(in crate::store) fn play_waypoints(&mut self, waypoints: &[Waypoint]) -> usize {
+        let stops = waypoints.windows(2).map(|pair| GuidedStop {
+            position: self.position() + pair[1].steps,
+            travel_ms: (pair[1].at_ms - pair[0].at_ms) as f64,
+            subject: pair[1].subject.clone(),
+        });
+        let subject = waypoints.first().and_then(|first| first.subject.as_ref());
+        let description = self.describe_subject(subject);
+        // The user also needs time to read how the run got here.
+        let hold_ms = self.reading_ms(&description) + INTRO_MS * slowdown(self.playback.speed);
+        self.start_itinerary(Itinerary(stops.collect()), description, hold_ms)
+    }
+
+    /// Shows `description` for `hold_ms` and then follows the itinerary. Returns its last position.
+    fn start_itinerary(
+        &mut self,
+        itinerary: Itinerary,
+        description: StepDescription,
+        hold_ms: f64,
+    ) -> usize {
+        self.pause();
+        let end = itinerary.0.back().map(|stop| stop.position);
+        self.playback.itinerary = itinerary;
+        self.playback.playing = end.is_some();
+        self.playback.seek_target = None;
+        self.playback.last_stop = Some(description);
+        self.playback.hold_remaining_ms = hold_ms;
         self.run.has_user_moved = true;
         self.show_position();
         end.unwrap_or(self.position())
+    }
+
+    /// Describes the current step with a headline about `subject`, if there is one.
+    fn describe_subject(&self, subject: Option<&Event>) -> StepDescription {
+        let whole = self.describe_step();
+        let headline = |description: &StepDescription| description.headline_text(self.locale());
+        // The whole step gives more reasons, so prefer it if it has the same headline.
+        subject
+            .map(|event| story::describe_step(self.lab(), slice::from_ref(event), self.depth()))
+            .filter(|alone| headline(alone) != headline(&whole))
+            .unwrap_or(whole)
     }
 
     /// Returns the description to show. Between two stops of guided playback it is that of the last
@@ -131,6 +184,7 @@ impl Store {
                 stops.push_back(GuidedStop {
                     position: self.position() + steps,
                     travel_ms: (lab.now_ms() - previous_ms) as f64,
+                    subject: None,
                 });
                 (previous, previous_ms) = (headline.or(previous), lab.now_ms());
             }
@@ -144,7 +198,7 @@ impl Store {
     /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
     /// is the last stop.
     pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) -> bool {
-        let Some(stop) = self.playback.itinerary.0.front().copied() else {
+        let Some(stop) = self.playback.itinerary.0.front().cloned() else {
             return false;
         };
         let target_ms = self.playback.display_ms + virtual_ms;
@@ -169,7 +223,7 @@ impl Store {
         if self.playback.itinerary.is_empty() {
             self.pause_and_redraw();
         } else {
-            let description = self.describe_step();
+            let description = self.describe_subject(stop.subject.as_ref());
             self.playback.hold_remaining_ms = self.reading_ms(&description);
             self.playback.last_stop = Some(description);
         }
@@ -194,7 +248,7 @@ impl Store {
         for _ in 0..20_000 {
             let is_resting = self.playback.is_holding() || !self.is_playing();
             if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
-                let headline = self.describe_step().headline_text(self.locale());
+                let headline = self.narrated_step().headline_text(self.locale());
                 seen.push((self.position(), headline));
             }
             if !self.is_playing() {

@@ -4,7 +4,9 @@
 //! preparation ends with a new leader and a follower whose log differs by several entries. Each one
 //! is rehearsed, because timeouts, lost messages and snapshots can all change the result.
 
+use super::stops::{Step, rejection_stops};
 use crate::store::commands::rehearsal::{MAX_WAIT_STEPS, Rehearsal, has_caught_up};
+use crate::store::playback::Waypoint;
 use crate::store::selection::current_leader;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
@@ -28,6 +30,8 @@ pub(super) struct Plan {
     /// The node that will reject.
     pub follower: NodeId,
     pub preparation: Preparation,
+    /// The stops of the playback. The first is the end of `inputs`, and at the last the logs match.
+    pub stops: Vec<Waypoint>,
     /// Whether the rejection is easy to follow, without duplicate probes or other replication.
     is_undisturbed: bool,
 }
@@ -38,7 +42,7 @@ pub(super) enum Preparation {
     /// They already differ, and it is enough to end the current faults.
     Repair,
     /// A leader appends entries alone and is replaced.
-    StaleTail,
+    StaleTail { old_leader: NodeId },
     /// A follower misses entries. With fewer than three voters, logs cannot be made to conflict.
     Lag,
 }
@@ -65,8 +69,7 @@ pub(super) fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
     if !has_clock {
         rehearsal.apply(Input::SetClock { on: true });
     }
-    let has_faults = !repairs(lab).is_empty();
-    let repaired = has_faults.then(|| best_return(&rehearsal, Preparation::Repair));
+    let repaired = has_faults(lab).then(|| best_return(&rehearsal, Preparation::Repair));
     let diverged = || {
         repair(&mut rehearsal);
         rehearsal.run_until(&is_settled)?;
@@ -95,10 +98,11 @@ fn stale_tail(mut rehearsal: Rehearsal) -> Option<Plan> {
     transfer_leadership(&mut rehearsal)?;
     let mut at_election = rehearsal.clone();
     rehearsal.run_until(&is_settled)?;
-    best_return(&rehearsal, Preparation::StaleTail).or_else(|| {
+    let preparation = Preparation::StaleTail { old_leader: old.id };
+    best_return(&rehearsal, preparation).or_else(|| {
         // The new leader compacts its log so soon that only its first probe can be rejected.
         repair(&mut at_election);
-        verify(at_election, Preparation::StaleTail)
+        verify(at_election, preparation)
     })
 }
 
@@ -165,41 +169,78 @@ fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> 
 /// Plays on after a preparation, and returns it as a plan if a whole rejection follows in which the
 /// leader uses the hint, and the follower then catches up.
 fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
-    let mut future = Rehearsal::new(&prepared.lab);
-    let (mut appends, mut backoff, mut has_stale_rejection) = (Vec::new(), None, false);
-    for _ in 0..MAX_WAIT_STEPS {
-        for event in future.apply(Input::Next)? {
-            match event {
-                Event::Network(NetworkEvent::Sent { message })
-                    if message.kind == MessageType::MsgApp && backoff.is_none() =>
-                {
-                    appends.push((message.to, future.inputs.len()));
-                }
-                Event::Log(LogEvent::RejectHandled { stale: true, .. }) => {
-                    has_stale_rejection = true;
-                }
-                _ => {
-                    backoff = backoff.or_else(|| {
-                        let follower = backed_off(&event)?;
-                        appends.iter().copied().find(|(to, _)| *to == follower)
-                    })
-                }
+    let (mut lab, mut steps) = (prepared.lab.clone(), Vec::new());
+    let (mut backoff, mut matched_after) = (None, None);
+    while steps.len() < MAX_WAIT_STEPS && lab.check(&Input::Next).is_ok() {
+        let events = lab.apply(&Input::Next);
+        let candidate = events.iter().find_map(backed_off);
+        let at_ms = lab.now_ms();
+        steps.push(Step { at_ms, events });
+        let is_whole = |follower: &NodeId| {
+            let last = rejection_stops(&steps, *follower).pop();
+            last.is_some_and(|stop| stop.steps == steps.len())
+        };
+        backoff = backoff.or_else(|| candidate.filter(is_whole));
+        let Some(follower) = backoff else {
+            if is_settled(&lab) {
+                return None;
             }
+            continue;
+        };
+        if matched_after.is_none() && has_leaders_log(&lab, follower) {
+            matched_after = Some(steps.len());
         }
-        match backoff {
-            Some((follower, steps_to_probe)) if has_caught_up(&future.lab, follower) => {
-                return Some(Plan {
-                    inputs: [&prepared.inputs, &future.inputs[..steps_to_probe]].concat(),
-                    follower,
-                    preparation,
-                    is_undisturbed: appends.len() == 1 && !has_stale_rejection,
-                });
+        if let Some(end) = matched_after.filter(|_| has_caught_up(&lab, follower)) {
+            let mut stops = rejection_stops(&steps[..end], follower);
+            stops.push(Waypoint {
+                steps: end,
+                at_ms: steps[end - 1].at_ms,
+                subject: None,
+            });
+            let steps_to_probe = stops[0].steps;
+            for stop in &mut stops {
+                stop.steps -= steps_to_probe;
             }
-            None if is_settled(&future.lab) => return None,
-            _ => {}
+            return Some(Plan {
+                inputs: [prepared.inputs, vec![Input::Next; steps_to_probe]].concat(),
+                follower,
+                preparation,
+                stops,
+                is_undisturbed: is_undisturbed(&steps),
+            });
         }
     }
     None
+}
+
+/// Returns whether only one `MsgApp` is sent before the backoff, and no rejection is stale.
+fn is_undisturbed(steps: &[Step]) -> bool {
+    let events = || steps.iter().flat_map(|step| &step.events);
+    let is_append = |event: &&Event| match event {
+        Event::Network(NetworkEvent::Sent { message }) => message.kind == MessageType::MsgApp,
+        _ => false,
+    };
+    let is_stale = |event: &Event| {
+        matches!(
+            event,
+            Event::Log(LogEvent::RejectHandled { stale: true, .. })
+        )
+    };
+    let before_backoff = events().take_while(|event| backed_off(event).is_none());
+    before_backoff.filter(is_append).count() == 1 && !events().any(is_stale)
+}
+
+/// Returns whether `follower` has the leader's whole log, even if the leader does not know it yet.
+fn has_leaders_log(lab: &Lab, follower: NodeId) -> bool {
+    let nodes = lab.nodes();
+    let end = |node: &NodeView| (node.log.last, node.log.last_term);
+    let follower = nodes.iter().find(|node| node.id == follower);
+    current_leader(&nodes).is_some_and(|leader| follower.map(end) == Some(end(leader)))
+}
+
+/// Returns whether a preparation has to restore a link or bring a member back first.
+pub(super) fn has_faults(lab: &Lab) -> bool {
+    !repairs(lab).is_empty()
 }
 
 /// Returns the follower whose `Next` the event moves back by more than one because of a hint. The
@@ -279,7 +320,7 @@ fn is_settled(lab: &Lab) -> bool {
         })
 }
 
-fn leader(lab: &Lab) -> Option<NodeView> {
+pub(super) fn leader(lab: &Lab) -> Option<NodeView> {
     current_leader(&lab.nodes()).cloned()
 }
 

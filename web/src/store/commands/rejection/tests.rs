@@ -1,11 +1,14 @@
 //! Tests that *Cause a rejection* works from many states, and changes nothing where it cannot.
-use crate::action::{Client, Command, Run, Time};
+use crate::action::{Client, Command, Run, StartAction, Time};
 use crate::i18n::{Key, keys};
 use crate::store::Store;
+use crate::store::selection::current_leader;
 use cluster::event::{Event, LogEvent};
 use cluster::input::{Input, NodeInput};
+use cluster::view::NodeView;
 use expect_test::expect;
 use raft_core::ProgressState;
+use timeline::lab::Lab;
 
 /// Arguments of the `cluster` command.
 const SETTINGS: [&str; 12] = [
@@ -30,11 +33,44 @@ fn open(script: &str) -> Store {
     store
 }
 
+/// Asserts that playback held four headlines for each rejection, and then paused at the first step
+/// at which the follower's log ends like the leader's.
+fn assert_only_rejections(store: &Store, held: &[String]) {
+    let stops = [
+        "sends MsgApp",
+        "rejects the",
+        "MsgAppResp",
+        "moves Next back",
+    ];
+    let rejections = &held[..held.len() - 1];
+    let mut pairs = rejections.iter().zip(stops.iter().cycle());
+    let is_whole = !rejections.is_empty() && rejections.len() % stops.len() == 0;
+    assert!(
+        is_whole && pairs.all(|(text, stop)| text.contains(stop)),
+        "{held:#?}"
+    );
+
+    let (follower, _) = held[1].split_once(' ').expect("the headline names a node");
+    let mut timeline = store.run.timeline.clone();
+    let logs_match = |lab: &Lab| {
+        let nodes = lab.nodes();
+        let end = |node: &NodeView| (node.log.last, node.log.last_term);
+        let follower = nodes
+            .iter()
+            .find(|node| format!("n{}", node.id) == follower);
+        follower.map(end) == current_leader(&nodes).map(end)
+    };
+    assert!(logs_match(timeline.lab()), "{held:#?}");
+    timeline.back();
+    assert!(!logs_match(timeline.lab()), "{held:#?}");
+}
+
 /// Causes a rejection and returns how far a hint moved `Next` back at most during its playback.
 fn longest_backoff(store: &mut Store) -> u64 {
     store.reduce(Command::CauseRejection);
     let start = store.position();
-    store.watch_playback();
+    let held = store.watch_playback();
+    assert_only_rejections(store, &held);
     assert_eq!(store.lab().violations(), []);
     let mut timeline = store.run.timeline.clone();
     timeline.seek(start);
@@ -102,7 +138,9 @@ fn it_works_repeatedly_and_after_faults() {
 fn the_start_page_only_needs_its_partition_healed() {
     let mut store = Store::with_scenario("stale-tail");
     assert_eq!(longest_backoff(&mut store), 3);
-    assert_eq!(store.notice_keys(), [keys::REJECTION_REPAIRED]);
+    let caused = store.caused_rejection().expect("the backoff is shown");
+    assert_eq!(caused.sentences, [keys::REJECTION_REPAIRED]);
+    assert_eq!(store.notice_keys(), []);
 }
 
 #[test]
@@ -116,6 +154,20 @@ fn crashing_the_leader_of_the_start_page_is_no_dead_end() {
             .contains(&story::Sentence::CrashBlocksElection)
     );
     assert!(longest_backoff(&mut store) > 1);
+}
+
+#[test]
+fn other_replication_does_not_interrupt_it_after_any_start_action() {
+    for action in [
+        StartAction::FollowProposal,
+        StartAction::Reconnect,
+        StartAction::CrashLeader,
+    ] {
+        let mut store = Store::with_options(&[("keys", "page")]);
+        store.reduce(Command::Start(action));
+        store.watch_playback();
+        assert!(longest_backoff(&mut store) > 1, "{action:?}");
+    }
 }
 
 #[test]
@@ -133,33 +185,8 @@ fn the_default_run_plays_one_undisturbed_rejection() {
         n3 rejects the MsgApp: its log ends at 3.
         n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
         n3 rejected the MsgApp, so n2 moves Next back from 6 to 2.
-        n2 sends entries 2–6 to n3.
-        n3 drops entries 2–3: n2 sent another entry 2.
-        n2 sends entries 2–6 to n3.
-        n3 has entries 2–6 on disk, and can confirm it.
-        n2 now sends to n3 without waiting for answers."#]]
+        n3 drops entries 2–3: n2 sent another entry 2."#]]
     .assert_eq(&store.watch_playback().join("\n"));
-}
-
-#[test]
-fn no_other_headline_interrupts_the_four_stops_at_any_size() {
-    for (nodes, seed) in (3..=9).flat_map(|nodes| (1..=3).map(move |seed| (nodes, seed))) {
-        let (nodes, seed) = (nodes.to_string(), seed.to_string());
-        let mut store = Store::with_options(&[("nodes", &nodes), ("seed", &seed)]);
-        store.reduce(Command::CauseRejection);
-        let held = store.watch_playback();
-        let stops = [
-            "sends MsgApp",
-            "rejects the",
-            "MsgAppResp",
-            "moves Next back",
-        ];
-        let is_in_order = held[..4]
-            .iter()
-            .zip(stops)
-            .all(|(text, stop)| text.contains(stop));
-        assert!(is_in_order, "{nodes} nodes, seed {seed}: {held:#?}");
-    }
 }
 
 #[test]
