@@ -124,7 +124,7 @@ fn a_proposal_is_unstable_at_the_leader_and_highlighted() {
                committed to 1
                applied to 1
             n2 Leader term 1 | 1:no-op 1:x=1?*
-               Ready | persist entry 2
+               Ready | persist entry 2 | send 2 MsgApp
                committed 1 | applied 1 | Storage 1 | unstable, offset 2*
                committed to 1
                applied to 1
