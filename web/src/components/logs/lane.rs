@@ -39,6 +39,20 @@ struct LogProps {
     dispatch: Callback<Action>,
 }
 
+/// The entries of a lane. They are most of its markup, and change less often than its labels.
+struct CellsProps {
+    lane: Rc<LaneVm>,
+    geometry: Geometry,
+}
+
+impl PartialEq for CellsProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.geometry == other.geometry
+            && self.lane.column_width == other.lane.column_width
+            && self.lane.cells == other.lane.cells
+    }
+}
+
 /// Renders a lane. Its log is memoized separately, because the head changes with the timer.
 pub(super) fn lane(props: &HeadProps) -> Html {
     let lane = &props.lane;
@@ -103,8 +117,9 @@ fn on_answer_click(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Option<Cal
     }))
 }
 
-/// Renders the content of a log's `svg` element, from back to front.
-fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
+/// Renders the content of a log's `svg` element, from back to front. Each list has its own group,
+/// because Yew would otherwise rebuild the neighbours of a list whose length changes.
+fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
     let cell_width = px(lane.column_width - CELL_GAP);
     html! {
         <>
@@ -117,21 +132,25 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
                 { snapshot(block, geometry) }
             }
             <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
-            <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g>
-            { for lane.highlights.iter().map(|highlight| html! {
+            { memo(CellsProps { lane: lane.clone(), geometry: *geometry }, cells) }
+            <g>{ for lane.highlights.iter().map(|highlight| html! {
                 <rect class={classes!("highlight", highlight.kind.class())} x={px(highlight.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />
-            }) }
+            }) }</g>
             if let Some(removed) = &lane.removed {
                 { removed_entries(removed, lane.column_width, geometry) }
             }
-            { for lane.brackets.iter().map(|it| bracket(it, geometry)) }
-            { for lane.stale.iter().map(|entry| stale_entry(entry, lane.column_width, geometry)) }
-            { for lane.outlines.iter().map(|it| outline(it, geometry)) }
-            { for lane.pointers.iter().map(|it| pointer(it, geometry)) }
-            { for lane.carets.iter().map(|it| carets(it, geometry)) }
-            { for lane.labels.iter().map(label) }
+            <g>{ for lane.brackets.iter().map(|it| bracket(it, geometry)) }</g>
+            <g>{ for lane.stale.iter().map(|entry| stale_entry(entry, lane.column_width, geometry)) }</g>
+            <g>{ for lane.outlines.iter().map(|it| outline(it, geometry)) }</g>
+            <g>{ for lane.pointers.iter().map(|it| pointer(it, geometry)) }</g>
+            <g>{ for lane.carets.iter().map(|it| carets(it, geometry)) }</g>
+            <g>{ for lane.labels.iter().map(label) }</g>
         </>
     }
+}
+
+fn cells(CellsProps { lane, geometry }: &CellsProps) -> Html {
+    html! { <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g> }
 }
 
 /// Renders a bracket above a range of entries.

@@ -26,17 +26,17 @@ const MIN_WINDOW_WIDTH: i32 = 6;
 pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
     html! {
         <g class="timeline-drawing">
-            { for drawing.lanes.iter().map(|lane| node_lane(lane, drawing.axis.left)) }
-            { for drawing.messages.iter().map(path) }
-            { for drawing.message_labels.iter().map(|label| html! {
+            <g>{ for drawing.lanes.iter().map(|lane| node_lane(lane, drawing.axis.left)) }</g>
+            <g>{ for drawing.messages.iter().map(path) }</g>
+            <g>{ for drawing.message_labels.iter().map(|label| html! {
                 <text class="timeline-label" x={px(label.x)} y={px(label.y)}>{ label.text }</text>
-            }) }
+            }) }</g>
             if let Some(ClientLaneVm { name, y }) = &drawing.client_lane {
                 <text class="timeline-lane__name" x={px(drawing.axis.left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ name }</text>
                 <path class="timeline-lane__base" d={format!("M{} {y}H{}", drawing.axis.left, drawing.axis.right)} />
             }
-            { for drawing.requests.iter().map(path) }
-            { for drawing.markers.iter().map(path) }
+            <g>{ for drawing.requests.iter().map(path) }</g>
+            <g>{ for drawing.markers.iter().map(path) }</g>
             if let Some(top) = drawing.axis.overview_top {
                 { overview(drawing, top) }
             }
