@@ -121,6 +121,9 @@ pub(crate) struct Playback {
     held_headline: Option<NotableHeadline>,
     /// The real time for which playback still holds that headline.
     hold_remaining_ms: f64,
+    /// The last fast-forward factor and the store revision that it is valid for. Most frames apply
+    /// no step, and computing the factor would be most of their work.
+    fast_forward: Option<(u64, f64)>,
 }
 
 impl Playback {
@@ -228,9 +231,10 @@ impl Store {
                 }
                 None => match self.playback.itinerary.rate(self.playback.speed) {
                     Some(rate) => self.play_to_guided_stop(ms * rate),
-                    None => self.play_for(
-                        ms * self.playback.speed.factor().max(self.fast_forward_factor()),
-                    ),
+                    None => {
+                        let factor = self.fast_forward_factor();
+                        self.play_for(ms * self.playback.speed.factor().max(factor))
+                    }
                 },
             }
         } else {
@@ -241,9 +245,16 @@ impl Store {
     /// Returns the speed for skipping the idle time before an election timeout, in virtual
     /// milliseconds per real millisecond. It falls to zero as the timeout approaches, so the
     /// election itself plays at the selected speed.
-    fn fast_forward_factor(&self) -> f64 {
-        story::ms_until_election(self.run.timeline.lab())
-            .map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS)
+    fn fast_forward_factor(&mut self) -> f64 {
+        if let Some((revision, factor)) = self.playback.fast_forward
+            && revision == self.revision
+        {
+            return factor;
+        }
+        let wait = story::ms_until_election(self.run.timeline.lab());
+        let factor = wait.map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS);
+        self.playback.fast_forward = Some((self.revision, factor));
+        factor
     }
 
     /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
