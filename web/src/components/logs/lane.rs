@@ -164,7 +164,12 @@ fn bracket(bracket: &BracketVm, geometry: &Geometry) -> Html {
         "M{left} {}v-{BRACKET_DEPTH}H{right}v{BRACKET_DEPTH}",
         geometry.cell_top - gap
     );
-    html! { <path class={classes!("bracket", bracket.is_unstable.then_some("bracket--unstable"))} d={path} /> }
+    let class = classes!(
+        "bracket",
+        bracket.is_unstable.then_some("bracket--unstable"),
+        bracket.is_lowered.then_some("bracket--lowered"),
+    );
+    html! { <path {class} d={path} /> }
 }
 
 /// Renders a dot for each node that a majority needs, in a column `width` pixels wide.

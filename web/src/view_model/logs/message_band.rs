@@ -13,7 +13,7 @@ const POINTER_INSET: i32 = 5;
 /// A pointer that would have to lean further than this is left out.
 const MAX_POINTER_SLANT: i32 = 24;
 /// The length of a pointer that does not reach the cells.
-const SHORT_POINTER: i32 = 4;
+const SHORT_POINTER: i32 = 3;
 
 /// A label that explains the current step.
 pub(super) struct Note {
@@ -105,6 +105,8 @@ pub(super) fn pack(
                 }
                 // Even a tip would touch the label at the end of the applied bar.
                 _ if layout.geometry.markers == MarkerLayout::Inline => None,
+                // Under the line with the `Progress`, a tip would seem to point at a number.
+                _ if layout.geometry.bands.progress.height > 0 => None,
                 // Routine messages only have a tip, which does not cross the labels above them.
                 style => {
                     let style = match style {

@@ -126,6 +126,13 @@ fn the_legend_explains_the_dashed_bar_and_the_dots_whenever_they_are_visible() {
             assert_eq!(explained, drawn, "{width}");
             has_seen_both |= drawn == [true, true];
         }
+        // A new entry has dots while the followers have yet to learn of the last commit.
+        let node = leader(&run);
+        let log = run.lab().nodes().swap_remove(node as usize - 1).log;
+        if log.committed == log.last {
+            propose(&mut run, node, "y=2");
+            continue;
+        }
         run.step_until(Stop::Event);
     }
     assert!(has_seen_both);
