@@ -133,10 +133,16 @@ fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
         ));
     }
     work.extend(outbox_texts(context, node));
-    if log.machine < log.committed {
+    // With asynchronous storage writes, raft does not hand out unstable entries to apply.
+    let applicable = if node.host.threads.is_empty() {
+        log.committed
+    } else {
+        log.committed.min(log.unstable_offset.saturating_sub(1))
+    };
+    if log.machine < applicable {
         work.push(entries(
             log.machine + 1,
-            log.committed,
+            applicable,
             keys::PICTURE_READY_APPLY,
         ));
     }

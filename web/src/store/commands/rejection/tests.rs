@@ -44,7 +44,7 @@ fn assert_only_rejections(store: &Store, held: &[String]) {
     ];
     let rejections = &held[..held.len() - 1];
     let mut pairs = rejections.iter().zip(stops.iter().cycle());
-    let is_whole = !rejections.is_empty() && rejections.len() % stops.len() == 0;
+    let is_whole = !rejections.is_empty() && rejections.len().is_multiple_of(stops.len());
     assert!(
         is_whole && pairs.all(|(text, stop)| text.contains(stop)),
         "{held:#?}"

@@ -37,6 +37,20 @@ fn an_entry_stays_unstable_until_advance() {
 }
 
 #[test]
+fn an_asynchronous_ready_does_not_apply_an_unstable_entry() {
+    let script = include_str!("../../../../../lessons/24-async-storage-writes/lesson.raft");
+    let mut run = course::lesson::run(script).expect("the lesson runs");
+    let mark = run.marks.iter().find(|mark| &*mark.0 == "committed");
+    run.timeline.seek(mark.expect("the card exists").2);
+    let text = render_as_text(&from_context(&diagram_context(&run.timeline), WIDE));
+    assert!(
+        text.contains("persist entry 2") && text.contains("committed 1 → 2"),
+        "{text}"
+    );
+    assert!(!text.contains("apply entry"), "{text}");
+}
+
+#[test]
 fn storage_keeps_stale_entries_until_the_host_overwrites_them() {
     let mut run = stale_tail();
     push_input(&mut run, Input::Network(NetworkInput::Heal));
