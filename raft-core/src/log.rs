@@ -2,11 +2,12 @@
 
 use crate::errors::{Malformed, StorageError};
 use crate::event::{EventLog, LogSummary, RaftEvent};
-use crate::raftpb::{Entries, Entry, EntryType, Snapshot};
+use crate::raftpb::{Entry, EntryType, Snapshot};
 use crate::rules::{Rule, Rules};
 use crate::storage::Storage;
 use crate::types::{EntryId, Index, Term};
 use crate::unstable::Unstable;
+use std::cmp::min;
 
 mod apply;
 mod span;
@@ -92,14 +93,6 @@ impl<S: Storage> RaftLog<S> {
         }
     }
 
-    /// Returns the last unstable entry if its index is `index`.
-    pub(crate) fn last_unstable(&self, index: Index) -> Option<&Entry> {
-        self.unstable
-            .entries
-            .last()
-            .filter(|entry| entry.index == index)
-    }
-
     /// Returns the term and index of the last entry (etcd `lastEntryID`).
     pub fn last_entry_id(&self) -> EntryId {
         let index = self.last_index();
@@ -148,14 +141,25 @@ impl<S: Storage> RaftLog<S> {
     }
 
     /// Returns whether the log has an entry with this index and term (etcd `matchTerm`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "matchTerm"))]
     pub(crate) fn match_term(&self, id: EntryId) -> bool {
-        self.known_term(id.index) == Some(id.term)
+        let Some(term) = self.known_term(id.index) else {
+            // The entry does not exist or is compacted.
+            return false;
+        };
+        term == id.term
     }
 
-    /// Returns whether a log that ends with `id` is at least as up to date as this one (paper,
+    /// Returns whether a log that ends with `their` is at least as up to date as this one (paper,
     /// section 5.4.1; etcd `isUpToDate`).
-    pub fn is_up_to_date(&self, id: EntryId) -> bool {
-        id >= self.last_entry_id()
+    #[cfg_attr(feature = "calls", traced(etcd = "isUpToDate"))]
+    pub fn is_up_to_date(&self, their: EntryId) -> bool {
+        let our = self.last_entry_id();
+        if their.term != our.term {
+            return their.term > our.term;
+        }
+        their.index >= our.index
     }
 
     /// Appends a leader's entries if this log contains the previous entry `prev`, replacing any
@@ -164,132 +168,100 @@ impl<S: Storage> RaftLog<S> {
     /// `None` if this log does not contain `prev`. Fails if an entry conflicts with a committed
     /// one.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "maybeAppend"))]
     pub(crate) fn maybe_append(
         &mut self,
         prev: EntryId,
-        entries: &mut Entries,
+        ents: &[Entry],
         committed: Index,
         rules: Rules,
         events: &mut EventLog,
     ) -> Result<Option<Index>, Malformed> {
-        let has_prev = self.match_term(prev)
-            || (!rules.holds(Rule::LogMatchingCheck) && prev.index <= self.last_index());
-        if !has_prev {
+        if !self.match_term(prev) && !self.skips_check(prev, rules) {
             return Ok(None);
         }
-        let last_new = prev.index + entries.len() as u64;
-        if entries.is_empty() {
-            // There is nothing to append; only the commit index may advance.
-        } else if prev.index == self.last_index() {
-            // The common case: the entries continue the log at its end.
-            self.append(entries, 0, events);
-        } else {
-            self.append_from_conflict(prev.index, entries, rules, events)?;
+        let lastnewi = prev.index + ents.len() as u64;
+        let mut ci = self.find_conflict(ents, events);
+        if !rules.holds(Rule::TruncateOnlyOnConflict) && ci == 0 {
+            ci = self.force_conflict(ents, events);
         }
-        let limit = if rules.holds(Rule::AppendCommitLimit) {
-            last_new
-        } else {
-            self.last_index()
-        };
-        // `limit` is within the log, because the entries up to it were just appended or matched.
-        let commit = committed.min(limit);
-        debug_assert!(commit <= self.last_index());
-        self.committed = self.committed.max(commit);
-        Ok(Some(last_new))
-    }
-
-    /// Appends the entries that follow index `prev`, starting at the first one that this log lacks.
-    /// Fails if that would overwrite a committed entry.
-    #[inline(never)]
-    fn append_from_conflict(
-        &mut self,
-        prev: Index,
-        entries: &mut Entries,
-        rules: Rules,
-        events: &mut EventLog,
-    ) -> Result<(), Malformed> {
-        let found = self.find_conflict(entries, events);
-        let found = if rules.holds(Rule::TruncateOnlyOnConflict) {
-            found
-        } else {
-            found.or_else(|| self.force_conflict(entries, events))
-        };
-        let Some(index) = found else {
-            return Ok(());
-        };
-        if index <= self.committed {
+        if ci == 0 {
+            // The log already has all of the entries.
+        } else if ci <= self.committed {
             return Err(Malformed::ConflictsWithCommitted {
-                index,
+                index: ci,
                 committed: self.committed,
             });
+        } else {
+            let offset = prev.index + 1;
+            self.append(&ents[(ci - offset) as usize..], events);
         }
-        self.append(entries, (index - prev - 1) as usize, events);
-        Ok(())
+        if rules.holds(Rule::AppendCommitLimit) {
+            // Entries after lastnewi might not match the leader's.
+            self.commit_to(min(committed, lastnewi))?;
+        } else {
+            self.commit_to(min(committed, self.last_index()))?;
+        }
+        Ok(Some(lastnewi))
     }
 
-    /// Reports the last of `entries` as a conflict although it matches, unless it is committed, and
-    /// returns its index. Used only when [`Rule::TruncateOnlyOnConflict`] is disabled.
-    fn force_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
-        let last = entries.last().filter(|last| last.index > self.committed)?;
+    /// Returns whether entries are accepted after `prev` although it does not match. This happens
+    /// only when [`Rule::LogMatchingCheck`] is disabled and the entries leave no gap.
+    fn skips_check(&self, prev: EntryId, rules: Rules) -> bool {
+        !rules.holds(Rule::LogMatchingCheck) && prev.index <= self.last_index()
+    }
+
+    /// Reports the last of `ents` as a conflict although it matches, and returns its index. Returns
+    /// 0 if it is committed. Used only when [`Rule::TruncateOnlyOnConflict`] is disabled.
+    fn force_conflict(&self, ents: &[Entry], events: &mut EventLog) -> Index {
+        let Some(last) = ents.last().filter(|last| last.index > self.committed) else {
+            return 0;
+        };
         events.push(RaftEvent::FoundConflict {
             index: last.index,
             existing_term: last.term,
             conflicting_term: last.term,
         });
-        Some(last.index)
+        last.index
     }
 
-    /// Moves `entries` into the log, except for the first `skip`, replacing any existing entries
-    /// from that index on (etcd `append`). Panics if that would overwrite a committed entry.
+    /// Appends `ents`, replacing any entries from their first index on, and returns the new last
+    /// index (etcd `append`). Panics if that would overwrite a committed entry.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn append(&mut self, entries: &mut Entries, skip: usize, events: &mut EventLog) {
-        match (skip, entries.take_one()) {
-            (0, Some(entry)) => self.append_one(entry, events),
-            (_, Some(_)) => {}
-            (_, None) => self.append_many(entries, skip, events),
+    #[cfg_attr(feature = "calls", traced(etcd = "append"))]
+    pub(crate) fn append(&mut self, ents: &[Entry], events: &mut EventLog) -> Index {
+        if ents.is_empty() {
+            return self.last_index();
         }
-    }
-
-    /// Implements [`append`](Self::append) for a single entry.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn append_one(&mut self, entry: Entry, events: &mut EventLog) {
-        self.assert_uncommitted(entry.index);
-        self.unstable.push(entry, events);
-    }
-
-    /// Implements [`append`](Self::append) for any number of entries.
-    #[inline(never)]
-    fn append_many(&mut self, entries: &mut Entries, skip: usize, events: &mut EventLog) {
-        let Some(from) = entries.get(skip).map(|entry| entry.index) else {
-            return;
-        };
-        self.assert_uncommitted(from);
-        self.unstable
-            .truncate_and_append(from, entries, skip, events);
-    }
-
-    /// Panics if the entry at `from` is committed.
-    fn assert_uncommitted(&self, from: Index) {
+        let after = ents[0].index - 1;
         assert!(
-            from > self.committed,
-            "after({}) is out of range [committed({})]",
-            from - 1,
+            after >= self.committed,
+            "after({after}) is out of range [committed({})]",
             self.committed
         );
+        self.unstable.truncate_and_append(ents, events);
+        self.last_index()
     }
 
-    /// Returns the index of the first of `entries` that is missing from this log or has a different
-    /// term in it (etcd `findConflict`). A different term is also logged as an event.
-    fn find_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
-        let entry = entries.iter().find(|entry| !self.match_term(entry.id()))?;
-        if entry.index <= self.last_index() {
-            events.push(RaftEvent::FoundConflict {
-                index: entry.index,
-                existing_term: self.term_or_zero(entry.index),
-                conflicting_term: entry.term,
-            });
+    /// Returns the index of the first of `ents` that is missing from this log or has a different
+    /// term in it, or 0 if the log has them all (etcd `findConflict`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "findConflict"))]
+    fn find_conflict(&self, ents: &[Entry], events: &mut EventLog) -> Index {
+        for id in ents.iter().map(Entry::id) {
+            if !self.match_term(id) {
+                // Past the end of the log, the entry is just new.
+                if id.index <= self.last_index() {
+                    events.push(RaftEvent::FoundConflict {
+                        index: id.index,
+                        existing_term: self.term_or_zero(id.index),
+                        conflicting_term: id.term,
+                    });
+                }
+                return id.index;
+            }
         }
-        Some(entry.index)
+        0
     }
 
     /// Returns the last entry at or before `index` that could match another log whose entry at
@@ -297,27 +269,39 @@ impl<S: Storage> RaftLog<S> {
     /// with a higher term cannot match. For example, in a log with terms 1 1 1 4 4 4 4, index 7 and
     /// term 2 give index 3. The search stops at an entry whose term is unknown and returns it with
     /// term 0.
+    #[cfg_attr(feature = "calls", traced(etcd = "findConflictByTerm"))]
     pub fn find_conflict_by_term(&self, index: Index, term: Term) -> EntryId {
-        let mut index = index;
-        while index > 0 {
-            match self.known_term(index) {
-                None => return EntryId { term: 0, index },
-                Some(ours) if ours <= term => return EntryId { term: ours, index },
-                Some(_) => index -= 1,
+        for index in (1..=index).rev() {
+            let Some(our_term) = self.known_term(index) else {
+                // The term is unknown, so the entry might match.
+                return EntryId { term: 0, index };
+            };
+            // An entry with a higher term cannot match.
+            if our_term <= term {
+                return EntryId {
+                    term: our_term,
+                    index,
+                };
             }
         }
-        EntryId::default()
+        EntryId { term: 0, index: 0 }
     }
 
-    /// Advances the commit index to `commit`; a lower value is ignored (etcd `commitTo`). Fails if
-    /// `commit` is past the end of the log.
-    pub(crate) fn commit_to(&mut self, commit: Index) -> Result<(), Malformed> {
-        if commit > self.committed {
+    /// Advances the commit index to `tocommit` (etcd `commitTo`). Fails if `tocommit` is past the
+    /// end of the log.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "commitTo"))]
+    pub(crate) fn commit_to(&mut self, tocommit: Index) -> Result<(), Malformed> {
+        // The commit index never decreases.
+        if self.committed < tocommit {
             let last_index = self.last_index();
-            if commit > last_index {
-                return Err(Malformed::CommitOutOfRange { commit, last_index });
+            if last_index < tocommit {
+                return Err(Malformed::CommitOutOfRange {
+                    commit: tocommit,
+                    last_index,
+                });
             }
-            self.committed = commit;
+            self.committed = tocommit;
         }
         Ok(())
     }
@@ -325,25 +309,31 @@ impl<S: Storage> RaftLog<S> {
     /// Advances the commit index to `at.index` if the entry there has term `at.term`, and returns
     /// whether it advanced (etcd `maybeCommit`). The term check exists because a leader counts
     /// replicas only for entries of its own term (paper, section 5.4.2).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "raftLog.maybeCommit"))]
     pub(crate) fn maybe_commit(&mut self, at: EntryId) -> bool {
-        if at.index <= self.committed || at.term == 0 || !self.match_term(at) {
+        if at.term == 0 || at.index <= self.committed {
             return false;
         }
-        self.committed = at.index;
-        true
+        // Replicas count only for an entry of the leader's term.
+        if !self.match_term(at) {
+            return false;
+        }
+        self.commit_to(at.index).is_ok()
     }
 
     /// Replaces the log with a snapshot (etcd `restore`). The snapshot's index is committed at
     /// once, and counts as applied when the application reports it.
-    pub(crate) fn restore(&mut self, snapshot: Snapshot, events: &mut EventLog) {
+    #[cfg_attr(feature = "calls", traced(etcd = "raftLog.restore"))]
+    pub(crate) fn restore(&mut self, s: Snapshot, events: &mut EventLog) {
         events.push(RaftEvent::StartsRestore {
             log: self.summary(),
-            snapshot: snapshot.id(),
+            snapshot: s.id(),
             first_index: self.first_index(),
             removed: std::mem::take(&mut self.unstable.entries),
         });
-        self.committed = snapshot.metadata.index;
-        self.unstable.restore(snapshot);
+        self.committed = s.metadata.index;
+        self.unstable.restore(s);
     }
 
     /// Returns the latest snapshot: the unstable one if there is one, otherwise the storage's.
@@ -357,18 +347,20 @@ impl<S: Storage> RaftLog<S> {
     /// Returns whether a membership change is committed but not applied, scanning the log in pages
     /// (etcd `hasUnappliedConfChanges`). Also returns true if unapplied entries were compacted,
     /// because they might include a change. etcd panics in that case.
+    #[cfg_attr(feature = "calls", traced(etcd = "hasUnappliedConfChanges"))]
     pub(crate) fn has_unapplied_conf_changes(&self) -> bool {
-        let (mut lo, hi) = (self.applied + 1, self.committed + 1);
+        let mut lo = self.applied + 1;
+        let hi = self.committed + 1;
+        let page_size = self.max_applying_size;
         while lo < hi {
-            let page = match self.span(lo, hi, self.max_applying_size) {
+            let page = match self.span(lo, hi, page_size) {
                 Err(StorageError::Compacted) => return true,
                 page => expect_read(page),
             };
-            if page
-                .iter()
-                .any(|entry| entry.entry_type != EntryType::EntryNormal)
-            {
-                return true;
+            for e in page.iter() {
+                if e.entry_type != EntryType::EntryNormal {
+                    return true;
+                }
             }
             assert!(page.len() > 0, "got 0 entries in [{lo}, {hi})");
             lo += page.len() as u64;

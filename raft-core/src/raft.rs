@@ -3,16 +3,19 @@
 
 use crate::confchange;
 use crate::config::{Config, ProbeStrategy};
-use crate::errors::{ConfigError, Error, Malformed};
+use crate::errors::{ConfigError, Malformed};
 use crate::event::{EventLog, RaftEvent};
 use crate::log::RaftLog;
 use crate::prng::Prng;
+use crate::raftpb::MessageType::{
+    MsgAppResp, MsgBeat, MsgCheckQuorum, MsgHup, MsgPreVoteResp, MsgProp, MsgReadIndex, MsgVoteResp,
+};
 use crate::raftpb::{Entry, HardState, Message, MessageType};
 use crate::read_only::{ReadOnly, ReadState};
 use crate::ready::{SoftState, StateType};
 use crate::rules::Rules;
 use crate::storage::{InitialState, Storage};
-use crate::tracker::{Inflights, Progress, ProgressTracker};
+use crate::tracker::{Progress, ProgressTracker};
 use crate::types::{Index, NONE, NodeId, Term};
 
 mod access;
@@ -28,9 +31,10 @@ mod step_follower;
 mod step_leader;
 mod storage_reports;
 mod transfer;
+mod validate;
 
-use step::StepError;
-pub(crate) use storage_reports::AppendReport;
+pub(crate) use election::CampaignType;
+pub(crate) use validate::StepError;
 
 /// The Raft state machine of one node (etcd `raft`). [`RawNode`](crate::RawNode) drives it.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,15 +94,42 @@ pub struct Raft<S> {
 
 impl<S: Storage> Raft<S> {
     /// Creates a follower from the persisted state (etcd `newRaft`).
+    #[cfg_attr(feature = "calls", traced(etcd = "newRaft"))]
     pub(crate) fn new(
         config: &Config,
         storage: S,
         initial: InitialState,
     ) -> Result<Self, ConfigError> {
         config.validate()?;
-        let log = RaftLog::new(storage, config.effective_max_committed_size())?;
+        let size = config.effective_max_committed_size();
+        let log = RaftLog::new(storage, size)?;
         let last = log.last_entry_id();
-        let mut raft = Self {
+        let mut r = Self::with_options(config, log);
+        let cs = &initial.conf_state;
+        let change = confchange::restore(&r.trk, last.index, cs);
+        let (cfg, trk) = change.map_err(ConfigError::ConfState)?;
+        r.switch_to_config(cfg, trk);
+        r.load_state(initial.hard_state)?;
+        r.load_applied(initial.applied)?;
+        r.become_follower(r.term, NONE);
+        r.events.push(RaftEvent::NewRaft {
+            id: r.id,
+            peers: r.trk.voter_nodes(),
+            term: r.term,
+            commit: r.log.committed,
+            applied: r.log.applied,
+            last,
+        });
+        Ok(r)
+    }
+
+    /// Creates a node in term 0 that has its options and its log, but no configuration yet.
+    fn with_options(config: &Config, log: RaftLog<S>) -> Self {
+        let mut events = EventLog::default();
+        if config.record_events {
+            events.set_recording(true);
+        }
+        Self {
             id: config.id,
             term: 0,
             vote: NONE,
@@ -133,28 +164,12 @@ impl<S: Storage> Raft<S> {
             rules: config.rules(),
             prng: Prng::new(config.election_seed, config.id),
             pending_read_index_messages: Vec::new(),
-            events: EventLog::default(),
-        };
-        if config.record_events {
-            raft.events.set_recording(true);
+            events,
         }
-        let change = confchange::restore(&raft.trk, last.index, &initial.conf_state);
-        raft.switch_to_config(change.map_err(ConfigError::ConfState)?);
-        raft.load_state(initial.hard_state)?;
-        raft.load_applied(initial.applied)?;
-        raft.become_follower(raft.term, NONE);
-        raft.events.push(RaftEvent::NewRaft {
-            id: raft.id,
-            peers: raft.trk.voter_nodes(),
-            term: raft.term,
-            commit: raft.log.committed,
-            applied: raft.log.applied,
-            last,
-        });
-        Ok(raft)
     }
 
     /// Restores the term, vote and commit index from the persisted hard state (etcd `loadState`).
+    #[cfg_attr(feature = "calls", traced(etcd = "loadState"))]
     fn load_state(&mut self, state: HardState) -> Result<(), ConfigError> {
         let (commit, last) = (state.commit, self.log.last_index());
         if commit > last {
@@ -202,29 +217,32 @@ impl<S: Storage> Raft<S> {
     /// `MsgAppResp`, including rejections, wait until the unstable state is persisted. All other
     /// messages go out with the next `Ready`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "send"))]
     pub(crate) fn send(&mut self, mut m: Message) {
-        use MessageType::{MsgAppResp, MsgPreVoteResp, MsgProp, MsgReadIndex, MsgVoteResp};
-        let (msg_type, to, term) = (m.msg_type, m.to, m.term);
-        let queue = match msg_type {
-            MsgAppResp | MsgVoteResp | MsgPreVoteResp => &mut self.msgs_after_append,
-            _ => &mut self.msgs,
-        };
-        let waits_for_append = matches!(msg_type, MsgAppResp | MsgVoteResp | MsgPreVoteResp);
-        assert!(
-            waits_for_append || to != self.id,
-            "message should not be self-addressed: {msg_type}"
-        );
-        assert!(
-            (term != 0) == msg_type.is_vote_or_response(),
-            "votes and their answers, and nothing else, are sent with a term: {msg_type} has {term}"
-        );
+        let msg_type = m.msg_type;
         if m.from == NONE {
             m.from = self.id;
         }
-        if term == 0 && !matches!(msg_type, MsgProp | MsgReadIndex) {
-            m.term = self.term;
+        if msg_type.is_vote_or_response() {
+            // The caller sets the term of the election.
+            assert!(m.term != 0, "{msg_type} needs a term");
+        } else {
+            assert!(m.term == 0, "{msg_type} has a term");
+            // Forwarded requests count as local messages.
+            if !matches!(msg_type, MsgProp | MsgReadIndex) {
+                m.term = self.term;
+            }
         }
-        queue.push(m);
+        match msg_type {
+            // These responses must wait for the write.
+            MsgAppResp | MsgVoteResp | MsgPreVoteResp => {
+                self.msgs_after_append.push(m);
+            }
+            _ => {
+                assert!(m.to != self.id, "{msg_type} to self");
+                self.msgs.push(m);
+            }
+        }
     }
 
     /// Forwards a message to the leader, keeping its original sender.
@@ -244,6 +262,7 @@ impl<S: Storage> Raft<S> {
     /// `pending_conf_index` and uncommitted size (etcd `reset`). Also aborts any leadership
     /// transfer and picks a new randomized election timeout. The node's own vote is cleared only if
     /// the term changes.
+    #[cfg_attr(feature = "calls", traced(etcd = "reset"))]
     fn reset(&mut self, term: Term) {
         if self.term != term {
             self.term = term;
@@ -252,33 +271,34 @@ impl<S: Storage> Raft<S> {
         self.lead = NONE;
         self.election_elapsed = 0;
         self.heartbeat_elapsed = 0;
-        self.randomized_election_timeout =
-            self.election_timeout + self.prng.below(self.election_timeout);
+        let timeout = self.election_timeout;
+        let jitter = self.prng.below(timeout);
+        self.randomized_election_timeout = timeout + jitter;
         self.abort_leader_transfer();
         self.trk.reset_votes();
-        self.reset_progress();
+        // Probing of every member starts at the end of the log.
+        let next = self.log.last_index() + 1;
+        let inflights = self.trk.new_inflights();
+        for (id, pr) in self.trk.progress.iter_mut() {
+            *pr = Progress {
+                matched: 0,
+                next,
+                inflights: inflights.clone(),
+                is_learner: pr.is_learner,
+                ..Progress::default()
+            };
+            if id == self.id {
+                pr.matched = next - 1;
+            }
+        }
         self.pending_conf_index = 0;
         self.uncommitted_size = 0;
         self.read_only = ReadOnly::new(self.read_only.option);
     }
 
-    /// Resets every member's `Progress` so that probing starts at the end of the log.
-    fn reset_progress(&mut self) {
-        let last = self.log.last_index();
-        let window = Inflights::new(self.trk.max_inflight, self.trk.max_inflight_bytes);
-        for (id, progress) in self.trk.progress.iter_mut() {
-            *progress = Progress {
-                matched: if id == self.id { last } else { 0 },
-                next: last + 1,
-                inflights: window.clone(),
-                is_learner: progress.is_learner,
-                ..Progress::default()
-            };
-        }
-    }
-
     /// Becomes a follower of `lead` in `term`. `lead` is [`NONE`] if no leader is known (etcd
     /// `becomeFollower`).
+    #[cfg_attr(feature = "calls", traced(etcd = "becomeFollower"))]
     pub(crate) fn become_follower(&mut self, term: Term, lead: NodeId) {
         self.reset(term);
         self.lead = lead;
@@ -291,6 +311,7 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes a candidate: increments the term and votes for itself (paper, section 5.2; etcd
     /// `becomeCandidate`).
+    #[cfg_attr(feature = "calls", traced(etcd = "becomeCandidate"))]
     pub(crate) fn become_candidate(&mut self) {
         assert!(
             self.state != StateType::Leader,
@@ -308,6 +329,7 @@ impl<S: Storage> Raft<S> {
     /// Becomes a pre-candidate, forgetting the leader and the votes received so far. The term, the
     /// node's own vote and the timers are unchanged (thesis, section 9.6; etcd
     /// `becomePreCandidate`).
+    #[cfg_attr(feature = "calls", traced(etcd = "becomePreCandidate"))]
     pub(crate) fn become_pre_candidate(&mut self) {
         assert!(
             self.state != StateType::Leader,
@@ -324,6 +346,7 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes the leader and appends a no-op entry. Committing that entry also commits the entries
     /// of earlier terms (paper, sections 5.4.2 and 8; etcd `becomeLeader`).
+    #[cfg_attr(feature = "calls", traced(etcd = "becomeLeader"))]
     pub(crate) fn become_leader(&mut self) {
         assert!(
             self.state != StateType::Follower,
@@ -332,15 +355,17 @@ impl<S: Storage> Raft<S> {
         self.reset(self.term);
         self.lead = self.id;
         self.state = StateType::Leader;
-        if let Some(progress) = self.trk.progress.get_mut(self.id) {
-            progress.become_replicate();
-            progress.recent_active = true;
+        if let Some(pr) = self.trk.progress.get_mut(self.id) {
+            pr.become_replicate();
+            pr.recent_active = true;
         }
-        // The tail of the log might contain a membership change. Waiting until the whole log is
-        // applied is cheaper than scanning it.
+        // The tail of the log might contain a membership
+        // change. Waiting until the whole log is applied is
+        // cheaper than scanning it.
         self.pending_conf_index = self.log.last_index();
-        let accepted = self.append_entries(&mut Entry::default().into());
-        assert!(accepted, "the empty entry has no size and is never dropped");
+        let empty_ent = Entry::default();
+        let accepted = self.append_entry(&mut [empty_ent]);
+        assert!(accepted, "the no-op entry was dropped");
         self.events.push(RaftEvent::BecameLeader {
             id: self.id,
             term: self.term,
@@ -358,46 +383,44 @@ impl<S: Storage> Raft<S> {
 
     /// Ticks a follower or candidate, which campaigns when its election timer expires (etcd
     /// `tickElection`).
+    #[cfg_attr(feature = "calls", traced(etcd = "tickElection"))]
     fn tick_election(&mut self) {
         self.election_elapsed += 1;
-        if self.promotable() && self.election_elapsed >= self.randomized_election_timeout {
+        let timeout = self.randomized_election_timeout;
+        if self.election_elapsed >= timeout && self.promotable() {
             self.election_elapsed = 0;
-            self.fire_timer(MessageType::MsgHup);
+            self.step_local(MsgHup);
         }
     }
 
     /// Ticks a leader (etcd `tickHeartbeat`). Every election timeout, it runs CheckQuorum if
     /// enabled and aborts any leadership transfer. Every heartbeat timeout, it sends heartbeats.
+    #[cfg_attr(feature = "calls", traced(etcd = "tickHeartbeat"))]
     fn tick_heartbeat(&mut self) {
         self.heartbeat_elapsed += 1;
         self.election_elapsed += 1;
         if self.election_elapsed >= self.election_timeout {
             self.election_elapsed = 0;
             if self.check_quorum {
-                self.fire_timer(MessageType::MsgCheckQuorum);
+                self.step_local(MsgCheckQuorum);
             }
-            if self.state == StateType::Leader {
+            // A transfer has one election timeout to finish.
+            if self.lead_transferee != NONE {
                 self.abort_leader_transfer();
             }
         }
-        if self.state == StateType::Leader && self.heartbeat_elapsed >= self.heartbeat_timeout {
+        if self.state != StateType::Leader {
+            return;
+        }
+        if self.heartbeat_elapsed >= self.heartbeat_timeout {
             self.heartbeat_elapsed = 0;
-            self.fire_timer(MessageType::MsgBeat);
+            self.step_local(MsgBeat);
         }
     }
 
     /// Steps the message of an expired timer, which cannot fail.
-    fn fire_timer(&mut self, msg_type: MessageType) {
-        let stepped = self.step_timer(msg_type);
-        debug_assert_eq!(stepped, Ok(()), "{msg_type} is never refused");
-    }
-
-    /// Steps a timer's local message: `MsgHup`, `MsgBeat` or `MsgCheckQuorum`.
-    pub(crate) fn step_timer(&mut self, msg_type: MessageType) -> Result<(), Error> {
-        self.step(&mut Message {
-            msg_type,
-            from: self.id,
-            ..Message::default()
-        })
+    fn step_local(&mut self, msg_type: MessageType) {
+        let stepped = self.step(&mut Message::local(msg_type, self.id));
+        debug_assert!(stepped.is_ok(), "{msg_type} is never rejected");
     }
 }

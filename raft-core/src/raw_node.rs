@@ -5,6 +5,10 @@ use crate::config::Config;
 use crate::errors::{ConfChangeError, ConfigError, Error, StorageError};
 use crate::event::RaftEvent;
 use crate::raft::Raft;
+use crate::raftpb::MessageType::{
+    MsgBeat, MsgCheckQuorum, MsgForgetLeader, MsgHup, MsgProp, MsgReadIndex, MsgSnapStatus,
+    MsgTransferLeader, MsgUnreachable,
+};
 use crate::raftpb::{
     ConfChangeV2, ConfState, Entry, HardState, IntoConfChangeEntry, Message, MessageType, Payload,
     SnapshotMetadata,
@@ -16,8 +20,8 @@ use crate::types::{Index, NONE, NodeId, is_local_msg_target};
 
 mod accept;
 mod bootstrap;
+mod storage_messages;
 
-use accept::StepsOnAdvance;
 pub use bootstrap::Peer;
 
 /// The outcome of sending a snapshot.
@@ -54,7 +58,9 @@ pub struct RawNode<S> {
     async_storage_writes: bool,
     prev_soft_state: SoftState,
     prev_hard_state: HardState,
-    steps_on_advance: StepsOnAdvance,
+    /// The messages that `advance` steps: the node's responses to itself, then the storage
+    /// responses (etcd `stepsOnAdvance`).
+    steps_on_advance: Vec<Message>,
     /// Responses that the storage threads have yet to deliver. Only these are accepted as reports
     /// about this node's disk, whatever sender a message names.
     awaited_responses: Vec<Message>,
@@ -91,7 +97,7 @@ impl<S: Storage> RawNode<S> {
             async_storage_writes: config.async_storage_writes,
             prev_soft_state: raft.soft_state(),
             prev_hard_state: raft.hard_state(),
-            steps_on_advance: StepsOnAdvance::default(),
+            steps_on_advance: Vec::new(),
             awaited_responses: Vec::new(),
             recycled_ready: None,
             maybe_has_ready: true,
@@ -107,52 +113,42 @@ impl<S: Storage> RawNode<S> {
 
     /// Starts an election. Does nothing, and still returns `Ok`, if the node is already the leader
     /// or cannot campaign, for example because it is not a member.
+    #[cfg_attr(feature = "calls", traced(etcd = "Campaign"))]
     pub fn campaign(&mut self) -> Result<(), Error> {
-        self.raft_for_update().step(&mut Message {
-            msg_type: MessageType::MsgHup,
-            ..Message::default()
-        })
+        self.step_raft(Message::local(MsgHup, NONE))
     }
 
     /// Fires a timer directly, as [`tick`](Self::tick) does when one expires. This is for
     /// applications that keep their own clock, such as one that replays a recorded run. Fails
     /// unless `msg_type` is `MsgHup`, `MsgBeat` or `MsgCheckQuorum`.
     pub fn step_timer(&mut self, msg_type: MessageType) -> Result<(), Error> {
-        use MessageType::{MsgBeat, MsgCheckQuorum, MsgHup};
         if !matches!(msg_type, MsgHup | MsgBeat | MsgCheckQuorum) {
             return Err(Error::StepLocalMsg);
         }
-        self.raft_for_update().step_timer(msg_type)
+        self.step_raft(Message::local(msg_type, self.raft.id))
     }
 
     /// Proposes data to append to the log. `Ok` only means that the proposal was submitted; it can
     /// still be lost silently. It is complete when its entry is applied, so the data should
     /// identify the request. A retried proposal can end up in the log twice.
+    #[cfg_attr(feature = "calls", traced(etcd = "Propose"))]
     pub fn propose(&mut self, data: impl Into<Payload>) -> Result<(), Error> {
-        let (from, entries) = (self.raft.id, Entry::normal(data).into());
-        let mut message = Message {
-            msg_type: MessageType::MsgProp,
-            from,
-            entries,
-            ..Message::default()
-        };
-        let stepped = self.raft_for_update().step(&mut message);
-        message.discard();
-        stepped
+        self.step_raft(Message {
+            entries: Entry::normal(data).into(),
+            ..Message::local(MsgProp, self.raft.id)
+        })
     }
 
     /// Proposes a [`ConfChange`](crate::ConfChange) or a [`ConfChangeV2`]. As with
     /// [`propose`](Self::propose), `Ok` does not guarantee success. The leader also replaces a
     /// change with a no-op entry if it is not valid in the current configuration or another change
     /// is not applied yet. Check [`conf_state`](Self::conf_state) and retry.
+    #[cfg_attr(feature = "calls", traced(etcd = "ProposeConfChange"))]
     pub fn propose_conf_change(&mut self, change: impl IntoConfChangeEntry) -> Result<(), Error> {
         let (entry_type, data) = change.into_entry();
-        let entries = Entry::with_type(entry_type, data).into();
-        let msg_type = MessageType::MsgProp;
-        self.raft_for_update().step(&mut Message {
-            msg_type,
-            entries,
-            ..Message::default()
+        self.step_raft(Message {
+            entries: Entry::with_type(entry_type, data).into(),
+            ..Message::local(MsgProp, NONE)
         })
     }
 
@@ -219,29 +215,26 @@ impl<S: Storage> RawNode<S> {
     /// messages addressed to other nodes, local-only messages, and responses from nodes that are
     /// not members. An error is not fatal: log it and continue.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn step(&mut self, mut message: Message) -> Result<(), Error> {
-        let raft = self.raft_for_update();
-        let fast_result = if message.to == raft.id && message.from != raft.id {
-            raft.step_fast_path(&mut message)
-        } else {
-            None
-        };
-        let Some(stepped) = fast_result else {
-            return self.step_slow_path(message);
-        };
-        message.discard();
-        stepped
+    pub fn step(&mut self, message: Message) -> Result<(), Error> {
+        self.check_endpoints(&message)?;
+        self.raft.check_well_formed(&message)?;
+        self.step_raft(message)
     }
 
-    /// Handles a message that the fast path declined, with all checks.
-    #[inline(never)]
-    fn step_slow_path(&mut self, mut message: Message) -> Result<(), Error> {
-        self.check_endpoints(&message)?;
-        self.raft.step(&mut message)
+    /// Passes a message to the Raft state machine, and converts its error to the public type.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn step_raft(&mut self, mut m: Message) -> Result<(), Error> {
+        let raft = self.raft_for_update();
+        if let Err(error) = raft.step(&mut m) {
+            return Err(raft.report_error(&m, error));
+        }
+        m.discard();
+        Ok(())
     }
 
     /// Checks that a message is addressed to this node and that its sender may send it. An awaited
     /// storage response passes once and is then no longer awaited.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn check_endpoints(&mut self, message: &Message) -> Result<(), Error> {
         let id = self.raft.id;
         if message.to != id && message.to != NONE {
@@ -302,43 +295,36 @@ impl<S: Storage> RawNode<S> {
 
     /// Reports that a message to `id` could not be sent. The leader then probes that follower, with
     /// one `MsgApp` at a time, until it responds.
+    #[cfg_attr(feature = "calls", traced(etcd = "ReportUnreachable"))]
     pub fn report_unreachable(&mut self, id: NodeId) {
-        self.step_peer_message(Message {
-            msg_type: MessageType::MsgUnreachable,
-            from: id,
-            ..Message::default()
-        });
+        let _ = self.step_raft(Message::local(MsgUnreachable, id));
     }
 
     /// Reports the outcome of sending a snapshot to `id`. Call this for every
     /// [`MsgSnap`](MessageType::MsgSnap), even a lost one, because the leader pauses replication to
     /// `id` until then. If the outcome is unknown, report [`Failure`](SnapshotStatus::Failure)
     /// after a timeout.
+    #[cfg_attr(feature = "calls", traced(etcd = "ReportSnapshot"))]
     pub fn report_snapshot(&mut self, id: NodeId, status: SnapshotStatus) {
-        self.step_peer_message(Message {
-            msg_type: MessageType::MsgSnapStatus,
-            from: id,
-            reject: status == SnapshotStatus::Failure,
-            ..Message::default()
+        let reject = status == SnapshotStatus::Failure;
+        let _ = self.step_raft(Message {
+            reject,
+            ..Message::local(MsgSnapStatus, id)
         });
     }
 
     /// Requests a leadership transfer to `transferee`. The transfer can fail silently, so watch for
     /// a change of leader.
+    #[cfg_attr(feature = "calls", traced(etcd = "TransferLeader"))]
     pub fn transfer_leader(&mut self, transferee: NodeId) {
-        self.step_peer_message(Message {
-            msg_type: MessageType::MsgTransferLeader,
-            from: transferee,
-            ..Message::default()
-        });
+        let m = Message::local(MsgTransferLeader, transferee);
+        let _ = self.step_raft(m);
     }
 
     /// Makes a follower forget its leader, so that it can vote for another candidate at once.
+    #[cfg_attr(feature = "calls", traced(etcd = "ForgetLeader"))]
     pub fn forget_leader(&mut self) -> Result<(), Error> {
-        self.raft_for_update().step(&mut Message {
-            msg_type: MessageType::MsgForgetLeader,
-            ..Message::default()
-        })
+        self.step_raft(Message::local(MsgForgetLeader, NONE))
     }
 
     /// Requests the index for a linearizable read. The index is returned with `context` in
@@ -352,14 +338,19 @@ impl<S: Storage> RawNode<S> {
     /// example, start at a random number and count up. Otherwise a late response to an earlier read
     /// is mistaken for the response to this one, and the client reads stale data. Discard responses
     /// that no client is waiting for.
+    #[cfg_attr(feature = "calls", traced(etcd = "ReadIndex"))]
     pub fn read_index(&mut self, context: impl Into<Payload>) {
-        let (msg_type, entries) = (MessageType::MsgReadIndex, Entry::normal(context).into());
-        // The read is queued, served or dropped. The only error is `Malformed::LeaderIsSelf`.
-        let _ = self.raft_for_update().step(&mut Message {
-            msg_type,
-            entries,
-            ..Message::default()
+        // The read is queued, served or silently dropped.
+        let _ = self.step_raft(Message {
+            entries: Entry::normal(context).into(),
+            ..Message::local(MsgReadIndex, NONE)
         });
+    }
+
+    /// Returns the messages that [`advance`](Self::advance) will step, in order: the node's
+    /// responses to itself, `MsgStorageAppendResp` and `MsgStorageApplyResp`.
+    pub fn steps_on_advance(&self) -> &[Message] {
+        &self.steps_on_advance
     }
 
     /// Returns the Raft state machine, for inspection.
@@ -393,11 +384,6 @@ impl<S: Storage> RawNode<S> {
     /// buffered events and keeps no new ones at all.
     pub fn set_event_recording(&mut self, on: bool) {
         self.raft.events.set_recording(on);
-    }
-
-    /// Steps a local message about the peer in its `from` field, ignoring any error.
-    fn step_peer_message(&mut self, mut message: Message) {
-        let _ = self.raft_for_update().step(&mut message);
     }
 
     /// Returns the Raft state machine for a call that might produce work for the next `Ready`, and

@@ -48,25 +48,33 @@ impl ReadOnly {
         }
     }
 
-    /// Queues a read that arrived when the commit index was `index` (etcd `addRequest`).
-    pub(crate) fn add_request(&mut self, index: Index, request: Message) {
-        self.unconfirmed
-            .push_back(ReadIndexRequest { request, index });
+    /// Queues a read that arrived when the commit index was `commit_index` (etcd `addRequest`).
+    #[cfg_attr(feature = "calls", traced(etcd = "addRequest"))]
+    pub(crate) fn add_request(&mut self, commit_index: Index, req: Message) {
+        self.unconfirmed.push_back(ReadIndexRequest {
+            request: req,
+            index: commit_index,
+        });
     }
 
     /// Records a heartbeat response from `from` (etcd `recvAck`). A context that is not an 8-byte
     /// read number is ignored.
-    pub(crate) fn recv_ack(&mut self, from: NodeId, context: &[u8]) {
-        if let Ok(bytes) = context.try_into() {
+    #[cfg_attr(feature = "calls", traced(etcd = "recvAck"))]
+    pub(crate) fn recv_ack(&mut self, from: NodeId, ctx: &[u8]) {
+        if let Ok(bytes) = ctx.try_into() {
+            let position = u64::from_le_bytes(bytes);
             let ack = self.acks.entry(from).or_default();
-            *ack = (*ack).max(u64::from_le_bytes(bytes));
+            *ack = position.max(*ack);
         }
     }
 
     /// Removes and returns the reads that a quorum has confirmed (etcd `maybeAdvance`).
+    #[cfg_attr(feature = "calls", traced(etcd = "maybeAdvance"))]
     pub(crate) fn maybe_advance(&mut self, voters: &JointConfig) -> Vec<ReadIndexRequest> {
-        let position = self.confirmed + self.unconfirmed.len() as u64;
-        let confirmed = voters.committed_index(&self.acks).min(position);
+        let last = self.confirmed + self.unconfirmed.len() as u64;
+        // The highest read number that a quorum acknowledged.
+        let acked = voters.committed_index(&self.acks);
+        let confirmed = acked.min(last);
         if confirmed <= self.confirmed {
             return Vec::new();
         }
@@ -76,7 +84,7 @@ impl ReadOnly {
     }
 
     /// Returns the heartbeat context that confirms all queued reads, or nil if there are none.
-    pub(crate) fn heartbeat_context(&self) -> Payload {
+    pub(crate) fn heartbeat_ctx(&self) -> Payload {
         if self.unconfirmed.is_empty() {
             return Payload::nil();
         }
@@ -105,7 +113,7 @@ mod tests {
     #[test]
     fn responses_from_a_quorum_confirm_all_earlier_reads() {
         let mut reads = read_only(2);
-        let context = reads.heartbeat_context();
+        let context = reads.heartbeat_ctx();
         reads.recv_ack(1, context.as_slice());
         assert!(reads.maybe_advance(&voters()).is_empty());
         reads.add_request(3, Message::default());
@@ -115,7 +123,7 @@ mod tests {
             confirmed.iter().map(|read| read.index).collect::<Vec<_>>(),
             [1, 2]
         );
-        assert_eq!(reads.heartbeat_context().as_slice(), 3u64.to_le_bytes());
+        assert_eq!(reads.heartbeat_ctx().as_slice(), 3u64.to_le_bytes());
     }
 
     #[test]
@@ -126,7 +134,7 @@ mod tests {
             reads.recv_ack(from, &1u64.to_le_bytes());
         }
         assert_eq!(reads.maybe_advance(&voters()).len(), 2);
-        assert!(reads.heartbeat_context().is_nil());
+        assert!(reads.heartbeat_ctx().is_nil());
     }
 
     /// Checks only that a response with too high a number confirms no more reads than are queued.

@@ -95,24 +95,35 @@ impl ProgressTracker {
 
     /// Counts the granted and rejected votes of the voters, and returns them with the election's
     /// outcome so far (etcd `TallyVotes`).
+    #[cfg_attr(feature = "calls", traced(etcd = "TallyVotes"))]
     pub fn tally_votes(&self) -> Tally {
-        let mut tally = Tally {
-            granted: 0,
-            rejected: 0,
-            result: self.vote_result(&self.votes),
-        };
-        for (id, _) in self
-            .progress
-            .iter()
-            .filter(|(_, progress)| !progress.is_learner)
-        {
+        let (mut granted, mut rejected) = (0, 0);
+        for (id, pr) in self.progress.iter() {
+            if pr.is_learner {
+                continue;
+            }
             match self.votes.get(&id) {
-                Some(true) => tally.granted += 1,
-                Some(false) => tally.rejected += 1,
+                Some(true) => granted += 1,
+                Some(false) => rejected += 1,
                 None => {}
             }
         }
-        tally
+        let result = self.vote_result(&self.votes);
+        Tally {
+            granted,
+            rejected,
+            result,
+        }
+    }
+
+    /// Returns the `Progress` of `id`, which the caller knows to be a member.
+    pub(crate) fn progress_mut(&mut self, id: NodeId) -> &mut Progress {
+        self.progress.get_mut(id).expect("the node is a member")
+    }
+
+    /// Returns an empty window with the configured limits.
+    pub(crate) fn new_inflights(&self) -> Inflights {
+        Inflights::new(self.max_inflight, self.max_inflight_bytes)
     }
 
     pub(crate) fn reset_votes(&mut self) {

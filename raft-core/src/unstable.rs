@@ -1,8 +1,9 @@
 //! Entries and a snapshot that are not known to be in stable storage yet.
 
 use crate::event::{EventLog, RaftEvent};
-use crate::raftpb::{Entries, Entry, Snapshot};
+use crate::raftpb::{Entry, Snapshot, extend_cloned};
 use crate::types::{EntryId, Index, Term};
+use std::cmp::{max, min};
 
 /// The tail of the log that is not known to be in [`Storage`](crate::Storage) (etcd `unstable`).
 ///
@@ -110,6 +111,8 @@ impl Unstable {
     }
 
     /// Records all entries and the snapshot as being persisted (etcd `acceptInProgress`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "acceptInProgress"))]
     pub(crate) fn accept_in_progress(&mut self) {
         self.offset_in_progress = self.end();
         self.snapshot_in_progress = self.snapshot.is_some();
@@ -119,98 +122,97 @@ impl Unstable {
     /// acknowledgement is logged and ignored. That is normal, because entries can be replaced while
     /// they are being written.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "stableTo"))]
     pub(crate) fn stable_to(&mut self, id: EntryId, events: &mut EventLog) {
-        let Some(term) = self.maybe_term(id.index) else {
-            return events.push(RaftEvent::StableEntryMissing { index: id.index });
+        let index = id.index;
+        let Some(term) = self.maybe_term(index) else {
+            events.push(RaftEvent::StableEntryMissing { index });
+            return;
         };
-        if id.index < self.offset {
-            return events.push(RaftEvent::StableMatchedSnapshot { index: id.index });
+        if index < self.offset {
+            events.push(RaftEvent::StableMatchedSnapshot { index });
+            return;
         }
+        // The entry was replaced while it was being written.
         if term != id.term {
-            return events.push(RaftEvent::StableMismatched {
+            events.push(RaftEvent::StableMismatched {
                 acked: id,
                 unstable_term: term,
             });
+            return;
         }
-        let stable = (id.index + 1 - self.offset) as usize;
-        if stable == self.entries.len() {
+        let num = (index + 1 - self.offset) as usize;
+        self.drop_first(num);
+        self.offset = index + 1;
+        self.offset_in_progress = max(self.offset_in_progress, index + 1);
+    }
+
+    /// Removes the first `count` entries. Usually these are all of them, and clearing is cheaper.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn drop_first(&mut self, count: usize) {
+        if count == self.entries.len() {
             self.entries.clear();
         } else {
-            self.drop_first(stable);
+            self.entries.drain(..count);
         }
-        self.offset = id.index + 1;
-        self.offset_in_progress = self.offset_in_progress.max(self.offset);
     }
 
-    #[inline(never)]
-    fn drop_first(&mut self, count: usize) {
-        self.entries.drain(..count);
-    }
-
-    /// Removes the snapshot if its index is `index`, because it is now persisted (etcd
-    /// `stableSnapTo`).
-    pub(crate) fn stable_snap_to(&mut self, index: Index) {
-        if self
-            .snapshot
-            .as_ref()
-            .is_some_and(|snapshot| snapshot.metadata.index == index)
-        {
+    /// Removes the snapshot if its index is `i`, because it is now persisted (etcd `stableSnapTo`).
+    #[cfg_attr(feature = "calls", traced(etcd = "stableSnapTo"))]
+    pub(crate) fn stable_snap_to(&mut self, i: Index) {
+        if self.snapshot().is_some_and(|s| s.metadata.index == i) {
             self.snapshot = None;
             self.snapshot_in_progress = false;
         }
     }
 
     /// Replaces all unstable state with a snapshot (etcd `restore`).
-    pub(crate) fn restore(&mut self, snapshot: Snapshot) {
-        *self = Self::new(snapshot.metadata.index + 1);
-        self.snapshot = Some(Box::new(snapshot));
+    #[cfg_attr(feature = "calls", traced(etcd = "unstable.restore"))]
+    pub(crate) fn restore(&mut self, s: Snapshot) {
+        self.offset = s.metadata.index + 1;
+        self.offset_in_progress = self.offset;
+        self.entries.clear();
+        self.snapshot = Some(Box::new(s));
+        self.snapshot_in_progress = false;
     }
 
-    /// Truncates the log at index `from` and appends all but the first `skip` of `entries` (etcd
-    /// `truncateAndAppend`). At least one entry must remain, and `from` must be its index.
+    /// Appends `ents`, which must not be empty, replacing any entries from their first index on
+    /// (etcd `truncateAndAppend`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn truncate_and_append(
-        &mut self,
-        from: Index,
-        entries: &mut Entries,
-        skip: usize,
-        events: &mut EventLog,
-    ) {
-        if from != self.end() {
-            self.truncate_from(from, events);
+    #[cfg_attr(feature = "calls", traced(etcd = "truncateAndAppend"))]
+    pub(crate) fn truncate_and_append(&mut self, ents: &[Entry], events: &mut EventLog) {
+        let from_index = ents[0].index;
+        if from_index == self.end() {
+            // The entries continue the log at its end.
+        } else if from_index <= self.offset {
+            // Replace everything. Storage keeps its stale
+            // entries until the next write truncates them.
+            events.push(RaftEvent::ReplacedUnstable {
+                from: from_index,
+                offset: self.offset,
+                removed: self.split_off(self.offset),
+            });
+            self.offset = from_index;
+            self.offset_in_progress = from_index;
+        } else {
+            // Keep the unstable entries before the new ones.
+            events.push(RaftEvent::TruncatedUnstable {
+                before: from_index,
+                removed: self.split_off(from_index),
+            });
+            self.offset_in_progress = min(self.offset_in_progress, from_index);
         }
-        entries.move_to(&mut self.entries, skip);
+        extend_cloned(&mut self.entries, ents);
     }
 
-    /// Appends one entry, replacing any existing entries from its index on.
-    pub(crate) fn push(&mut self, entry: Entry, events: &mut EventLog) {
-        if entry.index != self.end() {
-            self.truncate_from(entry.index, events);
-        }
-        self.entries.push(entry);
-    }
-
-    /// Removes the entries from index `from` on. If `from` is before `offset`, moves `offset` back
-    /// so that the next write truncates the storage.
-    fn truncate_from(&mut self, from: Index, events: &mut EventLog) {
+    /// Removes and returns the entries from index `from` on, which is at least `offset`.
+    #[cold]
+    fn split_off(&mut self, from: Index) -> Vec<Entry> {
         let end = self.end();
         assert!(from <= end, "appending at {from} leaves a gap after {end}");
-        if from <= self.offset {
-            events.push(RaftEvent::ReplacedUnstable {
-                from,
-                offset: self.offset,
-                removed: self.entries.drain(..).collect(),
-            });
-            self.offset = from;
-            self.offset_in_progress = from;
-        } else {
-            let kept = (from - self.offset) as usize;
-            events.push(RaftEvent::TruncatedUnstable {
-                before: from,
-                removed: self.entries.drain(kept..).collect(),
-            });
-            self.offset_in_progress = self.offset_in_progress.min(from);
-        }
+        self.entries
+            .drain((from - self.offset) as usize..)
+            .collect()
     }
 
     /// Returns the entries `lo..hi`. Panics unless all of them are unstable (etcd `slice`).
@@ -255,8 +257,8 @@ mod tests {
     /// Appends entries with these terms and indexes, and returns the resulting log lines.
     fn append(unstable: &mut Unstable, ids: &[(Term, Index)]) -> Vec<String> {
         let mut events = EventLog::default();
-        let mut entries = ids.iter().copied().map(entry).collect();
-        unstable.truncate_and_append(ids[0].1, &mut entries, 0, &mut events);
+        let entries: Vec<_> = ids.iter().copied().map(entry).collect();
+        unstable.truncate_and_append(&entries, &mut events);
         events.take().iter().map(ToString::to_string).collect()
     }
 

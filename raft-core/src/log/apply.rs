@@ -6,12 +6,18 @@ use crate::storage::Storage;
 use crate::types::Index;
 
 impl<S: Storage> RaftLog<S> {
-    /// Appends the next committed entries to `entries`, up to the size limit (etcd
+    /// Appends the next committed entries to `out`, up to the size limit (etcd
     /// `nextCommittedEnts`). Appends nothing while there is an unstable snapshot. Unless
     /// `allow_unstable` is true, only persisted entries qualify.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn next_committed_entries(&self, allow_unstable: bool, entries: &mut Vec<Entry>) {
-        if !self.has_next_committed_entries(allow_unstable) {
+    #[cfg_attr(feature = "calls", traced(etcd = "nextCommittedEnts"))]
+    pub(crate) fn next_committed_ents(&self, allow_unstable: bool, out: &mut Vec<Entry>) {
+        if self.applying_paused || self.has_unstable_snapshot() {
+            return;
+        }
+        let lo = self.applying + 1;
+        let hi = self.max_appliable_index(allow_unstable) + 1;
+        if lo >= hi {
             return;
         }
         assert!(
@@ -20,19 +26,14 @@ impl<S: Storage> RaftLog<S> {
             self.max_applying_size,
             self.applying_size
         );
-        let (lo, hi) = (
-            self.applying + 1,
-            self.max_appliable_index(allow_unstable) + 1,
-        );
         let max_size = self.max_applying_size - self.applying_size;
         if hi <= self.unstable.offset {
-            // The common case: all of the entries are persisted.
-            extend_cloned(
-                entries,
-                &expect_read(self.storage.entries(lo, hi, max_size)),
-            );
+            let stored = self.storage.entries(lo, hi, max_size);
+            extend_cloned(out, &expect_read(stored));
         } else {
-            expect_read(self.span(lo, hi, max_size)).append_to(entries);
+            // Some of the entries are still unstable.
+            let span = self.span(lo, hi, max_size);
+            expect_read(span).append_to(out);
         }
     }
 
@@ -61,6 +62,8 @@ impl<S: Storage> RaftLog<S> {
     /// Records that the entries up to `index`, with an encoded size of `size`, were given to the
     /// application (etcd `acceptApplying`). Pauses applying if the size limit is reached or some
     /// committed entries did not fit.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "acceptApplying"))]
     pub(crate) fn accept_applying(&mut self, index: Index, size: u64, allow_unstable: bool) {
         assert!(
             index <= self.committed,
@@ -77,6 +80,8 @@ impl<S: Storage> RaftLog<S> {
     /// Records that the entries up to `index`, with an encoded size of `size`, are applied (etcd
     /// `appliedTo`). Resumes applying if the entries still being applied are now below the size
     /// limit. Panics if `index` is below the applied index or above the commit index.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "raftLog.appliedTo"))]
     pub(crate) fn applied_to(&mut self, index: Index, size: u64) {
         assert!(
             self.applied <= index && index <= self.committed,

@@ -2,7 +2,7 @@
 
 use super::{RaftLog, expect_read};
 use crate::errors::StorageError;
-use crate::raftpb::{Entries, Entry, entries_size, limit_size, payloads_size};
+use crate::raftpb::{Entries, Entry, entries_size, limit_size};
 use crate::storage::Storage;
 use crate::types::Index;
 use std::borrow::Cow;
@@ -28,11 +28,6 @@ impl Span<'_> {
         self.stored.len() + self.unstable.len()
     }
 
-    /// Returns the total payload size of the entries.
-    pub(crate) fn payload_size(&self) -> u64 {
-        self.iter().map(Entry::payload_size).sum()
-    }
-
     /// Appends clones of the span's entries to `entries`.
     pub(crate) fn append_to(&self, entries: &mut Vec<Entry>) {
         entries.extend_from_slice(&self.stored);
@@ -48,25 +43,18 @@ impl Span<'_> {
 }
 
 impl<S: Storage> RaftLog<S> {
-    /// Returns the entries from `index` on, limited to `max_size` encoded bytes, and their total
-    /// payload size (etcd `entries`).
-    pub(crate) fn entries(
-        &self,
-        index: Index,
-        max_size: u64,
-    ) -> Result<(Entries, u64), StorageError> {
-        let unstable_end = self.unstable.end();
-        if (self.unstable.offset..unstable_end).contains(&index) {
-            // The common case: the entries were just proposed and are still unstable.
-            let entries = limit_size(self.unstable.slice(index, unstable_end), max_size);
-            return Ok((entries.into(), payloads_size(entries)));
-        }
+    /// Returns the entries from `index` on, limited to `max_size` encoded bytes (etcd `entries`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(crate) fn entries(&self, index: Index, max_size: u64) -> Result<Entries, StorageError> {
         let end = self.last_index() + 1;
         if index >= end {
-            return Ok(Default::default());
+            return Ok(Entries::default());
         }
-        let span = self.span(index, end, max_size)?;
-        Ok((span.to_entries(), span.payload_size()))
+        if index >= self.unstable.offset {
+            // The common case: the entries were just proposed.
+            return Ok(limit_size(self.unstable.slice(index, end), max_size).into());
+        }
+        Ok(self.span(index, end, max_size)?.to_entries())
     }
 
     /// Returns the entries `lo..hi`, limited to `max_size` encoded bytes but including at least one

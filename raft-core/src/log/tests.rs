@@ -25,11 +25,9 @@ fn maybe_append(
     terms: &[Term],
     commit: Index,
 ) -> Result<Option<Index>, Malformed> {
-    let (mut new, mut events) = (
-        entries_from(prev.index + 1, terms).into(),
-        EventLog::default(),
-    );
-    log.maybe_append(prev, &mut new, commit, Rules::default(), &mut events)
+    let new = entries_from(prev.index + 1, terms);
+    let mut events = EventLog::default();
+    log.maybe_append(prev, &new, commit, Rules::default(), &mut events)
 }
 
 /// Returns a log with these terms whose first `stable` entries are persisted.
@@ -39,7 +37,7 @@ fn log_with_terms(terms: &[Term], stable: usize) -> RaftLog<MemoryStorage> {
     let mut log = RaftLog::new(storage, u64::MAX).unwrap();
     let first = stable as u64 + 1;
     let rest = entries_from(first, &terms[stable..]);
-    log.append(&mut rest.into(), 0, &mut EventLog::default());
+    log.append(&rest, &mut EventLog::default());
     log
 }
 
@@ -52,11 +50,7 @@ fn log_after_snapshot() -> RaftLog<MemoryStorage> {
     storage.apply_snapshot(snapshot).unwrap();
     storage.append(&entries_from(4, &[1, 1])).unwrap();
     let mut log = RaftLog::new(storage, u64::MAX).unwrap();
-    log.append(
-        &mut entries_from(6, &[1, 1]).into(),
-        0,
-        &mut EventLog::default(),
-    );
+    log.append(&entries_from(6, &[1, 1]), &mut EventLog::default());
     log
 }
 
@@ -140,9 +134,9 @@ fn a_conflict_with_committed_entries_is_rejected() {
 fn only_a_conflict_with_an_existing_entry_is_reported() {
     for (new, reported) in [(&[1, 1][..], 0), (&[1, 2], 1), (&[1, 1, 1, 1], 0)] {
         let mut log = log_with_terms(&[1, 1, 1], 3);
-        let (prev, mut slice) = (EntryId::default(), entries_from(1, new).into());
+        let (prev, slice) = (EntryId::default(), entries_from(1, new));
         let mut events = EventLog::default();
-        log.maybe_append(prev, &mut slice, 0, Rules::default(), &mut events)
+        log.maybe_append(prev, &slice, 0, Rules::default(), &mut events)
             .unwrap();
         let conflicts = events.take();
         let conflicts = conflicts
@@ -215,7 +209,7 @@ fn the_slice_size_limit_spans_storage_and_unstable() {
 
 fn next_committed(log: &RaftLog<MemoryStorage>, allow_unstable: bool) -> Vec<Entry> {
     let mut entries = Vec::new();
-    log.next_committed_entries(allow_unstable, &mut entries);
+    log.next_committed_ents(allow_unstable, &mut entries);
     entries
 }
 

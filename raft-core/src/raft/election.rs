@@ -3,7 +3,9 @@
 use super::Raft;
 use crate::errors::Malformed;
 use crate::event::{RaftEvent, VoteRequest};
+use crate::raftpb::MessageType::{MsgPreVote, MsgVote};
 use crate::raftpb::{Message, MessageType, Payload};
+use crate::ready::StateType;
 use crate::rules::Rule;
 use crate::storage::Storage;
 use crate::tracker::Tally;
@@ -15,7 +17,7 @@ pub(super) const CAMPAIGN_TRANSFER: &[u8] = b"CampaignTransfer";
 
 /// The kind of a campaign (etcd `CampaignType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum CampaignType {
+pub(crate) enum CampaignType {
     /// A PreVote round, which tests whether an election could be won.
     PreElection,
     /// A regular election.
@@ -27,22 +29,25 @@ pub(super) enum CampaignType {
 impl<S: Storage> Raft<S> {
     /// Starts a campaign, unless the node is already the leader, is not promotable, or has an
     /// unapplied membership change (etcd `hup`).
-    pub(super) fn hup(&mut self, campaign: CampaignType) {
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced(etcd = "hup"))]
+    pub(super) fn hup(&mut self, t: CampaignType) {
         let (id, term) = (self.id, self.term);
-        let obstacle = if self.state == crate::StateType::Leader {
-            Some(RaftEvent::IgnoredHup { id })
-        } else if !self.promotable() {
-            Some(RaftEvent::Unpromotable { id })
-        } else if self.log.has_unapplied_conf_changes() {
-            Some(RaftEvent::CannotCampaign { id, term })
-        } else {
-            None
-        };
-        if let Some(obstacle) = obstacle {
-            return self.events.push(obstacle);
+        if self.state == StateType::Leader {
+            self.events.push(RaftEvent::IgnoredHup { id });
+            return;
+        }
+        if !self.promotable() {
+            self.events.push(RaftEvent::Unpromotable { id });
+            return;
+        }
+        // The node might count the votes of the wrong members.
+        if self.log.has_unapplied_conf_changes() {
+            self.events.push(RaftEvent::CannotCampaign { id, term });
+            return;
         }
         self.events.push(RaftEvent::StartingElection { id, term });
-        self.campaign(campaign);
+        self.campaign(t);
     }
 
     /// Returns whether this node can become leader: it is a voter and has no unstable snapshot
@@ -54,64 +59,63 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes a candidate or pre-candidate and requests a vote from every voter (etcd `campaign`).
     /// The node's own vote counts only after it is persisted.
-    pub(super) fn campaign(&mut self, campaign: CampaignType) {
+    #[cfg_attr(feature = "calls", traced(etcd = "campaign"))]
+    pub(super) fn campaign(&mut self, t: CampaignType) {
+        let id = self.id;
         if !self.promotable() {
-            self.events
-                .push(RaftEvent::CampaignUnpromotable { id: self.id });
+            self.events.push(RaftEvent::CampaignUnpromotable { id });
         }
-        let (vote_type, term) = if campaign == CampaignType::PreElection {
+        let (vote_msg, term) = if t == CampaignType::PreElection {
             self.become_pre_candidate();
-            (MessageType::MsgPreVote, self.term.saturating_add(1))
+            // Ask about the next term without starting it.
+            (MsgPreVote, self.term.saturating_add(1))
         } else {
             self.become_candidate();
-            (MessageType::MsgVote, self.term)
+            (MsgVote, self.term)
         };
-        let context = match campaign {
-            CampaignType::Transfer => Payload::from(CAMPAIGN_TRANSFER),
+        let ctx = match t {
+            CampaignType::Transfer => CAMPAIGN_TRANSFER.into(),
             _ => Payload::nil(),
         };
         let last = self.log.last_entry_id();
         for to in self.trk.voter_nodes() {
-            if to == self.id {
-                let msg_type = vote_type.vote_response();
+            if to == id {
+                // The own vote counts once it is persisted.
                 self.send(Message {
-                    msg_type,
-                    to,
                     term,
-                    ..Message::default()
+                    ..Message::new(vote_msg.vote_response(), to)
                 });
                 continue;
             }
             self.events.push(RaftEvent::SentVoteRequest {
-                id: self.id,
+                id,
                 last,
-                vote_type,
+                vote_type: vote_msg,
                 to,
                 term: self.term,
             });
             self.send(Message {
-                msg_type: vote_type,
-                to,
                 term,
                 index: last.index,
                 log_term: last.term,
-                context: context.clone(),
-                ..Message::default()
+                context: ctx.clone(),
+                ..Message::new(vote_msg, to)
             });
         }
     }
 
-    /// Records a vote response and returns the new tally (etcd `poll`).
-    pub(super) fn poll(&mut self, from: NodeId, response: MessageType, granted: bool) -> Tally {
-        let (id, term) = (self.id, self.term);
+    /// Records a response of type `t` from voter `id`, who granted the vote if `v` is true, and
+    /// returns the new tally (etcd `poll`).
+    #[cfg_attr(feature = "calls", traced(etcd = "poll"))]
+    pub(super) fn poll(&mut self, id: NodeId, t: MessageType, v: bool) -> Tally {
         self.events.push(RaftEvent::ReceivedVote {
-            id,
-            response,
-            from,
-            term,
-            granted,
+            id: self.id,
+            response: t,
+            from: id,
+            term: self.term,
+            granted: v,
         });
-        self.trk.record_vote(from, granted);
+        self.trk.record_vote(id, v);
         self.trk.tally_votes()
     }
 
@@ -119,45 +123,60 @@ impl<S: Storage> Raft<S> {
     /// term. Granting a `MsgVote` records the vote and resets the election timer. Learners vote
     /// too, because the candidate might know of a promotion that they have not seen yet. Fails if
     /// the request must be rejected while this node is still in term 0.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn step_vote(&mut self, m: &Message) -> Result<(), Malformed> {
+        // A node can repeat its vote, cast its first vote of a
+        // term without a leader, or pre-vote for a later term.
         let can_vote = self.vote == m.from
             || (self.vote == NONE && self.lead == NONE)
-            || (m.msg_type == MessageType::MsgPreVote && m.term > self.term)
+            || (m.msg_type == MsgPreVote && m.term > self.term)
             || !self.rules.holds(Rule::OneVotePerTerm);
-        let request = self.vote_request(m);
-        let up_to_date =
-            self.log.is_up_to_date(request.candidate_last) || !self.rules.holds(Rule::UpToDateVote);
-        if !can_vote || !up_to_date {
-            if self.term == 0 {
-                return Err(Malformed::NoTermToRefuseIn);
+        let cand_last_id = m.entry_id();
+        let any_log = !self.rules.holds(Rule::UpToDateVote);
+        if can_vote && (self.log.is_up_to_date(cand_last_id) || any_log) {
+            let request = self.vote_request(m);
+            self.events.push(RaftEvent::CastVote(request));
+            // A granted pre-vote carries the requested term, or
+            // the candidate would ignore it.
+            self.send(Message {
+                term: m.term,
+                ..Message::new(m.msg_type.vote_response(), m.from)
+            });
+            // A pre-vote is not recorded.
+            if m.msg_type == MsgVote {
+                self.election_elapsed = 0;
+                self.vote = m.from;
             }
-            self.reject_vote(request);
-            return Ok(());
-        }
-        self.events.push(RaftEvent::CastVote(request));
-        // A granted pre-vote carries the requested term, or the candidate would ignore it.
-        self.send(Message {
-            msg_type: m.msg_type.vote_response(),
-            to: m.from,
-            term: m.term,
-            ..Message::default()
-        });
-        if m.msg_type == MessageType::MsgVote {
-            self.election_elapsed = 0;
-            self.vote = m.from;
+        } else if self.term == 0 {
+            return Err(Malformed::NoTermToRefuseIn);
+        } else {
+            self.reject_vote(m);
         }
         Ok(())
     }
 
     /// Logs the rejection of a vote request and sends it with this node's term.
-    pub(super) fn reject_vote(&mut self, request: VoteRequest) {
-        self.events.push(RaftEvent::RejectedVote(request));
+    pub(super) fn reject_vote(&mut self, m: &Message) {
+        self.events
+            .push(RaftEvent::RejectedVote(self.vote_request(m)));
         self.send(Message {
-            msg_type: request.msg_type.vote_response(),
-            to: request.from,
             term: self.term,
             reject: true,
-            ..Message::default()
+            ..Message::new(m.msg_type.vote_response(), m.from)
         });
+    }
+
+    /// Combines a vote request with this node's state, for logging it.
+    pub(super) fn vote_request(&self, m: &Message) -> VoteRequest {
+        VoteRequest {
+            id: self.id,
+            last: self.log.last_entry_id(),
+            vote: self.vote,
+            msg_type: m.msg_type,
+            from: m.from,
+            candidate_last: m.entry_id(),
+            term: self.term,
+        }
     }
 }

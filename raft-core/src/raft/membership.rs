@@ -1,31 +1,34 @@
 //! Membership changes (paper, section 6; thesis, chapter 4).
 
 use super::Raft;
-use crate::confchange::{Change, Changer};
+use crate::confchange::Changer;
 use crate::errors::ConfChangeError;
 use crate::event::RaftEvent;
 use crate::raftpb::{ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType, Payload};
 use crate::ready::StateType;
 use crate::storage::Storage;
+use crate::tracker::{ProgressMap, TrackerConfig};
 use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
     /// Applies a committed membership change (etcd `applyConfChange`). Returns an error for an
     /// invalid change, where etcd panics.
+    #[cfg_attr(feature = "calls", traced(etcd = "applyConfChange"))]
     pub(crate) fn apply_conf_change(
         &mut self,
-        change: &ConfChangeV2,
+        cc: &ConfChangeV2,
     ) -> Result<ConfState, ConfChangeError> {
         let changer = Changer {
             tracker: &self.trk,
             last_index: self.log.last_index(),
         };
-        match changer.change(change) {
-            Ok(change) => Ok(self.switch_to_config(change)),
+        // Leave a joint configuration, enter one, or make a
+        // simple change of at most one voter.
+        match changer.change(cc) {
+            Ok((cfg, trk)) => Ok(self.switch_to_config(cfg, trk)),
             Err(error) => {
-                let id = self.id;
                 self.events.push(RaftEvent::InvalidConfChange {
-                    id,
+                    id: self.id,
                     error: error.clone(),
                 });
                 Err(error)
@@ -38,56 +41,67 @@ impl<S: Storage> Raft<S> {
     /// replicating to new members, and aborts a leadership transfer to a node that is no longer a
     /// voter. A leader that is itself no longer a voter does none of this, and steps down if
     /// `step_down_on_removal` is set.
-    pub(super) fn switch_to_config(&mut self, (config, progress): Change) -> ConfState {
-        self.trk.set_config(config, progress);
-        let config = Box::new(self.trk.config.clone());
+    #[cfg_attr(feature = "calls", traced(etcd = "switchToConfig"))]
+    pub(super) fn switch_to_config(&mut self, cfg: TrackerConfig, trk: ProgressMap) -> ConfState {
+        self.trk.set_config(cfg, trk);
         self.events.push(RaftEvent::SwitchedConfig {
             id: self.id,
-            config,
+            config: Box::new(self.trk.config.clone()),
         });
-        let conf_state = self.trk.conf_state();
-        let own = self.trk.progress.get(self.id);
-        self.is_learner = own.is_some_and(|progress| progress.is_learner);
-        let is_voter = own.is_some() && !self.is_learner;
+        let cs = self.trk.conf_state();
+        let pr = self.trk.progress.get(self.id);
+        self.is_learner = pr.is_some_and(|pr| pr.is_learner);
         if self.state != StateType::Leader {
-            return conf_state;
+            return cs;
         }
-        if !is_voter {
+        // The leader was removed or demoted.
+        if pr.is_none() || self.is_learner {
             if self.step_down_on_removal {
                 self.become_follower(self.term, NONE);
             }
-            return conf_state;
+            return cs;
         }
-        if conf_state.voters.is_empty() {
-            return conf_state;
+        if cs.voters.is_empty() {
+            return cs;
         }
+        // The new quorum might already have more entries.
         if self.maybe_commit() {
             self.bcast_append();
         } else {
-            self.for_each_peer(|raft, slot| {
-                raft.send_append_at(slot, false, &mut None);
-            });
+            // Probe new members without waiting for a heartbeat.
+            for slot in 0..self.trk.progress.len() {
+                let id = self.trk.progress.id_at(slot);
+                if id != self.id {
+                    self.maybe_send_append(id, false);
+                }
+            }
         }
-        if !self.trk.config.voters.contains(self.lead_transferee) {
+        let transferee = self.lead_transferee;
+        let is_voter = self.trk.config.voters.contains(transferee);
+        if transferee != NONE && !is_voter {
             self.abort_leader_transfer();
         }
-        conf_state
+        cs
     }
 
     /// Proposes to leave the joint configuration, and logs whether the proposal was accepted. It is
     /// dropped during a leadership transfer.
+    #[inline(never)]
     pub(super) fn auto_leave(&mut self) {
         let entry = Entry::with_type(EntryType::EntryConfChangeV2, Payload::nil());
-        let (msg_type, entries) = (MessageType::MsgProp, entry.into());
-        let proposed = self.step(&mut Message {
-            msg_type,
-            entries,
-            ..Message::default()
-        });
+        let mut m = Message {
+            entries: entry.into(),
+            ..Message::local(MessageType::MsgProp, NONE)
+        };
+        let proposed = self.step(&mut m);
         let config = Box::new(self.trk.config.clone());
-        self.events.push(match proposed {
+        let event = match proposed {
             Ok(()) => RaftEvent::AutoLeave { config },
-            Err(error) => RaftEvent::AutoLeaveFailed { config, error },
-        });
+            Err(error) => RaftEvent::AutoLeaveFailed {
+                config,
+                error: self.report_error(&m, error),
+            },
+        };
+        self.events.push(event);
     }
 }

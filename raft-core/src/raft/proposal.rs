@@ -2,34 +2,41 @@
 
 use super::{Raft, StepError};
 use crate::errors::{DropReason, Error, Malformed};
+use crate::event::ConfChangeRefusal::{MustLeaveJointFirst, NotInJoint, PossiblyUnapplied};
 use crate::event::{ConfChangeRefusal, IgnoredConfChange, RaftEvent};
-use crate::raftpb::{ConfChangeV2, Entries, Entry, EntryType, Message, MessageType, Payload};
+use crate::raftpb::EntryType::EntryNormal;
+use crate::raftpb::MessageType::MsgAppResp;
+use crate::raftpb::{ConfChangeV2, Entry, Message, Payload, payloads_size};
 use crate::storage::Storage;
 use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
     /// Handles `MsgProp` on the leader: appends and broadcasts all of its entries, or drops them
     /// all.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn step_proposal(&mut self, m: &mut Message) -> Result<(), StepError> {
-        if m.entries.is_empty() {
+        let es = m.entries.make_mut();
+        if es.is_empty() {
             return Err(Malformed::EntryCount(0).into());
         }
+        // The leader was removed from the configuration.
         if !self.trk.progress.contains(self.id) {
             return Err(DropReason::Removed.into());
         }
         if self.lead_transferee != NONE {
+            let to = self.lead_transferee;
             self.events.push(RaftEvent::ProposalDuringTransfer {
                 id: self.id,
                 term: self.term,
-                transferee: self.lead_transferee,
+                transferee: to,
             });
-            return Err(DropReason::Transfer {
-                to: self.lead_transferee,
-            }
-            .into());
+            return Err(DropReason::Transfer { to }.into());
         }
-        self.check_conf_changes(&mut m.entries)?;
-        if !self.append_entries(&mut m.entries) {
+        if es.iter().any(|e| e.entry_type != EntryNormal) {
+            self.check_conf_changes(es)?;
+        }
+        if !self.append_entry(es) {
             return Err(DropReason::QuotaUsedUp.into());
         }
         self.bcast_append();
@@ -39,88 +46,90 @@ impl<S: Storage> Raft<S> {
     /// Replaces each membership change that is not allowed now with a no-op entry, unless
     /// validation is disabled. Records the index of a change that is kept in `pending_conf_index`.
     /// Fails if a change cannot be decoded.
-    fn check_conf_changes(&mut self, entries: &mut Entries) -> Result<(), Error> {
-        let is_change = |entry: &Entry| entry.entry_type != EntryType::EntryNormal;
-        if !entries.iter().any(is_change) {
-            return Ok(());
-        }
-        let decoded: Result<Vec<_>, _> = entries.iter().map(Entry::conf_change).collect();
-        let next = self.log.last_index() + 1;
-        for (offset, change) in decoded
-            .map_err(Error::MalformedConfChange)?
-            .into_iter()
-            .enumerate()
-        {
-            let Some(change) = change else { continue };
-            match self.conf_change_rejection_reason(&change) {
+    #[cfg_attr(feature = "calls", traced)]
+    fn check_conf_changes(&mut self, es: &mut [Entry]) -> Result<(), Error> {
+        let decoded = es.iter().map(Entry::conf_change);
+        let ccs: Result<Vec<_>, _> = decoded.collect();
+        let ccs = ccs.map_err(Error::MalformedConfChange)?;
+        for (i, cc) in ccs.into_iter().enumerate() {
+            let Some(cc) = cc else { continue };
+            let pending = self.pending_conf_index;
+            let applied = self.log.applied;
+            let already_pending = pending > applied;
+            let already_joint = self.trk.config.voters.is_joint();
+            let wants_leave_joint = cc.changes.is_empty();
+            let failed_check = if already_pending {
+                Some(PossiblyUnapplied { pending, applied })
+            } else if already_joint && !wants_leave_joint {
+                Some(MustLeaveJointFirst)
+            } else if !already_joint && wants_leave_joint {
+                Some(NotInJoint)
+            } else {
+                None
+            };
+            match failed_check {
                 Some(reason) if !self.disable_conf_change_validation => {
-                    self.events
-                        .push(RaftEvent::IgnoringConfChange(Box::new(IgnoredConfChange {
-                            id: self.id,
-                            change,
-                            config: self.trk.config.clone(),
-                            reason,
-                        })));
-                    entries.make_mut()[offset] =
-                        Entry::with_type(EntryType::EntryNormal, Payload::nil());
+                    // A no-op entry takes the place of the change.
+                    self.log_ignored_conf_change(cc, reason);
+                    es[i] = Entry::with_type(EntryNormal, Payload::nil());
                 }
-                _ => self.pending_conf_index = next + offset as u64,
+                _ => {
+                    let index = self.log.last_index() + i as u64 + 1;
+                    self.pending_conf_index = index;
+                }
             }
         }
         Ok(())
     }
 
-    /// Returns why `change` is not allowed now, or `None` if it is allowed.
-    fn conf_change_rejection_reason(&self, change: &ConfChangeV2) -> Option<ConfChangeRefusal> {
-        let (pending, applied) = (self.pending_conf_index, self.log.applied);
-        let is_joint = self.trk.config.voters.is_joint();
-        let leaves_joint = change.changes.is_empty();
-        if pending > applied {
-            Some(ConfChangeRefusal::PossiblyUnapplied { pending, applied })
-        } else if is_joint && !leaves_joint {
-            Some(ConfChangeRefusal::MustLeaveJointFirst)
-        } else if !is_joint && leaves_joint {
-            Some(ConfChangeRefusal::NotInJoint)
-        } else {
-            None
-        }
+    /// Logs that `change` was replaced with a no-op entry.
+    fn log_ignored_conf_change(&mut self, change: ConfChangeV2, reason: ConfChangeRefusal) {
+        let ignored = IgnoredConfChange {
+            id: self.id,
+            change,
+            config: self.trk.config.clone(),
+            reason,
+        };
+        self.events
+            .push(RaftEvent::IgnoringConfChange(Box::new(ignored)));
     }
 
-    /// Assigns the current term and the next indexes to `entries` and moves them into the log (etcd
-    /// `appendEntry`). Like a follower, the leader acknowledges them once they are persisted.
-    /// Returns false if they would exceed the limit on uncommitted entries.
+    /// Assigns the current term and the next indexes to `es` and appends them to the log (etcd
+    /// `appendEntry`). Returns false if they would exceed the limit on uncommitted entries.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn append_entries(&mut self, entries: &mut Entries) -> bool {
-        let from = self.log.last_index() + 1;
-        let mut size = 0;
-        for (index, entry) in (from..).zip(entries.make_mut()) {
-            entry.term = self.term;
-            entry.index = index;
-            size += entry.payload_size();
+    #[cfg_attr(feature = "calls", traced(etcd = "appendEntry"))]
+    pub(super) fn append_entry(&mut self, es: &mut [Entry]) -> bool {
+        let li = self.log.last_index();
+        for (index, e) in (li + 1..).zip(es.iter_mut()) {
+            e.term = self.term;
+            e.index = index;
         }
-        if !self.increase_uncommitted_size(size) {
-            self.events
-                .push(RaftEvent::UncommittedLimit { id: self.id });
+        if !self.increase_uncommitted_size(es) {
+            let id = self.id;
+            self.events.push(RaftEvent::UncommittedLimit { id });
             return false;
         }
-        self.log.append(entries, 0, &mut self.events);
-        let index = self.log.last_index();
-        let (msg_type, to) = (MessageType::MsgAppResp, self.id);
+        let li = self.log.append(es, &mut self.events);
+        // Like a follower, the leader acknowledges the entries
+        // only once they are persisted.
         self.send(Message {
-            msg_type,
-            to,
-            index,
-            ..Message::default()
+            index: li,
+            ..Message::new(MsgAppResp, self.id)
         });
         true
     }
 
-    /// Adds `size` to the uncommitted size, or returns false if that would exceed the limit (etcd
-    /// `increaseUncommittedSize`). An empty payload is always accepted, and so is a proposal of any
-    /// size while nothing is uncommitted.
-    fn increase_uncommitted_size(&mut self, size: u64) -> bool {
-        let total = self.uncommitted_size.saturating_add(size);
-        if self.uncommitted_size > 0 && size > 0 && total > self.max_uncommitted_size {
+    /// Adds the payload size of `ents` to the uncommitted size, or returns false if that would
+    /// exceed the limit (etcd `increaseUncommittedSize`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "increaseUncommittedSize"))]
+    fn increase_uncommitted_size(&mut self, ents: &[Entry]) -> bool {
+        let s = payloads_size(ents);
+        let total = self.uncommitted_size.saturating_add(s);
+        // An empty payload is always accepted, and so is any
+        // proposal while nothing is uncommitted.
+        let limited = s > 0 && self.uncommitted_size > 0;
+        if limited && total > self.max_uncommitted_size {
             return false;
         }
         self.uncommitted_size = total;
@@ -129,7 +138,9 @@ impl<S: Storage> Raft<S> {
 
     /// Subtracts the payload size of applied entries from the uncommitted size (etcd
     /// `reduceUncommittedSize`).
-    pub(super) fn reduce_uncommitted_size(&mut self, size: u64) {
-        self.uncommitted_size = self.uncommitted_size.saturating_sub(size);
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "reduceUncommittedSize"))]
+    pub(super) fn reduce_uncommitted_size(&mut self, s: u64) {
+        self.uncommitted_size = self.uncommitted_size.saturating_sub(s);
     }
 }

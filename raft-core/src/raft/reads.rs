@@ -4,7 +4,8 @@ use super::{Raft, StepError};
 use crate::config::ReadOnlyOption;
 use crate::errors::Malformed;
 use crate::event::RaftEvent;
-use crate::raftpb::{Message, MessageType};
+use crate::raftpb::Message;
+use crate::raftpb::MessageType::MsgReadIndexResp;
 use crate::read_only::ReadState;
 use crate::rules::Rule;
 use crate::storage::Storage;
@@ -14,53 +15,55 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgReadIndex` on the leader. A single voter responds at once. Otherwise the read
     /// waits until an entry of the current term is committed, because the commit index might be
     /// stale before that.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn step_read_index(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.entries.len() != 1 {
             return Err(Malformed::EntryCount(m.entries.len()).into());
         }
         let m = std::mem::take(m);
+        // A single voter needs no confirmation.
         if self.trk.is_singleton() {
-            self.respond_to_read(m, self.log.committed);
-        } else if self.has_committed_in_term() || !self.rules.holds(Rule::ReadAfterOwnCommit) {
-            self.start_read(m);
-        } else {
-            self.pending_read_index_messages.push(m);
+            self.response_to_read_index_req(m, self.log.committed);
+            return Ok(());
         }
+        // A new leader's commit index might be stale.
+        let must_wait = self.rules.holds(Rule::ReadAfterOwnCommit);
+        if must_wait && !self.committed_entry_in_current_term() {
+            self.pending_read_index_messages.push(m);
+            return Ok(());
+        }
+        self.send_msg_read_index_response(m);
         Ok(())
     }
 
     /// Starts the reads that were waiting for the first commit of the term (etcd
     /// `releasePendingReadIndexMessages`).
-    pub(super) fn release_pending_reads(&mut self) {
+    #[cfg_attr(feature = "calls", traced(etcd = "releasePendingReadIndexMessages"))]
+    pub(super) fn release_pending_read_index_messages(&mut self) {
         if self.pending_read_index_messages.is_empty() {
             return;
         }
-        if !self.has_committed_in_term() {
-            return self.events.push(RaftEvent::ReadReleasedTooEarly);
-        }
-        for m in std::mem::take(&mut self.pending_read_index_messages) {
-            self.start_read(m);
-        }
-    }
-
-    /// Records a `MsgHeartbeatResp` and responds to the reads that a quorum has now confirmed.
-    pub(super) fn confirm_reads(&mut self, m: &Message) {
-        if self.read_only.option != ReadOnlyOption::Safe || m.context.is_empty() {
+        if !self.committed_entry_in_current_term() {
+            self.events.push(RaftEvent::ReadReleasedTooEarly);
             return;
         }
-        self.read_only.recv_ack(m.from, m.context.as_slice());
-        for read in self.read_only.maybe_advance(&self.trk.config.voters) {
-            self.respond_to_read(read.request, read.index);
+        let msgs = &mut self.pending_read_index_messages;
+        for m in std::mem::take(msgs) {
+            self.send_msg_read_index_response(m);
         }
     }
 
     /// Handles `MsgReadIndexResp` on the follower that forwarded the read.
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn step_read_index_resp(&mut self, m: &Message) {
         let [entry] = &m.entries[..] else {
-            let (id, from, entries) = (self.id, m.from, m.entries.len());
-            return self
-                .events
-                .push(RaftEvent::InvalidReadIndexResp { id, from, entries });
+            self.events.push(RaftEvent::InvalidReadIndexResp {
+                id: self.id,
+                from: m.from,
+                entries: m.entries.len(),
+            });
+            return;
         };
         self.read_states.push(ReadState {
             index: m.index,
@@ -70,38 +73,45 @@ impl<S: Storage> Raft<S> {
 
     /// Starts a heartbeat round to confirm a read, or responds at once if reads are lease-based
     /// (etcd `sendMsgReadIndexResponse`).
-    fn start_read(&mut self, m: Message) {
-        match self.read_only.option {
-            ReadOnlyOption::Safe if self.rules.holds(Rule::ReadQuorumRound) => {
-                self.read_only.add_request(self.log.committed, m);
-                let own = self.read_only.heartbeat_context();
-                self.read_only.recv_ack(self.id, own.as_slice());
-                self.bcast_heartbeat();
-            }
-            _ => self.respond_to_read(m, self.log.committed),
+    #[cfg_attr(feature = "calls", traced(etcd = "sendMsgReadIndexResponse"))]
+    fn send_msg_read_index_response(&mut self, m: Message) {
+        let committed = self.log.committed;
+        let is_safe = self.read_only.option == ReadOnlyOption::Safe;
+        if is_safe && self.rules.holds(Rule::ReadQuorumRound) {
+            self.read_only.add_request(committed, m);
+            // The leader counts towards the quorum.
+            let ctx = self.read_only.heartbeat_ctx();
+            self.read_only.recv_ack(self.id, ctx.as_slice());
+            self.bcast_heartbeat();
+        } else {
+            self.response_to_read_index_req(m, committed);
         }
     }
 
     /// Adds a local read to the next `Ready`, or sends `MsgReadIndexResp` for a forwarded read
-    /// (etcd `responseToReadIndexReq`).
-    fn respond_to_read(&mut self, request: Message, index: Index) {
-        if request.from == NONE || request.from == self.id {
-            let contexts = request.entries.iter().map(|entry| entry.data.clone());
-            let states = contexts.map(|request_ctx| ReadState { index, request_ctx });
-            return self.read_states.extend(states);
+    /// (etcd `responseToReadIndexReq`, whose callers do the sending). `req` has one entry.
+    #[cfg_attr(feature = "calls", traced(etcd = "responseToReadIndexReq"))]
+    pub(super) fn response_to_read_index_req(&mut self, req: Message, read_index: Index) {
+        if req.from == NONE || req.from == self.id {
+            self.read_states.push(ReadState {
+                index: read_index,
+                request_ctx: req.entries[0].data.clone(),
+            });
+            return;
         }
         self.send(Message {
-            msg_type: MessageType::MsgReadIndexResp,
-            to: request.from,
-            index,
-            entries: request.entries,
-            ..Message::default()
+            index: read_index,
+            entries: req.entries,
+            ..Message::new(MsgReadIndexResp, req.from)
         });
     }
 
     /// Returns whether an entry of the current term is committed (etcd
     /// `committedEntryInCurrentTerm`).
-    fn has_committed_in_term(&self) -> bool {
-        self.log.term_or_zero(self.log.committed) == self.term
+    #[cfg_attr(feature = "calls", traced(etcd = "committedEntryInCurrentTerm"))]
+    fn committed_entry_in_current_term(&self) -> bool {
+        let committed = self.log.committed;
+        let term = self.log.term_or_zero(committed);
+        term == self.term
     }
 }

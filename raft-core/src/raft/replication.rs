@@ -33,198 +33,114 @@
 //! term above 2, so it cannot have the leader's entries of terms 3 and 5. The leader goes straight
 //! back to index 1, which both logs share.
 //!
-//! Both sides search with [`RaftLog::find_conflict_by_term`]. Each rejection skips at least one
-//! term, so the number of probes is at most the number of terms to skip. [`ProbeStrategy`] also
-//! offers the older methods, for comparison.
+//! Both sides search with [`find_conflict_by_term`](crate::RaftLog::find_conflict_by_term). Each
+//! rejection skips at least one term, so the number of probes is at most the number of terms to
+//! skip. [`ProbeStrategy`] also offers the older methods, for comparison.
 
 use super::{Raft, StepError};
-use crate::config::ProbeStrategy;
-use crate::errors::{Malformed, StorageError};
+use crate::config::{ProbeStrategy, ReadOnlyOption};
+use crate::errors::Malformed;
 use crate::event::RaftEvent;
-use crate::log::RaftLog;
-use crate::raftpb::{Entries, Message, MessageType, Payload};
+use crate::raftpb::MessageType::{MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp};
+use crate::raftpb::{Entries, Message, Payload, payloads_size};
 use crate::rules::Rule;
 use crate::storage::Storage;
-use crate::tracker::ProgressState;
-use crate::types::{EntryId, Index, NodeId, is_log_slice};
-
-/// Entries read from the log for one follower, which other followers with the same `Next` reuse.
-pub(super) struct Batch {
-    /// Index of the first entry.
-    from: Index,
-    entries: Entries,
-    /// Total payload size of the entries.
-    bytes: u64,
-}
-
-impl Batch {
-    /// Returns the entries starting at `from`. Reuses `shared` if it starts at the same index, and
-    /// otherwise reads the log and caches the result in `shared`.
-    fn read<'a, S: Storage>(
-        log: &RaftLog<S>,
-        from: Index,
-        max_size: u64,
-        shared: &'a mut Option<Self>,
-    ) -> Result<&'a Self, StorageError> {
-        if shared.as_ref().is_none_or(|batch| batch.from != from) {
-            let (entries, bytes) = log.entries(from, max_size)?;
-            *shared = Some(Self {
-                from,
-                entries,
-                bytes,
-            });
-        }
-        Ok(shared.as_ref().expect("the batch was just read"))
-    }
-}
-
-/// Builds a `MsgApp`. [`Raft::send`] fills in the sender and the term.
-#[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-fn append_message(to: NodeId, prev: EntryId, entries: Entries, commit: Index) -> Message {
-    Message {
-        msg_type: MessageType::MsgApp,
-        to,
-        index: prev.index,
-        log_term: prev.term,
-        entries,
-        commit,
-        ..Message::default()
-    }
-}
+use crate::tracker::ProgressState::{Probe, Replicate, Snapshot};
+use crate::types::{EntryId, NodeId, is_log_slice};
+use std::cmp::min;
 
 impl<S: Storage> Raft<S> {
     /// Sends a follower its next entries, a snapshot if they are compacted, or just the commit
     /// index if there are none. Does nothing if the follower is paused (etcd `sendAppend`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "sendAppend"))]
     pub(super) fn send_append(&mut self, to: NodeId) {
         self.maybe_send_append(to, true);
     }
 
-    /// Sends a follower its next entries, or a snapshot if they are compacted, and returns whether
-    /// a message was sent (etcd `maybeSendAppend`). A `MsgApp` without entries is sent only if
-    /// `send_if_empty` is true.
+    /// Sends the member `to` its next entries, or a snapshot if they are compacted, and returns
+    /// whether a message was sent (etcd `maybeSendAppend`). A `MsgApp` without entries is sent only
+    /// if `send_if_empty` is true.
+    #[cfg_attr(feature = "calls", traced(etcd = "maybeSendAppend"))]
     pub(super) fn maybe_send_append(&mut self, to: NodeId, send_if_empty: bool) -> bool {
-        match self.trk.progress.slot(to) {
-            Some(slot) => self.send_append_at(slot, send_if_empty, &mut None),
-            None => false,
-        }
-    }
-
-    /// Sends the member in `slot` of the `ProgressMap` its next entries or a snapshot, like
-    /// [`maybe_send_append`](Self::maybe_send_append), and returns whether a message was sent.
-    /// `shared` caches the entries read from the log for the next follower.
-    #[inline(never)]
-    pub(super) fn send_append_at(
-        &mut self,
-        slot: usize,
-        send_if_empty: bool,
-        shared: &mut Option<Batch>,
-    ) -> bool {
-        self.send_append_inline(slot, send_if_empty, shared)
-    }
-
-    /// Implements [`send_append_at`](Self::send_append_at). It is a separate function so that it
-    /// can be inlined into [`bcast_append`](Self::bcast_append), which sends most appends.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn send_append_inline(
-        &mut self,
-        slot: usize,
-        send_if_empty: bool,
-        shared: &mut Option<Batch>,
-    ) -> bool {
-        let Some((to, progress)) = self.trk.progress.get_slot_mut(slot) else {
-            return false;
-        };
-        if progress.is_paused() {
+        let pr = self.trk.progress_mut(to);
+        if pr.is_paused() {
             return false;
         }
-        let index = progress.next - 1;
-        let Some(term) = self.log.known_term(index) else {
+        let prev_index = pr.next - 1;
+        let Some(prev_term) = self.log.known_term(prev_index) else {
+            // The previous entry is compacted.
             return self.maybe_send_snapshot(to);
         };
-        let prev = EntryId { term, index };
-        // While `Inflights` is full, only empty messages are sent. If every message in flight was
-        // lost, the response to an empty one gets replication going again.
-        let full = progress.state == ProgressState::Replicate && progress.inflights.full();
-        let commit = self.log.committed;
-        if full || index >= self.log.last_index() {
-            if send_if_empty {
-                progress.sent_append(0, 0, commit);
-                self.send(append_message(to, prev, Entries::default(), commit));
+        let ents = if pr.state == Replicate && pr.inflights.full() {
+            // If every message in flight was lost, the response
+            // to an empty one restarts replication.
+            Entries::default()
+        } else {
+            match self.log.entries(pr.next, self.max_msg_size) {
+                Ok(ents) => ents,
+                Err(_) if !send_if_empty => return false,
+                Err(_) => return self.maybe_send_snapshot(to),
             }
-            return send_if_empty;
+        };
+        if ents.is_empty() && !send_if_empty {
+            return false;
         }
-        // Usually a single entry was just proposed, and cloning it is as cheap as sharing a batch.
-        if let Some(entry) = self.log.last_unstable(index + 1) {
-            progress.sent_append(1, entry.payload_size(), commit);
-            self.send(append_message(to, prev, entry.clone().into(), commit));
-            return true;
-        }
-        match Batch::read(&self.log, index + 1, self.max_msg_size, shared) {
-            Ok(batch) => {
-                let entries = batch.entries.clone();
-                progress.sent_append(entries.len() as u64, batch.bytes, commit);
-                self.send(append_message(to, prev, entries, commit));
-                true
-            }
-            Err(_) => send_if_empty && self.maybe_send_snapshot(to),
-        }
-    }
-
-    /// Returns whether the member in `slot` has not been sent the whole log. Usually its `Next` is
-    /// the index after the last entry. If `Next` is beyond that, the log has become shorter and the
-    /// member needs a snapshot.
-    fn has_unsent_entries(&self, slot: usize) -> bool {
-        let end = self.log.last_index() + 1;
-        let progress = self.trk.progress.get_slot(slot);
-        progress.is_some_and(|(_, progress)| progress.next != end)
+        let (count, bytes) = (ents.len(), payloads_size(&ents));
+        self.send(Message {
+            index: prev_index,
+            log_term: prev_term,
+            entries: ents,
+            commit: self.log.committed,
+            ..Message::new(MsgApp, to)
+        });
+        let pr = self.trk.progress_mut(to);
+        pr.sent_entries(count as u64, bytes);
+        pr.sent_commit(self.log.committed);
+        true
     }
 
     /// Sends a `MsgApp` to every peer that is not paused, in id order (etcd `bcastAppend`).
-    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced(etcd = "bcastAppend"))]
     pub(super) fn bcast_append(&mut self) {
-        let mut shared = None;
-        self.for_each_peer(|raft, slot| {
-            raft.send_append_inline(slot, true, &mut shared);
-        });
+        for slot in 0..self.trk.progress.len() {
+            let id = self.trk.progress.id_at(slot);
+            if id != self.id {
+                self.send_append(id);
+            }
+        }
     }
 
     /// Sends a heartbeat to every peer, with the context that confirms the pending reads (etcd
     /// `bcastHeartbeat`).
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced(etcd = "bcastHeartbeat"))]
     pub(super) fn bcast_heartbeat(&mut self) {
-        let context = self.read_only.heartbeat_context();
-        self.for_each_peer(|raft, slot| raft.send_heartbeat(slot, context.clone()));
-    }
-
-    /// Calls `visit` with the `ProgressMap` slot of every other member, in id order.
-    pub(super) fn for_each_peer(&mut self, mut visit: impl FnMut(&mut Self, usize)) {
-        let mut slot = 0;
-        while let Some((id, _)) = self.trk.progress.get_slot(slot) {
+        let ctx = self.read_only.heartbeat_ctx();
+        for slot in 0..self.trk.progress.len() {
+            let id = self.trk.progress.id_at(slot);
             if id != self.id {
-                visit(self, slot);
+                self.send_heartbeat(id, ctx.clone());
             }
-            slot += 1;
         }
     }
 
-    /// Sends a heartbeat to the member in `slot` (etcd `sendHeartbeat`). Its commit index is capped
-    /// at the follower's `Match`, because later entries in the follower's log might conflict.
-    fn send_heartbeat(&mut self, slot: usize, context: Payload) {
-        let Some((to, progress)) = self.trk.progress.get_slot_mut(slot) else {
-            return;
-        };
+    /// Sends a heartbeat to the member `to` (etcd `sendHeartbeat`).
+    #[cfg_attr(feature = "calls", traced(etcd = "sendHeartbeat"))]
+    fn send_heartbeat(&mut self, to: NodeId, ctx: Payload) {
+        let pr = self.trk.progress_mut(to);
+        let (matched, committed) = (pr.matched, self.log.committed);
         let commit = if self.rules.holds(Rule::HeartbeatCommitLimit) {
-            progress.matched.min(self.log.committed)
+            // The follower's entries after Match might conflict.
+            min(matched, committed)
         } else {
-            self.log.committed
+            committed
         };
-        progress.sent_commit(commit);
-        let msg_type = MessageType::MsgHeartbeat;
+        pr.sent_commit(commit);
         self.send(Message {
-            msg_type,
-            to,
             commit,
-            context,
-            ..Message::default()
+            context: ctx,
+            ..Message::new(MsgHeartbeat, to)
         });
     }
 
@@ -236,6 +152,7 @@ impl<S: Storage> Raft<S> {
     /// from the current term is on a quorum, no node without that entry can win (paper, section
     /// 5.4.2 and Figure 8).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "raft.maybeCommit"))]
     pub(super) fn maybe_commit(&mut self) -> bool {
         let index = self.trk.committed();
         let term = if self.rules.holds(Rule::OwnTermCommit) {
@@ -248,211 +165,190 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgApp` on a follower: appends and acknowledges the entries, or rejects them with a
     /// hint at where the logs might match (etcd `handleAppendEntries`).
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn handle_append_entries(&mut self, m: &mut Message) -> Result<(), StepError> {
-        let prev = EntryId {
-            term: m.log_term,
-            index: m.index,
-        };
-        let (from, msg_type) = (m.from, MessageType::MsgAppResp);
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced(etcd = "handleAppendEntries"))]
+    pub(super) fn handle_append_entries(&mut self, m: &Message) -> Result<(), StepError> {
+        let prev = m.entry_id();
+        // The logs are known to match up to the commit index.
         if prev.index < self.log.committed {
-            let index = self.log.committed;
             self.send(Message {
-                msg_type,
-                to: from,
-                index,
-                ..Message::default()
+                index: self.log.committed,
+                ..Message::new(MsgAppResp, m.from)
             });
             return Ok(());
         }
-        if !is_log_slice(self.term, prev, &m.entries) {
+        let ents = m.entries.as_slice();
+        if !is_log_slice(self.term, prev, ents) {
             return Err(Malformed::InconsistentEntries.into());
         }
-        let (entries, events) = (&mut m.entries, &mut self.events);
-        if let Some(index) = self
-            .log
-            .maybe_append(prev, entries, m.commit, self.rules, events)?
-        {
+        let (log, events) = (&mut self.log, &mut self.events);
+        let appended = log.maybe_append(prev, ents, m.commit, self.rules, events)?;
+        if let Some(mlast_index) = appended {
             self.send(Message {
-                msg_type,
-                to: from,
-                index,
-                ..Message::default()
+                index: mlast_index,
+                ..Message::new(MsgAppResp, m.from)
             });
             return Ok(());
         }
-        self.reject_append(from, prev);
-        Ok(())
-    }
-
-    /// Sends a rejection for a `MsgApp` whose previous entry `prev` is not in the log.
-    fn reject_append(&mut self, from: NodeId, prev: EntryId) {
-        let hint = self.rejection_hint(prev);
-        self.events.push(RaftEvent::RejectedAppend {
+        // The log lacks the previous entry. Guess where it matches.
+        let last_index = log.last_index();
+        let hint = match self.probe_strategy {
+            ProbeStrategy::TermHint => {
+                let hint_index = min(prev.index, last_index);
+                log.find_conflict_by_term(hint_index, prev.term)
+            }
+            ProbeStrategy::LastIndex => EntryId {
+                term: 0,
+                index: last_index,
+            },
+            ProbeStrategy::Decrement => EntryId::default(),
+        };
+        events.push(RaftEvent::RejectedAppend {
             id: self.id,
-            local_term: self.log.known_term(prev.index),
+            local_term: log.known_term(prev.index),
             prev,
-            from,
+            from: m.from,
             hint,
         });
         self.send(Message {
-            msg_type: MessageType::MsgAppResp,
-            to: from,
             index: prev.index,
             reject: true,
             reject_hint: hint.index,
             log_term: hint.term,
-            ..Message::default()
+            ..Message::new(MsgAppResp, m.from)
         });
-    }
-
-    /// Returns the hint for rejecting a `MsgApp` with previous entry `prev`: the follower's guess
-    /// at the last matching entry. The module documentation has examples.
-    fn rejection_hint(&self, prev: EntryId) -> EntryId {
-        match self.probe_strategy {
-            ProbeStrategy::Decrement => EntryId::default(),
-            ProbeStrategy::LastIndex => EntryId {
-                term: 0,
-                index: self.log.last_index(),
-            },
-            ProbeStrategy::TermHint => {
-                let index = prev.index.min(self.log.last_index());
-                self.log.find_conflict_by_term(index, prev.term)
-            }
-        }
-    }
-
-    /// Returns the previous index for the next probe, after the follower rejected previous index
-    /// `rejected` with `hint`. etcd before 3.5 sends a hint without a term, in which case the
-    /// leader cannot skip any terms.
-    fn next_probe_index(&self, rejected: Index, hint: EntryId) -> Index {
-        match self.probe_strategy {
-            ProbeStrategy::Decrement => rejected.saturating_sub(1),
-            ProbeStrategy::TermHint if hint.term > 0 => {
-                self.log.find_conflict_by_term(hint.index, hint.term).index
-            }
-            ProbeStrategy::LastIndex | ProbeStrategy::TermHint => hint.index,
-        }
+        Ok(())
     }
 
     /// Handles a rejecting `MsgAppResp`: marks the follower as active, lowers its `Next` and probes
     /// again. A stale rejection, such as one for a duplicated `MsgApp`, only marks it as active.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn handle_append_rejection(&mut self, m: &Message) {
+        let pr = self.trk.progress_mut(m.from);
+        pr.recent_active = true;
         let hint = EntryId {
             term: m.log_term,
             index: m.reject_hint,
         };
-        let (id, from, index) = (self.id, m.from, m.index);
-        let search = self.next_probe_index(index, hint);
-        let Some(progress) = self.trk.progress.get_mut(from) else {
-            return;
-        };
-        progress.recent_active = true;
-        let next_before = progress.next;
-        let stale = !progress.maybe_decr_to(index, search);
-        self.events.push(RaftEvent::AppendRejected {
-            id,
-            hint,
-            from,
-            index,
-            search,
-            next_before,
-            next_after: progress.next,
-            stale,
-        });
-        if stale {
-            return;
-        }
-        let summary = progress.summary();
-        if progress.state == ProgressState::Replicate {
-            progress.become_probe();
-        }
-        self.events.push(RaftEvent::DecreasedProgress {
-            id,
-            peer: from,
-            progress: summary,
-        });
-        self.send_append(from);
-    }
-
-    /// Handles an accepting `MsgAppResp`: the member in `slot`, which may be the leader itself, has
-    /// persisted the log up to `m.index`. Marks the member as active. Unless the response is stale,
-    /// also advances its `Match`, tries to commit and sends it further entries.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn handle_append_acceptance(&mut self, slot: usize, m: &Message) {
-        let Some((_, progress)) = self.trk.progress.get_slot_mut(slot) else {
-            return;
-        };
-        progress.recent_active = true;
-        let matches_again = progress.matched == m.index && progress.state == ProgressState::Probe;
-        if progress.maybe_update(m.index) || matches_again {
-            self.on_match_advanced(slot, m);
-        }
-    }
-
-    /// Reacts to an acknowledgement that advanced a member's `Match`, or repeated it while
-    /// probing. Updates the `Progress` state, tries to commit, sends further entries, and continues
-    /// a leadership transfer to that member.
-    #[inline(never)]
-    fn on_match_advanced(&mut self, slot: usize, m: &Message) {
-        let (id, from) = (self.id, m.from);
-        let Some((_, progress)) = self.trk.progress.get_slot_mut(slot) else {
-            return;
-        };
-        match progress.state {
-            ProgressState::Probe => progress.become_replicate(),
-            // The follower can continue from the log, regardless of which snapshot got it there.
-            ProgressState::Snapshot if progress.matched + 1 >= self.log.first_index() => {
-                self.events.push(RaftEvent::RecoveredFromSnapshot {
-                    id,
-                    to: from,
-                    progress: progress.summary(),
-                });
-                progress.become_probe();
-                progress.become_replicate();
+        let next_probe_idx = match self.probe_strategy {
+            // Skip the leader's entries with a term above the
+            // hint's. Before 3.5, etcd sent no term in the hint.
+            ProbeStrategy::TermHint if hint.term > 0 => {
+                let log = &self.log;
+                log.find_conflict_by_term(hint.index, hint.term).index
             }
-            ProgressState::Snapshot => {}
-            ProgressState::Replicate => progress.inflights.free_le(m.index),
+            ProbeStrategy::Decrement => m.index.saturating_sub(1),
+            _ => hint.index,
+        };
+        let next_before = pr.next;
+        let decreased = pr.maybe_decr_to(m.index, next_probe_idx);
+        self.events.push(RaftEvent::AppendRejected {
+            id: self.id,
+            hint,
+            from: m.from,
+            index: m.index,
+            search: next_probe_idx,
+            next_before,
+            next_after: pr.next,
+            stale: !decreased,
+        });
+        if decreased {
+            self.events.push(RaftEvent::DecreasedProgress {
+                id: self.id,
+                peer: m.from,
+                progress: pr.summary(),
+            });
+            if pr.state == Replicate {
+                pr.become_probe();
+            }
+            self.send_append(m.from);
         }
-        let can_bump_commit = from != id && progress.can_bump_commit(self.log.committed);
+    }
+
+    /// Handles an accepting `MsgAppResp`: the sender, which may be the leader itself, has persisted
+    /// the log up to `m.index`. Marks the sender as active. Unless the response is stale, also
+    /// advances its `Match`, tries to commit, sends it further entries, and continues a leadership
+    /// transfer to it.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
+    pub(super) fn handle_append_acceptance(&mut self, m: &Message) {
+        let pr = self.trk.progress_mut(m.from);
+        pr.recent_active = true;
+        // A probe can succeed without advancing Match.
+        let probe_matched = pr.matched == m.index && pr.state == Probe;
+        if !pr.maybe_update(m.index) && !probe_matched {
+            return;
+        }
+        match pr.state {
+            Probe => pr.become_replicate(),
+            // The follower can continue from the leader's log.
+            Snapshot if pr.matched + 1 >= self.log.first_index() => {
+                self.events.push(RaftEvent::RecoveredFromSnapshot {
+                    id: self.id,
+                    to: m.from,
+                    progress: pr.summary(),
+                });
+                pr.become_probe();
+                pr.become_replicate();
+            }
+            Snapshot => {}
+            Replicate => pr.inflights.free_le(m.index),
+        }
+        let matched = pr.matched;
+        let can_bump_commit = pr.can_bump_commit(self.log.committed);
         if self.maybe_commit() {
-            self.release_pending_reads();
+            self.release_pending_read_index_messages();
             self.bcast_append();
-        } else if can_bump_commit {
-            self.send_append_at(slot, true, &mut None);
+        } else if m.from != self.id && can_bump_commit {
+            self.send_append(m.from);
         }
-        if from != id {
-            while self.has_unsent_entries(slot) && self.send_append_at(slot, false, &mut None) {}
+        if m.from != self.id {
+            // Send as many entries as flow control now allows.
+            while self.maybe_send_append(m.from, false) {}
         }
-        if from == self.lead_transferee {
-            self.continue_transfer(from);
+        let is_transferee = m.from == self.lead_transferee;
+        if is_transferee && matched == self.log.last_index() {
+            self.events.push(RaftEvent::TimeoutNowAfterAppend {
+                id: self.id,
+                to: m.from,
+            });
+            self.send_timeout_now(m.from);
         }
     }
 
     /// Handles `MsgHeartbeatResp`: marks the follower as active, unpauses it, sends it a `MsgApp`
-    /// if it might be missing entries, and counts the response towards pending reads.
+    /// if it might be missing entries, and responds to the reads that a quorum has now confirmed.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn handle_heartbeat_response(&mut self, m: &Message) {
-        let last = self.log.last_index();
-        if let Some(progress) = self.trk.progress.get_mut(m.from) {
-            progress.recent_active = true;
-            progress.msg_app_flow_paused = false;
-            if progress.matched < last || progress.state == ProgressState::Probe {
-                self.send_append(m.from);
-            }
+        let pr = self.trk.progress_mut(m.from);
+        pr.recent_active = true;
+        pr.msg_app_flow_paused = false;
+        // This also retries a MsgApp that was lost.
+        if pr.matched < self.log.last_index() || pr.state == Probe {
+            self.send_append(m.from);
         }
-        self.confirm_reads(m);
+        let is_safe = self.read_only.option == ReadOnlyOption::Safe;
+        if !is_safe || m.context.is_empty() {
+            return;
+        }
+        self.read_only.recv_ack(m.from, m.context.as_slice());
+        let voters = &self.trk.config.voters;
+        for rs in self.read_only.maybe_advance(voters) {
+            self.response_to_read_index_req(rs.request, rs.index);
+        }
     }
 
     /// Handles `MsgHeartbeat` on a follower: advances the commit index and responds (etcd
     /// `handleHeartbeat`).
-    pub(super) fn handle_heartbeat(&mut self, m: &mut Message) -> Result<(), StepError> {
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced(etcd = "handleHeartbeat"))]
+    pub(super) fn handle_heartbeat(&mut self, m: &Message) -> Result<(), StepError> {
         self.log.commit_to(m.commit)?;
-        let msg_type = MessageType::MsgHeartbeatResp;
         self.send(Message {
-            msg_type,
-            to: m.from,
-            context: std::mem::take(&mut m.context),
-            ..Message::default()
+            context: m.context.clone(),
+            ..Message::new(MsgHeartbeatResp, m.from)
         });
         Ok(())
     }

@@ -2,7 +2,8 @@
 
 use super::Raft;
 use crate::event::RaftEvent;
-use crate::raftpb::{Message, MessageType};
+use crate::raftpb::Message;
+use crate::raftpb::MessageType::MsgTimeoutNow;
 use crate::storage::Storage;
 use crate::types::{NONE, NodeId};
 
@@ -11,69 +12,57 @@ impl<S: Storage> Raft<S> {
     /// to date if necessary. This resets the election timer and aborts any transfer to another
     /// node. The transfer is aborted after one election timeout, and proposals are dropped while it
     /// is in progress.
+    #[inline(never)]
+    #[cfg_attr(feature = "calls", traced)]
     pub(super) fn step_transfer_leader(&mut self, to: NodeId) {
         let (id, term) = (self.id, self.term);
-        let Some(progress) = self.trk.progress.get(to) else {
+        let pr = self.trk.progress_mut(to);
+        if pr.is_learner {
+            self.events.push(RaftEvent::TransferToLearner { id });
             return;
-        };
-        if progress.is_learner {
-            return self.events.push(RaftEvent::TransferToLearner { id });
         }
-        let is_up_to_date = progress.matched == self.log.last_index();
-        let previous = self.lead_transferee;
-        if previous != NONE {
-            if previous == to {
-                return self
-                    .events
+        let matched = pr.matched;
+        let last_lead_transferee = self.lead_transferee;
+        if last_lead_transferee != NONE {
+            if last_lead_transferee == to {
+                self.events
                     .push(RaftEvent::TransferInProgress { id, term, to });
+                return;
             }
             self.abort_leader_transfer();
             self.events.push(RaftEvent::TransferAborted {
                 id,
                 term,
-                to: previous,
+                to: last_lead_transferee,
             });
         }
         if to == id {
-            return self.events.push(RaftEvent::TransferToSelf { id });
+            self.events.push(RaftEvent::TransferToSelf { id });
+            return;
         }
         self.events
             .push(RaftEvent::TransferStarted { id, term, to });
+        // The transfer has one election timeout to finish.
         self.election_elapsed = 0;
         self.lead_transferee = to;
-        if is_up_to_date {
+        if matched == self.log.last_index() {
             self.send_timeout_now(to);
             self.events.push(RaftEvent::TimeoutNowSent { id, to });
         } else {
+            // Bring the target's log up to date first.
             self.send_append(to);
         }
     }
 
-    /// Sends `MsgTimeoutNow` to the transfer target `from` if its log has caught up.
-    pub(super) fn continue_transfer(&mut self, from: NodeId) {
-        let Some(progress) = self.trk.progress.get(from) else {
-            return;
-        };
-        if progress.matched == self.log.last_index() {
-            self.events.push(RaftEvent::TimeoutNowAfterAppend {
-                id: self.id,
-                to: from,
-            });
-            self.send_timeout_now(from);
-        }
-    }
-
     /// Ends any leadership transfer in progress (etcd `abortLeaderTransfer`).
+    #[cfg_attr(feature = "calls", traced(etcd = "abortLeaderTransfer"))]
     pub(super) fn abort_leader_transfer(&mut self) {
         self.lead_transferee = NONE;
     }
 
     /// Tells the transfer target to start an election immediately (etcd `sendTimeoutNow`).
-    fn send_timeout_now(&mut self, to: NodeId) {
-        self.send(Message {
-            msg_type: MessageType::MsgTimeoutNow,
-            to,
-            ..Message::default()
-        });
+    #[cfg_attr(feature = "calls", traced(etcd = "sendTimeoutNow"))]
+    pub(super) fn send_timeout_now(&mut self, to: NodeId) {
+        self.send(Message::new(MsgTimeoutNow, to));
     }
 }

@@ -35,32 +35,6 @@ impl Entries {
         matches!(self.0, Repr::None)
     }
 
-    /// Removes and returns the entry if the list is a single entry stored inline.
-    pub(crate) fn take_one(&mut self) -> Option<Entry> {
-        if !matches!(self.0, Repr::One(_)) {
-            return None;
-        }
-        match std::mem::take(&mut self.0) {
-            Repr::One(entry) => Some(entry),
-            _ => None,
-        }
-    }
-
-    /// Appends all but the first `skip` entries to `log` and leaves `self` empty. Entries are moved
-    /// unless they are shared, in which case they are cloned.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn move_to(&mut self, log: &mut Vec<Entry>, skip: usize) {
-        match std::mem::take(&mut self.0) {
-            Repr::None => {}
-            Repr::One(entry) if skip == 0 => log.push(entry),
-            Repr::One(_) => {}
-            Repr::Many(mut entries) => match Arc::get_mut(&mut entries) {
-                Some(owned) => log.extend(owned[skip..].iter_mut().map(std::mem::take)),
-                None => log.extend_from_slice(&entries[skip..]),
-            },
-        }
-    }
-
     /// Returns the entries for modification, cloning them first if they are shared.
     pub(crate) fn make_mut(&mut self) -> &mut [Entry] {
         match &mut self.0 {
@@ -171,20 +145,6 @@ mod tests {
     }
 
     #[test]
-    fn moving_out_of_a_clone_leaves_the_original_intact() {
-        for (count, skip) in [(0, 0), (1, 0), (1, 1), (3, 0), (3, 2), (3, 3)] {
-            let mut first = Entries::from(entries(count));
-            let mut second = first.clone();
-            let (mut shared, mut owned) = (Vec::new(), Vec::new());
-            first.move_to(&mut shared, skip);
-            assert_eq!(*second, entries(count));
-            second.move_to(&mut owned, skip);
-            assert_eq!(shared, entries(count)[skip..]);
-            assert_eq!(owned, shared);
-        }
-    }
-
-    #[test]
     fn modifying_a_clone_leaves_the_original_intact() {
         let original = Entries::from(entries(3));
         let mut copy = original.clone();
@@ -201,16 +161,6 @@ mod tests {
         };
         for list in [entries(0), entries(3), vec![huge.clone()], vec![huge; 5]] {
             assert!(entries_size_upper_bound(&list, payloads_size(&list)) >= entries_size(&list));
-        }
-    }
-
-    #[test]
-    fn take_one_takes_only_a_single_entry() {
-        for count in 0..3 {
-            let mut list = Entries::from(entries(count));
-            let one = list.take_one();
-            assert_eq!(one.is_some(), count == 1);
-            assert_eq!(list.len() as u64, if count == 1 { 0 } else { count });
         }
     }
 }

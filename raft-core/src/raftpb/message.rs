@@ -1,7 +1,7 @@
 //! The messages exchanged between nodes, and between a node and its storage threads.
 
 use super::{Entries, HardState, Payload, Responses, Snapshot};
-use crate::types::{Index, NodeId, Term};
+use crate::types::{EntryId, Index, NodeId, Term};
 use std::fmt;
 
 /// The type of a message. The names are etcd's.
@@ -205,6 +205,32 @@ pub struct Message {
 }
 
 impl Message {
+    /// Creates a message to `to` whose other fields are zero.
+    pub(crate) fn new(msg_type: MessageType, to: NodeId) -> Self {
+        Self {
+            msg_type,
+            to,
+            ..Self::default()
+        }
+    }
+
+    /// Creates a local message, which a node steps itself. `from` is the node that it is about.
+    pub(crate) fn local(msg_type: MessageType, from: NodeId) -> Self {
+        Self {
+            msg_type,
+            from,
+            ..Self::default()
+        }
+    }
+
+    /// Returns `log_term` and `index` as the id of an entry.
+    pub(crate) fn entry_id(&self) -> EntryId {
+        EntryId {
+            term: self.log_term,
+            index: self.index,
+        }
+    }
+
     /// Returns the hard state to persist if this is a
     /// [`MsgStorageAppend`](MessageType::MsgStorageAppend) that changes it. `None` means that the
     /// persisted hard state stays as it is.

@@ -33,6 +33,7 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Bootstraps like [`bootstrap`](Self::bootstrap), with application data for each peer.
+    #[cfg_attr(feature = "calls", traced(etcd = "Bootstrap"))]
     pub fn bootstrap_peers(&mut self, peers: Vec<Peer>) -> Result<(), Error> {
         if peers.is_empty() {
             return Err(Error::NoPeers);
@@ -53,13 +54,12 @@ impl<S: Storage> RawNode<S> {
             index,
             ..Entry::with_type(EntryType::EntryConfChange, change.encode())
         });
-        self.raft
-            .log
-            .append(&mut entries.collect(), 0, &mut self.raft.events);
+        let ents: Vec<_> = entries.collect();
+        self.raft.log.append(&ents, &mut self.raft.events);
         self.raft.log.committed = changes.len() as u64;
         for change in changes {
             let added = self.raft.apply_conf_change(&change.to_v2());
-            debug_assert!(added.is_ok(), "adding voters one by one is always possible");
+            debug_assert!(added.is_ok(), "adding one voter is valid");
         }
         Ok(())
     }

@@ -96,21 +96,27 @@ impl MemoryStorage {
 
     /// Appends entries, replacing all stored entries from their first index on (etcd `Append`).
     /// Entries that are already compacted are skipped. Fails if the entries would leave a gap.
+    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.Append"))]
     pub fn append(&mut self, entries: &[Entry]) -> Result<(), StorageError> {
-        let Some(append_at) = entries.first().map(|entry| entry.index) else {
+        let Some(append_at) = entries.first().map(|e| e.index) else {
             return Ok(());
         };
-        let skip = (self.dummy_entry.index + 1).saturating_sub(append_at) as usize;
-        let Some(entries) = entries.get(skip..).filter(|rest| !rest.is_empty()) else {
+        // Skip the entries that are already compacted.
+        let first = self.dummy_entry.index + 1;
+        let skip = first.saturating_sub(append_at) as usize;
+        if skip >= entries.len() {
             return Ok(());
-        };
-        let keep = (entries[0].index - self.dummy_entry.index - 1) as usize;
-        if keep > self.entries.len() {
+        }
+        let entries = &entries[skip..];
+        let last_index = self.last_entry_index();
+        if entries[0].index > last_index + 1 {
             return Err(StorageError::MissingEntries {
-                last_index: self.last_entry_index(),
+                last_index,
                 append_at,
             });
         }
+        // Stored entries from the first new index on are stale.
+        let keep = (entries[0].index - first) as usize;
         self.entries.truncate(keep);
         self.entries.extend_from_slice(entries);
         Ok(())
@@ -155,12 +161,14 @@ impl MemoryStorage {
     }
 
     /// Removes the entries up to and including `index`.
+    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.Compact"))]
     fn discard(&mut self, index: Index) -> Result<(), StorageError> {
         if index <= self.dummy_entry.index {
             return Err(StorageError::Compacted);
         }
         self.check_bound("compact", index)?;
         let count = (index - self.dummy_entry.index) as usize;
+        // The dummy entry keeps the term of the last one removed.
         self.dummy_entry = self.entries[count - 1].id();
         self.entries.drain(..count);
         Ok(())
@@ -170,6 +178,7 @@ impl MemoryStorage {
     /// `metadata` from [`snapshot_metadata`](crate::RawNode::snapshot_metadata). The log is kept
     /// until it is [compacted](Self::compact). Fails if the stored snapshot is at least as recent,
     /// or if the log does not have the snapshot's last entry.
+    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.CreateSnapshot"))]
     pub fn create_snapshot(
         &mut self,
         metadata: SnapshotMetadata,
@@ -190,6 +199,7 @@ impl MemoryStorage {
     /// Replaces the whole log with a received snapshot (etcd `ApplySnapshot`). Fails if the stored
     /// snapshot is at least as recent. For a snapshot that is read back from disk, use
     /// [`load_snapshot`](Self::load_snapshot).
+    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.ApplySnapshot"))]
     pub fn apply_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let stored = self.snapshot.metadata.index;
         if stored != 0 && stored >= snapshot.metadata.index {

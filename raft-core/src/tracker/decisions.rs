@@ -9,18 +9,20 @@ use std::collections::BTreeMap;
 impl ProgressTracker {
     /// Returns the highest index that a quorum has persisted (paper, section 5.3; etcd
     /// `Committed`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "Committed"))]
     pub fn committed(&self) -> Index {
-        let voters = &self.config.voters;
         if !self.rules.all_hold() {
             return self.committed_with_rules_disabled();
         }
-        // Every voter has a `Progress`. If the counts are equal, the members are exactly the
-        // voters, so no lookups are needed.
-        if !voters.is_joint() && voters.incoming.len() == self.progress.len() {
-            majority_index(self.progress.iter().map(|(_, progress)| progress.matched))
-        } else {
-            voters.committed_index(&self.progress)
+        let voters = &self.config.voters;
+        let all_vote = voters.incoming.len() == self.progress.len();
+        if voters.is_joint() || !all_vote {
+            return voters.committed_index(&self.progress);
         }
+        // Every member votes, so no lookups are needed.
+        let members = self.progress.iter();
+        majority_index(members.map(|(_, pr)| pr.matched))
     }
 
     /// Computes [`committed`](Self::committed) when some safety rules are disabled.
@@ -34,15 +36,16 @@ impl ProgressTracker {
 
     /// Returns whether the leader has heard from a quorum since the last CheckQuorum (etcd
     /// `QuorumActive`).
+    #[cfg_attr(feature = "calls", traced(etcd = "QuorumActive"))]
     pub fn quorum_active(&self) -> bool {
-        let voters = self
-            .progress
-            .iter()
-            .filter(|(_, progress)| !progress.is_learner);
-        let active = voters
-            .map(|(id, progress)| (id, progress.recent_active))
-            .collect();
-        self.vote_result(&active) == VoteResult::VoteWon
+        let mut votes = BTreeMap::new();
+        for (id, pr) in self.progress.iter() {
+            if !pr.is_learner {
+                let active = pr.recent_active;
+                votes.insert(id, active);
+            }
+        }
+        self.vote_result(&votes) == VoteResult::VoteWon
     }
 
     /// Returns the outcome of a vote, which is lost if the incoming or the outgoing voters lost it

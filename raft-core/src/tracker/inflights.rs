@@ -38,21 +38,27 @@ impl Inflights {
     }
 
     /// Adds a message whose last entry has `index`. The window must not be full.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "Inflights.Add"))]
     pub fn add(&mut self, index: u64, bytes: u64) {
         assert!(
             !self.full(),
             "cannot add into a full window of {} messages",
             self.size
         );
-        debug_assert!(self.window.back().is_none_or(|last| last.index <= index));
+        debug_assert!(self.window.back().is_none_or(|m| m.index <= index));
         self.window.push_back(Inflight { index, bytes });
         self.bytes = self.bytes.saturating_add(bytes);
     }
 
-    /// Removes the messages whose last entry is at or before `index` (etcd `FreeLE`).
-    pub fn free_le(&mut self, index: u64) {
-        while let Some(first) = self.window.front().filter(|first| first.index <= index) {
-            self.bytes = self.bytes.saturating_sub(first.bytes);
+    /// Removes the messages whose last entry is at or before `to` (etcd `FreeLE`).
+    #[cfg_attr(feature = "calls", traced(etcd = "Inflights.FreeLE"))]
+    pub fn free_le(&mut self, to: u64) {
+        while let Some(&Inflight { index, bytes }) = self.window.front() {
+            if index > to {
+                break;
+            }
+            self.bytes = self.bytes.saturating_sub(bytes);
             self.window.pop_front();
         }
     }

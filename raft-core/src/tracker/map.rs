@@ -27,7 +27,7 @@ impl ProgressMap {
 
     /// Returns whether `id` is a member.
     pub fn contains(&self, id: NodeId) -> bool {
-        self.slot(id).is_some()
+        self.get(id).is_some()
     }
 
     /// Returns the `Progress` of member `id`.
@@ -43,20 +43,10 @@ impl ProgressMap {
         self.0.iter().map(|(id, progress)| (*id, progress))
     }
 
-    /// Returns the id and `Progress` of the member in `slot`.
-    pub(crate) fn get_slot(&self, slot: usize) -> Option<(NodeId, &Progress)> {
-        self.0.get(slot).map(|(id, progress)| (*id, progress))
-    }
-
-    /// Returns the id and mutable `Progress` of the member in `slot`.
-    pub(crate) fn get_slot_mut(&mut self, slot: usize) -> Option<(NodeId, &mut Progress)> {
-        self.0.get_mut(slot).map(|(id, progress)| (*id, progress))
-    }
-
-    /// Returns the slot of member `id`, which stays valid while one message is handled. A linear
-    /// search is fastest for so few members.
-    pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
-        self.0.iter().position(|(member, _)| *member == id)
+    /// Returns the id of the member in `slot`. Unlike an iterator, a loop over the slots does not
+    /// borrow the map, so its body can send messages.
+    pub(crate) fn id_at(&self, slot: usize) -> NodeId {
+        self.0[slot].0
     }
 
     pub(crate) fn get_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
@@ -119,6 +109,6 @@ mod tests {
         map.remove(9);
         assert_eq!((ids(&map), map.len()), (vec![1, 3], 2));
         assert!(map.contains(3) && !map.contains(2));
-        assert_eq!(map.get_slot(1).map(|(id, _)| id), Some(3));
+        assert_eq!(map.id_at(1), 3);
     }
 }

@@ -3,6 +3,7 @@
 use super::inflights::Inflights;
 use super::state::ProgressState;
 use crate::types::Index;
+use std::cmp::{max, min};
 use std::fmt;
 
 /// The leader's view of a follower's log, and the state of replication to it (etcd `Progress`).
@@ -44,30 +45,35 @@ impl Progress {
 
     /// Enters Probe, to search for the last matching entry (etcd `BecomeProbe`). Probing starts
     /// after `matched`, or after the pending snapshot if that is later.
+    #[cfg_attr(feature = "calls", traced(etcd = "BecomeProbe"))]
     pub fn become_probe(&mut self) {
-        let after_snapshot = match self.state {
-            ProgressState::Snapshot => self.pending_snapshot + 1,
-            _ => 0,
-        };
-        self.reset_state(ProgressState::Probe);
-        self.next = after_snapshot.max(self.matched + 1);
-        self.sent_commit = self.sent_commit.min(self.next - 1);
+        if self.state == ProgressState::Snapshot {
+            let snapshot = self.pending_snapshot;
+            self.reset_state(ProgressState::Probe);
+            self.next = max(self.matched + 1, snapshot + 1);
+        } else {
+            self.reset_state(ProgressState::Probe);
+            self.next = self.matched + 1;
+        }
+        self.sent_commit = min(self.sent_commit, self.next - 1);
     }
 
     /// Enters Replicate, to send the entries after `matched` without waiting for responses (etcd
     /// `BecomeReplicate`).
+    #[cfg_attr(feature = "calls", traced(etcd = "BecomeReplicate"))]
     pub fn become_replicate(&mut self) {
         self.reset_state(ProgressState::Replicate);
         self.next = self.matched + 1;
     }
 
-    /// Enters Snapshot, pausing replication until the snapshot at `index` is delivered (etcd
+    /// Enters Snapshot, pausing replication until the snapshot at `snapshoti` is delivered (etcd
     /// `BecomeSnapshot`).
-    pub fn become_snapshot(&mut self, index: Index) {
+    #[cfg_attr(feature = "calls", traced(etcd = "BecomeSnapshot"))]
+    pub fn become_snapshot(&mut self, snapshoti: Index) {
         self.reset_state(ProgressState::Snapshot);
-        self.pending_snapshot = index;
-        self.next = index + 1;
-        self.sent_commit = index;
+        self.pending_snapshot = snapshoti;
+        self.next = snapshoti + 1;
+        self.sent_commit = snapshoti;
     }
 
     /// Records that a `MsgApp` with `entries` entries and `bytes` payload bytes was sent (etcd
@@ -75,6 +81,7 @@ impl Progress {
     /// full. In Probe, it pauses sending unless the message was empty. Panics in the Snapshot
     /// state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "SentEntries"))]
     pub fn sent_entries(&mut self, entries: u64, bytes: u64) {
         match self.state {
             ProgressState::Replicate => {
@@ -84,16 +91,14 @@ impl Progress {
                 }
                 self.msg_app_flow_paused = self.inflights.full();
             }
-            ProgressState::Probe => self.msg_app_flow_paused |= entries > 0,
-            ProgressState::Snapshot => panic!("sending append in unhandled state {}", self.state),
+            ProgressState::Probe => {
+                // Wait for the response to this probe.
+                if entries > 0 {
+                    self.msg_app_flow_paused = true;
+                }
+            }
+            state => panic!("sending append in unhandled state {state}"),
         }
-    }
-
-    /// Records both the entries and the commit index of a `MsgApp` that was sent.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn sent_append(&mut self, entries: u64, bytes: u64, commit: Index) {
-        self.sent_entries(entries, bytes);
-        self.sent_commit(commit);
     }
 
     /// Returns whether sending `commit` could advance the follower's commit index (etcd
@@ -107,15 +112,17 @@ impl Progress {
         self.sent_commit = commit;
     }
 
-    /// Records that the follower acknowledged the log up to `index`: advances `matched` and `next`,
-    /// and unpauses sending. Returns false and changes nothing if the acknowledgement is stale
-    /// (etcd `MaybeUpdate`).
-    pub fn maybe_update(&mut self, index: Index) -> bool {
-        if index <= self.matched {
+    /// Records that the follower acknowledged the log up to index `n`: advances `matched` and
+    /// `next`, and unpauses sending. Returns false and changes nothing if the acknowledgement is
+    /// stale (etcd `MaybeUpdate`).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "MaybeUpdate"))]
+    pub fn maybe_update(&mut self, n: Index) -> bool {
+        if n <= self.matched {
             return false;
         }
-        self.matched = index;
-        self.next = self.next.max(index + 1);
+        self.matched = n;
+        self.next = max(self.next, n + 1);
         self.msg_app_flow_paused = false;
         true
     }
@@ -123,20 +130,25 @@ impl Progress {
     /// Lowers `next` after the follower rejected a `MsgApp` with previous index `rejected`. In
     /// Probe, `match_hint` is the previous index to try next. Returns false if the rejection is
     /// stale (etcd `MaybeDecrTo`).
+    #[cfg_attr(feature = "calls", traced(etcd = "MaybeDecrTo"))]
     pub fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool {
         if self.state == ProgressState::Replicate {
+            // A rejection at or below Match is stale.
             if rejected <= self.matched {
                 return false;
             }
+            // Replicate ignores the hint: Match is known.
             self.next = self.matched + 1;
-            self.sent_commit = self.sent_commit.min(self.next - 1);
+            self.sent_commit = min(self.sent_commit, self.next - 1);
             return true;
         }
+        // Only the response to the latest probe counts.
         if self.next - 1 != rejected {
             return false;
         }
-        self.next = rejected.min(match_hint + 1).max(self.matched + 1);
-        self.sent_commit = self.sent_commit.min(self.next - 1);
+        let next = min(rejected, match_hint + 1);
+        self.next = max(next, self.matched + 1);
+        self.sent_commit = min(self.sent_commit, self.next - 1);
         self.msg_app_flow_paused = false;
         true
     }
