@@ -32,10 +32,10 @@ pub(crate) struct ReadIndexRequest {
 pub(crate) struct ReadOnly {
     pub(crate) option: ReadOnlyOption,
     /// The highest read number that each node has acknowledged.
-    acks: BTreeMap<NodeId, u64>,
-    unconfirmed: VecDeque<ReadIndexRequest>,
+    pub(crate) acks: BTreeMap<NodeId, u64>,
+    pub(crate) unconfirmed: VecDeque<ReadIndexRequest>,
     /// Number of the last confirmed read.
-    confirmed: u64,
+    pub(crate) confirmed: u64,
 }
 
 impl ReadOnly {

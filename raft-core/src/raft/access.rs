@@ -4,6 +4,7 @@ use super::Raft;
 use crate::config::{ProbeStrategy, ReadOnlyOption};
 use crate::log::RaftLog;
 use crate::raftpb::Message;
+use crate::read_only::ReadState;
 use crate::ready::StateType;
 #[cfg(feature = "laboratory")]
 use crate::rules::Rules;
@@ -109,6 +110,51 @@ impl<S: Storage> Raft<S> {
     /// `MsgAppResp`.
     pub fn outgoing(&self) -> &[Message] {
         &self.msgs
+    }
+
+    /// Returns the queued vote responses and `MsgAppResp` messages, which wait until the unstable
+    /// state is persisted (etcd `msgsAfterAppend`).
+    pub fn msgs_after_append(&self) -> &[Message] {
+        &self.msgs_after_append
+    }
+
+    /// Returns the confirmed reads that the next `Ready` will contain.
+    pub fn read_states(&self) -> &[ReadState] {
+        &self.read_states
+    }
+
+    /// Returns the read requests that wait for the first commit of the leader's term.
+    pub fn pending_read_index_messages(&self) -> &[Message] {
+        &self.pending_read_index_messages
+    }
+
+    /// Returns the read requests that wait for heartbeat responses, oldest first, each with its
+    /// read index (etcd `readOnly.unconfirmedReads`).
+    pub fn unconfirmed_reads(&self) -> impl Iterator<Item = (&Message, Index)> {
+        let reads = self.read_only.unconfirmed.iter();
+        reads.map(|read| (&read.request, read.index))
+    }
+
+    /// Returns the number of reads that a quorum has confirmed in this term (etcd
+    /// `readOnly.confirmedReads`).
+    pub fn confirmed_reads(&self) -> u64 {
+        self.read_only.confirmed
+    }
+
+    /// Returns the number of the latest read that each node has acknowledged (etcd
+    /// `readOnly.acks`).
+    pub fn read_acks(&self) -> impl Iterator<Item = (NodeId, u64)> {
+        self.read_only.acks.iter().map(|(id, read)| (*id, *read))
+    }
+
+    /// Returns whether PreVote is enabled.
+    pub fn has_pre_vote(&self) -> bool {
+        self.pre_vote
+    }
+
+    /// Returns whether CheckQuorum is enabled.
+    pub fn has_check_quorum(&self) -> bool {
+        self.check_quorum
     }
 
     /// Returns the number of messages queued for the next `Ready`, including vote responses and

@@ -24,7 +24,8 @@ use crate::observe::storage_view;
 use crate::prng::Prng;
 use crate::rule::Rules;
 use crate::view::{
-    EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
+    EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, ReplayView, RequestView,
+    StorageView,
 };
 use checker_state::Hosts;
 use raft_core::{ConfState, Entry, Index, Message, NodeId, ProbeStrategy, ReadState, StateType};
@@ -204,6 +205,17 @@ impl Cluster {
     pub fn outgoing(&self, node: NodeId) -> &[Message] {
         let raw = self.existing_host(node).ok().and_then(Host::raw);
         raw.map_or(&[], |raw| raw.raft().outgoing())
+    }
+
+    /// Returns the state inside a node, or `None` if the node is down or does not exist.
+    pub fn internals(&self, node: NodeId) -> Option<Internals> {
+        self.existing_host(node).ok()?.internals()
+    }
+
+    /// Returns the data that a node's last restart read from its disk or, while the node is down,
+    /// that the next one will read. Returns `None` if the node has never crashed.
+    pub fn replay(&self, node: NodeId) -> Option<ReplayView> {
+        self.existing_host(node).ok()?.replay_view()
     }
 
     /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.

@@ -9,6 +9,7 @@
 mod applying;
 mod calls;
 mod faults;
+mod internals;
 mod job;
 mod snapshots;
 mod stages;
@@ -25,7 +26,7 @@ use crate::prng::Prng;
 use crate::snap_store::SnapStore;
 use crate::storage::HostStorage;
 use crate::transport_report::TransportReport;
-use crate::view::{HostStage, MessageView};
+use crate::view::{HostStage, MessageView, ReplayView};
 use crate::wal::Wal;
 use job::Job;
 use raft_core::{
@@ -49,6 +50,8 @@ pub(crate) struct Host {
     panic: Option<Arc<str>>,
     /// The virtual time at which the supervisor restarts the process, in ms, if scheduled.
     pub(crate) restart_due_ms: Option<u64>,
+    /// The commit index at the last crash, if there was one. Only views use it.
+    committed_at_crash: Option<Index>,
     paused: bool,
     disk_stalled: bool,
     /// The stage after which an armed crash happens.
@@ -83,6 +86,8 @@ struct Process {
     /// The job queue of each actor, current job first. The main loop has at most one job, the
     /// current Ready.
     jobs: [VecDeque<Job>; Actor::COUNT],
+    /// The data that the process read from the disk, if it started after a crash.
+    replayed: Option<ReplayView>,
 }
 
 impl Process {
@@ -116,6 +121,7 @@ impl Host {
             process: None,
             panic: None,
             restart_due_ms: None,
+            committed_at_crash: None,
             paused: false,
             disk_stalled: false,
             crash_after: None,
@@ -194,6 +200,7 @@ impl Host {
             async_writes,
             transfer_term: 0,
             jobs: Default::default(),
+            replayed: self.next_replay(),
         });
         raft_events
     }

@@ -5,8 +5,10 @@
 //! [`Observer::observe`] after every action on a raft node.
 mod decisions;
 mod derive;
+mod internals;
 mod views;
 
+pub use internals::{MAX_LISTED_ENTRIES, internals};
 pub(crate) use views::{describe_readable, shared_message_view};
 pub use views::{
     entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,

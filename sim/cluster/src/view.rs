@@ -1,8 +1,13 @@
 //! Views, which are plain values that describe the simulator's current state. Simulated clusters
 //! and etcd test scripts produce the same views.
 mod host;
+mod internals;
 
 pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
+pub(crate) use internals::index_range;
+pub use internals::{
+    Internals, MemoryStorageView, MessageFields, ReadOnlyView, ReadyView, ReplayView, UnstableView,
+};
 
 #[allow(deprecated)]
 pub use crate::compat::CellView;

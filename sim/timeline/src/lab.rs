@@ -6,7 +6,7 @@ use cluster::invariants;
 use cluster::observe::payload_text;
 use cluster::rule::Rules;
 use cluster::view::{
-    EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
+    EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
 };
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{ConfState, Index, Message, NodeId, ProbeStrategy, Term};
@@ -92,6 +92,16 @@ impl Lab {
             Self::Cluster(cluster) => cluster.outgoing(node),
             Self::Interaction(script) => script.outgoing(node),
             Self::Recording(_) => &[],
+        }
+    }
+
+    /// Returns the state inside a node. Returns `None` if the node is down or does not exist, and
+    /// for a trace, which does not record it.
+    pub fn internals(&self, node: NodeId) -> Option<Internals> {
+        match self {
+            Self::Cluster(cluster) => cluster.internals(node),
+            Self::Interaction(script) => script.internals(node),
+            Self::Recording(_) => None,
         }
     }
 

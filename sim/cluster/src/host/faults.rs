@@ -49,6 +49,7 @@ impl Host {
         let tail = self.random_surviving_tail();
         self.wal.crash(tail);
         self.process = None;
+        self.committed_at_crash = Some(was.commit);
         (self.paused, self.crash_after) = (false, None);
         self.reports.clear();
         self.tick_due_ms = None;

@@ -1,7 +1,9 @@
 //! Jobs, the units of work of a host's main loop and storage threads, and the stages that each job
 //! needs.
 use crate::event::StageWork;
+use crate::rule::{Rule, Rules};
 use crate::view::HostStage::{self, *};
+use crate::view::{MessageFields, ReadyView, index_range};
 use raft_core::{Entry, HardState, Index, Message, MessageType, ReadState, Ready, Snapshot};
 
 /// A Ready, or the part of a Ready that a storage thread handles.
@@ -16,6 +18,10 @@ pub(super) struct Job {
     pub(super) taken_snapshot: Option<Box<Snapshot>>,
     /// Whether the job contains only heartbeats and heartbeat responses.
     heartbeats_only: bool,
+    /// The messages that were moved out of the Ready, so that views can still show them.
+    sent: Vec<MessageFields>,
+    /// The first and last index of the committed entries that were moved out of the Ready.
+    applied: Option<(Index, Index)>,
 }
 
 /// The data that a job works on.
@@ -33,6 +39,15 @@ pub(super) struct ReadyOptions {
     pub(super) async_writes: bool,
     /// Whether messages are sent before the Ready is persisted, which breaks a safety rule.
     pub(super) send_first: bool,
+}
+
+impl ReadyOptions {
+    pub(super) fn new(async_writes: bool, rules: Rules) -> Self {
+        Self {
+            async_writes,
+            send_first: !rules.holds(Rule::PersistBeforeSend),
+        }
+    }
 }
 
 impl Job {
@@ -82,6 +97,8 @@ impl Job {
             stage_position: 0,
             taken_snapshot: None,
             heartbeats_only,
+            sent: Vec::new(),
+            applied: None,
         };
         job.heartbeats_only &= !job.has_wal_records()
             && job.snapshot().is_none()
@@ -162,7 +179,10 @@ impl Job {
     /// response refers to them.
     pub(super) fn take_committed(&mut self) -> Vec<Entry> {
         match &mut self.source {
-            Source::Ready(ready) => std::mem::take(&mut ready.committed_entries),
+            Source::Ready(ready) => {
+                self.applied = index_range(&ready.committed_entries);
+                std::mem::take(&mut ready.committed_entries)
+            }
             Source::Message(_) => self.committed_entries().to_vec(),
         }
     }
@@ -177,17 +197,33 @@ impl Job {
 
     pub(super) fn take_messages(&mut self) -> Vec<Message> {
         match &mut self.source {
-            Source::Ready(ready) => std::mem::take(&mut ready.messages),
+            Source::Ready(ready) => {
+                self.sent = ready.messages.iter().map(MessageFields::from).collect();
+                std::mem::take(&mut ready.messages)
+            }
             Source::Message(m) => std::mem::take(&mut m.responses).into_iter().collect(),
         }
     }
 
-    /// Takes the reads that can be served once their index is applied.
-    pub(super) fn take_reads(&mut self) -> Vec<ReadState> {
-        match &mut self.source {
-            Source::Ready(ready) => std::mem::take(&mut ready.read_states),
+    /// Returns the reads that can be served once their index is applied.
+    pub(super) fn reads(&self) -> Vec<ReadState> {
+        match &self.source {
+            Source::Ready(ready) => ready.read_states.clone(),
             Source::Message(_) => Vec::new(),
         }
+    }
+
+    /// Returns the job's Ready as it was taken, or `None` if the job belongs to a storage thread.
+    pub(super) fn ready_view(&self) -> Option<ReadyView> {
+        let Source::Ready(ready) = &self.source else {
+            return None;
+        };
+        let mut view = ReadyView::from(&**ready);
+        view.messages.extend(&self.sent);
+        view.committed_entries = view.committed_entries.or(self.applied);
+        view.stages.clone_from(&self.stages);
+        view.stages_done = self.stage_position;
+        Some(view)
     }
 
     /// Returns the first and last index of the entries to persist, or else of those to apply.
@@ -222,9 +258,4 @@ impl Job {
             heartbeats_only: self.heartbeats_only,
         }
     }
-}
-
-/// Returns the first and last index of `entries`, or `None` if there are none.
-pub(super) fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
-    Some((entries.first()?.index, entries.last()?.index))
 }

@@ -99,10 +99,7 @@ impl Host {
         };
         let queue = &mut process.jobs[actor.index()];
         if stage == HostStage::TakeReady {
-            let options = ReadyOptions {
-                async_writes: process.async_writes,
-                send_first: !self.config.rules.holds(Rule::PersistBeforeSend),
-            };
+            let options = ReadyOptions::new(process.async_writes, self.config.rules);
             let ready = process.raw.ready();
             queue.push_back(Job::from_ready(ready, options));
         }
@@ -143,7 +140,7 @@ impl Host {
     ) {
         match stage {
             HostStage::TakeReady => {
-                outcome.reads = job.take_reads();
+                outcome.reads = job.reads();
                 self.with_raft(events, |_| ());
             }
             HostStage::SnapSave => self.save_received_snapshot(job),

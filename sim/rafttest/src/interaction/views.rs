@@ -3,7 +3,10 @@ use super::Interaction;
 use super::env::Node;
 use cluster::input::MessageId;
 use cluster::observe;
-use cluster::view::{EntryView, HostStage, HostView, MessageView, NodeView, StorageView};
+use cluster::view::{
+    EntryView, HostStage, HostView, Internals, MessageFields, MessageView, NodeView, ReadyView,
+    StorageView,
+};
 use raft_core::{ConfState, Index, Message, NodeId, Storage, is_local_msg_target};
 use std::ops::RangeInclusive;
 
@@ -35,6 +38,22 @@ impl Interaction {
     pub fn outgoing(&self, node: NodeId) -> &[Message] {
         let idx = self.env.node_index(node);
         idx.map_or(&[], |idx| self.env.nodes[idx].raw.raft().outgoing())
+    }
+
+    /// Returns the state inside `node`, or `None` if the node does not exist.
+    pub fn internals(&self, node: NodeId) -> Option<Internals> {
+        let node = &self.env.nodes[self.env.node_index(node).ok()?];
+        let storage = node.raw.storage();
+        let snapshot = storage.memory.snapshot().unwrap_or_default().id();
+        let mut view = observe::internals(&node.raw, storage.memory.hard_state(), snapshot);
+        // Taking a Ready changes the node, so it is taken from a copy.
+        if node.raw.has_ready() && node.ready_panic().is_none() && self.failure.is_none() {
+            view.ready = Some(ReadyView::from(&*node.raw.clone().ready()));
+        }
+        view.append_queue = node.append_work.iter().map(MessageFields::from).collect();
+        view.apply_queue = node.apply_work.iter().map(MessageFields::from).collect();
+        view.applied_data = Some(observe::payload_text(&storage.latest.data));
+        Some(view)
     }
 
     /// Returns the active configuration of `node`, or `None` if the node does not exist.
