@@ -258,7 +258,12 @@
 
 #[macro_use]
 mod texts;
+#[cfg(feature = "calls")]
+#[macro_use]
+extern crate traced;
 
+#[cfg(feature = "calls")]
+pub mod calls;
 pub mod confchange;
 mod config;
 pub mod describe;

@@ -35,6 +35,8 @@ mod validate;
 
 pub(crate) use election::CampaignType;
 pub(crate) use validate::StepError;
+#[cfg(feature = "calls")]
+pub(crate) use validate::StepErrorKind;
 
 /// The Raft state machine of one node (etcd `raft`). [`RawNode`](crate::RawNode) drives it.
 #[derive(Clone, Debug, PartialEq)]

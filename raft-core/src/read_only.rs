@@ -61,7 +61,7 @@ impl ReadOnly {
     /// read number is ignored.
     #[cfg_attr(feature = "calls", traced(etcd = "recvAck"))]
     pub(crate) fn recv_ack(&mut self, from: NodeId, ctx: &[u8]) {
-        if let Ok(bytes) = ctx.try_into() {
+        if let Ok(bytes) = <[u8; 8]>::try_from(ctx) {
             let position = u64::from_le_bytes(bytes);
             let ack = self.acks.entry(from).or_default();
             *ack = position.max(*ack);

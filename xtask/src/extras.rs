@@ -45,7 +45,11 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
         run(doc.env("RUSTDOCFLAGS", "-D warnings"))
     })?;
     report.step("package", || {
-        run(cargo().args(["package", "--quiet", "--package=raft-core", "--allow-dirty"]))
+        // The macro crate is in no registry, so it has to be packaged in the same command.
+        let packages = ["--package=raft-core", "--package=raft-core-traced"];
+        run(cargo()
+            .args(["package", "--quiet", "--allow-dirty"])
+            .args(packages))
     })?;
     report.step("released sources", released_sources::check)?;
     report.step("more tools", install_tools)?;

@@ -20,6 +20,8 @@ pub(crate) fn check_format() -> Result<()> {
 /// Fails on any compiler or clippy warning.
 pub(crate) fn run_clippy() -> Result<()> {
     clippy(&["--workspace", "--all-targets", "--features=e2e/browser"])?;
+    // The workspace enables the feature `calls`, which users of these libraries do not.
+    clippy(&["--package=raft-core", "--package=cluster"])?;
     // Code under `cfg(target_arch = "wasm32")` is invisible to the native run.
     clippy(&[
         "--target",

@@ -9,6 +9,7 @@ pub mod diff;
 pub mod lab;
 
 mod branch;
+mod calls;
 mod checkpoints;
 mod chronicle;
 mod compat;

@@ -87,6 +87,11 @@ impl Timeline {
         Some(lab)
     }
 
+    /// Returns the position and the state of the latest checkpoint at or before `position`.
+    pub(crate) fn checkpoint(&self, position: usize) -> (usize, &Lab) {
+        self.checkpoints.nearest(position)
+    }
+
     /// Returns the number of applied inputs, from 0 at the start to [`len`](Self::len) at the end.
     pub fn position(&self) -> usize {
         self.position

@@ -1,0 +1,161 @@
+//! The functions that the expansion of `#[traced]` calls. Nothing else should use them.
+
+use super::{
+    Call, Function, IS_RECORDING, MAX_NOTES, Note, NoteKind, OnNode, RECORDER, ToValue, Value,
+};
+use crate::types::{NONE, NodeId};
+
+/// The width of each of a site's line, column and length, as the macro packs them.
+const FIELD_BITS: u32 = 7;
+
+/// Returns whether a traced function runs its instrumented copy instead of its original body.
+///
+/// In WebAssembly size matters more than speed, so the copy always runs and the compiler drops the
+/// original.
+#[inline(always)]
+pub fn runs_instrumented_copy() -> bool {
+    cfg!(target_arch = "wasm32") || IS_RECORDING.get()
+}
+
+/// Runs the instrumented copy outside its function, so that it does not slow down the original.
+#[cfg_attr(target_arch = "wasm32", inline(always))]
+#[cfg_attr(not(target_arch = "wasm32"), cold, inline(never))]
+pub fn run_out_of_line<T>(copy: impl FnOnce() -> T) -> T {
+    copy()
+}
+
+/// Runs a body as an `FnOnce`, which unlike other closures can return a reference that it captured.
+#[inline(always)]
+pub fn run<T>(body: impl FnOnce() -> T) -> T {
+    body()
+}
+
+/// Starts a call and returns true if calls are being recorded.
+#[inline(never)]
+pub fn enter(function: &'static Function) -> bool {
+    let is_recording = IS_RECORDING.get();
+    if is_recording {
+        push_call(function);
+    }
+    is_recording
+}
+
+#[cold]
+#[inline(never)]
+fn push_call(function: &'static Function) {
+    RECORDER.with_borrow_mut(|recorder| {
+        let caller = recorder.stack.last().map(|&index| &recorder.calls[index]);
+        let call = Call {
+            function,
+            node: caller.map_or(NONE, |caller| caller.node),
+            depth: recorder.stack.len(),
+            notes: Vec::new(),
+            lines: 0,
+        };
+        recorder.stack.push(recorder.calls.len());
+        recorder.calls.push(call);
+    });
+}
+
+/// Ends the current call, in which `lines` ran.
+#[inline(never)]
+pub fn leave(lines: u128) {
+    RECORDER.with_borrow_mut(|recorder| {
+        if let Some(index) = recorder.stack.pop() {
+            recorder.calls[index].lines = lines;
+        }
+    });
+}
+
+fn with_current_call(update: impl FnOnce(&mut Call)) {
+    RECORDER.with_borrow_mut(|recorder| {
+        if let Some(&index) = recorder.stack.last() {
+            update(&mut recorder.calls[index]);
+        }
+    });
+}
+
+#[inline(never)]
+fn set_node(node: NodeId) {
+    with_current_call(|call| call.node = node);
+}
+
+/// Converts a value and notes it. It is not inlined, so that each site costs only a call.
+#[inline(never)]
+pub(super) fn note<T: ToValue>(site: u32, value: T) {
+    // The conversion might call a traced function.
+    push_note(site, super::unrecorded(|| value.to_value()));
+}
+
+/// Adds a note to the current call. From its highest bits down, `site` holds the kind, the unit of
+/// a number in two bits, and the line, column and length.
+#[inline(never)]
+fn push_note(site: u32, value: Value) {
+    use NoteKind::{After, Argument, Before, Binding, Condition, Result};
+    let field = |position: u32| site >> (position * FIELD_BITS) & ((1 << FIELD_BITS) - 1);
+    let header = field(3) as usize;
+    let kind = [Argument, Binding, Condition, Before, After, Result][header >> 2];
+    let value = match value {
+        Value::Number(number) => {
+            [Value::Number, Value::Node, Value::Index, Value::Term][header & 3](number)
+        }
+        Value::Tuple(items) if items.is_empty() => return,
+        value => value,
+    };
+    with_current_call(|call| {
+        let completes_pair = kind == After && call.notes.last().is_some_and(|n| n.kind == Before);
+        if call.notes.len() < MAX_NOTES || completes_pair || kind == Result {
+            call.notes.push(Note {
+                kind,
+                line: call.function.first_line + field(2),
+                column: field(1),
+                len: field(0),
+                value,
+            });
+        }
+    });
+}
+
+/// Selects a method by the type of a value, which a macro cannot see. `(&Probe(&x)).note(site)`
+/// resolves to [`Noted`] if the type of `x` implements [`ToValue`], and otherwise to [`Fallback`],
+/// which needs one more reference. `set_node` works in the same way.
+pub struct Probe<'a, T: ?Sized>(pub &'a T);
+
+/// Notes a value whose type implements [`ToValue`].
+pub trait Noted {
+    /// Adds the value to the current call.
+    fn note(&self, site: u32);
+}
+
+impl<T: ToValue + ?Sized> Noted for Probe<'_, T> {
+    #[inline(always)]
+    fn note(&self, site: u32) {
+        self.0.note(site);
+    }
+}
+
+/// Takes a call's node from a value whose type implements [`OnNode`].
+pub trait Owned {
+    /// Sets the node of the current call.
+    fn set_node(&self);
+}
+
+impl<T: OnNode + ?Sized> Owned for Probe<'_, T> {
+    #[inline(always)]
+    fn set_node(&self) {
+        set_node(self.0.node());
+    }
+}
+
+/// Ignores a value of any other type.
+pub trait Fallback {
+    /// Does nothing.
+    #[inline(always)]
+    fn note(&self, _site: u32) {}
+
+    /// Does nothing, so the call keeps the node of its caller.
+    #[inline(always)]
+    fn set_node(&self) {}
+}
+
+impl<T: ?Sized> Fallback for &Probe<'_, T> {}

@@ -1,0 +1,298 @@
+//! Tests of the `traced` attribute and the recorder, on small functions in this file.
+
+use super::*;
+use crate::{DropReason, Error, Index, Term};
+use expect_test::{Expect, expect};
+
+const SOURCE: &str = include_str!("tests.rs");
+
+/// Checks the lines that ran in the first call that `work` makes, each with its notes.
+fn check<T>(work: impl FnOnce() -> T, expected: Expect) {
+    let (_, calls) = record(work);
+    let call = &calls[0];
+    let mut listing = String::new();
+    for (line, text) in (1..).zip(SOURCE.lines()).filter(|(n, _)| call.ran(*n)) {
+        listing += text.trim();
+        for note in call.notes.iter().filter(|note| note.line == line) {
+            let place = &text[note.column as usize..][..note.len as usize];
+            listing += &format!("\n    {:?} {place}: {:?}", note.kind, note.value);
+        }
+        listing.push('\n');
+    }
+    expected.assert_eq(&listing);
+}
+
+struct Log {
+    id: NodeId,
+    committed: Index,
+}
+
+impl OnNode for Log {
+    fn node(&self) -> NodeId {
+        self.id
+    }
+}
+
+impl Log {
+    #[traced(etcd = "commitTo")]
+    fn commit_to(&mut self, to: Index) -> Option<&mut Index> {
+        if to < self.committed {
+            // A comment never runs.
+            return None;
+        } else if is_even(to) {
+            self.committed = to;
+        } else {
+            self.committed += 1;
+        }
+        Some(&mut self.committed)
+    }
+}
+
+#[traced]
+fn is_even(number: u64) -> bool {
+    number & 1 == 0
+}
+
+#[traced]
+fn last_at_most(terms: &[Term], limit: Term) -> Option<Term> {
+    for &term in terms.iter().rev() {
+        if term <= limit {
+            return Some(term);
+        }
+    }
+    None
+}
+
+#[traced]
+fn halvings(mut number: u64) -> usize {
+    let mut skipped = Vec::new();
+    while number > 1 {
+        skipped.push(number.to_string());
+        number /= 2;
+    }
+    skipped.len()
+}
+
+#[traced]
+fn accept(size: Option<u64>) -> Result<(), Error> {
+    let size = size.ok_or(Error::ProposalDropped(DropReason::NoLeader))?;
+    match size {
+        0 => Ok(()),
+        small if small < 10 => Ok(()),
+        _ => Err(Error::ProposalDropped(DropReason::QuotaUsedUp)),
+    }
+}
+
+#[traced]
+fn is_large(first_operand_of_the_chain: bool, second_operand_of_the_chain: u64) -> bool {
+    first_operand_of_the_chain
+        || second_operand_of_the_chain > 100
+        || is_even(second_operand_of_the_chain)
+}
+
+fn log() -> Log {
+    Log {
+        id: 3,
+        committed: 5,
+    }
+}
+
+#[test]
+fn an_early_return_leaves_the_rest_unmarked() {
+    check(
+        || log().commit_to(4).copied(),
+        expect![[r#"
+        fn commit_to(&mut self, to: Index) -> Option<&mut Index> {
+            Argument to: Index(4)
+            Result commit_to: None
+        if to < self.committed {
+            Condition if: Bool(true)
+        return None;
+    "#]],
+    );
+}
+
+#[test]
+fn only_the_branch_that_was_taken_ran() {
+    check(
+        || log().commit_to(8).copied(),
+        expect![[r#"
+        fn commit_to(&mut self, to: Index) -> Option<&mut Index> {
+            Argument to: Index(8)
+            Result commit_to: Index(8)
+        if to < self.committed {
+            Condition if: Bool(false)
+        } else if is_even(to) {
+            Condition if: Bool(true)
+        self.committed = to;
+            Before self.committed: Index(5)
+            After self.committed: Index(8)
+        Some(&mut self.committed)
+    "#]],
+    );
+    check(
+        || log().commit_to(9).copied(),
+        expect![[r#"
+        fn commit_to(&mut self, to: Index) -> Option<&mut Index> {
+            Argument to: Index(9)
+            Result commit_to: Index(6)
+        if to < self.committed {
+            Condition if: Bool(false)
+        } else if is_even(to) {
+            Condition if: Bool(false)
+        } else {
+        self.committed += 1;
+            Before self.committed: Index(5)
+            After self.committed: Index(6)
+        Some(&mut self.committed)
+    "#]],
+    );
+}
+
+#[test]
+fn a_loop_notes_every_round() {
+    check(
+        || last_at_most(&[1, 2, 4], 3),
+        expect![[r#"
+        fn last_at_most(terms: &[Term], limit: Term) -> Option<Term> {
+            Argument limit: Term(3)
+            Result last_at_most: Term(2)
+        for &term in terms.iter().rev() {
+            Binding term: Term(4)
+            Binding term: Term(2)
+        if term <= limit {
+            Condition if: Bool(false)
+            Condition if: Bool(true)
+        return Some(term);
+    "#]],
+    );
+    check(
+        || last_at_most(&[], 3),
+        expect![[r#"
+        fn last_at_most(terms: &[Term], limit: Term) -> Option<Term> {
+            Argument limit: Term(3)
+            Result last_at_most: None
+        for &term in terms.iter().rev() {
+        None
+    "#]],
+    );
+    check(
+        || halvings(2),
+        expect![[r#"
+        fn halvings(mut number: u64) -> usize {
+            Argument number: Number(2)
+            Result halvings: Number(1)
+        let mut skipped = Vec::new();
+        while number > 1 {
+            Condition while: Bool(true)
+            Condition while: Bool(false)
+        skipped.push(number.to_string());
+        number /= 2;
+            Before number: Number(2)
+            After number: Number(1)
+        skipped.len()
+    "#]],
+    );
+}
+
+#[test]
+fn the_question_mark_returns_through_the_recorder() {
+    check(
+        || accept(None),
+        expect![[r#"
+        fn accept(size: Option<u64>) -> Result<(), Error> {
+            Argument size: None
+            Result accept: Error("ErrProposalDropped")
+        let size = size.ok_or(Error::ProposalDropped(DropReason::NoLeader))?;
+    "#]],
+    );
+}
+
+#[test]
+fn a_match_marks_its_arm_and_notes_the_guard() {
+    check(
+        || accept(Some(3)),
+        expect![[r#"
+        fn accept(size: Option<u64>) -> Result<(), Error> {
+            Argument size: Number(3)
+        let size = size.ok_or(Error::ProposalDropped(DropReason::NoLeader))?;
+            Binding size: Number(3)
+        match size {
+        small if small < 10 => Ok(()),
+            Condition if: Bool(true)
+            Binding small: Number(3)
+    "#]],
+    );
+}
+
+#[test]
+fn an_operand_that_was_short_circuited_did_not_run() {
+    check(
+        || is_large(false, 101),
+        expect![[r#"
+        fn is_large(first_operand_of_the_chain: bool, second_operand_of_the_chain: u64) -> bool {
+            Argument first_operand_of_the_chain: Bool(false)
+            Argument second_operand_of_the_chain: Number(101)
+            Result is_large: Bool(true)
+        first_operand_of_the_chain
+        || second_operand_of_the_chain > 100
+    "#]],
+    );
+}
+
+#[test]
+fn a_call_has_its_function_depth_and_node() {
+    let (_, calls) = record(|| (log().commit_to(8).copied(), is_even(1)));
+    let outline = |call: &Call| {
+        (
+            call.function.etcd,
+            call.function.name,
+            call.depth,
+            call.node,
+        )
+    };
+    let expected = [
+        ("commitTo", "commit_to", 0, 3),
+        ("", "is_even", 1, 3),
+        ("", "is_even", 0, 0),
+    ];
+    assert_eq!(calls.iter().map(outline).collect::<Vec<_>>(), expected);
+    assert!(calls[0].arguments().eq([&Value::Index(8)]));
+    assert_eq!(calls[1].result(), Some(&Value::Bool(true)));
+    let function = calls[1].function;
+    assert_eq!(function.file, file!());
+    assert_eq!(function.last_line, function.first_line + 2);
+}
+
+#[test]
+fn a_long_loop_keeps_its_first_notes_and_its_result() {
+    let terms = vec![9; 2 * MAX_NOTES];
+    let (_, calls) = record(|| last_at_most(&terms, 1));
+    assert_eq!(calls[0].notes.len(), MAX_NOTES + 1);
+    assert_eq!(calls[0].result(), Some(&Value::None));
+}
+
+#[test]
+fn unrecorded_and_nested_recordings_hide_their_calls() {
+    let (inner, outer) = record(|| {
+        unrecorded(|| halvings(4));
+        let (_, inner) = record(|| accept(None));
+        is_even(1);
+        inner
+    });
+    let names = |calls: &[Call]| calls.iter().map(|c| c.function.name).collect::<Vec<_>>();
+    assert_eq!(names(&inner), ["accept"]);
+    assert_eq!(names(&outer), ["is_even"]);
+}
+
+#[test]
+fn a_panic_ends_the_recording() {
+    let overflow = || {
+        let committed = Index::MAX;
+        Log { id: 1, committed }.commit_to(committed).copied();
+        panic!("in a build without overflow checks");
+    };
+    assert!(std::panic::catch_unwind(|| record::<()>(overflow)).is_err());
+    assert!(!IS_RECORDING.get());
+    assert_eq!(record(|| is_even(2)).1[0].depth, 0);
+}

@@ -1,0 +1,114 @@
+//! The `#[traced]` attribute, which makes a function report its calls to `raft_core::calls`.
+#![forbid(unsafe_code)]
+
+mod instrument;
+mod site;
+
+use instrument::Instrumenter;
+use proc_macro2::TokenStream;
+use quote::{ToTokens, quote};
+use site::{MAX_LINES, NoteKind, Origin, Unit, line_of};
+use syn::{FnArg, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote};
+
+/// Records the function's arguments and result, the lines that ran, the outcome of each condition,
+/// the values of bindings, and the values before and after an assignment.
+///
+/// Write `#[traced(etcd = "Name")]` on a function that etcd has, and `#[traced]` on a part of a
+/// longer etcd function. The expansion refers to `crate::calls`, so a crate other than raft-core
+/// needs `use raft_core::calls;` at its root.
+///
+/// - A value is recorded only if its type implements `calls::ToValue`.
+/// - A closure or a macro call counts as one piece. Write a `for` loop to show each round.
+/// - The function can have at most 128 lines, and cannot return `impl Trait`.
+/// - If a binding's type is inferred only from later lines, the compiler may demand `ToValue` for
+///   it. Annotate the type in that case.
+#[proc_macro_attribute]
+pub fn traced(
+    arguments: proc_macro::TokenStream,
+    item: proc_macro::TokenStream,
+) -> proc_macro::TokenStream {
+    let mut etcd_name = String::new();
+    let parser = syn::meta::parser(|meta| {
+        if !meta.path.is_ident("etcd") {
+            return Err(meta.error("expected `etcd = \"Name\"`"));
+        }
+        etcd_name = meta.value()?.parse::<LitStr>()?.value();
+        Ok(())
+    });
+    syn::parse_macro_input!(arguments with parser);
+    let function = syn::parse_macro_input!(item as ItemFn);
+    expand(function, &etcd_name)
+        .unwrap_or_else(|error| error.to_compile_error())
+        .into()
+}
+
+/// Inserts an instrumented copy of the body before the original, which stays as it is. The lints
+/// therefore check the code as it was written, and it runs at full speed when nobody records.
+fn expand(mut function: ItemFn, etcd_name: &str) -> syn::Result<TokenStream> {
+    let signature = &function.sig;
+    let first_line = line_of(signature.fn_token.span);
+    let last_line = line_of(function.block.brace_token.span.close());
+    if last_line.saturating_sub(first_line) >= MAX_LINES {
+        let text = format!("a traced function can have at most {MAX_LINES} lines; split this one");
+        return Err(syn::Error::new(signature.ident.span(), text));
+    }
+    let origin = Origin { first_line };
+    let mut instrumenter = Instrumenter::new(origin);
+    let mut body = (*function.block).clone();
+    let own_lines = origin.lines(signature) | instrumenter.instrument_body(&mut body);
+    let node = set_node(signature);
+    let arguments = signature.inputs.iter().map(|input| match input {
+        FnArg::Typed(argument) => {
+            instrumenter.note_names(NoteKind::Argument, &argument.pat, Some(&argument.ty))
+        }
+        FnArg::Receiver(_) => TokenStream::new(),
+    });
+    let (result_type, unit) = match &signature.output {
+        ReturnType::Default => (quote!(()), Unit::Number),
+        ReturnType::Type(_, result) => (result.to_token_stream(), Unit::from_type(result)),
+    };
+    let site = origin.site(NoteKind::Result, unit, &signature.ident);
+    let result = instrument::note(site, &quote!(__result));
+    let name = signature.ident.to_string();
+    let instrumented = parse_quote! {
+        if crate::calls::probe::runs_instrumented_copy() {
+            #[allow(unused, unreachable_code, clippy::all, clippy::pedantic)]
+            return crate::calls::probe::run_out_of_line(move || -> #result_type {
+                use crate::calls::probe::{self as __probe, Fallback as _, Noted as _, Owned as _};
+                static FUNCTION: crate::calls::Function = crate::calls::Function {
+                    name: #name,
+                    etcd: #etcd_name,
+                    file: file!(),
+                    first_line: #first_line,
+                    last_line: #last_line,
+                };
+                let __recording = __probe::enter(&FUNCTION);
+                let mut __lines: u128 = #own_lines;
+                #node
+                #(#arguments)*
+                // The closure catches `return` and `?`.
+                let __result = __probe::run(|| -> #result_type #body);
+                #result
+                if __recording {
+                    __probe::leave(__lines);
+                }
+                __result
+            });
+        }
+    };
+    function.block.stmts.insert(0, instrumented);
+    Ok(function.into_token_stream())
+}
+
+/// Returns the statement that takes the call's node from `self`, or from the first argument of a
+/// constructor.
+fn set_node(signature: &Signature) -> Option<TokenStream> {
+    let owner = match signature.inputs.first()? {
+        FnArg::Receiver(receiver) => receiver.self_token.to_token_stream(),
+        FnArg::Typed(argument) => match &*argument.pat {
+            Pat::Ident(pattern) => pattern.ident.to_token_stream(),
+            _ => return None,
+        },
+    };
+    Some(quote!(if __recording { (&__probe::Probe(&#owner)).set_node(); }))
+}
