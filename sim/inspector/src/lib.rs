@@ -1,0 +1,3 @@
+//! Describes etcd's functions and fields for the inspector of the web app and for the CLI.
+
+pub mod catalogue;
