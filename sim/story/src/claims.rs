@@ -279,6 +279,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::NeededOfBoth
         | Sentence::NeedsSnapshot
         | Sentence::NeedsSnapshotWhy
+        | Sentence::SnapshotSent
         | Sentence::NoJoint
         | Sentence::NoQuorum
         | Sentence::NoQuorumWhy

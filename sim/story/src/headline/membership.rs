@@ -5,10 +5,12 @@ use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NodeEvent};
-use raft_core::{ConfChangeV2, NodeId, ProgressState, StateType, conf_changes_to_string};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use raft_core::{
+    ConfChangeV2, MessageType, NodeId, ProgressState, StateType, conf_changes_to_string,
+};
 
-/// Describes a snapshot that is needed, installed, taken or lost.
+/// Describes a snapshot that is needed, sent, installed, taken or lost.
 pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft> {
     match event {
         Event::Log(LogEvent::ProgressChanged {
@@ -19,6 +21,10 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
         }) if after.state == ProgressState::Snapshot && before.state != after.state => {
             let args = typed_args![leader = Node(*leader), node = Node(*follower)];
             Some(Draft::new(Sentence::NeedsSnapshot, args).reason(Sentence::NeedsSnapshotWhy))
+        }
+        Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgSnap => {
+            let args = typed_args![leader = Node(message.from), node = Node(message.to)];
+            Some(Draft::new(Sentence::SnapshotSent, args).suggest_step(Sentence::Forward))
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
             let args = typed_args![node = Node(*node), index];
