@@ -1,4 +1,5 @@
 //! The compiled commands of a scenario, and typed access to their arguments.
+use super::inspector_cue::InspectorCue;
 use super::lex::{ParseResult, SyntaxError};
 use super::pattern::Pattern;
 use super::predicate::{Expression, Predicate};
@@ -71,7 +72,11 @@ pub(super) enum Command {
     },
     Ask(Question),
     Goal(Goal),
-    Look(SelectionCue),
+    /// At least one of the two cues is set.
+    Look {
+        selection: Option<SelectionCue>,
+        inspector: Option<Box<InspectorCue>>,
+    },
 }
 
 /// The part of the cluster state that a command prints.

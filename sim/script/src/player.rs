@@ -168,11 +168,13 @@ impl Player {
                 condition: goal.condition.resolve_marks(&mut self.run.timeline),
                 ..*goal
             }),
-            Command::Look(look) => self.run.looks.push(SelectionCue {
-                line,
-                position,
-                ..*look
-            }),
+            Command::Look { selection, .. } => {
+                self.run.looks.extend(selection.map(|look| SelectionCue {
+                    line,
+                    position,
+                    ..look
+                }));
+            }
         }
         Ok(())
     }

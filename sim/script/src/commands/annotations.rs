@@ -1,7 +1,8 @@
 //! Commands that leave the cluster unchanged: marks, expectations, questions, goals and printing.
-use super::{NODE, NODE_ONLY, arg, named, required, spec};
+use super::{NODE_ONLY, arg, named, optional, required, spec};
 use crate::AnswerKind;
 use crate::command::{Args, Command, Show};
+use crate::inspector_cue::{CallSelector, InspectorCue};
 use crate::lex::ParseResult;
 use crate::run::{Allowed, Goal, Question, SelectionCue};
 use crate::scope::MarkRequirement;
@@ -18,6 +19,32 @@ const ASK: &[ArgSpec] = &[
     arg("answer", ArgType::Expression, ArgSyntax::Named, None),
     named("at", ArgType::Name, "here")
         .describe("the mark at which the expression is evaluated; it may be set further down"),
+];
+
+/// The value of `tab` that hides the tabs.
+const NO_TAB: &str = "none";
+
+const TABS: &[&str] = &[
+    "calls", "message", "progress", "node", "quorum", "clients", "safety", NO_TAB,
+];
+
+const LOOK: &[ArgSpec] = &[
+    optional("node", ArgType::Node, "the same node as before")
+        .describe("the node to select; required unless only `tab`, `call` or `field` is given"),
+    named("follower", ArgType::Node, "none")
+        .describe("the follower whose `Progress` on that node is shown"),
+    named("index", ArgType::Number("an index"), "none").describe("an index of its log"),
+    named(
+        "tab",
+        ArgType::Keyword(TABS),
+        "the tab of `call` or `field`",
+    )
+    .describe("the tab to show with the cards; `none` hides the tabs"),
+    named("call", ArgType::Name, "none").describe(
+        "a call of the last step, such as `MaybeDecrTo`; `send:2` is the second call of `send`",
+    ),
+    named("field", ArgType::Name, "none")
+        .describe("a field of the node, such as `raftLog.unstable.offset`"),
 ];
 
 pub(super) const COMMANDS: &[CommandSpec] = &[
@@ -86,18 +113,9 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
          on, and does not fail if it is never reached",
     )
     .example("goal violated(log-matching) allow=(rules)"),
-    spec(
-        "look",
-        &[
-            NODE,
-            named("follower", ArgType::Node, "none")
-                .describe("a follower: what the node believes of it"),
-            named("index", ArgType::Number("an index"), "none").describe("an index of its log"),
-        ],
-        compile_look,
-    )
-    .describe("the page shows this node from here on; nothing changes in the cluster")
-    .example("look 1 follower=3"),
+    spec("look", LOOK, compile_look)
+        .describe("selects what a lesson shows from here on; the cluster does not change")
+        .example("look 1 follower=3"),
 ];
 
 fn compile_print(args: &Args<'_>) -> ParseResult<Command> {
@@ -107,15 +125,50 @@ fn compile_print(args: &Args<'_>) -> ParseResult<Command> {
     }
 }
 
-/// Builds the cue that selects a node in the web app, and optionally a follower and a log index.
-/// `line` and `position` are 0 until the player runs the command.
+/// Builds the cues that select a node and open a tab in the web app. Their lines and positions are
+/// filled in later.
 fn compile_look(args: &Args<'_>) -> ParseResult<Command> {
-    Ok(Command::Look(SelectionCue {
+    let inspector = compile_inspector_cue(args)?.map(Box::new);
+    let needs_node = inspector.is_none() || args.has("follower") || args.has("index");
+    if needs_node && !args.has("node") {
+        return Err(args.incomplete(ArgType::Node.expected()));
+    }
+    let selection = args.number("node").map(|node| SelectionCue {
         line: 0,
         position: 0,
-        node: args.node("node"),
+        node,
         follower: args.number("follower"),
         index: args.number("index"),
+    });
+    Ok(Command::Look {
+        selection,
+        inspector,
+    })
+}
+
+/// Builds the cue for the arguments `tab`, `call` and `field`, if any of them is given.
+fn compile_inspector_cue(args: &Args<'_>) -> ParseResult<Option<InspectorCue>> {
+    let invalid_call = || args.invalid("call", "a function such as MaybeDecrTo or send:2");
+    let parse_call = || CallSelector::parse(&args.text("call")).ok_or_else(invalid_call);
+    let call = args.has("call").then(parse_call).transpose()?;
+    let field = args.has("field").then(|| args.text("field").to_string());
+    let tab = match (args.keyword("tab"), &call, &field) {
+        (None, None, None) => return Ok(None),
+        (Some(NO_TAB), None, None) => None,
+        (Some(NO_TAB), ..) => {
+            return Err(args.invalid("tab", "another tab: `none` hides the call and the field"));
+        }
+        (Some(tab), ..) => Some(tab),
+        (None, Some(_), _) => Some("calls"),
+        (None, None, Some(_)) => Some("node"),
+    };
+    Ok(Some(InspectorCue {
+        line: 0,
+        position: 0,
+        node: None,
+        tab,
+        call,
+        field,
     }))
 }
 

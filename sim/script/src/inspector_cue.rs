@@ -1,0 +1,154 @@
+//! The part of a `look` command that opens a tab of the web app and selects a call or a field.
+use crate::command::{self, Command};
+use crate::scope::Scope;
+use crate::{OpenOptions, Run, file};
+use raft_core::NodeId;
+use std::fmt;
+
+/// One call of a step. It is written as `send` for the first call of that function, and as `send:2`
+/// for the second.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CallSelector {
+    /// The function's name in etcd or, for a part of an etcd function, in Rust.
+    pub function: String,
+    /// The number of calls of that function that precede this one in the step.
+    pub occurrence: usize,
+}
+
+impl CallSelector {
+    /// Parses a selector. Returns `None` if the name is empty or the number is not 1 or more.
+    pub fn parse(text: &str) -> Option<Self> {
+        let (function, number) = text.split_once(':').unwrap_or((text, "1"));
+        let occurrence = number.parse::<usize>().ok()?.checked_sub(1)?;
+        (!function.is_empty()).then(|| Self {
+            function: function.to_owned(),
+            occurrence,
+        })
+    }
+}
+
+impl fmt::Display for CallSelector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.occurrence {
+            0 => f.write_str(&self.function),
+            earlier => write!(f, "{}:{}", self.function, earlier + 1),
+        }
+    }
+}
+
+/// A `look` command with `tab`, `call` or `field`. It applies until the next such command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct InspectorCue {
+    /// The 1-based line of the command.
+    pub line: usize,
+    /// The timeline position at which the command ran.
+    pub position: usize,
+    /// The node that this or the latest earlier `look` names, if any does.
+    pub node: Option<NodeId>,
+    /// The name of the tab to open, or `None` to hide the tabs.
+    pub tab: Option<&'static str>,
+    /// The call to select in the step that led to `position`.
+    pub call: Option<CallSelector>,
+    /// The dotted path of the field to select.
+    pub field: Option<String>,
+}
+
+/// Returns the inspector cues of a scenario in script order. `run` must be the run of `source`.
+pub fn inspector_cues(source: &str, run: &Run) -> Vec<InspectorCue> {
+    let Ok(scenario) = file::parse_scenario(source, &OpenOptions::default()) else {
+        return Vec::new();
+    };
+    let mut cues = Vec::new();
+    for (step, &(line, position)) in scenario.steps.iter().zip(&run.commands) {
+        if let Some(cue) = cue_of(&step.command) {
+            let look = run.looks.iter().rfind(|look| look.line <= line);
+            cues.push(InspectorCue {
+                line,
+                position,
+                node: look.map(|look| look.node),
+                ..cue
+            });
+        }
+    }
+    cues
+}
+
+/// Returns the cue that a command leaves in effect, without its line, position and node.
+fn cue_of(command: &Command) -> Option<InspectorCue> {
+    /// Stands in for `leader`. The node of the cue comes from the run instead.
+    const ANY_NODE: NodeId = 1;
+    match command {
+        Command::Look { inspector, .. } => inspector.as_deref().cloned(),
+        Command::Sequence(commands) => commands.iter().rev().find_map(cue_of),
+        Command::NeedsLeader { statement, nodes } => {
+            let statement = statement.resolve_leader(ANY_NODE);
+            cue_of(&command::compile(&statement, &Scope::new(*nodes)).ok()?)
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ELECTED: &str = "cluster nodes=3 clock=off\ncampaign 2\nstabilize\n";
+
+    fn cues(commands: &str) -> Vec<InspectorCue> {
+        let source = format!("{ELECTED}{commands}");
+        let run = crate::play(&source, &OpenOptions::default()).expect("the script runs");
+        inspector_cues(&source, &run)
+    }
+
+    #[test]
+    fn a_call_or_a_field_implies_its_tab() {
+        let found = cues(
+            "look call=send:2\nlook 3\nlook field=raft.msgs\nlook leader tab=node call=Step\n\
+             look tab=none",
+        );
+        let summary = |cue: &InspectorCue| (cue.line, cue.node, cue.tab);
+        assert_eq!(
+            found.iter().map(summary).collect::<Vec<_>>(),
+            [
+                (4, None, Some("calls")),
+                (6, Some(3), Some("node")),
+                (7, Some(2), Some("node")),
+                (8, Some(2), None),
+            ]
+        );
+        assert_eq!(found[0].call.as_ref().map(|call| call.occurrence), Some(1));
+        assert_eq!(found[1].field.as_deref(), Some("raft.msgs"));
+    }
+
+    #[test]
+    fn a_cue_has_the_position_of_its_command() {
+        let found = cues("look tab=calls\npropose 2 x=1\nlook call=appendEntry");
+        assert_eq!(found[1].position, found[0].position + 1);
+    }
+
+    #[test]
+    fn inconsistent_arguments_are_errors() {
+        for (command, expected) in [
+            ("look", "the id of a node"),
+            ("look follower=2", "the id of a node"),
+            ("look call=send index=1", "the id of a node"),
+            ("look call=send:0", "a function such as"),
+            ("look call=:2", "a function such as"),
+            ("look tab=none field=raft", "another tab"),
+            ("look tab=cals", "did you mean `calls`"),
+        ] {
+            let errors = crate::play(&format!("{ELECTED}{command}"), &OpenOptions::default());
+            let error = errors.expect_err(command)[0].to_string();
+            assert!(error.contains(expected), "{command}: {error}");
+        }
+    }
+
+    #[test]
+    fn a_selector_is_printed_as_it_is_written() {
+        for text in ["send", "send:2", "raftLog.maybeCommit"] {
+            let selector = CallSelector::parse(text).expect("it is valid");
+            assert_eq!(selector.to_string(), text);
+        }
+    }
+}
