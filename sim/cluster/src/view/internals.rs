@@ -15,6 +15,8 @@ pub struct Internals {
     pub msgs: Vec<MessageFields>,
     /// The responses that wait until the unstable state is persisted.
     pub msgs_after_append: Vec<MessageFields>,
+    /// The messages that `Advance` will step for the Ready that the host is handling.
+    pub steps_on_advance: Vec<MessageFields>,
     /// The confirmed reads for the next Ready.
     pub read_states: Vec<ReadState>,
     /// The read requests that wait for the first commit of the leader's term.
