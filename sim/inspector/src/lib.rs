@@ -1,3 +1,4 @@
 //! Describes etcd's functions and fields for the inspector of the web app and for the CLI.
 
 pub mod catalogue;
+pub mod fields;
