@@ -4,6 +4,7 @@
 //! exhaustively, so a forgotten case does not compile.
 
 use crate::i18n::{Key, Locale};
+use crate::store::calls::CallChoice;
 use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
 use crate::store::options::Options;
@@ -97,6 +98,8 @@ pub(crate) enum Select {
     Follower(Option<u64>),
     /// Moves this node to the next side in the partition editor.
     CycleSide(u64),
+    /// Pauses and selects a call in the Calls tab.
+    Call(CallChoice),
 }
 
 /// Actions that edit or send client requests.
@@ -283,8 +286,10 @@ pub(crate) enum View {
     ToggleEmbeddedTabs,
     /// Sets the width of the side panel in CSS pixels. `None` restores the default.
     ResizePanel(Option<u16>),
-    /// Shows the source code in the Details tab, which is fetched first if necessary.
-    ShowSource,
+    /// Fetches a table of the inspector's texts if necessary, and shows it.
+    LoadTexts(Table),
+    /// Shows or hides the earlier steps in the Calls tab.
+    ToggleEarlierCalls,
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.
@@ -312,6 +317,17 @@ pub(crate) enum View {
     OnlyOpened(String),
     /// An asset that an action needed could not be fetched.
     AssetFetchFailed,
+}
+
+/// A table of the inspector's texts, which is fetched on demand.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Table {
+    /// The source of each traced function, by `FILE:LINE`. The site's build writes it.
+    Source,
+    /// The explanation of each traced function, by its name in the catalogue.
+    Functions,
+    /// The explanation of each field in the Node tab.
+    Fields,
 }
 
 /// The direction in which to zoom by one level.

@@ -1,5 +1,4 @@
-//! Assets that are fetched on demand: translations, scenario scripts, and the source code of
-//! raft-core functions.
+//! Assets that are fetched on demand: translations, scenario scripts, and the inspector's texts.
 use crate::action::{Action, Run, View};
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -7,14 +6,17 @@ use crate::store::options::Options;
 use crate::store::saved_run::SavedText;
 use crate::store::scripts;
 use crate::store::setup::is_built_in_scenario;
-use crate::view_model::source;
+use crate::view_model::inspector_texts;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
 pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => unfetched_locale_file(*locale),
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
-        Action::View(View::ShowSource) => (!source::is_loaded()).then(|| source::FILE.to_owned()),
+        Action::View(View::LoadTexts(table)) => {
+            (!inspector_texts::is_loaded(*table, store.locale()))
+                .then(|| inspector_texts::file(*table, store.locale()))
+        }
         Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;
@@ -38,14 +40,14 @@ pub(crate) fn for_saved_run(text: &str) -> Option<String> {
 }
 
 /// Caches a fetched asset. Returns `false` if its path is unknown, or if it is a translation or
-/// source code that cannot be parsed. Scenario scripts are not validated.
+/// table of texts that cannot be parsed. Scenario scripts are not validated.
 pub(crate) fn add(name: &str, text: &str) -> bool {
     let stem = |prefix: &str, suffix: &str| name.strip_prefix(prefix)?.strip_suffix(suffix);
     if let Some(tag) = stem("locales/", ".json") {
         return Locale::from_tag(tag).is_some_and(|locale| locale.load(text));
     }
-    if name == source::FILE {
-        return source::load(text);
+    if inspector_texts::is_table(name) {
+        return inspector_texts::load(name, text);
     }
     let id = stem("scenarios/", ".raft").filter(|id| is_built_in_scenario(id));
     id.map(|id| scripts::insert(id, text)).is_some()

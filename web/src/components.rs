@@ -1,5 +1,6 @@
 //! Components, which turn view models and callbacks into markup.
 pub(crate) mod button;
+pub(crate) mod calls;
 pub(crate) mod checks;
 pub(crate) mod client;
 pub(crate) mod compare;
@@ -8,6 +9,7 @@ pub(crate) mod focus;
 pub(crate) mod handlers;
 pub(crate) mod header;
 pub(crate) mod host;
+pub(crate) mod load_texts;
 pub(crate) mod measured;
 pub(crate) mod memo;
 pub(crate) mod menu;

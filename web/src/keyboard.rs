@@ -4,6 +4,7 @@ use crate::action::{
 };
 use crate::i18n::{Key, keys};
 use crate::store::Store;
+use crate::store::calls::CallChoice;
 use crate::store::presentation::Presentation;
 use cluster::input::{Input, NetworkInput};
 
@@ -55,6 +56,8 @@ impl Binding {
                 "3" | "4" | "5" | "6" | "7" | "8" => return None,
                 "ArrowRight" => "→",
                 "ArrowLeft" => "←",
+                "ArrowDown" => "↓",
+                "ArrowUp" => "↑",
                 " " => "Space",
                 "-" => "−",
                 "Escape" => "Esc",
@@ -106,6 +109,16 @@ fn time_bindings() -> Vec<Binding> {
             Time::Clicker(Direction::Previous),
         ),
         bind(keys::KEYS_BACK, &["ArrowLeft"], Time::Back),
+        bind(
+            keys::KEYS_NEXT_CALL,
+            &["ArrowDown"],
+            Select::Call(CallChoice::Adjacent(Direction::Next)),
+        ),
+        bind(
+            keys::KEYS_PREVIOUS_CALL,
+            &["ArrowUp"],
+            Select::Call(CallChoice::Adjacent(Direction::Previous)),
+        ),
         bind(keys::KEYS_PLAY, &[" "], Time::TogglePlay),
         bind(keys::KEYS_UNDO, &["Ctrl+z"], Run::Undo),
         bind(keys::KEYS_REDO, &["Ctrl+y", "Ctrl+Shift+z"], Run::Redo),
@@ -253,6 +266,9 @@ pub(crate) fn action(key: &str, focus: Focus) -> Option<Action> {
 /// its host page.
 pub(crate) fn is_applicable(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
+    if matches!(action, Action::Select(Select::Call(_))) {
+        return store.shows_calls();
+    }
     if !view.embed.is_embedded {
         return true;
     }

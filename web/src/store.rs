@@ -6,6 +6,7 @@
 //! Unless its comment says otherwise, a reducer method that returns `bool` returns whether the
 //! state changed, and therefore whether the app must be redrawn.
 
+pub(crate) mod calls;
 pub(crate) mod catalogue;
 pub(crate) mod client;
 mod commands;
@@ -340,13 +341,14 @@ impl Store {
     }
 
     /// Updates everything that depends on the step that led to the current position: the recent
-    /// steps, the Progress changes, the compared branch and the lesson's goal.
+    /// steps, the Progress changes, the calls, the compared branch and the lesson's goal.
     fn record_step(&mut self) {
         let timeline = &self.run.timeline;
         let (position, events) = (timeline.position(), timeline.events());
         let depth = self.depth();
         self.run.recent.record(timeline, depth);
         self.run.progress_changes.record(position, events);
+        self.run.calls.invalidate();
         self.sync_comparison();
         self.check_goal();
     }

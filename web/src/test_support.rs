@@ -28,35 +28,18 @@ pub(crate) fn sources(root: &Path) -> Vec<(PathBuf, String)> {
 }
 
 /// Calls `emit` for each inherent method in rustfmt-formatted source text. It receives the name as
-/// `Type::method`, and the source code including the doc comment.
-pub(crate) fn for_each_method(text: &str, mut emit: impl FnMut(String, String)) {
-    let lines: Vec<&str> = text.lines().collect();
+/// `Type::method`.
+pub(crate) fn for_each_method(text: &str, mut emit: impl FnMut(String)) {
     let mut owner = None;
-    for (at, line) in lines.iter().enumerate() {
+    for line in text.lines() {
         if line.starts_with("impl") {
             owner = impl_type(line);
-        } else if *line == "}" {
+        } else if line == "}" {
             owner = None;
         }
-        let (Some(owner), Some(name)) = (owner, method_name(line)) else {
-            continue;
-        };
-        let is_doc_or_attribute =
-            |line: &&&str| line.starts_with("    ///") || line.starts_with("    #[");
-        let preamble = lines[..at]
-            .iter()
-            .rev()
-            .take_while(is_doc_or_attribute)
-            .count();
-        let Some(length) = lines[at..].iter().position(|line| *line == "    }") else {
-            continue;
-        };
-        let source: Vec<&str> = lines[at - preamble..=at + length]
-            .iter()
-            .filter(|line| !line.starts_with("    #["))
-            .map(|line| line.strip_prefix("    ").unwrap_or(line))
-            .collect();
-        emit(format!("{owner}::{name}"), source.join("\n"));
+        if let (Some(owner), Some(name)) = (owner, method_name(line)) {
+            emit(format!("{owner}::{name}"));
+        }
     }
 }
 

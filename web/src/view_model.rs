@@ -1,5 +1,6 @@
 //! View models: plain values, derived from the store, that describe everything the page shows. They
 //! contain no markup, and components render from them.
+pub(crate) mod calls;
 pub(crate) mod checks;
 pub(crate) mod client;
 pub(crate) mod compare;
@@ -7,6 +8,8 @@ pub(crate) mod details;
 pub(crate) mod diagram_context;
 pub(crate) mod header;
 pub(crate) mod highlights;
+pub(crate) mod inspected;
+pub(crate) mod inspector_texts;
 pub(crate) mod labels;
 pub(crate) mod legend;
 pub(crate) mod lesson;
@@ -26,7 +29,6 @@ pub(crate) mod requests;
 pub(crate) mod script;
 pub(crate) mod settings;
 pub(crate) mod share;
-pub(crate) mod source;
 pub(crate) mod speaker;
 pub(crate) mod start;
 pub(crate) mod style;

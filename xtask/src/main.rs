@@ -17,6 +17,7 @@ mod single_file;
 mod suite;
 #[cfg(test)]
 mod tidy;
+mod traced_sources;
 mod trunk;
 
 use std::{env, process::ExitCode};

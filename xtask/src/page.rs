@@ -14,6 +14,7 @@ use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::process::{cargo, output, run};
+use crate::traced_sources;
 
 /// The compilation target of the web app.
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
@@ -143,7 +144,7 @@ fn shorten_imports(module: &Path, mut script: String) -> Result<String> {
 }
 
 /// Copies the static files, lessons, challenges, scenarios, translations and example logs into the
-/// site `dir`, and writes `raft-glass.js`.
+/// site `dir`, and writes `raft-glass.js` and the source of the traced functions.
 pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     copy("static", dir, |name| {
         if needs_stable_url(name) {
@@ -163,6 +164,8 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     copy(EXAMPLE, &dir.join(APP).join("logs-example"), |name| {
         name.replace(".gz", "")
     })?;
+    let sources = serde_json::to_string(&traced_sources::collect(&root())?)?;
+    fs::write(dir.join(APP).join("inspector/source.json"), sources)?;
     Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
 }
 

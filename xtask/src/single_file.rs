@@ -43,7 +43,7 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
             "challenges/",
             "scenarios/",
             "locales/",
-            "functions.json",
+            "inspector/",
         ];
         if dirs.iter().any(|dir| name.starts_with(dir)) {
             texts.insert(name.clone(), read(&format!("{app}/{name}"))?.into());

@@ -34,16 +34,14 @@ fn props<T: PartialEq>(vm: T) -> Props<T> {
 }
 
 #[tokio::test]
-async fn the_headline_has_its_paper_section_and_function() {
+async fn the_headline_has_its_paper_section() {
     let store = store_after(&[Action::Client(Client::ProposeDraft)]);
     let vm = narration::narration(&store);
     let facts = super::details::details(&props(crate::view_model::details::details(&store)));
     let html =
         memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
     assert!(html.contains("takes <code>x=1</code> as entry 2"), "{html}");
-    let source =
-        html.contains("paper, section 8") && html.contains("<code>RawNode::propose</code>");
-    assert!(source, "{html}");
+    assert!(html.contains("paper, section 8"), "{html}");
 }
 
 #[tokio::test]

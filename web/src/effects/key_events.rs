@@ -188,26 +188,31 @@ fn handle_key(
         }
         return KeyOutcome::Dispatched;
     }
-    let scrolls = || {
-        let pane = target?.closest(".scrolls, .logs-pane").ok()??;
-        let is_arrow = key == "ArrowUp" || key == "ArrowDown";
-        (is_arrow && pane.scroll_height() > pane.client_height()).then_some(())
-    };
-    if !is_browser_shortcut && (keyboard::is_handled_by_focus(&key, focus) || scrolls().is_some()) {
+    if !is_browser_shortcut && keyboard::is_handled_by_focus(&key, focus) {
         KeyOutcome::HandledByElement
     } else {
         KeyOutcome::Unhandled
     }
 }
 
-/// Returns whether the key switches tabs or moves the splitter. An embed's listener runs before
-/// theirs, so it cannot wait for them to prevent the default.
+/// Returns whether the key moves within the focused widget or scrolls its pane. An embed's listener
+/// runs before the widget's, so it cannot wait for the widget to prevent the default.
 fn navigates_within(element: &Element, key: &str) -> bool {
-    matches!(key, "ArrowLeft" | "ArrowRight" | "Home" | "End")
-        && matches!(
-            element.get_attribute("role").as_deref(),
-            Some("tab" | "separator")
-        )
+    let is_horizontal = matches!(key, "ArrowLeft" | "ArrowRight");
+    let is_vertical = matches!(key, "ArrowUp" | "ArrowDown");
+    let is_jump = matches!(key, "Home" | "End");
+    let can_scroll = || {
+        let pane = element.closest(".scrolls, .logs-pane").ok().flatten();
+        pane.is_some_and(|pane| pane.scroll_height() > pane.client_height())
+    };
+    match element.get_attribute("role").as_deref() {
+        Some("tab" | "separator") => is_horizontal || is_jump,
+        Some("option" | "slider") => is_vertical,
+        // Only the tree of calls takes the focus as a whole. Its arrow keys are the app's.
+        Some("tree") => is_jump,
+        Some("treeitem") => is_horizontal || is_vertical || is_jump || matches!(key, "Enter" | " "),
+        _ => is_vertical && can_scroll(),
+    }
 }
 
 /// Classifies an element by the keys that it handles itself.

@@ -92,9 +92,10 @@ pub(crate) enum Motion {
 /// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Tab {
-    /// The events and the source code that the current headline is based on.
+    /// The functions that ran in the step with their source, and the step's events. Stored
+    /// preferences with its former name, `details`, also get it because it is the default.
     #[default]
-    Details,
+    Calls,
     /// The fields of one message, and the messages in flight.
     Message,
     /// The leader's Progress for each follower.
@@ -111,7 +112,7 @@ pub(crate) enum Tab {
 
 impl Tab {
     pub(crate) const ALL: [Tab; 7] = [
-        Tab::Details,
+        Tab::Calls,
         Tab::Message,
         Tab::Progress,
         Tab::Node,
@@ -123,7 +124,7 @@ impl Tab {
     /// Returns the name used in browser storage and in the `data-name` attribute.
     pub(crate) fn as_str(self) -> &'static str {
         match self {
-            Tab::Details => "details",
+            Tab::Calls => "calls",
             Tab::Message => "message",
             Tab::Progress => "progress",
             Tab::Node => "node",

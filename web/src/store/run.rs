@@ -1,5 +1,6 @@
 //! The current run: its timeline, how it was started, and what the user has done in it.
 
+use super::calls::CallsState;
 use super::commands::CausedRejection;
 use super::compare::Comparison;
 use super::history::UndoStack;
@@ -19,6 +20,7 @@ pub(crate) struct RunState {
     pub setup: Setup,
     pub undo_stack: UndoStack,
     pub recent: RecentSteps,
+    pub calls: CallsState,
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
@@ -60,6 +62,7 @@ impl RunState {
             setup,
             undo_stack: UndoStack::default(),
             recent: RecentSteps::default(),
+            calls: CallsState::default(),
             progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
             tour_stops: Vec::new(),

@@ -63,6 +63,7 @@ impl Store {
             Select::NextMessage => self.select_next_message(),
             Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
             Select::Follower(follower) => replace(&mut self.selection.follower, follower),
+            Select::Call(choice) => self.choose_call(choice),
             Select::CycleSide(node) => self.cycle_side(node),
         }
     }

@@ -38,6 +38,8 @@ pub(crate) struct ViewState {
     pub panel: Option<Panel>,
     /// Whether an embed shows the tabs, which the full app always does.
     pub shows_embedded_tabs: bool,
+    /// Whether the Calls tab lists the steps before the current one.
+    pub shows_earlier_calls: bool,
     pub script: ScriptDraft,
     /// Whether a click on a stage crashes the node after that stage. If false, the click only runs
     /// until the stage is complete.
@@ -68,6 +70,7 @@ impl ViewState {
             embed: options.embed.clone(),
             panel: None,
             shows_embedded_tabs: false,
+            shows_earlier_calls: false,
             script: ScriptDraft::default(),
             crash_mode: false,
             notices,
@@ -166,6 +169,13 @@ impl Store {
         opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
     }
 
+    /// Returns whether the start page takes the place of the narration and the tabs.
+    pub(crate) fn is_on_start_page(&self) -> bool {
+        let has_start_page =
+            (self.has_start_actions() && !self.run.has_user_moved) || self.is_first_visit();
+        has_start_page && self.selection.message.is_none()
+    }
+
     /// Returns the level of detail: the one that the open lesson needs, else the etcd view if the
     /// `panes` option selects the Progress pane, else the preferred one.
     pub(crate) fn depth(&self) -> Depth {
@@ -230,8 +240,9 @@ impl Store {
                     width.map(|width| width.clamp(min, max)),
                 )
             }
-            // The source code has been fetched by now, so it only needs to be drawn.
-            View::ShowSource => true,
+            // The texts have been fetched by now, so they only need to be drawn.
+            View::LoadTexts(_) => true,
+            View::ToggleEarlierCalls => toggle(&mut state.shows_earlier_calls),
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {

@@ -1,8 +1,7 @@
-//! The Details tab: the events of the step, the source code behind them, and earlier steps.
+//! The details in the Calls tab: the events of the step, and earlier headlines.
 
 use super::labels::{self, Field, time};
 use super::message;
-use super::source::{self, SourceVm};
 use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
 use crate::store::Store;
@@ -23,10 +22,6 @@ pub(crate) struct DetailsVm {
     pub fields: Vec<Field>,
     /// The section of the Raft paper that explains the event.
     pub section: Option<String>,
-    /// The name of the `raft-core` function that caused the event.
-    pub function: Option<&'static str>,
-    /// The source code of that function, once it has been fetched.
-    pub source: Option<SourceVm>,
     /// Earlier steps, newest first.
     pub past: Vec<RecentStepVm>,
 }
@@ -41,7 +36,7 @@ pub(crate) struct RecentStepVm {
     pub action: Action,
 }
 
-/// Builds the Details tab. Only the etcd view has the source code and the minor events.
+/// Builds the details. Only the etcd view has the minor events.
 pub(crate) fn details(store: &Store) -> DetailsVm {
     let locale = store.locale();
     let is_etcd_view = store.depth() == Depth::Etcd;
@@ -56,10 +51,7 @@ pub(crate) fn details(store: &Store) -> DetailsVm {
     let is_relevant = |event: &EventDescription| {
         event.weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || event.weight >= DETAIL_THRESHOLD)
     };
-    let (section, function) = first
-        .source
-        .map_or(("", ""), |source| (source.section, source.function));
-    let function = (is_etcd_view && !function.is_empty()).then_some(function);
+    let section = first.source.map_or("", |source| source.section);
     DetailsVm {
         events: std::iter::once(first.text)
             .chain(events.filter(is_relevant).map(|other| other.text))
@@ -72,8 +64,6 @@ pub(crate) fn details(store: &Store) -> DetailsVm {
         },
         section: (!section.is_empty())
             .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),
-        function,
-        source: function.and_then(source::source),
         past,
     }
 }

@@ -4,6 +4,7 @@ use crate::i18n::{Key, Locale};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::view_model::highlights::LessonHighlights;
+use crate::view_model::inspected::Inspected;
 use ::story::running_nodes_by_term;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
@@ -97,6 +98,8 @@ pub(crate) struct DiagramContext<'a> {
     pub is_embedded: bool,
     /// The highlights of a lesson.
     pub highlights: LessonHighlights,
+    /// The entries and markers that the selection in the open tab refers to.
+    pub inspected: Inspected,
 }
 
 impl<'a> DiagramContext<'a> {
@@ -139,6 +142,7 @@ impl<'a> DiagramContext<'a> {
             in_lesson: store.study.lesson.is_some(),
             is_embedded: store.view.embed.is_embedded,
             highlights: LessonHighlights::from_store(store),
+            inspected: Inspected::from_store(store),
         }
     }
 

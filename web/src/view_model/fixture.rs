@@ -36,6 +36,7 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         in_lesson: false,
         is_embedded: false,
         highlights: Default::default(),
+        inspected: Default::default(),
     }
 }
 

@@ -425,7 +425,7 @@ mod tests {
         let mut known = BTreeSet::new();
         let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../raft-core/src");
         for (_, text) in sources(&core) {
-            for_each_method(&text, |name, _| {
+            for_each_method(&text, |name| {
                 known.insert(name);
             });
         }

@@ -53,7 +53,7 @@ pub(crate) fn tabs(store: &Store) -> Vec<TabVm> {
 
 fn label_key(tab: Tab, depth: Depth) -> Key {
     match (tab, depth) {
-        (Tab::Details, _) => keys::TAB_DETAILS,
+        (Tab::Calls, _) => keys::TAB_CALLS,
         (Tab::Message, _) => keys::TAB_MESSAGE,
         (Tab::Progress, Depth::Etcd) => keys::TAB_PROGRESS,
         (Tab::Progress, Depth::Paper) => keys::TAB_FOLLOWERS,
@@ -66,10 +66,10 @@ fn label_key(tab: Tab, depth: Depth) -> Key {
 }
 
 /// Returns the lines at the top of a tab. The Progress tab has its own for each leader, and the
-/// Details and Message tabs need none.
+/// Calls and Message tabs need none.
 pub(crate) fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
     match tab {
-        Tab::Details | Tab::Message | Tab::Progress => Vec::new(),
+        Tab::Calls | Tab::Message | Tab::Progress => Vec::new(),
         Tab::Node => node_summary(store).into_iter().collect(),
         Tab::Quorum => quorum_summaries(store),
         Tab::Clients
@@ -209,13 +209,13 @@ mod tests {
         };
         assert_eq!(
             labels(&store),
-            "Details Message Progress Node Quorum Clients Safety"
+            "Calls Message Progress Node Quorum Clients Safety"
         );
         store.reduce(View::OpenTab(Tab::Quorum));
         store.reduce(View::Depth(Depth::Paper));
         assert_eq!(
             labels(&store),
-            "Details Message Followers Node Majority Clients Safety"
+            "Calls Message Followers Node Majority Clients Safety"
         );
         let open = tabs(&store).into_iter().filter(|tab| tab.is_open);
         assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);

@@ -6,8 +6,8 @@ use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::splitter::Splitter;
 use crate::components::{
-    checks, details, host, messages, narration, progress, quorum, requests, script, start, tabs,
-    trace,
+    calls, checks, details, host, messages, narration, progress, quorum, requests, script, start,
+    tabs, trace,
 };
 use crate::i18n::keys;
 use crate::store::prefs::Tab;
@@ -33,7 +33,7 @@ impl Layout<'_> {
             (Some(panel), _) => self.narration_above(html! {
                 <div key="panel" class="open-panel scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div>
             }),
-            (None, None) => match self.start_page().filter(|_| self.store.selection.message.is_none()) {
+            (None, None) => match self.start_page().filter(|_| self.store.is_on_start_page()) {
                 Some(start) => html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> },
                 None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
             },
@@ -121,12 +121,7 @@ impl Layout<'_> {
     pub(super) fn tab_content(&self, tab: Tab) -> Html {
         let store = self.store;
         match tab {
-            Tab::Details => html! {
-                <>
-                    if !self.has_output() && self.is_etcd_view() { { self.output() } }
-                    { memo(self.props(vm::details::details(store)), details::details) }
-                </>
-            },
+            Tab::Calls => self.calls_tab(),
             Tab::Message => memo(self.props(vm::message::messages(store)), messages::panel),
             Tab::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
             Tab::Node => match vm::node::host(store) {
@@ -139,8 +134,23 @@ impl Layout<'_> {
         }
     }
 
+    /// Renders the calls and the details of the step. The Paper view starts with the details,
+    /// because its readers may not know etcd's source.
+    fn calls_tab(&self) -> Html {
+        let calls = calls::calls(self.props(vm::calls::calls(self.store)), html! {});
+        let details = memo(
+            self.props(vm::details::details(self.store)),
+            details::details,
+        );
+        if self.is_etcd_view() {
+            html! { <>{ calls }{ details }if !self.has_output() { { self.output() } }</> }
+        } else {
+            html! { <>{ details }{ calls }</> }
+        }
+    }
+
     /// Returns whether the run is an etcd test script or a trace. Their output is as important as
-    /// the narration, whereas that of a scenario belongs in the Details tab.
+    /// the narration, whereas that of a scenario belongs in the Calls tab.
     fn has_output(&self) -> bool {
         self.store.lab().is_script() || self.store.lab().recording().is_some()
     }

@@ -43,8 +43,8 @@ pub(super) fn label(label: &LabelVm) -> Html {
         (HIGHLIGHT_HEIGHT, 4)
     };
     html! {
-        <g class={classes!("label", style_classes(label.style), label.changed.then_some("is-changed"))}>
-            if is_pill || label.changed || label.has_backdrop {
+        <g class={classes!("label", style_classes(label.style), label.changed.then_some("is-changed"), label.is_inspected.then_some("is-inspected"))}>
+            if is_pill || label.changed || label.is_inspected || label.has_backdrop {
                 <rect x={px(extent.x)} y={px(label.y - height / 2)} width={px(extent.width)} height={px(height)} rx={px(radius)} />
             }
             <text x={px(x)} y={px(label.y + SMALL_TEXT_BASELINE)} text-anchor={anchor}>{ &label.text }</text>

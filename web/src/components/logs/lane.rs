@@ -22,6 +22,8 @@ use yew::prelude::*;
 const BRACKET_DEPTH: i32 = 3;
 /// The space between a bracket and the cells.
 const BRACKET_GAP: i32 = 3;
+/// How far the backdrop of inspected entries extends above and below them.
+const INSPECTED_MARGIN: i32 = 4;
 /// The distance between two quorum dots if there is enough room.
 const DOT_PITCH: f64 = 10.0;
 /// The radius of a quorum dot if there is enough room.
@@ -126,6 +128,7 @@ fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
             if let Some(Extent { x, width }) = lane.highlighted_column {
                 <rect class="column-highlight" x={px(x)} y="0" width={px(width)} height={px(geometry.lane_height)} />
             }
+            <g>{ for lane.inspected.iter().map(|extent| inspected_entries(*extent, geometry)) }</g>
             <g>{ for lane.prefix_bars.iter().map(|bar| prefix_bar(bar, geometry)) }</g>
             <g>{ for lane.dots.iter().map(|group| quorum_dots(group, lane.column_width - CELL_GAP, geometry)) }</g>
             if let Some(block) = &lane.snapshot {
@@ -151,6 +154,13 @@ fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
 
 fn cells(CellsProps { lane, geometry }: &CellsProps) -> Html {
     html! { <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g> }
+}
+
+/// Renders a backdrop behind the entries that the open tab refers to.
+fn inspected_entries(extent: Extent, geometry: &Geometry) -> Html {
+    html! {
+        <rect class="inspected" x={px(extent.x - 1)} y={px(geometry.cell_top - INSPECTED_MARGIN)} width={px(extent.width + 2)} height={px(geometry.cell_height + 2 * INSPECTED_MARGIN)} rx="9" />
+    }
 }
 
 /// Renders a bracket above a range of entries.

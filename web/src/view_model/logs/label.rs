@@ -47,6 +47,8 @@ pub(crate) struct LabelVm {
     pub style: LabelStyle,
     /// Whether the value changed in this step.
     pub changed: bool,
+    /// Whether the selection in the open tab refers to the value.
+    pub is_inspected: bool,
     /// Whether the label is on top of a bar, and therefore needs a background.
     pub has_backdrop: bool,
 }
@@ -58,6 +60,7 @@ pub(super) struct Draft {
     pub texts: Vec<String>,
     pub style: LabelStyle,
     pub changed: bool,
+    pub is_inspected: bool,
     /// The preferred position.
     pub x: i32,
     pub align: Align,
@@ -71,6 +74,7 @@ impl Draft {
             texts: texts.into(),
             style,
             changed: false,
+            is_inspected: false,
             x: 0,
             align: Align::Start,
             padding: LABEL_PADDING,
@@ -83,6 +87,13 @@ impl Draft {
 
     pub(super) fn changed(self, changed: bool) -> Self {
         Draft { changed, ..self }
+    }
+
+    pub(super) fn inspected(self, is_inspected: bool) -> Self {
+        Draft {
+            is_inspected,
+            ..self
+        }
     }
 
     /// Returns the width of the text with index `choice`, including the padding.
@@ -105,6 +116,7 @@ impl Draft {
             text: self.texts[choice].clone(),
             style: self.style,
             changed: self.changed,
+            is_inspected: self.is_inspected,
             has_backdrop: false,
         }
     }
@@ -212,6 +224,7 @@ pub(super) fn in_columns(
 pub(super) struct Number {
     pub now: u64,
     pub before: Option<u64>,
+    is_inspected: bool,
 }
 
 impl Number {
@@ -219,6 +232,14 @@ impl Number {
         Number {
             now,
             before: before.filter(|before| *before != now),
+            is_inspected: false,
+        }
+    }
+
+    pub(super) fn inspected(self, is_inspected: bool) -> Self {
+        Number {
+            is_inspected,
+            ..self
         }
     }
 
@@ -227,7 +248,9 @@ impl Number {
         let now = self.now;
         let change = self.before.map(|before| format!("{name} {before} → {now}"));
         let texts = change.into_iter().chain([format!("{name} {now}")]);
-        Draft::new(style, Vec::from_iter(texts)).changed(self.before.is_some())
+        Draft::new(style, Vec::from_iter(texts))
+            .changed(self.before.is_some())
+            .inspected(self.is_inspected)
     }
 
     /// Returns a label such as `6→3`, for a column whose heading has the name.
@@ -237,7 +260,9 @@ impl Number {
         let texts = change
             .into_iter()
             .chain([now.to_string(), last_digits(now)]);
-        Draft::new(style, Vec::from_iter(texts)).changed(self.before.is_some())
+        Draft::new(style, Vec::from_iter(texts))
+            .changed(self.before.is_some())
+            .inspected(self.is_inspected)
     }
 }
 

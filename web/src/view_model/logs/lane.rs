@@ -87,6 +87,7 @@ pub(super) fn lane(
                 kind,
             })
             .collect(),
+        inspected: inspected_entries(context, node, columns),
         asks_index: context.highlights.asks_index,
         column_width: columns.column_width,
         snapshot: snapshot(context, node, columns),
@@ -111,6 +112,16 @@ pub(super) fn lane(
         table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &entries)),
     };
     (lane, band.markers)
+}
+
+/// Returns the columns of the entries that the open tab refers to, as far as the pane has columns.
+fn inspected_entries(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Vec<Extent> {
+    let ranges = context.inspected.entries(node.id);
+    ranges
+        .map(|(first, last)| (first, last.min(columns.last_covered_index())))
+        .filter(|(first, last)| first <= last)
+        .map(|(first, last)| columns.extent(first, last))
+        .collect()
 }
 
 /// Returns the entries that `Storage` still holds although the log has replaced them.

@@ -9,6 +9,7 @@ use super::{BracketVm, Extent, Layout};
 use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
 use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::inspected::Target;
 use crate::view_model::labels::range;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView, StorageView};
@@ -38,6 +39,7 @@ struct Entries {
     snapshot: Index,
     /// Whether the range changed in this step.
     changed: bool,
+    is_inspected: bool,
 }
 
 impl Entries {
@@ -61,7 +63,9 @@ impl Entries {
             ]
         };
         let texts = values.iter().map(|value| format!("{prefix}{value}"));
-        Draft::new(LabelStyle::Value, Vec::from_iter(texts)).changed(self.changed)
+        Draft::new(LabelStyle::Value, Vec::from_iter(texts))
+            .changed(self.changed)
+            .inspected(self.is_inspected)
     }
 }
 
@@ -123,12 +127,14 @@ impl Markers {
                 (log.machine > log.applied).then_some(log.applying.max(log.machine)),
             ),
         };
+        let is_inspected = |target| context.inspected.has(node.id, target);
         Markers {
             storage: Entries {
                 first: storage.first,
                 last: storage.last,
                 snapshot: storage.first.saturating_sub(1),
                 changed: storage_changed,
+                is_inspected: is_inspected(Target::Storage),
             },
             unstable: Entries {
                 first: log.unstable_offset.max(log.first),
@@ -140,9 +146,11 @@ impl Markers {
                     0
                 },
                 changed: unstable_changed,
+                is_inspected: is_inspected(Target::Unstable),
             },
-            committed: Number::new(log.committed, committed_before),
-            applied,
+            committed: Number::new(log.committed, committed_before)
+                .inspected(is_inspected(Target::Committed)),
+            applied: applied.inspected(is_inspected(Target::Applied)),
             applying,
             has_applied: machine_before.is_some(),
             is_down: !node.up,

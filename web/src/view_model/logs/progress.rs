@@ -7,6 +7,7 @@ use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Numbe
 use super::{ArcVm, Extent, Layout, ProgressCaretsVm, rejection};
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::inspected::{Inspected, Target};
 use crate::view_model::labels::progress_state;
 use crate::view_model::style::hue;
 use cluster::event::LogEvent;
@@ -30,6 +31,7 @@ pub(super) struct ShownProgress<'m> {
     pub now: &'m ProgressView,
     /// The `Progress` before this step, if it changed.
     before: Option<&'m ProgressView>,
+    inspected: &'m Inspected,
 }
 
 /// Returns the leader whose `Progress` is shown: the selected one, or else the one with the highest
@@ -75,11 +77,16 @@ impl<'m> ShownProgress<'m> {
             leader,
             now,
             before,
+            inspected: &layout.context.inspected,
         })
     }
 
-    fn number(&self, field: fn(&ProgressView) -> u64) -> Number {
-        Number::new(field(self.now), self.before.map(field))
+    fn is_inspected(&self, target: Target) -> bool {
+        self.inspected.has(self.now.follower, target)
+    }
+
+    fn number(&self, target: Target, field: fn(&ProgressView) -> u64) -> Number {
+        Number::new(field(self.now), self.before.map(field)).inspected(self.is_inspected(target))
     }
 
     /// Returns the label of the state, which also says whether the leader has paused sending.
@@ -101,18 +108,22 @@ impl<'m> ShownProgress<'m> {
 
     /// Returns a label such as `Inflights 1/8`. `prefix` is empty or ends with a space.
     fn inflights(&self, prefix: &str) -> Draft {
-        let count = self.number(|progress| progress.inflights.slots.len() as u64);
+        let count = self.number(Target::Inflights, |progress| {
+            progress.inflights.slots.len() as u64
+        });
         let (now, limit) = (count.now, self.now.inflights.limit);
         let texts = [format!("{prefix}{now}/{limit}"), format!("{prefix}{now}")];
-        Draft::new(LabelStyle::Value, texts).changed(count.before.is_some())
+        Draft::new(LabelStyle::Value, texts)
+            .changed(count.before.is_some())
+            .inspected(self.is_inspected(Target::Inflights))
     }
 
     /// Returns the labels of `Match` and `Next` with their names.
     fn named_indexes(&self) -> [Draft; 2] {
         [
-            self.number(|progress| progress.matched)
+            self.number(Target::Match, |progress| progress.matched)
                 .named("Match", LabelStyle::Value),
-            self.number(|progress| progress.next)
+            self.number(Target::Next, |progress| progress.next)
                 .named("Next", LabelStyle::Value),
         ]
     }
@@ -147,8 +158,8 @@ impl<'m> ShownProgress<'m> {
     pub(super) fn labels(&self, layout: &Layout) -> Vec<LabelVm> {
         let (context, geometry) = (layout.context, layout.geometry);
         let hue = hue(self.leader.term);
-        let matched = self.number(|progress| progress.matched);
-        let next = self.number(|progress| progress.next);
+        let matched = self.number(Target::Match, |progress| progress.matched);
+        let next = self.number(Target::Next, |progress| progress.next);
         let state = self.state(context, LabelStyle::Leader(hue));
         let line = |left, right, y| Line {
             left,

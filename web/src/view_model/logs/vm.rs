@@ -212,6 +212,8 @@ pub(crate) struct LaneVm {
     pub selected: bool,
     pub highlighted_column: Option<Extent>,
     pub highlights: Vec<HighlightVm>,
+    /// The entries that the selection in the open tab refers to.
+    pub inspected: Vec<Extent>,
     /// Whether a click on a column answers the lesson's question.
     pub asks_index: bool,
     pub column_width: i32,

@@ -1,0 +1,136 @@
+//! The Calls tab: the controls, the tree of calls, and the selected call's source.
+
+mod source;
+
+use super::button::on_click;
+use super::handlers::filter_map_event;
+use super::load_texts::LoadTexts;
+use super::memo::memo;
+use super::props::Props;
+use crate::action::{Action, Direction, Select, Table, View};
+use crate::i18n::keys;
+use crate::store::calls::CallChoice;
+use crate::view_model::calls::{CallRowVm, CallsVm};
+use std::sync::atomic::{AtomicU32, Ordering};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The indentation stops growing at this depth, so that deep calls keep room for their text.
+const MAX_INDENT: usize = 12;
+/// The space that the selected row keeps from the edges of the tree, in CSS pixels.
+const SCROLL_MARGIN: f64 = 22.0;
+
+/// Numbers the trees, because element ids must be unique even with several apps in one document.
+static TREE_COUNT: AtomicU32 = AtomicU32::new(0);
+
+/// Renders the Calls tab. `tools` are further controls for its top row.
+pub(crate) fn calls(props: Props<CallsVm>, tools: Html) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    let note = vm
+        .note
+        .as_ref()
+        .map(|note| html! { <p class="note" data-name="calls-note">{ note.clone() }</p> });
+    if vm.is_trace {
+        return note.unwrap_or_default();
+    }
+    let adjacent = |name: &'static str, key, arrow: &'static str, direction| {
+        let onclick = on_click(dispatch, Select::Call(CallChoice::Adjacent(direction)));
+        html! { <button type="button" class="button" data-name={name} title={props.text(key)} aria-label={props.text(key)} {onclick}>{ arrow }</button> }
+    };
+    html! {
+        <div class="calls" data-name="calls">
+            <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
+            <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
+            <div class="calls__bar">
+                { adjacent("previous-call", keys::CALLS_PREVIOUS, "↑", Direction::Previous) }
+                { adjacent("next-call", keys::CALLS_NEXT, "↓", Direction::Next) }
+                <button type="button" class="button" data-name="earlier-calls" title={props.text(keys::CALLS_EARLIER_HELP)} aria-pressed={vm.earlier.is_some().to_string()}
+                    onclick={on_click(dispatch, View::ToggleEarlierCalls)}>{ props.text(keys::CALLS_EARLIER) }</button>
+                { tools }
+            </div>
+            <Tree ..props.with_vm(&props.vm) />
+            if let Some(selected) = &vm.selected {
+                { memo(props.with_vm(selected), source::selected_call) }
+            }
+            { for note }
+        </div>
+    }
+}
+
+/// Renders the earlier steps and the tree, and keeps the selected call in view.
+#[component]
+fn Tree(props: &Props<CallsVm>) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    let pane = use_node_ref();
+    let number = *use_mut_ref(|| TREE_COUNT.fetch_add(1, Ordering::Relaxed)).borrow();
+    use_effect({
+        let pane = pane.clone();
+        move || drop(reveal(&pane, "[aria-selected=true]", SCROLL_MARGIN))
+    });
+    let id = |row: &CallRowVm| format!("raftglass-call-{number}-{}", row.index);
+    let item = |row: &CallRowVm| {
+        html! {
+            <div id={id(row)} class="call" role="treeitem" aria-level={(row.depth + 1).to_string()} aria-selected={row.is_selected.to_string()}
+                data-call={row.name} title={row.explanation} onclick={on_click(dispatch, select(row))}>{ row_content(row) }</div>
+        }
+    };
+    let earlier = |row: &CallRowVm| {
+        html! { <button type="button" class="call call--earlier" title={row.explanation} onclick={on_click(dispatch, select(row))}>{ row_content(row) }</button> }
+    };
+    let (first, last) = (vm.rows.first().map(select), vm.rows.last().map(select));
+    // The arrow keys are shortcuts of the whole app, so the tree only adds Home and End.
+    let onkeydown = filter_map_event(dispatch, move |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            "Home" => first.clone(),
+            "End" => last.clone(),
+            _ => None,
+        };
+        action.inspect(|_| event.prevent_default())
+    });
+    html! {
+        <div ref={pane} class="calls__tree">
+            <div class="calls__earlier">{ for vm.earlier.iter().flatten().map(earlier) }</div>
+            if let Some(selected) = vm.rows.iter().find(|row| row.is_selected) {
+                <div role="tree" tabindex="0" data-name="call-tree" aria-label={props.text(keys::CALLS_TREE)} aria-activedescendant={id(selected)} {onkeydown}>
+                    { for vm.rows.iter().map(item) }
+                </div>
+            }
+        </div>
+    }
+}
+
+fn select(row: &CallRowVm) -> Action {
+    let (position, index) = (row.position, row.index);
+    Select::Call(CallChoice::At { position, index }).into()
+}
+
+fn row_content(row: &CallRowVm) -> Html {
+    html! {
+        <>
+            <span class="call__node">{ row.node.clone() }</span>
+            <span class="code-indent">{ str::repeat(" ", row.depth.min(MAX_INDENT)) }</span>
+            <span class="call__text">
+                <b class={classes!(row.is_part.then_some("is-part"))}>{ row.name }</b>{ row.arguments.clone() }
+                if let Some(result) = &row.result {
+                    { " " }<span class="call__result">{ format!("→\u{a0}{result}") }</span>
+                }
+            </span>
+        </>
+    }
+}
+
+/// Scrolls `pane` by the shortest distance that brings the element matching `selector` into view,
+/// with `margin` pixels around it. Unlike `scrollIntoView`, this never scrolls the host page.
+fn reveal(pane: &NodeRef, selector: &str, margin: f64) -> Option<Element> {
+    let pane = pane.cast::<Element>()?;
+    let target = pane.query_selector(selector).ok()??;
+    let (outer, inner) = (
+        pane.get_bounding_client_rect(),
+        target.get_bounding_client_rect(),
+    );
+    let margin = margin.min((outer.height() - inner.height()).max(0.0) / 2.0);
+    let below = (inner.bottom() + margin - outer.bottom()).max(0.0);
+    let distance = below.min(inner.top() - margin - outer.top());
+    pane.set_scroll_top(pane.scroll_top() + distance as i32);
+    Some(target)
+}

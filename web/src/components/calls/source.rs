@@ -1,0 +1,106 @@
+//! The selected call: its source with the lines that ran, its explanation and its link to etcd.
+
+use super::reveal;
+use crate::action::{Table, View};
+use crate::components::button::Button;
+use crate::components::props::Props;
+use crate::i18n::keys;
+use crate::view_model::calls::SelectedCallVm;
+use crate::view_model::calls::source::{LineState, LineVm, ValueVm};
+use crate::view_model::calls::syntax::{TokenKind, tokens};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The space that the line in focus keeps from the edges of the pane, in CSS pixels.
+const SCROLL_MARGIN: f64 = 20.0;
+
+/// Renders the selected call.
+pub(super) fn selected_call(props: &Props<SelectedCallVm>) -> Html {
+    let vm = &*props.vm;
+    let Some(source) = &vm.source else {
+        let retry = Button::new(
+            "load-source",
+            props.text(keys::CALLS_LOAD),
+            "",
+            View::LoadTexts(Table::Source),
+        );
+        return html! { <div class="source source--missing">{ retry.render(&props.dispatch) }</div> };
+    };
+    let lines = source.lines.iter().enumerate();
+    let lines = lines.map(|(index, it)| line(it, index == source.focus));
+    html! {
+        <section class="source" data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
+            <p class="source__head">
+                <b title={source.file}>{ source.name }</b>
+                if let Some((label, url)) = &vm.link {
+                    <a href={url.clone()} target="_blank" rel="noopener" data-name="go-source" title={props.text(keys::CALLS_GO)}>{ format!("{label} ↗") }</a>
+                }
+            </p>
+            <Lines label={source.name}>{ for lines }</Lines>
+            <p class="source__about" data-name="call-explanation" aria-live="polite">
+                { vm.explanation.unwrap_or_default() }
+                if let Some(highlights) = &vm.highlights {
+                    { " " }<span data-name="call-highlights">{ highlights.clone() }</span>
+                }
+            </p>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct LinesProps {
+    label: &'static str,
+    children: Html,
+}
+
+/// Renders the lines, scrolled as little as is necessary to show the line in focus.
+#[component]
+fn Lines(props: &LinesProps) -> Html {
+    let pane = use_node_ref();
+    use_effect({
+        let pane = pane.clone();
+        move || {
+            if let Some(element) = pane.cast::<Element>() {
+                element.set_scroll_top(0);
+            }
+            reveal(&pane, ".is-focus", SCROLL_MARGIN);
+        }
+    });
+    html! { <div ref={pane} class="source__lines scrolls" tabindex="0" role="group" aria-label={props.label}>{ props.children.clone() }</div> }
+}
+
+fn line(line: &LineVm, is_focus: bool) -> Html {
+    let state = match line.state {
+        LineState::Skipped => "is-skipped",
+        LineState::Ran => "has-run",
+        LineState::Changed => "has-run has-changed",
+    };
+    let value = |value: &ValueVm| {
+        html! { <>{ " " }<span class={classes!("source__value", value.is_change.then_some("is-change"))}>{ value.text.clone() }</span></> }
+    };
+    html! {
+        <div class={classes!("source__line", state, is_focus.then_some("is-focus"))}>
+            <span class="code-indent">{ str::repeat("  ", line.level) }</span>
+            <span class="source__code">
+                { for tokens(line.code).into_iter().map(token) }
+                <span class="source__values">{ for line.values.iter().map(value) }</span>
+            </span>
+        </div>
+    }
+}
+
+fn token((kind, text): (TokenKind, &'static str)) -> Html {
+    let class = match kind {
+        // A long line may wrap after these, so that names are not broken.
+        TokenKind::Plain if text.ends_with(['.', '(', ':']) => {
+            return html! { <>{ text }<wbr /></> };
+        }
+        TokenKind::Plain => return html! { text },
+        TokenKind::Keyword => "token--keyword",
+        TokenKind::Type => "token--type",
+        TokenKind::Function => "token--function",
+        TokenKind::Literal => "token--literal",
+        TokenKind::Comment => "token--comment",
+    };
+    html! { <span {class}>{ text }</span> }
+}
