@@ -1,5 +1,6 @@
 //! The subcommands, one module each, named as they are typed. No command imports another one.
 
+pub(crate) mod calls;
 pub(crate) mod check;
 pub(crate) mod conformance;
 pub(crate) mod find;

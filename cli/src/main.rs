@@ -30,7 +30,7 @@ mod table;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
-    check, conformance, find, fmt, link, logs, poster, run, serve, swarm, tell, trace, wal,
+    calls, check, conformance, find, fmt, link, logs, poster, run, serve, swarm, tell, trace, wal,
 };
 use error::CliError;
 use outcome::{EXIT_CODES, Outcome};
@@ -59,6 +59,8 @@ enum Command {
     Run(run::Options),
     /// Tell a run in sentences, as the page does.
     Tell(tell::Options),
+    /// Print the tree of etcd functions that each step of a script calls.
+    Calls(calls::Options),
     /// Serve the page on this machine, without a network.
     Serve(serve::Options),
     /// Play random runs under all invariants. The last line counts seeds, events and violations.
@@ -106,6 +108,7 @@ fn dispatch(command: &Command) -> Result<Outcome, CliError> {
         Command::Link(options) => link::run(options),
         Command::Run(options) => run::run(options),
         Command::Tell(options) => tell::run(options),
+        Command::Calls(options) => calls::run(options),
         Command::Serve(options) => serve::run(options),
         Command::Swarm(options) => swarm::run(options),
         Command::Find(options) => find::run(options),

@@ -13,6 +13,8 @@ mod internals;
 mod job;
 mod snapshots;
 mod stages;
+#[cfg(feature = "calls")]
+mod traced_values;
 mod views;
 
 pub(crate) use stages::Actor;
@@ -156,6 +158,7 @@ impl Host {
 
     /// Returns the snapshot that a new process starts from: the newest valid one in the WAL, or
     /// else an empty one with the initial membership.
+    #[cfg_attr(feature = "calls", traced(etcd = "loadSnapshot"))]
     fn newest_snapshot(&self) -> Snapshot {
         let id = self.wal.snapshot();
         if id.index == 0 {
@@ -169,19 +172,27 @@ impl Host {
         Snapshot::clone(file)
     }
 
-    /// Starts a process from the contents of the disk, and returns the events that raft logged.
-    fn start_process(&mut self) -> Vec<RaftEvent> {
+    /// Rebuilds raft's storage from the newest snapshot and the WAL records after it.
+    #[cfg_attr(feature = "calls", traced(etcd = "replayWAL"))]
+    fn replay_wal(&self) -> HostStorage {
         let snapshot = self.newest_snapshot();
+        let (hard_state, log) = self.wal.read_all();
+        HostStorage {
+            hard_state,
+            snapshot,
+            log,
+        }
+    }
+
+    /// Starts a process from the contents of the disk, and returns the events that raft logged.
+    #[cfg_attr(feature = "calls", traced(etcd = "startRaft"))]
+    fn start_process(&mut self) -> Vec<RaftEvent> {
+        let storage = self.replay_wal();
         let SnapshotMetadata {
             conf_state, index, ..
-        } = snapshot.metadata.clone();
-        let kv = restore_kv(&snapshot);
+        } = storage.snapshot.metadata.clone();
+        let kv = restore_kv(&storage.snapshot);
         let kv = kv.unwrap_or_else(|| panic!("n{}: the snapshot at {index} is malformed", self.id));
-        let storage = HostStorage {
-            hard_state: self.wal.synced_hard_state(),
-            snapshot,
-            log: self.wal.log_after_snapshot(),
-        };
         let raft = Config {
             election_seed: self.rng.draw(),
             ..self.config.raft.clone()

@@ -9,6 +9,13 @@
 //! parsing scripts is in `script`.
 #![forbid(unsafe_code)]
 
+#[cfg(feature = "calls")]
+#[macro_use]
+extern crate traced;
+// The expansion of `#[traced]` refers to `crate::calls`.
+#[cfg(feature = "calls")]
+use raft_core::calls;
+
 pub mod event;
 pub mod input;
 pub mod view;

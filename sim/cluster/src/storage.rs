@@ -17,8 +17,17 @@ pub(crate) struct HostStorage {
 
 impl HostStorage {
     /// Appends entries, replacing any stored entries at or after the first new index.
+    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.Append"))]
     pub(crate) fn append(&mut self, entries: &[Entry]) {
-        entries.iter().for_each(|entry| self.log.put(entry));
+        for entry in entries {
+            self.log.put(entry);
+        }
+    }
+
+    /// Discards the entries up to and including `index`. Returns whether there were any.
+    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.Compact"))]
+    pub(crate) fn compact(&mut self, index: Index) -> bool {
+        self.log.compact(index)
     }
 
     /// Returns the index of the latest snapshot, or 0 if there is none.
@@ -28,6 +37,7 @@ impl HostStorage {
 
     /// Stores a snapshot of the applied state, for followers that need compacted entries. A
     /// snapshot that is not newer than the current one is ignored (etcd's `CreateSnapshot`).
+    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.CreateSnapshot"))]
     pub(crate) fn set_snapshot(&mut self, snapshot: Snapshot) {
         if snapshot.metadata.index > self.snapshot_index() {
             self.snapshot = snapshot;
@@ -36,6 +46,7 @@ impl HostStorage {
 
     /// Replaces the log with a received snapshot, if it is newer than the current one (etcd's
     /// `ApplySnapshot`).
+    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.ApplySnapshot"))]
     pub(crate) fn install(&mut self, snapshot: Snapshot) {
         if snapshot.metadata.index > self.snapshot_index() {
             self.log = LogTail::starting_after(snapshot.id());
@@ -175,8 +186,8 @@ mod tests {
             .create_snapshot(snapshot(150, 1).metadata, "state")
             .cloned();
         assert_eq!(shared.snapshot(), created);
-        assert!(shared.log.compact(100));
-        assert!(!shared.log.compact(90), "index 90 is already compacted");
+        assert!(shared.compact(100));
+        assert!(!shared.compact(90), "index 90 is already compacted");
         memory.compact(100).expect("index 100 is not compacted yet");
         assert_same(&shared, &memory);
         assert_eq!(

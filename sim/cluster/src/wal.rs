@@ -77,6 +77,7 @@ impl Wal {
 
     /// Writes the entries and then the HardState, in the order of etcd's `wal.Save`. They are not
     /// durable until [`sync`](Self::sync). Panics if an entry would leave a gap.
+    #[cfg_attr(feature = "calls", traced(etcd = "wal.Save"))]
     pub(crate) fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) {
         for entry in entries {
             let last = self.last_index();
@@ -91,6 +92,7 @@ impl Wal {
     }
 
     /// Makes all written records durable.
+    #[cfg_attr(feature = "calls", traced(etcd = "wal.sync"))]
     pub(crate) fn sync(&mut self) {
         for record in std::mem::take(&mut self.unsynced) {
             self.make_durable(record);
@@ -100,6 +102,7 @@ impl Wal {
     /// Fsyncs all written records, and then durably writes the record for a saved snapshot file, as
     /// etcd's `wal.SaveSnapshot` does. If the snapshot is not newer than the last recorded one,
     /// only the fsync happens.
+    #[cfg_attr(feature = "calls", traced(etcd = "wal.SaveSnapshot"))]
     pub(crate) fn record_snapshot(&mut self, id: EntryId, origin: SnapshotOrigin) {
         self.sync();
         let newest = self
@@ -188,8 +191,14 @@ impl Wal {
         index <= self.snapshot.index || self.log.term(index) == Some(term)
     }
 
-    /// Returns the fsynced entries after the newest valid snapshot, which are the entries that a
-    /// restart reads.
+    /// Returns the data that a restart reads: the fsynced HardState, and the fsynced entries after
+    /// the newest valid snapshot.
+    #[cfg_attr(feature = "calls", traced(etcd = "wal.ReadAll"))]
+    pub(crate) fn read_all(&self) -> (HardState, LogTail) {
+        (self.hard_state, self.log_after_snapshot())
+    }
+
+    /// Returns the fsynced entries after the newest valid snapshot.
     pub(crate) fn log_after_snapshot(&self) -> LogTail {
         self.log.suffix_after(self.snapshot)
     }

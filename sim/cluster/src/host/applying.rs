@@ -2,40 +2,43 @@
 use super::Host;
 use crate::event::{Event, LogEvent};
 use crate::view::EntryText;
-use raft_core::{Entry, EntryType};
+use raft_core::{Entry, EntryType, NodeId};
 
 impl Host {
-    /// Applies committed entries in order and returns those that it applied. Like raftexample's
-    /// `entriesToApply`, it skips entries that an installed snapshot covers. It stops after a
-    /// membership change that makes raft panic.
-    pub(super) fn apply(&mut self, mut entries: Vec<Entry>, events: &mut Vec<Event>) -> Vec<Entry> {
+    /// Applies committed entries in order and returns those that it applied.
+    pub(super) fn apply(&mut self, entries: Vec<Entry>, events: &mut Vec<Event>) -> Vec<Entry> {
+        let mut entries = self.entries_to_apply(entries);
+        events.reserve(entries.len());
+        self.publish_entries(&entries, events);
+        entries.retain(|entry| entry.index <= self.applied());
+        entries
+    }
+
+    /// Removes the committed entries that an installed snapshot covers.
+    #[cfg_attr(feature = "calls", traced(etcd = "entriesToApply"))]
+    fn entries_to_apply(&self, mut entries: Vec<Entry>) -> Vec<Entry> {
         let applied = self.applied();
         entries.retain(|entry| entry.index > applied);
-        events.reserve(entries.len());
-        for entry in &entries {
+        entries
+    }
+
+    /// Passes each entry to the state machine, and each membership change to raft. Stops after a
+    /// membership change that makes raft panic.
+    #[cfg_attr(feature = "calls", traced(etcd = "publishEntries"))]
+    fn publish_entries(&mut self, entries: &[Entry], events: &mut Vec<Event>) {
+        for entry in entries {
             let Some(process) = &mut self.process else {
                 break;
             };
             process.kv.apply(entry);
-            let is_conf_change = entry.entry_type != EntryType::EntryNormal;
-            events.push(Event::Log(LogEvent::Applied {
-                node: self.id,
-                index: entry.index,
-                text: if is_conf_change {
-                    EntryText::default()
-                } else {
-                    EntryText::new(entry.data.clone())
-                },
-            }));
-            if is_conf_change {
+            events.push(applied_event(self.id, entry));
+            if entry.entry_type != EntryType::EntryNormal {
                 self.apply_change(entry, events);
                 if self.panic.is_some() {
                     break;
                 }
             }
         }
-        entries.retain(|entry| entry.index <= self.applied());
-        entries
     }
 
     /// Applies a membership change to raft. As in etcd, an invalid change makes the process panic,
@@ -67,4 +70,14 @@ impl Host {
             }));
         }
     }
+}
+
+/// Returns the event for an applied entry. A membership change has no text.
+fn applied_event(node: NodeId, entry: &Entry) -> Event {
+    let text = match entry.entry_type {
+        EntryType::EntryNormal => EntryText::new(entry.data.clone()),
+        _ => EntryText::default(),
+    };
+    let index = entry.index;
+    Event::Log(LogEvent::Applied { node, index, text })
 }

@@ -147,6 +147,11 @@ impl Job {
         }
     }
 
+    /// Returns whether the job is a Ready whose writes must be fsynced.
+    pub(super) fn must_sync(&self) -> bool {
+        matches!(&self.source, Source::Ready(ready) if ready.must_sync)
+    }
+
     /// Returns the HardState to persist, if it changed.
     pub(super) fn hard_state(&self) -> Option<HardState> {
         match &self.source {

@@ -1,13 +1,28 @@
 //! Takes, saves, installs and sends snapshots, and compacts the log afterwards.
 use super::job::Job;
-use super::{Host, restore_kv};
+use super::{Host, Process, restore_kv};
 use crate::event::{Event, LogEvent};
 use crate::wal::SnapshotOrigin;
 use raft_core::{Index, Message, MessageType, Snapshot, SnapshotMetadata, Storage};
 
+impl Process {
+    /// Replaces the state machine with a received snapshot, unless it is already as recent.
+    #[cfg_attr(feature = "calls", traced(etcd = "publishSnapshot"))]
+    fn publish_snapshot(&mut self, snapshot: &Snapshot) {
+        let applied = self.kv.applied();
+        if snapshot.metadata.index > applied
+            && let Some(kv) = restore_kv(snapshot)
+        {
+            self.kv = kv;
+            self.config = snapshot.metadata.conf_state.clone();
+        }
+    }
+}
+
 impl Host {
     /// Saves a received snapshot to its own file. This comes before the WAL record, because
     /// otherwise a crash could leave a record without a file (raftexample's `saveSnap`).
+    #[cfg_attr(feature = "calls", traced(etcd = "saveSnap"))]
     pub(super) fn save_received_snapshot(&mut self, job: &Job) {
         if let Some(snapshot) = job.snapshot() {
             self.snapshots.save(snapshot.clone());
@@ -28,18 +43,9 @@ impl Host {
         let (Some(snapshot), Some(process)) = (job.snapshot(), &mut self.process) else {
             return;
         };
-        let SnapshotMetadata {
-            conf_state,
-            index,
-            term,
-        } = snapshot.metadata.clone();
+        let SnapshotMetadata { index, term, .. } = snapshot.metadata;
         process.raw.storage_mut().install(snapshot.clone());
-        if let Some(kv) = restore_kv(snapshot)
-            && index > process.kv.applied()
-        {
-            process.kv = kv;
-            process.config = conf_state;
-        }
+        process.publish_snapshot(snapshot);
         self.snapshots.purge(self.wal.snapshot().index);
         let node = self.id;
         events.push(Event::Log(LogEvent::SnapshotInstalled {
@@ -51,10 +57,17 @@ impl Host {
 
     /// Returns whether enough entries were applied for the next automatic snapshot (raftexample's
     /// `maybeTriggerSnapshot`).
+    #[cfg_attr(feature = "calls", traced(etcd = "maybeTriggerSnapshot"))]
     pub(super) fn should_snapshot(&self) -> bool {
         let every = self.config.snapshot_every;
-        let is_due = |last: Index| self.applied().saturating_sub(last) >= every;
-        every > 0 && self.check_new_snapshot().is_ok_and(is_due)
+        if every == 0 {
+            return false; // Automatic snapshots are off.
+        }
+        let Ok(snapshot_index) = self.check_new_snapshot() else {
+            return false;
+        };
+        let applied = self.applied();
+        applied - snapshot_index >= every
     }
 
     /// Checks that entries were applied since the last snapshot, and returns that snapshot's index.
@@ -130,7 +143,7 @@ impl Host {
         let storage = process.raw.storage_mut();
         let first = storage.log.first();
         let last = storage.snapshot_index().saturating_sub(keep).min(applied);
-        if storage.log.compact(last) {
+        if storage.compact(last) {
             let node = self.id;
             events.push(Event::Log(LogEvent::Compacted { node, first, last }));
         }
@@ -139,6 +152,7 @@ impl Host {
     }
 
     /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.
+    #[cfg_attr(feature = "calls", traced)]
     pub(crate) fn snapshot_now(&mut self, events: &mut Vec<Event>) {
         if let Some(snapshot) = self.take_snapshot(events) {
             self.wal
@@ -153,6 +167,7 @@ impl Host {
     /// A member that joined after the stored snapshot would reject it. raftexample combines the new
     /// configuration with the old state, which applies the changes in between twice. etcd's server
     /// sends the current state instead, and so does this host.
+    #[cfg_attr(feature = "calls", traced(etcd = "processMessages"))]
     pub(super) fn snapshot_to_send(&self, messages: &[Message]) -> Option<Box<Snapshot>> {
         let process = self.process.as_ref()?;
         let sent = messages

@@ -111,7 +111,14 @@ impl Host {
         let (node, work) = (self.id, job.work(stage));
         events.push(Event::Node(NodeEvent::StageDone { node, stage, work }));
         job.stage_position += 1;
-        self.perform_stage(stage, &mut job, &mut outcome, events);
+        match stage {
+            HostStage::TakeReady => {
+                outcome.reads = job.reads();
+                self.with_raft(events, |_| ());
+            }
+            HostStage::Advance => {}
+            _ => self.perform_stage(stage, &mut job, &mut outcome, events),
+        }
         outcome.done = Some(stage);
         if job.next_stage().is_some() {
             self.requeue(actor, job);
@@ -130,7 +137,8 @@ impl Host {
         }
     }
 
-    /// Does the work of one stage. The caller handles `Advance`, which consumes the job.
+    /// Does the work of one stage between `Ready` and `Advance`, or of a storage thread.
+    #[cfg_attr(feature = "calls", traced(etcd = "serveChannels"))]
     fn perform_stage(
         &mut self,
         stage: HostStage,
@@ -139,29 +147,13 @@ impl Host {
         events: &mut Vec<Event>,
     ) {
         match stage {
-            HostStage::TakeReady => {
-                outcome.reads = job.reads();
-                self.with_raft(events, |_| ());
-            }
             HostStage::SnapSave => self.save_received_snapshot(job),
             HostStage::SnapMark => self.record_received_snapshot(job),
-            HostStage::WalSave => {
-                let mut hard_state = job.hard_state();
-                if let Some(state) = &mut hard_state
-                    && !self.config.rules.holds(Rule::PersistVote)
-                {
-                    state.vote = NONE;
-                }
-                self.wal.save(hard_state, job.entries());
-            }
+            HostStage::WalSave => self.save_to_wal(job),
             HostStage::WalSync => self.wal.sync(),
             HostStage::SnapInstall => self.install_snapshot(job, events),
-            HostStage::StorageAppend => {
-                if let Some(process) = &mut self.process {
-                    process.raw.storage_mut().append(job.entries());
-                }
-            }
-            HostStage::Send => self.send(job, outcome),
+            HostStage::StorageAppend => self.append_to_storage(job),
+            HostStage::Send => self.send(job.take_messages(), job.must_sync(), outcome),
             HostStage::Apply => {
                 outcome.applied = self.apply(job.take_committed(), events);
                 if self.should_snapshot() {
@@ -172,16 +164,33 @@ impl Host {
             HostStage::SnapRecord => self.record_taken_snapshot(job),
             HostStage::Compact => self.compact(events),
             HostStage::Respond => self.respond(job, outcome, events),
-            HostStage::Advance => {}
+            HostStage::TakeReady | HostStage::Advance => {} // These only call raft.
+        }
+    }
+
+    /// Writes the job's entries and HardState to the WAL, omitting the vote if `persist-vote` is
+    /// off.
+    fn save_to_wal(&mut self, job: &Job) {
+        let mut hard_state = job.hard_state();
+        if let Some(state) = &mut hard_state
+            && !self.config.rules.holds(Rule::PersistVote)
+        {
+            state.vote = NONE;
+        }
+        self.wal.save(hard_state, job.entries());
+    }
+
+    fn append_to_storage(&mut self, job: &Job) {
+        if let Some(process) = &mut self.process {
+            process.raw.storage_mut().append(job.entries());
         }
     }
 
     /// Moves a Ready's messages for other nodes to `outcome.sent`, and queues its storage messages
     /// as jobs for the threads. A `MsgSnap` may get a newer snapshot (see `snapshot_to_send`). If
     /// `persist-before-send` is off, the append thread's responses to other nodes are sent now too.
-    fn send(&mut self, job: &mut Job, outcome: &mut StageOutcome) {
-        let must_sync = matches!(&job.source, Source::Ready(ready) if ready.must_sync);
-        let messages = job.take_messages();
+    #[cfg_attr(feature = "calls", traced(etcd = "transport.Send"))]
+    fn send(&mut self, messages: Vec<Message>, must_sync: bool, outcome: &mut StageOutcome) {
         let fresh_snapshot = self.snapshot_to_send(&messages);
         let Some(process) = &mut self.process else {
             return;

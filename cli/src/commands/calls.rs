@@ -1,0 +1,234 @@
+//! `raftglass calls`: prints the tree of functions that each step of a script calls.
+use crate::error::CliError;
+use crate::files::PathError;
+use crate::outcome::Outcome;
+use crate::script::{STEP_LIMIT, check_completed, play_file, resolve_position};
+use clap::{Args, ValueEnum};
+use cluster::event::{Event, LabEvent};
+use cluster::input::Input;
+use cluster::observe::escape_control_chars;
+use inspector::{etcd_tree, text};
+use raft_core::NodeId;
+use raft_core::calls::{self, Call, Value};
+use script::command_text;
+use serde::Serialize;
+use std::io::{self, BufWriter, ErrorKind, Write};
+use std::ops::RangeInclusive;
+use std::path::PathBuf;
+use timeline::Timeline;
+use timeline::lab::Lab;
+
+#[derive(Debug, Args)]
+pub(crate) struct Options {
+    /// A scenario, the name of a built-in scenario, or an etcd interaction script.
+    file: PathBuf,
+    /// Print only the step that leads to this mark or position.
+    #[arg(long, value_name = "MARK|N")]
+    at: Option<String>,
+    /// Print only the calls on this node.
+    #[arg(long, value_name = "ID", value_parser = parse_node)]
+    node: Option<NodeId>,
+    /// The output format. The default is `etcd` for an interaction script and `text` for a
+    /// scenario.
+    #[arg(long, value_enum)]
+    format: Option<Format>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// Every recorded call, including the host's, under a heading for each step.
+    Text,
+    /// The calls that can be compared with a recording of the Go library.
+    Etcd,
+    /// An array of steps with every recorded call.
+    Json,
+}
+
+fn parse_node(text: &str) -> Result<NodeId, String> {
+    let id = text.strip_prefix('n').unwrap_or(text).parse();
+    id.map_err(|_| "expected a node id, such as 2 or n2".to_owned())
+}
+
+/// One step of the run, with its selected calls.
+struct Step {
+    position: usize,
+    ms: u64,
+    /// The script command that this step starts, if any.
+    command: Option<String>,
+    calls: Vec<Call>,
+}
+
+/// Plays the script and prints its calls, up to the first error.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let file = &options.file;
+    let (run, mut failure) = play_file(file)?;
+    let mut timeline = run.timeline;
+    if timeline.lab().recording().is_some() {
+        let reason = "a trace has no calls, because it was recorded by another program; \
+            pass a scenario or an etcd interaction script";
+        return Err(PathError::new(file, reason).into());
+    }
+    let mut format = Format::Text;
+    if timeline.lab().is_script() {
+        timeline.play_to(STEP_LIMIT);
+        format = Format::Etcd;
+    }
+    if let Lab::Interaction(interaction) = timeline.lab() {
+        failure = interaction.failure().cloned();
+    }
+    check_node(options, timeline.lab())?;
+    let positions = match &options.at {
+        Some(at) => resolve_position(file, &mut timeline, "--at", at).map(|at| at..=at)?,
+        None => 1..=timeline.len(),
+    };
+    let steps = replay(&mut timeline, positions, options.node);
+    if let Err(error) = print_steps(steps, options.format.unwrap_or(format))
+        && error.kind() != ErrorKind::BrokenPipe
+    {
+        return Err(CliError::Usage(format!("cannot print the calls: {error}")));
+    }
+    check_completed(file, failure)?;
+    Ok(Outcome::Passed)
+}
+
+/// Fails if `--node` names a node that the run does not have at its end.
+fn check_node(options: &Options, lab: &Lab) -> Result<(), PathError> {
+    let ids: Vec<_> = lab.nodes().iter().map(|node| node.id).collect();
+    let Some(unknown) = options.node.filter(|id| !ids.contains(id)) else {
+        return Ok(());
+    };
+    let known: Vec<_> = ids.iter().map(ToString::to_string).collect();
+    let reason = match known.join(", ").as_str() {
+        "" => "--node: the script has no nodes".to_owned(),
+        known => format!("--node: expected one of {known}, found {unknown}"),
+    };
+    Err(PathError::new(&options.file, reason))
+}
+
+/// Replays the steps that lead to `positions`, and records the calls on `node` or on every node.
+fn replay(
+    timeline: &mut Timeline,
+    positions: RangeInclusive<usize>,
+    node: Option<NodeId>,
+) -> impl Iterator<Item = Step> {
+    // No step leads to position 0.
+    let positions = (*positions.start()).max(1)..=*positions.end();
+    timeline.seek(positions.start() - 1);
+    positions.map(move |position| {
+        let (_, mut calls) = calls::record(|| timeline.step());
+        calls.retain(|call| node.is_none_or(|id| id == call.node));
+        Step {
+            position,
+            ms: timeline.lab().now_ms(),
+            command: started_command(timeline),
+            calls,
+        }
+    })
+}
+
+/// Returns the command that the current step started, or `None` if it only ran scheduled work.
+fn started_command(timeline: &Timeline) -> Option<String> {
+    let script_command = timeline.events().iter().find_map(|event| match event {
+        Event::Lab(LabEvent::ScriptCommand { text, .. }) => Some(text.trim().to_owned()),
+        _ => None,
+    });
+    let action = timeline.last_input().filter(|input| *input != Input::Next);
+    script_command.or_else(|| action.as_ref().map(command_text))
+}
+
+fn print_steps(steps: impl Iterator<Item = Step>, format: Format) -> io::Result<()> {
+    let mut out = BufWriter::new(io::stdout().lock());
+    let mut steps = steps.filter(|step| step.command.is_some() || !step.calls.is_empty());
+    match format {
+        Format::Text => steps.try_for_each(|step| print_text(&mut out, &step))?,
+        Format::Etcd => steps.try_for_each(|step| print_etcd(&mut out, &step))?,
+        Format::Json => print_json(&mut out, steps)?,
+    }
+    out.flush()
+}
+
+/// Makes control characters visible, so that a script cannot control the terminal.
+fn printable(command: &str) -> impl std::fmt::Display {
+    escape_control_chars(command.to_owned().into())
+}
+
+fn print_etcd(out: &mut impl Write, step: &Step) -> io::Result<()> {
+    if let Some(command) = &step.command {
+        writeln!(out, "> {}", printable(command))?;
+    }
+    let lines = etcd_tree::lines(&step.calls);
+    lines.iter().try_for_each(|line| writeln!(out, "{line}"))
+}
+
+/// Prints a step as a tree. A message that a call passes on unchanged is not repeated.
+fn print_text(out: &mut impl Write, step: &Step) -> io::Result<()> {
+    write!(out, "> step {} at {} ms", step.position, step.ms)?;
+    match &step.command {
+        Some(command) => writeln!(out, ": {}", printable(command))?,
+        None => writeln!(out)?,
+    }
+    let mut callers: Vec<&Call> = Vec::new();
+    for call in &step.calls {
+        callers.truncate(call.depth);
+        let is_repeated = |argument: &Value| {
+            let has_it = |caller: &&Call| caller.arguments().any(|other| other == argument);
+            matches!(argument, Value::Message(_) | Value::List(_)) && callers.iter().any(has_it)
+        };
+        let arguments = text::join(call.arguments().filter(|argument| !is_repeated(argument)));
+        let line = text::format_call(text::name(call), &arguments, text::result(call).as_deref());
+        writeln!(out, "n{} {}{line}", call.node, "  ".repeat(call.depth))?;
+        callers.push(call);
+    }
+    Ok(())
+}
+
+/// The JSON form of a [`Step`].
+#[derive(Serialize)]
+struct JsonStep<'a> {
+    position: usize,
+    ms: u64,
+    command: Option<&'a str>,
+    calls: Vec<JsonCall>,
+}
+
+/// The JSON form of a [`Call`].
+#[derive(Serialize)]
+struct JsonCall {
+    node: NodeId,
+    depth: usize,
+    name: &'static str,
+    arguments: Vec<String>,
+    result: Option<String>,
+    file: &'static str,
+    line: u32,
+}
+
+impl From<&Call> for JsonCall {
+    fn from(call: &Call) -> Self {
+        Self {
+            node: call.node,
+            depth: call.depth,
+            name: text::name(call),
+            arguments: call.arguments().map(text::value).collect(),
+            result: text::result(call),
+            file: call.function.file,
+            line: call.function.first_line,
+        }
+    }
+}
+
+/// Prints an array with one step per line, without holding the whole run in memory.
+fn print_json(out: &mut impl Write, steps: impl Iterator<Item = Step>) -> io::Result<()> {
+    write!(out, "[")?;
+    for (index, step) in steps.enumerate() {
+        writeln!(out, "{}", if index == 0 { "" } else { "," })?;
+        let step = JsonStep {
+            position: step.position,
+            ms: step.ms,
+            command: step.command.as_deref(),
+            calls: step.calls.iter().map(JsonCall::from).collect(),
+        };
+        serde_json::to_writer(&mut *out, &step)?;
+    }
+    writeln!(out, "\n]")
+}

@@ -1,0 +1,108 @@
+//! Tests of `raftglass calls`.
+use crate::support::{TestDir, assert_like, exits, path_str, raftglass, repo_path, stdout};
+use expect_test::expect;
+use serde_json::Value;
+use std::fs;
+
+const SINGLE_NODE: &str = "\
+add-nodes 1 voters=(1) index=2
+----
+
+# A comment is left out.
+propose 1 early
+----
+
+campaign 1
+----
+
+stabilize
+----
+
+status 1
+----
+";
+
+const RESTART: &str = "\
+cluster nodes=3 seed=1
+run until leader
+run until quiet
+crash 2
+restart 2
+mark back
+";
+
+/// The recordings are not part of this project. `cargo xtask test` selects this test by its name.
+#[test]
+fn call_trees_equal_the_recordings_of_etcd() {
+    let Ok(recordings) = fs::read_dir(repo_path("../shared/design/inspector/calls")) else {
+        println!("skipped: etcd's call trees are not beside this project");
+        return;
+    };
+    let mut paths: Vec<_> = recordings.flatten().map(|entry| entry.path()).collect();
+    paths.retain(|path| path.extension().is_some_and(|name| name == "calls"));
+    assert!(!paths.is_empty(), "the directory has no recordings");
+    for recording in paths {
+        let name = recording.file_name().expect("it is a file");
+        let script = repo_path("../shared/conformance/interaction").join(name);
+        let output = raftglass(&["calls", path_str(&script.with_extension("txt"))]);
+        let expected = fs::read_to_string(&recording).expect("the recording can be read");
+        let (actual, path) = (stdout(&output), recording.display());
+        for (line, (actual, expected)) in (1..).zip(actual.lines().zip(expected.lines())) {
+            assert_eq!(actual, expected, "{path}:{line}");
+        }
+        assert!(actual == expected, "{path}: the lengths differ");
+        assert!(output.status.success(), "{path}");
+    }
+}
+
+#[test]
+fn an_interaction_script_is_printed_in_the_format_of_the_recordings() {
+    let dir = TestDir::new("calls-script");
+    dir.write("single.txt", SINGLE_NODE);
+    expect![[""]].assert_eq(&dir.exits(0, "calls single.txt").out);
+}
+
+#[test]
+fn a_restart_shows_the_replay_of_the_wal() {
+    let dir = TestDir::new("calls-restart");
+    dir.write("restart.raft", RESTART);
+    expect![[""]].assert_eq(&dir.exits(0, "calls restart.raft --at back").out);
+}
+
+#[test]
+fn json_has_the_calls_of_the_selected_node() {
+    let json = exits(0, "calls life-of-an-entry --node n2 --format json").out;
+    let steps: Vec<Value> = serde_json::from_str(&json).expect("it is a JSON array");
+    let calls = |step: &Value| step["calls"].as_array().cloned().expect("it has calls");
+    let calls: Vec<_> = steps.iter().flat_map(calls).collect();
+    assert!(calls.iter().all(|call| call["node"] == 2));
+    for name in ["Step", "Ready", "wal.Save", "transport.Send", "Advance"] {
+        assert!(calls.iter().any(|call| call["name"] == name), "{name}");
+    }
+    let none = exits(0, "calls life-of-an-entry --at 0 --format json").out;
+    assert_eq!(none, "[\n]\n");
+}
+
+#[test]
+fn a_trace_an_unknown_node_and_an_unknown_mark_are_errors() {
+    let dir = TestDir::new("calls-errors");
+    dir.write("restart.raft", RESTART);
+    dir.exits(0, "trace restart.raft --format jsonl --out run.jsonl");
+    let error = |line| dir.exits(2, line).err;
+    assert_like(
+        &error("calls run.jsonl"),
+        "run.jsonl: a trace has no calls…",
+    );
+    let unknown_node = error("calls restart.raft --node 9");
+    assert_like(&unknown_node, "…--node: expected one of 1, 2, 3, found 9\n");
+    assert_like(&error("calls restart.raft --at x"), "…the marks are back\n");
+}
+
+#[test]
+fn a_script_that_fails_prints_its_calls_and_then_the_error() {
+    let dir = TestDir::new("calls-failure");
+    dir.write("bad.txt", "add-nodes 1\n----\n\ncampaign 4\n----\n");
+    let printed = dir.exits(1, "calls bad.txt");
+    assert_like(&printed.out, "> add-nodes 1\nn1 newRaft\n…> campaign 4\n");
+    assert_like(&printed.err, "bad.txt:4…");
+}
