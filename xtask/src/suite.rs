@@ -16,6 +16,9 @@ use crate::{
 /// The directory of etcd's test scripts, which are not part of this repository.
 const ETCD_SCRIPTS: &str = "../shared/conformance";
 
+/// The directory of the call trees that were recorded from etcd running those scripts.
+const ETCD_CALLS: &str = "../shared/design/inspector/calls";
+
 /// The environment variable that makes the browser tests cover every case, including slow ones.
 pub(crate) const ALL: &str = "RAFTGLASS_ALL";
 
@@ -82,7 +85,19 @@ fn native_steps(report: &mut Report) -> Result<()> {
     } else {
         report.record_skipped(format!("etcd's scripts: {ETCD_SCRIPTS} does not exist"));
     }
+    if root().join(ETCD_CALLS).is_dir() {
+        report.step("etcd's call trees", compare_call_trees)?;
+    } else {
+        report.record_skipped(format!("etcd's call trees: {ETCD_CALLS} does not exist"));
+    }
     Ok(())
+}
+
+/// Runs the test that compares `raftglass calls` with the recordings in [`ETCD_CALLS`].
+fn compare_call_trees() -> Result<()> {
+    let test = "calls::call_trees_equal_the_recordings_of_etcd";
+    let selection = ["--test", "command_line", "--", "--exact", test];
+    run(cargo().args(TEST_WORKSPACE).args(selection))
 }
 
 /// Installs the missing Rust components and the WebAssembly target, and finds a browser.

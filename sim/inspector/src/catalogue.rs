@@ -186,6 +186,18 @@ pub const FUNCTIONS: &[GoFunction] = &[
     function("publishEntries", Group::Host, RAFTEXAMPLE, 153),
     function("maybeTriggerSnapshot", Group::Host, RAFTEXAMPLE, 364),
     function("replayWAL", Group::Host, RAFTEXAMPLE, 247),
+    function("serveChannels", Group::Host, RAFTEXAMPLE, 406),
+    function("wal.sync", Group::Host, RAFTEXAMPLE, 461),
+    function("snapshotter.SaveSnap", Group::Host, RAFTEXAMPLE, 128),
+    function("wal.SaveSnapshot", Group::Host, RAFTEXAMPLE, 131),
+    function("raftStorage.ApplySnapshot", Group::Host, RAFTEXAMPLE, 463),
+    function("raftStorage.CreateSnapshot", Group::Host, RAFTEXAMPLE, 383),
+    function("raftStorage.Compact", Group::Host, RAFTEXAMPLE, 395),
+    function("processMessages", Group::Host, RAFTEXAMPLE, 490),
+    function("entriesToApply", Group::Host, RAFTEXAMPLE, 137),
+    function("startRaft", Group::Host, RAFTEXAMPLE, 275),
+    function("loadSnapshot", Group::Host, RAFTEXAMPLE, 204),
+    function("wal.ReadAll", Group::Host, RAFTEXAMPLE, 251),
 ];
 
 /// The Rust functions that are parts of a longer function in etcd, such as a case of `stepLeader`.
@@ -208,6 +220,7 @@ pub const PARTS: &[GoFunction] = &[
     function("forward_proposal", Group::Replication, RAFT, 1720),
     function("forget_leader", Group::Election, RAFT, 1749),
     function("step_read_index_resp", Group::Read, RAFT, 1771),
+    function("snapshot_now", Group::Host, RAFTEXAMPLE, 383),
 ];
 
 /// Returns the function with this etcd name, or the part with this Rust name.
