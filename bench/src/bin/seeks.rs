@@ -1,5 +1,6 @@
 //! Measures the simulator: seeking in a long recorded run, and a swarm of clusters with all
 //! invariants checked.
+use bench::instructions;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use cluster::prng::Prng;
 use cluster::{Cluster, ClusterConfig};
@@ -8,33 +9,67 @@ use std::time::Instant;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
+/// Events in the run that the seeks move through.
+const RECORDED_EVENTS: usize = 200_000;
+/// Events in each run of the swarm.
+const SWARM_EVENTS: usize = 20_000;
+
 fn main() {
-    record_and_seek();
+    match instructions::requested_task() {
+        Some((task, seeds)) if task == "swarm" => run_swarm(seeds),
+        Some((task, seeks)) if task == "seek" => {
+            let mut timeline = record();
+            for position in random_positions().take(seeks as usize) {
+                timeline.seek(position);
+            }
+        }
+        Some((task, _)) => panic!("expected the task `swarm` or `seek`, found `{task}`"),
+        None => report(),
+    }
+}
+
+fn report() {
+    let start = Instant::now();
+    let mut timeline = record();
+    print_speed("recording, 7 nodes", RECORDED_EVENTS, start);
+    time_seeks(&mut timeline);
     if let Some(peak) = peak_mib() {
         println!("peak memory: {peak} MiB");
     }
-    measure_swarm();
+    const SEEDS: usize = 50;
+    let start = Instant::now();
+    run_swarm(SEEDS as u64);
+    print_speed("swarm, 5 nodes", SWARM_EVENTS * SEEDS, start);
+    let per_event = instructions::per_round("swarm", 0, 6) / SWARM_EVENTS as u64;
+    println!("instructions per event of the swarm: {per_event}");
+    let per_seek = instructions::per_round("seek", 0, 200);
+    println!("instructions per seek: {per_seek}");
 }
 
-/// Records a long run of seven nodes, then measures seeks to random positions.
-fn record_and_seek() {
-    const EVENTS: usize = 200_000;
+/// Records a long run of seven nodes.
+fn record() -> Timeline {
     let mut timeline = Timeline::new(new_cluster(7, 1));
     let mut workload = Workload::new(7, 1, [25, 8_000, 4_000]);
-    let start = Instant::now();
-    while timeline.len() < EVENTS {
+    while timeline.len() < RECORDED_EVENTS {
         let _rejected = timeline.push(workload.next(timeline.lab()));
     }
-    print_speed("recording, 7 nodes", EVENTS, start);
+    timeline
+}
 
+/// Returns an endless sequence of positions in the recorded run, always the same one.
+fn random_positions() -> impl Iterator<Item = usize> {
     let mut rng = Prng::new(9);
-    let positions = [(); 1_000].map(|()| rng.below(EVENTS as u64) as usize);
+    std::iter::repeat_with(move || rng.below(RECORDED_EVENTS as u64) as usize)
+}
+
+/// Prints how long seeks to random positions take.
+fn time_seeks(timeline: &mut Timeline) {
     // Take the fastest of three passes: other programs can only slow a seek down.
     let mut took = [f64::MAX; 1_000];
     for _ in 0..3 {
-        for (position, took) in positions.iter().zip(&mut took) {
+        for (position, took) in random_positions().zip(&mut took) {
             let start = Instant::now();
-            timeline.seek(*position);
+            timeline.seek(position);
             *took = took.min(start.elapsed().as_secs_f64() * 1e3);
         }
     }
@@ -43,16 +78,13 @@ fn record_and_seek() {
     println!("seek: median {median:.2} ms, p99 {p99:.2} ms, worst {worst:.2} ms");
 }
 
-/// Measures the throughput of many short runs of five nodes.
-fn measure_swarm() {
-    const EVENTS: usize = 20_000;
-    const SEEDS: u64 = 50;
-    let start = Instant::now();
-    for seed in 0..SEEDS {
+/// Plays one short run of five nodes for each seed.
+fn run_swarm(seeds: u64) {
+    for seed in 0..seeds {
         let mut lab = new_cluster(5, seed);
         let mut workload = Workload::new(5, seed, [20, 1_000, 1_000]);
         let mut events = 0;
-        while events < EVENTS {
+        while events < SWARM_EVENTS {
             let input = workload.next(&lab);
             if input == Input::Next || lab.check(&input).is_ok() {
                 lab.apply(&input);
@@ -61,7 +93,6 @@ fn measure_swarm() {
         }
         assert_eq!(lab.violations(), [], "seed {seed}");
     }
-    print_speed("swarm, 5 nodes", EVENTS * SEEDS as usize, start);
 }
 
 fn print_speed(what: &str, events: usize, start: Instant) {
