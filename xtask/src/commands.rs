@@ -66,6 +66,10 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
                 None => bench()?,
             }
         }
+        "bench-raft-rs" => {
+            reject_extra_args(args)?;
+            compare_with_raft_rs()?;
+        }
         "fuzz" => {
             let seconds = args.opt_free_from_str()?.unwrap_or(60);
             reject_extra_args(args)?;
@@ -109,11 +113,31 @@ fn shots(moments: Vec<OsString>) -> Result<()> {
 /// Runs the benchmarks of `raft-core`, the simulator and the web app.
 fn bench() -> Result<()> {
     let browser = Browser::find_or_install()?;
-    for program in ["core", "seeks"] {
-        run_command(cargo().args(["run", "--release", "--package=bench", "--bin", program]))?;
-    }
+    let run_release = ["run", "--release", "--package=bench"];
+    run_command(cargo().args(run_release).arg("--bin=core"))?;
+    run_command(
+        cargo()
+            .args(run_release)
+            .args(["--bin=seeks", "--features=simulator"]),
+    )?;
     dist::build(None, Binaries::BuildOnDemand)?;
     run_command(browser.set_env(&mut e2e_binary("figures")))
+}
+
+/// Measures `raft-core` and tikv's raft-rs on the same work.
+fn compare_with_raft_rs() -> Result<()> {
+    let mut command = cargo();
+    command.args([
+        "run",
+        "--release",
+        "--locked",
+        "--manifest-path=bench/raft-rs/Cargo.toml",
+    ]);
+    run_command(
+        command
+            .arg("--target-dir")
+            .arg(crate::page::target_dir().join("raft-rs")),
+    )
 }
 
 /// Measures the frames of the web app side by side with those of the built site in `baseline`.

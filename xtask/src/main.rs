@@ -32,6 +32,7 @@ cargo xtask conformance PATH...  runs etcd's test scripts (files or folders) and
 cargo xtask shots [MOMENT...]    pictures of the page at its named moments, at four sizes, in target/shots
 cargo xtask bench                instructions per proposal, seeks, and frames of the page
 cargo xtask bench BASELINE       frames of the page, side by side with those of the built site in the directory BASELINE
+cargo xtask bench-raft-rs        instructions and time per entry of raft-core and of tikv's raft-rs, which it downloads
 cargo xtask fuzz [SECONDS]       steps arbitrary messages through raft-core, guided by coverage";
 
 fn main() -> ExitCode {
