@@ -96,6 +96,13 @@ pub(crate) enum Select {
     Hover(Option<Hover>),
     /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
+    /// Pins the Node tab to this node. With `None`, the tab shows the node that acted in each step.
+    Inspect(Option<u64>),
+    /// Selects the field of the Node tab with this dotted path, such as `raftLog.unstable.offset`,
+    /// and expands it and its ancestors. `None` clears the selection.
+    Field(Option<String>),
+    /// Selects a visible row of the Node tab. `expand` shows or hides its children.
+    FieldRow { path: String, expand: Option<bool> },
     /// Moves this node to the next side in the partition editor.
     CycleSide(u64),
     /// Pauses and selects a call in the Calls tab.
@@ -300,11 +307,6 @@ pub(crate) enum View {
     ToggleLargeText,
     ToggleTallTimeline,
     ZoomTimeline(Zoom),
-    /// Sets whether a click on a stage crashes the node after that stage. If off, the click only
-    /// runs until the stage is complete.
-    SetCrashMode {
-        on: bool,
-    },
     /// Focuses the proposal field. If no such field is shown, proposes the draft instead.
     FocusProposal,
     /// Opens the speaker window, or brings it to the front.

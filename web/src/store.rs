@@ -14,6 +14,7 @@ pub(crate) mod compare;
 pub(crate) mod effect;
 pub(crate) mod embedding;
 pub(crate) mod event_filter;
+pub(crate) mod fields;
 #[cfg(test)]
 pub(crate) mod fixture;
 pub(crate) mod history;

@@ -21,6 +21,7 @@ pub(crate) mod narration;
 pub(crate) mod network;
 pub(crate) mod network_diagram;
 pub(crate) mod node;
+pub(crate) mod node_tree;
 pub(crate) mod notices;
 pub(crate) mod playback_controls;
 pub(crate) mod progress;

@@ -14,6 +14,7 @@ mod lessons;
 mod logs;
 mod moments;
 mod mount;
+mod node_tab;
 mod offline;
 mod one_entry;
 mod panels;

@@ -47,11 +47,11 @@ async fn a_process_crashes_after_the_chosen_stage() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("p").await?;
     app.click("tab-node").await?;
+    app.click_css("[data-field=WAL]").await?;
     app.click("stage-WalSave").await?;
     app.wait_for_text("tab-summary", "fsync").await?;
-    assert_eq!(app.page.count(".fsync-line").await?, 1);
-    app.click("mode-crash").await?;
-    app.click("stage-WalSync").await?;
+    assert_eq!(app.page.count(".field-row.is-unsynced").await?, 1);
+    app.click("crash-after-WalSync").await?;
     let down = app
         .keys_until("ArrowRight", |view| {
             view.text_contains("node-title", "down")
@@ -59,7 +59,7 @@ async fn a_process_crashes_after_the_chosen_stage() -> Result {
         .await?;
     assert!(down.has("restart") && !down.has("crash"));
     assert_eq!(
-        app.page.count(".record.is-unsynced").await?,
+        app.page.count(".field-row.is-unsynced").await?,
         0,
         "only fsynced records are left"
     );

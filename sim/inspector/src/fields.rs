@@ -11,6 +11,7 @@ mod paper;
 mod raft;
 mod tracker;
 
+pub use builder::entry_label;
 pub use changes::mark_changes;
 pub use host::stage_name;
 
@@ -142,6 +143,8 @@ pub enum Target {
     Match(NodeId),
     /// The `Next` caret in this follower's lane.
     Next(NodeId),
+    /// The `Inflights` label in this follower's lane.
+    Inflights(NodeId),
 }
 
 /// How a step changed a field.

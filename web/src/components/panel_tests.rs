@@ -45,12 +45,51 @@ async fn the_headline_has_its_paper_section() {
 }
 
 #[tokio::test]
-async fn the_next_stage_is_highlighted() {
+async fn the_node_tab_is_a_tree_with_one_tab_stop_and_marks_the_next_stage() {
     let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into()]);
-    let vm = node::host(&store).expect("a node is selected");
-    let html = markup(vm, super::host::host).await;
-    assert!(html.contains("aria-current=\"step\""), "{html}");
-    assert!(html.contains("stage is-done"), "{html}");
+    let vm = crate::view_model::node_tree::node_tree(&store).expect("there is a node");
+    let html = memo::markup(html! { <super::node_tree::NodeTree ..props(vm) /> }).await;
+    assert_eq!(html.matches("tabindex=\"0\"").count(), 1, "{html}");
+    assert_eq!(html.matches("is-next").count(), 1, "{html}");
+    assert!(
+        html.contains("is-done") && html.contains("role=\"tree\""),
+        "{html}"
+    );
+}
+
+#[test]
+fn the_arrow_keys_expand_enter_leave_and_collapse_a_branch() {
+    let mut store = Store::fresh();
+    let mut at = 0;
+    for (key, path, is_raft_expanded) in [
+        ("ArrowUp", "raft", false),
+        ("ArrowRight", "raft", true),
+        ("ArrowRight", "raft.state", true),
+        ("ArrowRight", "raft.state", true),
+        ("ArrowDown", "raft.Term", true),
+        ("ArrowLeft", "raft", true),
+        ("ArrowLeft", "raft", false),
+        ("End", "kvStore", false),
+        ("Home", "raft", false),
+        ("Enter", "raft", true),
+    ] {
+        let rows = |store: &Store| {
+            crate::view_model::node_tree::node_tree(store)
+                .map(|vm| vm.rows)
+                .unwrap_or_default()
+        };
+        let (next, action) =
+            super::node_tree::navigate(&rows(&store), at, key).expect("the tree uses the key");
+        store.reduce(action);
+        at = next;
+        let rows = rows(&store);
+        assert_eq!(
+            (&*rows[at].path, rows[0].is_expanded),
+            (path, Some(is_raft_expanded)),
+            "{key}"
+        );
+        assert!(rows[at].is_selected, "{key}");
+    }
 }
 
 #[tokio::test]

@@ -40,7 +40,7 @@ pub(crate) fn blur_controls_after_clicks(root: &NodeRef) -> Vec<EventListener> {
         set_on("keydown", false),
         release(
             "click",
-            "a, button, summary, input, [role=option], [role=button]",
+            "a, button, summary, input, [role=option], [role=button], .field-row",
         ),
         release("change", "select"),
     ]

@@ -1,4 +1,5 @@
 //! The selected node, message and follower, and the thing under the pointer.
+use super::fields::FieldSelection;
 use super::partition::Sides;
 use super::prefs::Tab;
 use super::{Store, replace};
@@ -18,6 +19,8 @@ pub(crate) struct Selection {
     pub hovered: Option<Hover>,
     /// The follower whose Progress is shown in detail.
     pub follower: Option<u64>,
+    /// The selected field and the expanded branches of the Node tab.
+    pub fields: FieldSelection,
     /// The sides assigned in the partition editor.
     pub sides: Sides,
 }
@@ -64,6 +67,9 @@ impl Store {
             Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
             Select::Follower(follower) => replace(&mut self.selection.follower, follower),
             Select::Call(choice) => self.choose_call(choice),
+            Select::Inspect(node) => self.inspect_node(node),
+            Select::Field(path) => self.selection.fields.reveal(path),
+            Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
             Select::CycleSide(node) => self.cycle_side(node),
         }
     }

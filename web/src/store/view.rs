@@ -41,9 +41,6 @@ pub(crate) struct ViewState {
     /// Whether the Calls tab lists the steps before the current one.
     pub shows_earlier_calls: bool,
     pub script: ScriptDraft,
-    /// Whether a click on a stage crashes the node after that stage. If false, the click only runs
-    /// until the stage is complete.
-    pub crash_mode: bool,
     pub notices: Notices,
     pub sizes: Sizes,
     /// The URL of the full app, without query and fragment.
@@ -72,7 +69,6 @@ impl ViewState {
             shows_embedded_tabs: false,
             shows_earlier_calls: false,
             script: ScriptDraft::default(),
-            crash_mode: false,
             notices,
             sizes: Sizes::default(),
             app_url: options.app_url.clone(),
@@ -254,7 +250,6 @@ impl Store {
             View::ToggleLargeText => toggle(&mut state.prefs.large_text),
             View::ToggleTallTimeline => toggle(&mut state.presentation.tall_timeline),
             View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),
-            View::SetCrashMode { on } => replace(&mut state.crash_mode, on),
             View::FocusProposal => self.queue_effect(Effect::FocusProposal),
             View::OpenSpeakerWindow => {
                 self.queue_effect(Effect::OpenSpeakerWindow);

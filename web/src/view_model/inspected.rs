@@ -1,13 +1,14 @@
 //! The entries and markers that the diagram highlights because the selected call read or changed
-//! them.
+//! them, or because they show the selected field.
 
 use super::calls::source::FunctionText;
 use super::calls::syntax::{self, TokenKind};
-use super::labels;
+use super::{labels, node_tree};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::calls::{SelectedCall, call_name};
-use crate::store::prefs::Depth;
+use crate::store::prefs::{Depth, Tab};
+use inspector::fields;
 use raft_core::calls::{Call, Value};
 use raft_core::{Index, NONE, NodeId};
 
@@ -54,10 +55,28 @@ impl Inspected {
     /// Returns the highlights of the open tab. To stay simple, the Paper view has none for a call
     /// that nobody chose.
     pub(crate) fn from_store(store: &Store) -> Self {
+        if store.view.prefs.tab == Tab::Node && !store.view.presentation.presenting {
+            return Self::of_field(store).unwrap_or_default();
+        }
         let is_shown = store.shows_calls() && !store.is_between_stops();
         let selected = is_shown.then(|| store.selected_call()).flatten();
         let selected = selected.filter(|call| call.is_chosen || store.depth() == Depth::Etcd);
         selected.as_ref().map(Self::of_call).unwrap_or_default()
+    }
+
+    /// Returns the marker or the entries that show the field selected in the Node tab, if any do.
+    fn of_field(store: &Store) -> Option<Self> {
+        let (node, target) = node_tree::selected_target(store)?;
+        Some(Self(vec![match target {
+            fields::Target::Committed => (node, Target::Committed),
+            fields::Target::Applied => (node, Target::Applied),
+            fields::Target::Unstable => (node, Target::Unstable),
+            fields::Target::Storage => (node, Target::Storage),
+            fields::Target::Entries(first, last) => (node, Target::Entries(first, last)),
+            fields::Target::Match(follower) => (follower, Target::Match),
+            fields::Target::Next(follower) => (follower, Target::Next),
+            fields::Target::Inflights(follower) => (follower, Target::Inflights),
+        }]))
     }
 
     /// Returns the entries in a call's arguments and result, and the markers that its lines use.

@@ -188,6 +188,6 @@ fn longest_value_chars(context: &DiagramContext) -> usize {
     }
     let nodes = context.nodes.iter();
     let entries = nodes.flat_map(|node| context.entries.in_range(node.id, 1..=node.log.last));
-    let chars = entries.map(|entry| lane::display_value(&entry).chars().count());
+    let chars = entries.map(|entry| inspector::fields::entry_label(&entry).chars().count());
     chars.max().unwrap_or(0)
 }

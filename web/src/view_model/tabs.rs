@@ -6,7 +6,7 @@ use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Tab};
 use ::story::running_nodes_by_term;
-use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView};
+use cluster::view::{Durability, NodeView, RequestOutcome, RequestView};
 use raft_core::StateType;
 use timeline::lab::Lab;
 
@@ -65,12 +65,11 @@ fn label_key(tab: Tab, depth: Depth) -> Key {
     }
 }
 
-/// Returns the lines at the top of a tab. The Progress tab has its own for each leader, and the
-/// Calls and Message tabs need none.
+/// Returns the lines at the top of a tab. The Progress and Node tabs have their own, and the Calls
+/// and Message tabs need none.
 pub(crate) fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
     match tab {
-        Tab::Calls | Tab::Message | Tab::Progress => Vec::new(),
-        Tab::Node => node_summary(store).into_iter().collect(),
+        Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => Vec::new(),
         Tab::Quorum => quorum_summaries(store),
         Tab::Clients
             if store.lab().finished_request_count() == 0
@@ -84,16 +83,6 @@ pub(crate) fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
         }
         Tab::Safety => vec![safety_summary(store)],
     }
-}
-
-/// Names the node in the Node tab, with its host's next stage or, in the Paper view, its role.
-fn node_summary(store: &Store) -> Option<SummaryVm> {
-    let node = super::node::inspected(store)?;
-    let text = match store.depth() {
-        Depth::Etcd => store.text(next_stage_key(&node)),
-        Depth::Paper => labels::role(store.locale(), &node),
-    };
-    Some(SummaryVm::neutral(labels::node(node.id), text))
 }
 
 /// Returns a line for each leader and candidate.
@@ -148,25 +137,6 @@ fn quorum_summary(store: &Store, lab: &Lab, node: &NodeView) -> String {
     };
     let have = node.config.voters.iter().filter(has_stored).count();
     store.fill(keys::FOLD_DISKS, args![index, have, all])
-}
-
-/// Returns the locale key that describes the next stage of a node's host, or why it is stopped.
-fn next_stage_key(node: &NodeView) -> Key {
-    match node.host.stage {
-        _ if !node.up => keys::FOLD_DOWN,
-        _ if node.paused => keys::FOLD_PAUSED,
-        _ if node.host.disk_stalled => keys::FOLD_STALLED,
-        None => keys::FOLD_IDLE,
-        Some(HostStage::TakeReady) => keys::FOLD_READY,
-        Some(HostStage::WalSave) => keys::FOLD_WRITE,
-        Some(HostStage::WalSync) => keys::FOLD_FSYNC,
-        Some(HostStage::Send) => keys::FOLD_SEND,
-        Some(HostStage::Apply) => keys::FOLD_APPLY,
-        Some(HostStage::StorageAppend | HostStage::Advance | HostStage::Respond) => {
-            keys::FOLD_FINISH
-        }
-        Some(_) => keys::FOLD_SNAPSHOT,
-    }
 }
 
 /// Summarizes the pending requests or, if there are none, the finished ones.

@@ -245,13 +245,19 @@ pub(super) fn node_set(ids: &[NodeId]) -> String {
     format!("{{{}}}", names.join(" "))
 }
 
-/// Returns an entry's data under the name that the diagram gives it.
-pub(super) fn entry_data(entry: &EntryView) -> String {
+/// Returns an entry's data as the diagram and the tree show it: `∅` for a no-op entry and `conf`
+/// for a membership change.
+pub fn entry_label(entry: &EntryView) -> &str {
     match (&*entry.text, entry.conf_change) {
-        ("", true) => "conf".to_owned(),
-        ("", false) => "∅".to_owned(),
-        (text, _) => shorten(text),
+        ("", true) => "conf",
+        ("", false) => "∅",
+        (text, _) => text,
     }
+}
+
+/// Returns the label of an entry, cut off if it is long.
+pub(super) fn entry_data(entry: &EntryView) -> String {
+    shorten(entry_label(entry))
 }
 
 /// Cuts a text off after [`MAX_TEXT_CHARS`] characters.

@@ -1,6 +1,6 @@
 //! The fields of etcd's `ProgressTracker`: the configuration, the votes and each `Progress`.
 use super::Target;
-use super::builder::{MAX_ELEMENTS, Tree, node_name, node_set, span};
+use super::builder::{MAX_ELEMENTS, Tree, node_name, node_set};
 use cluster::view::NodeView;
 use raft_core::{ConfState, Inflights, NodeId, Progress, ProgressTracker, StateType};
 
@@ -78,16 +78,15 @@ fn progress(tree: &mut Tree, leader: NodeId, id: NodeId, progress: &Progress) {
         tree.field("PendingSnapshot", &progress.pending_snapshot);
         tree.field("RecentActive", &progress.recent_active);
         tree.field("MsgAppFlowPaused", &progress.msg_app_flow_paused);
-        inflights(tree, &progress.inflights, matched);
+        inflights(tree, &progress.inflights, caret(Target::Inflights(id)));
         tree.field("IsLearner", &progress.is_learner);
     });
 }
 
-fn inflights(tree: &mut Tree, window: &Inflights, matched: u64) {
+fn inflights(tree: &mut Tree, window: &Inflights, target: Option<Target>) {
     let (count, size) = (window.count(), window.size());
-    let last = window.iter().last().map_or(0, |slot| slot.index);
     tree.field("Inflights", &format_args!("{count}/{size}"))
-        .entries(span(matched + 1, last));
+        .target = target;
     tree.children("Inflights", &mut |tree| {
         tree.field("count", &count);
         tree.field("size", &size);

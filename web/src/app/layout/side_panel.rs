@@ -4,10 +4,11 @@ use super::Layout;
 use crate::components::focus::{Reveal, Subject};
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
+use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
 use crate::components::{
-    calls, checks, details, host, messages, narration, progress, quorum, requests, script, start,
-    tabs, trace,
+    calls, checks, details, messages, narration, progress, quorum, requests, script, start, tabs,
+    trace,
 };
 use crate::i18n::keys;
 use crate::store::prefs::Tab;
@@ -124,8 +125,8 @@ impl Layout<'_> {
             Tab::Calls => self.calls_tab(),
             Tab::Message => memo(self.props(vm::message::messages(store)), messages::panel),
             Tab::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
-            Tab::Node => match vm::node::host(store) {
-                Some(node) => memo(self.props(node), host::host),
+            Tab::Node => match vm::node_tree::node_tree(store) {
+                Some(node) => html! { <NodeTree ..self.props(node) /> },
                 None => html! { <p class="note">{ store.text(keys::TAB_NO_NODE) }</p> },
             },
             Tab::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),

@@ -23,6 +23,7 @@ use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::style::{hue, text_width};
 use cluster::view::{Durability, EntryView, NodeView, StorageView};
+use inspector::fields::entry_label;
 use raft_core::Index;
 
 /// The largest font size of the label of a snapshot or a fold.
@@ -276,19 +277,10 @@ fn last_index_of_term(
     low
 }
 
-/// Returns the value of an entry as the diagrams show it, which is `∅` for a no-op entry.
-pub(super) fn display_value(cell: &EntryView) -> &str {
-    match (&*cell.text, cell.conf_change) {
-        ("", true) => "conf",
-        ("", false) => "∅",
-        (text, _) => text,
-    }
-}
-
 /// Returns as much of the first line of an entry's value as fits in a cell. A value that is too
 /// long is shortened with an ellipsis in a stacked cell, and omitted in any other.
 pub(super) fn truncated_value(cell: &EntryView, columns: &Columns, geometry: &Geometry) -> String {
-    let value = display_value(cell).lines().next().unwrap_or_default();
+    let value = entry_label(cell).lines().next().unwrap_or_default();
     let room = (geometry.value_width(columns.column_width) / geometry.char_width()).max(0) as usize;
     match value.chars().count() {
         _ if geometry.text == CellText::TermOnly || room == 0 => String::new(),
@@ -311,7 +303,7 @@ fn cell_vm(
         (false, false) => cell.text.to_string(),
     };
     let spells_no_op = context.is_etcd_view()
-        && display_value(cell) == "∅"
+        && entry_label(cell) == "∅"
         && NO_OP_WIDTH <= geometry.value_width(columns.column_width);
     let is_still_unstable = context.is_etcd_view()
         && cell.durability == Durability::Stored

@@ -1,6 +1,5 @@
 //! The label of a message: its type and the fields that matter, at several lengths.
 
-use super::lane::display_value;
 use crate::store::prefs::Depth;
 use crate::view_model::labels::{self, range};
 use cluster::view::MessageView;
@@ -44,7 +43,7 @@ fn only_value(message: &MessageView) -> Option<String> {
     message.entries.filter(|(first, last)| first == last)?;
     let entries = message.text.entries();
     let [entry] = &entries[..] else { return None };
-    let value = display_value(entry);
+    let value = inspector::fields::entry_label(entry);
     (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then(|| value.to_owned())
 }
 

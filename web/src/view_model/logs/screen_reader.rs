@@ -1,5 +1,5 @@
 //! Describes the logs as text, for screen readers.
-use super::{LaneVm, TableVm, lane, progress};
+use super::{LaneVm, TableVm, progress};
 use crate::i18n::{Key, Locale, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
@@ -80,7 +80,7 @@ fn describe_entries(context: &DiagramContext, node: &NodeView, entries: &[EntryV
                 args![first = expected, last = entry.index - 1],
             ));
         }
-        let value = lane::display_value(entry);
+        let value = inspector::fields::entry_label(entry);
         let state = context.text(durability_key(entry.durability));
         parts.push(context.fill(
             keys::PICTURE_LANE_ENTRY,
