@@ -81,8 +81,12 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         Some(at) => resolve_position(file, &mut timeline, "--at", at).map(|at| at..=at)?,
         None => 1..=timeline.len(),
     };
-    let steps = replay(&mut timeline, positions, options.node);
-    if let Err(error) = print_steps(steps, options.format.unwrap_or(format))
+    let format = options.format.unwrap_or(format);
+    // In a scenario almost every step can be a command, which would bury the calls of one node.
+    let prints_all_commands = options.node.is_none() || format == Format::Etcd;
+    let steps = replay(&mut timeline, positions, options.node)
+        .filter(|step| !step.calls.is_empty() || (prints_all_commands && step.command.is_some()));
+    if let Err(error) = print_steps(steps, format)
         && error.kind() != ErrorKind::BrokenPipe
     {
         return Err(CliError::Usage(format!("cannot print the calls: {error}")));
@@ -136,9 +140,8 @@ fn started_command(timeline: &Timeline) -> Option<String> {
     script_command.or_else(|| action.as_ref().map(command_text))
 }
 
-fn print_steps(steps: impl Iterator<Item = Step>, format: Format) -> io::Result<()> {
+fn print_steps(mut steps: impl Iterator<Item = Step>, format: Format) -> io::Result<()> {
     let mut out = BufWriter::new(io::stdout().lock());
-    let mut steps = steps.filter(|step| step.command.is_some() || !step.calls.is_empty());
     match format {
         Format::Text => steps.try_for_each(|step| print_text(&mut out, &step))?,
         Format::Etcd => steps.try_for_each(|step| print_etcd(&mut out, &step))?,

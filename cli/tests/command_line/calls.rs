@@ -59,14 +59,75 @@ fn call_trees_equal_the_recordings_of_etcd() {
 fn an_interaction_script_is_printed_in_the_format_of_the_recordings() {
     let dir = TestDir::new("calls-script");
     dir.write("single.txt", SINGLE_NODE);
-    expect![[""]].assert_eq(&dir.exits(0, "calls single.txt").out);
+    expect![[r#"
+        > add-nodes 1 voters=(1) index=2
+        n1 newRaft
+        n1   switchToConfig(voters=(1))
+        n1   becomeFollower(0, 0)
+        > propose 1 early
+        n1 Step(MsgProp from 1) = ErrProposalDropped
+        n1   stepFollower = ErrProposalDropped
+        > campaign 1
+        n1 Step(MsgHup)
+        n1   hup(CampaignElection)
+        n1     campaign(CampaignElection)
+        n1       becomeCandidate
+        n1       send(MsgVoteResp to 1)
+        > stabilize
+        n1 Ready
+        n1 Advance
+        n1   Step(MsgVoteResp from 1)
+        n1     stepCandidate
+        n1       poll(1, MsgVoteResp, true) = 1, 0, VoteWon
+        n1       becomeLeader
+        n1         BecomeReplicate
+        n1         appendEntry(1) = true
+        n1           append([3..3]) = 3
+        n1             truncateAndAppend([3..3])
+        n1           send(MsgAppResp to 1, 3)
+        n1       bcastAppend
+        n1 Ready
+        n1 Advance
+        n1   Step(MsgAppResp from 1)
+        n1     stepLeader
+        n1       MaybeUpdate(3) = true
+        n1       raft.maybeCommit = true
+        n1         raftLog.maybeCommit(1/3) = true
+        n1           commitTo(3)
+        n1       bcastAppend
+        n1   Step(MsgStorageAppendResp from AppendThread)
+        n1     stableTo(1/3)
+        n1 Ready
+        n1 Advance
+        n1   Step(MsgStorageApplyResp from ApplyThread)
+        n1     appliedTo(3)
+        > status 1
+    "#]]
+    .assert_eq(&dir.exits(0, "calls single.txt").out);
 }
 
 #[test]
 fn a_restart_shows_the_replay_of_the_wal() {
     let dir = TestDir::new("calls-restart");
     dir.write("restart.raft", RESTART);
-    expect![[""]].assert_eq(&dir.exits(0, "calls restart.raft --at back").out);
+    expect![[r#"
+        > step 140 at 1415 ms: restart 2
+        n2 startRaft
+        n2   replayWAL
+        n2     loadSnapshot = Snapshot{index 0, term 0}
+        n2     wal.ReadAll = {Term 1, Vote n3, Commit 0}, [1..1]
+        n2   newRaft
+        n2     Simple
+        n2     Simple
+        n2     Simple
+        n2     switchToConfig(voters=(1 2 3))
+        n2     loadState({Term 1, Vote n3, Commit 0})
+        n2     raftLog.appliedTo(0, 0)
+        n2     becomeFollower(1, None)
+        n2       reset(1)
+        n2         abortLeaderTransfer
+    "#]]
+    .assert_eq(&dir.exits(0, "calls restart.raft --at back").out);
 }
 
 #[test]
