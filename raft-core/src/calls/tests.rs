@@ -54,6 +54,7 @@ fn is_even(number: u64) -> bool {
 }
 
 #[traced]
+#[allow(clippy::manual_find)] // The loop is the subject of the test.
 fn last_at_most(terms: &[Term], limit: Term) -> Option<Term> {
     for &term in terms.iter().rev() {
         if term <= limit {
@@ -287,12 +288,11 @@ fn unrecorded_and_nested_recordings_hide_their_calls() {
 
 #[test]
 fn a_panic_ends_the_recording() {
-    let overflow = || {
-        let committed = Index::MAX;
-        Log { id: 1, committed }.commit_to(committed).copied();
-        panic!("in a build without overflow checks");
-    };
-    assert!(std::panic::catch_unwind(|| record::<()>(overflow)).is_err());
+    #[traced]
+    fn fail() {
+        panic!("the call never returns");
+    }
+    assert!(std::panic::catch_unwind(|| record(fail)).is_err());
     assert!(!IS_RECORDING.get());
     assert_eq!(record(|| is_even(2)).1[0].depth, 0);
 }
