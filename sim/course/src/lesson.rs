@@ -5,6 +5,7 @@
 //! has `challenge.raft` instead. `docs/lessons.md` describes the format, and [`check`](fn@check)
 //! validates it.
 mod check;
+mod inspector_cues;
 mod markdown;
 mod missing;
 #[cfg(test)]

@@ -1,4 +1,5 @@
 //! Validates the script and the texts of a lesson, and checks that they agree.
+use super::inspector_cues;
 use super::markdown::word_count;
 use super::text::{Answer, Card, Text, View, chosen_view, read};
 use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, run, without_solution};
@@ -62,7 +63,12 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     }
     check_views(sources, &mut report);
     match run(script) {
-        Ok(run) => check_run(kind, script, &run, &mut report),
+        Ok(run) => {
+            check_run(kind, script, &run, &mut report);
+            let view = sources.iter().find_map(|(_, source)| chosen_view(source));
+            let problems = inspector_cues::check(kind.script(), script, &run, view);
+            report.problems.extend(problems);
+        }
         Err(errors) => {
             let problems = errors.iter().map(|error| script_problem(kind, error));
             report.problems.extend(problems);
