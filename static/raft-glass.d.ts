@@ -26,6 +26,12 @@ export interface Options {
   nodes?: number | string;
   probe?: 'term-hint' | 'last-index' | 'decrement';
   depth?: 'etcd' | 'paper';
+  /** The tab to open. The default is the tab of `call` or `field`, if one is set. */
+  tab?: 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'safety';
+  /** The call to select: `MaybeDecrTo`, or `send:2` for the second call of `send` in the step. */
+  call?: string;
+  /** The field to select, optionally after a node: `n3.raftLog.unstable.offset`. */
+  field?: string;
   /** Any of `network logs progress explain time client`; all without it. */
   panes?: string;
   controls?: 'full' | 'mini' | 'none';

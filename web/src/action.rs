@@ -10,6 +10,7 @@ use crate::store::lesson::LessonFiles;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Tab, Theme};
+use crate::store::run_to::Breakpoint;
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
 use cluster::input::Input;
@@ -69,6 +70,14 @@ pub(crate) enum Time {
     RunToStage {
         node: u64,
         stage: HostStage,
+    },
+    /// Chooses the function that `RunTo` searches for.
+    SetBreakpoint(Breakpoint),
+    /// Jumps to the nearest step in which the chosen function runs.
+    RunTo {
+        direction: Direction,
+        /// Where a failed search of a long run continues. `None` means the current position.
+        from: Option<usize>,
     },
     /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
     /// steps.

@@ -27,6 +27,7 @@ pub(crate) mod props;
 pub(crate) mod quorum;
 pub(crate) mod requests;
 pub(crate) mod rich_text;
+pub(crate) mod run_to;
 pub(crate) mod script;
 pub(crate) mod segmented_control;
 pub(crate) mod settings;

@@ -18,6 +18,7 @@ pub(crate) mod fields;
 #[cfg(test)]
 pub(crate) mod fixture;
 pub(crate) mod history;
+pub(crate) mod inspection;
 pub(crate) mod lesson;
 pub(crate) mod lesson_progress;
 pub(crate) mod notice;
@@ -30,6 +31,7 @@ pub(crate) mod presentation;
 pub(crate) mod progress_changes;
 pub(crate) mod recent;
 pub(crate) mod run;
+pub(crate) mod run_to;
 pub(crate) mod saved_run;
 pub(crate) mod scripts;
 pub(crate) mod selection;
@@ -69,6 +71,8 @@ pub(crate) struct PendingStart {
     /// The position or card that the options ask for.
     start: Option<Start>,
     autoplay: bool,
+    /// Whether to open the tab, call and field of the options, which only the first run does.
+    opens_inspection: bool,
     /// The saved text from which to restore a lesson after a reload.
     saved_text: Option<String>,
     /// The seed from the URL. Only challenges use it.
@@ -135,6 +139,7 @@ impl Store {
         let pending = PendingStart {
             start: options.start,
             autoplay: options.autoplay,
+            opens_inspection: true,
             seed: Some(options.seed).filter(|seed| *seed != script::library::DEFAULT_SEED),
             ..PendingStart::default()
         };
@@ -254,7 +259,8 @@ impl Store {
     }
 
     /// Restores a saved lesson if `pending` has one. Otherwise seeks to the requested start,
-    /// prepares a path's script, and begins playback if autoplay is on and motion is not reduced.
+    /// prepares a path's script, opens the requested tab, and begins playback if autoplay is on and
+    /// motion is not reduced.
     fn apply_start(&mut self, pending: PendingStart) {
         if let Some(saved) = pending.saved_text {
             return self.resume_lesson(&saved);
@@ -268,6 +274,9 @@ impl Store {
             }
             (None, position) if pending.is_path_script => self.begin_path_script(position),
             _ => {}
+        }
+        if pending.opens_inspection {
+            self.open_requested_inspection();
         }
         if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.playing {
             let has_user_moved = self.run.has_user_moved;
@@ -323,13 +332,17 @@ impl Store {
 
     /// Applies new options from the host page. If `is_new_run` is set, replaces the whole store,
     /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
-    /// changes only the appearance and the speed.
+    /// changes only the appearance, the speed and the inspected tab, call and field.
     fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
         let stored = self.view.prefs_without_options();
         if !is_new_run {
             self.view.set_appearance(&options, stored);
             if let Some(speed) = options.speed {
                 self.playback.speed = speed;
+            }
+            // An unchanged request must not replace what the reader has opened since.
+            if replace(&mut self.view.requested_inspection, options.inspection) {
+                self.open_requested_inspection();
             }
             return true;
         }

@@ -2,5 +2,6 @@
 
 mod color_contrast;
 mod layers;
+mod mechanisms;
 mod released;
 mod style_sheets;

@@ -27,6 +27,7 @@ pub(crate) mod playback_controls;
 pub(crate) mod progress;
 pub(crate) mod quorum;
 pub(crate) mod requests;
+pub(crate) mod run_to;
 pub(crate) mod script;
 pub(crate) mod settings;
 pub(crate) mod share;

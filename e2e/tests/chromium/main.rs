@@ -21,6 +21,7 @@ mod panels;
 mod posters;
 mod presenting;
 mod rejection;
+mod run_to;
 mod share;
 mod side_panel;
 mod smoke;

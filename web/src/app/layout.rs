@@ -39,6 +39,9 @@ use yew::prelude::*;
 /// Up to this width in CSS pixels, the app uses tighter spacing.
 const COMPACT_WIDTH: f64 = 1100.0;
 
+/// From this width in CSS pixels, a lesson's tabs are beside the card instead of below it.
+const THREE_COLUMN_WIDTH: f64 = 1200.0;
+
 /// Below this width of the logs in CSS pixels, the toolbar omits the keyboard shortcuts.
 const ROOMY_TOOLBAR_WIDTH: f64 = 940.0;
 /// Below this width of the logs in CSS pixels, the toolbar has two rows.
@@ -137,9 +140,24 @@ impl Layout<'_> {
             view.panel.is_some().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
+            self.has_card_tabs().then_some("has-card-tabs"),
+            self.has_three_columns().then_some("three-columns"),
             self.store.pending.is_some().then_some("is-loading"),
             (!self.shows(Pane::Logs)).then_some("no-logs"),
         )
+    }
+
+    /// Returns whether a lesson card is shown together with the tabs.
+    fn has_card_tabs(&self) -> bool {
+        self.card.is_some() && self.store.shows_tabs()
+    }
+
+    /// Returns whether the logs, the card and the tabs are side by side.
+    fn has_three_columns(&self) -> bool {
+        let view = &self.store.view;
+        let is_wide = view.sizes.page.width >= THREE_COLUMN_WIDTH * view.type_scale();
+        let is_full_app = !view.embed.is_embedded && !view.presentation.presenting;
+        self.has_card_tabs() && is_wide && is_full_app && !view.is_short()
     }
 
     /// Returns the text of the app's only ARIA live region.

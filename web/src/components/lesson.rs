@@ -92,7 +92,10 @@ fn scroll_to_top(card: &NodeRef) {
         return;
     };
     let text = card.query_selector(".card-text");
-    for pane in [text, card.closest(".scrolls, .part .bench")] {
+    for pane in [
+        text,
+        card.closest(".scrolls, .part .bench, .has-card-tabs .bench"),
+    ] {
         if let Ok(Some(pane)) = pane {
             pane.set_scroll_top(0);
         }

@@ -129,9 +129,9 @@ pub fn learn(name: &str, text: &str) -> bool {
 }
 
 /// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
-/// page controls its appearance. Only the start page defaults to the etcd view.
+/// page controls its appearance. Only the start page and a selected call default to the etcd view.
 fn initial_prefs(options: &Options) -> Prefs {
-    let depth = if options.opens_start_page {
+    let depth = if options.opens_start_page || options.inspection.call.is_some() {
         Depth::Etcd
     } else {
         Depth::Paper

@@ -96,16 +96,7 @@ impl CallsState {
 impl Store {
     /// Returns whether the Calls tab is on screen.
     pub(crate) fn shows_calls(&self) -> bool {
-        let view = &self.view;
-        let has_tabs = if view.embed.is_embedded {
-            view.shows_embedded_tabs
-        } else {
-            view.panel.is_none() && !self.is_on_start_page()
-        };
-        has_tabs
-            && view.prefs.tab == Tab::Calls
-            && !view.presentation.presenting
-            && self.study.lesson.is_none()
+        self.shows_tabs() && self.view.prefs.tab == Tab::Calls
     }
 
     /// Returns the calls of the current step.

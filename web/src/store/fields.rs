@@ -47,12 +47,10 @@ impl FieldSelection {
 }
 
 impl Store {
-    /// Returns the node that the user has selected, to which the Node tab then keeps.
+    /// Returns the node that the user or a lesson has selected, to which the Node tab then keeps.
     pub(crate) fn pinned_node(&self) -> Option<u64> {
-        let selected = self
-            .selection
-            .node
-            .filter(|_| self.selection.is_user_selected);
+        let is_chosen = self.selection.is_user_selected || self.study.lesson.is_some();
+        let selected = self.selection.node.filter(|_| is_chosen);
         selected.filter(|id| self.node(*id).is_some())
     }
 
@@ -79,7 +77,9 @@ impl Store {
     /// Pins the Node tab to a node, which also selects it. With `None`, the tab follows the steps.
     pub(super) fn inspect_node(&mut self, node: Option<u64>) -> bool {
         let node = node.filter(|id| self.node(*id).is_some());
-        self.selection.node = node.or(self.selection.node);
+        // In a lesson, any selected node counts as pinned.
+        let kept = self.selection.node.filter(|_| self.study.lesson.is_none());
+        self.selection.node = node.or(kept);
         self.selection.is_user_selected = node.is_some();
         true
     }

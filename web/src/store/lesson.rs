@@ -14,7 +14,7 @@ use crate::i18n::Locale;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
-use script::{self, AnswerKind, Datum, Goal, Question};
+use script::{self, AnswerKind, Datum, Goal, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -56,6 +56,10 @@ pub(crate) struct Lesson {
     pub path_position: Option<PathPosition>,
     /// Whether the path step selects only some of the lesson's cards.
     pub is_excerpt: bool,
+    /// The tabs, calls and fields that the script selects.
+    inspector_cues: Vec<InspectorCue>,
+    /// Whether the tabs are shown with the current card.
+    pub shows_tabs: bool,
     questions: Vec<Question>,
     goal: Option<Goal>,
     /// The branch that the cards are anchored to.
@@ -222,12 +226,19 @@ impl Lesson {
         self.anchor().name == GOAL
     }
 
+    /// Returns the latest inspector cue before a card.
+    fn inspector_cue(&self, anchor: &CardAnchor) -> Option<&InspectorCue> {
+        let mut cues = self.inspector_cues.iter();
+        cues.rfind(|cue| cue.line < anchor.line)
+    }
+
     /// Returns the view that the lesson chooses. If it chooses none, that is the etcd view only if
-    /// a card focuses on a follower's Progress.
+    /// a card focuses on a follower's Progress or the script opens a tab.
     pub(crate) fn depth(&self) -> Depth {
         let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
         match self.view {
             Some(View::Etcd) => Depth::Etcd,
+            None if !self.inspector_cues.is_empty() => Depth::Etcd,
             None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
             Some(View::Paper) | None => Depth::Paper,
         }

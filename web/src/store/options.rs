@@ -3,17 +3,20 @@
 mod tests;
 
 use super::embedding::{self, Controls, EmbedOptions, Pane, Start};
+use super::inspection::Inspection;
 use super::notice::{self, Args, NoticeKind, NoticeText};
 use super::path;
 use super::playback::Speed;
-use super::prefs::{self, Depth, Prefs, Theme};
+use super::prefs::{self, Depth, Prefs, Tab, Theme};
 use super::setup::{self, NODE_COUNTS};
 use crate::i18n::{Key, Locale, keys};
 use course::link::Link;
 use raft_core::ProbeStrategy;
+use script::CallSelector;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
-/// The documented option names, used to suggest a correction for a misspelled one.
+/// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`
+/// and `field` are left out, because they resemble parameters that other sites add, such as `tag`.
 const NAMES: [&str; 19] = [
     "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
     "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
@@ -53,6 +56,7 @@ pub(crate) struct Options {
     /// A shared run.
     pub link: Option<Link>,
     pub start: Option<Start>,
+    pub inspection: Inspection,
     pub embed: EmbedOptions,
     pub autoplay: bool,
     /// Whether the app opens in presentation mode.
@@ -64,7 +68,7 @@ pub(crate) struct Options {
     /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
     /// previous run.
     pub selects_run: bool,
-    /// Whether the app is the whole page and no documented option other than
+    /// Whether the app is the whole page and none of [`NAMES`] other than
     /// [`START_PAGE_OPTIONS`] is set. Released URLs with other options keep the default scenario.
     pub opens_start_page: bool,
     /// One notice for each invalid option.
@@ -88,6 +92,7 @@ impl Default for Options {
             src: None,
             link: None,
             start: None,
+            inspection: Inspection::default(),
             embed: EmbedOptions::default(),
             autoplay: false,
             presenting: false,
@@ -113,6 +118,7 @@ impl Options {
                 options.notices.push(notice);
             }
         }
+        options.inspection.has_position = options.start.is_some() || options.link.is_some();
         options.opens_start_page =
             options.is_standalone && !options.embed.is_embedded && !has_other_option;
         options
@@ -181,6 +187,7 @@ impl Options {
                 let step = value.parse().map_err(|_| invalid(keys::OPTION_STEP, "0"))?;
                 self.start = Some(Start::Step(step));
             }
+            "tab" | "call" | "field" => self.set_inspection(name, value)?,
             "panes" => self.set_panes(value)?,
             "controls" => self.set_controls(value)?,
             "readonly" => self.embed.readonly = parse_bool(name, value)?,
@@ -197,6 +204,26 @@ impl Options {
                 _ => return Err(invalid_choice("inside", "inside, page")),
             },
             _ => return misspelling_notice(name).map_or(Ok(()), Err),
+        }
+        Ok(())
+    }
+
+    /// Sets `tab`, `call` or `field`. An empty value selects nothing. Whether a call or a field
+    /// exists is only known once the run is open.
+    fn set_inspection(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        let inspection = &mut self.inspection;
+        match name {
+            _ if value.is_empty() => {}
+            "tab" => {
+                let known = Tab::ALL.map(Tab::as_str).join(", ");
+                let invalid = || invalid_choice(name, value, "none", &known);
+                inspection.tab = Some(Tab::from_name(value).ok_or_else(invalid)?);
+            }
+            "call" => {
+                let invalid = || option_error(keys::OPTION_CALL, vec![("value", shorten(value))]);
+                inspection.call = Some(CallSelector::parse(value).ok_or_else(invalid)?);
+            }
+            _ => inspection.field = Some(value.to_owned()),
         }
         Ok(())
     }

@@ -5,6 +5,7 @@ mod tour;
 
 use super::options::Options;
 use super::prefs::Motion;
+use super::run_to::Breakpoint;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
@@ -109,6 +110,8 @@ pub(crate) struct Playback {
     pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<EventFilter>,
+    /// The function that *Run to* searches for.
+    pub breakpoint: Breakpoint,
     /// Set while a step or card change is being animated.
     target: Option<PlayTarget>,
     /// The remaining stops if playback is guided. They survive toggling play, but not a step.
@@ -170,6 +173,8 @@ impl Store {
             Time::Slower => self.set_speed(Speed::new(exponent - 1)),
             Time::SetSpeed(speed) => self.set_speed(speed),
             Time::RunToStage { node, stage } => self.run_to_stage(node, stage),
+            Time::SetBreakpoint(breakpoint) => self.set_breakpoint(breakpoint),
+            Time::RunTo { direction, from } => self.run_to_breakpoint(direction, from),
             Time::Clicker(direction) => self.handle_clicker(direction),
         }
     }

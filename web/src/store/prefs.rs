@@ -121,6 +121,14 @@ impl Tab {
         Tab::Safety,
     ];
 
+    /// Returns the tab with this name. `details` is the former name of the Calls tab.
+    pub(crate) fn from_name(name: &str) -> Option<Tab> {
+        match name {
+            "details" => Some(Tab::Calls),
+            _ => find_by_name(&Tab::ALL, Tab::as_str, name),
+        }
+    }
+
     /// Returns the name used in browser storage and in the `data-name` attribute.
     pub(crate) fn as_str(self) -> &'static str {
         match self {

@@ -10,17 +10,20 @@ impl Store {
         lesson.goal_result.as_ref()?.link.as_deref()
     }
 
-    /// Returns the query and fragment of a URL that opens the current step. A card of a built-in
-    /// lesson is referenced by name. Any other run is encoded in the fragment.
+    /// Returns the query and fragment of a URL that opens the current step, tab and selection. A
+    /// card of a built-in lesson is referenced by name. Any other run is encoded in the fragment.
     pub(crate) fn share_query(&self) -> Result<String, LinkError> {
-        let locale = self.locale().tag();
+        let (locale, inspection) = (self.locale().tag(), self.inspection_query());
         if let Some(lesson) = &self.study.lesson
             && let Some(LessonLocation { id, .. }) = catalogue::locate(&lesson.id)
         {
             let card = &lesson.anchor().name;
-            return Ok(format!("?locale={locale}&lesson={id}&mark={card}"));
+            return Ok(format!(
+                "?locale={locale}&lesson={id}&mark={card}{inspection}"
+            ));
         }
-        Ok(format!("?locale={locale}{}", self.share_fragment()?))
+        let fragment = self.share_fragment()?;
+        Ok(format!("?locale={locale}{inspection}{fragment}"))
     }
 
     /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.

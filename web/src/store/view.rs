@@ -1,6 +1,7 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
 use super::embedding::{EmbedOptions, Pane};
+use super::inspection::Inspection;
 use super::notice::{NoticeKind, Notices};
 use super::options::Options;
 use super::prefs::{Depth, Prefs, Theme};
@@ -40,6 +41,8 @@ pub(crate) struct ViewState {
     pub shows_embedded_tabs: bool,
     /// Whether the Calls tab lists the steps before the current one.
     pub shows_earlier_calls: bool,
+    /// The tab, call and field that the options ask for.
+    pub requested_inspection: Inspection,
     pub script: ScriptDraft,
     pub notices: Notices,
     pub sizes: Sizes,
@@ -68,6 +71,7 @@ impl ViewState {
             panel: None,
             shows_embedded_tabs: false,
             shows_earlier_calls: false,
+            requested_inspection: options.inspection.clone(),
             script: ScriptDraft::default(),
             notices,
             sizes: Sizes::default(),

@@ -55,7 +55,7 @@ impl Inspected {
     /// Returns the highlights of the open tab. To stay simple, the Paper view has none for a call
     /// that nobody chose.
     pub(crate) fn from_store(store: &Store) -> Self {
-        if store.view.prefs.tab == Tab::Node && !store.view.presentation.presenting {
+        if store.view.prefs.tab == Tab::Node && store.shows_tabs() {
             return Self::of_field(store).unwrap_or_default();
         }
         let is_shown = store.shows_calls() && !store.is_between_stops();

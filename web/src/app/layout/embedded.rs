@@ -43,20 +43,23 @@ impl Layout<'_> {
     }
 
     /// Renders what is beside the logs: the tabs if the reader has opened them, else the selected
-    /// message, the lesson card and the Progress pane.
+    /// message, the lesson card and the Progress pane. A card with tabs replaces the other two.
     fn embedded_side(&self) -> Html {
         let view = &self.store.view;
         if view.shows_embedded_tabs && self.card.is_none() {
             return self.tabs();
         }
-        let message = self.selected_message();
+        let has_tabs = self.has_card_tabs();
+        let message = self.selected_message().filter(|_| !has_tabs);
         let has_progress =
             self.shows(Pane::Progress) && !view.embed.panes.is_empty() && message.is_none();
         html! {
             <>
                 { for message }
                 if let Some(card) = &self.card { <LessonCard ..self.shared_props(card) /> }
-                if has_progress {
+                if has_tabs {
+                    { self.tabs() }
+                } else if has_progress {
                     <div class="beliefs scrolls" tabindex="0">{ self.tab_content(Tab::Quorum) }{ self.tab_content(Tab::Progress) }</div>
                 }
             </>

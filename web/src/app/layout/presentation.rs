@@ -21,7 +21,10 @@ impl Layout<'_> {
                 if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store) }</h1> }
                 { self.notices() }
                 { self.disabled_rules_warning() }
-                <div class="bench">{ self.logs() }{ for self.selected_message() }</div>
+                <div class="bench">
+                    { self.logs() }
+                    if self.has_card_tabs() { { self.tabs() } } else { { for self.selected_message() } }
+                </div>
                 { self.text_band() }
                 <footer class="time">{ self.timeline() }{ self.presenter_controls() }</footer>
             </>

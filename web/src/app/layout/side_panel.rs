@@ -7,8 +7,8 @@ use crate::components::memo::memo;
 use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
 use crate::components::{
-    calls, checks, details, messages, narration, progress, quorum, requests, script, start, tabs,
-    trace,
+    calls, checks, details, messages, narration, progress, quorum, requests, run_to, script, start,
+    tabs, trace,
 };
 use crate::i18n::keys;
 use crate::store::prefs::Tab;
@@ -22,12 +22,13 @@ impl Layout<'_> {
         let content = match (self.panel(), &self.card) {
             (None, Some(card)) => {
                 // A small page has no room for both, so the message replaces the card.
-                let message = self.selected_message();
+                let message = self.selected_message().filter(|_| !self.has_card_tabs());
                 html! {
                     <>
                         { self.notices() }
                         if message.is_none() || !view.is_small() { <LessonCard ..self.shared_props(card) /> }
                         { for message }
+                        if self.has_card_tabs() { { self.tabs() } }
                     </>
                 }
             }
@@ -41,7 +42,7 @@ impl Layout<'_> {
         };
         html! {
             <div class="column">
-                if !view.is_small() { <Splitter ..self.props(view.panel_width()) /> }
+                if !view.is_small() && !self.has_three_columns() { <Splitter ..self.props(view.panel_width()) /> }
                 { content }
             </div>
         }
@@ -138,7 +139,8 @@ impl Layout<'_> {
     /// Renders the calls and the details of the step. The Paper view starts with the details,
     /// because its readers may not know etcd's source.
     fn calls_tab(&self) -> Html {
-        let calls = calls::calls(self.props(vm::calls::calls(self.store)), html! {});
+        let run_to = memo(self.props(vm::run_to::run_to(self.store)), run_to::run_to);
+        let calls = calls::calls(self.props(vm::calls::calls(self.store)), run_to);
         let details = memo(
             self.props(vm::details::details(self.store)),
             details::details,

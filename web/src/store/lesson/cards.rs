@@ -173,6 +173,11 @@ impl Store {
         let (name, branch) = (lesson.anchor().name.clone(), lesson.branch.clone());
         let position = lesson.anchor().position;
         let cue = lesson.anchor().look;
+        let inspector_cue = lesson.inspector_cue(lesson.anchor()).cloned();
+        // In a lesson without cues, tabs that a link has opened stay open.
+        if !lesson.inspector_cues.is_empty() {
+            lesson.shows_tabs = inspector_cue.as_ref().is_some_and(|cue| cue.tab.is_some());
+        }
         // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.is_user_selected = false;
         self.selection.message = None;
@@ -197,6 +202,9 @@ impl Store {
         self.show_position();
         if index == 0 && cue.is_none() {
             self.select_leader();
+        }
+        if let Some(inspector_cue) = inspector_cue {
+            self.follow_cue(&inspector_cue);
         }
         if let Some(lesson) = &mut self.study.lesson {
             // A question that expects a click on a node starts with no node selected.

@@ -271,6 +271,7 @@ impl Store {
         setup.uses_script_seed = true;
         let timeline = setup.start().map_err(|error| error.to_string())?;
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
+        let inspector_cues = script::inspector_cues(&files.script, &solution);
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let solution_inputs = goal.as_ref().map_or(0, |goal| {
@@ -290,6 +291,8 @@ impl Store {
             anchors,
             path_position,
             is_excerpt: false,
+            inspector_cues,
+            shows_tabs: false,
             questions: solution.asks,
             goal,
             branch,

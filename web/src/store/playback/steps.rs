@@ -80,14 +80,18 @@ impl Store {
         true
     }
 
-    /// Turns the virtual clock on, as an undoable command, if it is off and the position is at the
-    /// end of a run to which the user has applied an input. Without the clock, nothing would happen
-    /// in response to that input.
-    pub(in crate::store) fn start_clock(&mut self) {
+    /// Returns whether the virtual clock is off at the end of a run to which the user has applied
+    /// an input. Without the clock, nothing would happen in response to that input.
+    pub(in crate::store) fn waits_for_clock(&self) -> bool {
         let timeline = &self.run.timeline;
         let is_at_end = timeline.position() == timeline.len();
         let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
-        if self.run.has_user_input && is_at_end && is_off {
+        self.run.has_user_input && is_at_end && is_off
+    }
+
+    /// Turns the virtual clock on, as an undoable command, if the run waits for it.
+    pub(in crate::store) fn start_clock(&mut self) {
+        if self.waits_for_clock() {
             self.apply_input(Input::SetClock { on: true });
         }
     }

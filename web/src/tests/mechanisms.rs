@@ -1,0 +1,163 @@
+//! Reaches each mechanism of etcd's raft with *Run to*, and checks the call or field that shows it.
+use crate::action::{Direction, Time};
+use crate::store::Store;
+use crate::store::prefs::StopAt;
+use crate::store::run_to::Breakpoint;
+use inspector::fields::Value;
+use raft_core::{MessageType, NodeId};
+
+/// One run with every mechanism. Each mark starts a scene.
+const SCRIPT: &str = "cluster nodes=3 seed=1 clock=off
+mark election
+tick 1 20
+stabilize
+mark write
+propose 2 x=1
+stabilize
+mark read
+get 2 x read=index
+stabilize
+isolate 1
+propose 1 a=1
+propose 1 b=1
+stabilize
+campaign 2
+stabilize
+propose 2 c=1
+stabilize
+campaign 3
+stabilize
+mark repair
+heal
+tick 3
+stabilize
+mark restart
+crash 2
+restart 2
+stabilize
+mark snapshot
+snapshot 3
+stabilize
+add-node
+propose-conf-change 3 v4
+stabilize
+tick 3
+stabilize
+";
+
+/// What the inspector shows at a step.
+#[derive(Clone, Copy, Debug)]
+enum Shown {
+    /// The Calls tab has a call that contains this text.
+    Call(&'static str),
+    /// The Node tab has a field at this path whose value contains this text.
+    Field(&'static str, &'static str),
+}
+use Shown::{Call, Field};
+
+/// A mechanism, the mark from which to search, the function and node to run to, and what is shown.
+type Mechanism = (
+    &'static str,
+    &'static str,
+    &'static str,
+    NodeId,
+    &'static [Shown],
+);
+
+#[rustfmt::skip]
+const MECHANISMS: [Mechanism; 25] = [
+    ("tickElection, campaign", "election", "campaign", 1, &[Call("tickElection"), Call("becomeCandidate"), Field("raft.Term", "1")]),
+    ("MsgProp forwarding", "write", "stepFollower", 2, &[Call("send(MsgProp to"), Field("raft.msgs", "MsgProp")]),
+    ("appendEntry into unstable", "write", "appendEntry", 1, &[Call("truncateAndAppend([2"), Field("raftLog.unstable.entries", "[2")]),
+    ("bcastAppend, optimistic Next", "write", "bcastAppend", 1, &[Call("SentEntries(1"), Field("trk.Progress.3.Next", "3"), Field("trk.Progress.3.Match", "1")]),
+    ("Inflights", "write", "Inflights.Add", 1, &[Call("Inflights.Add(2"), Field("trk.Progress.3.Inflights.count", "1")]),
+    ("fields of Ready", "write", "Ready", 1, &[Field("Ready.Entries", "[2"), Field("Ready.MustSync", "true"), Field("Ready.HardState", "nil")]),
+    ("order of the Ready loop", "write", "raftStorage.Append", 1, &[Field("host.WalSync", "Done"), Field("host.StorageAppend", "JustRan"), Field("host.Send", "Next"), Field("host.Advance", "Pending")]),
+    ("WAL records, fsync", "write", "wal.Save", 1, &[Field("WAL", "Unsynced(1)")]),
+    ("Advance, stableTo", "write", "stableTo", 1, &[Call("Advance"), Field("raftLog.unstable.offset", "3")]),
+    ("fields of MsgApp", "write", "handleAppendEntries", 3, &[Call("LogTerm 1")]),
+    ("maybeAppend, matchTerm", "write", "maybeAppend", 3, &[Call("matchTerm("), Call("findConflict([2")]),
+    ("messages waiting for the disk", "write", "maybeAppend", 3, &[Field("raft.msgsAfterAppend", "MsgAppResp")]),
+    ("maybeCommit", "write", "commitTo", 1, &[Call("raftLog.maybeCommit("), Field("raftLog.committed", "2")]),
+    ("ReadIndex, readStates", "read", "addRequest", 1, &[Field("readOnly.unconfirmedReads", "1"), Call("bcastHeartbeat")]),
+    ("Reject, RejectHint", "repair", "findConflictByTerm", 1, &[Call("RejectHint 3")]),
+    ("MaybeDecrTo", "repair", "MaybeDecrTo", 3, &[Call("MaybeDecrTo(3, 1) = true"), Field("trk.Progress.1.Next", "2")]),
+    ("Probe, Replicate, Snapshot", "repair", "BecomeReplicate", 3, &[Field("trk.Progress.1.State", "Replicate")]),
+    ("conflict, truncateAndAppend", "repair", "truncateAndAppend", 1, &[Call("findConflict([3")]),
+    ("commitTo(min(commit, lastnewi))", "repair", "truncateAndAppend", 1, &[Call("commitTo(5)")]),
+    ("unstable.offset", "repair", "truncateAndAppend", 1, &[Field("raftLog.unstable.offset", "3")]),
+    ("WAL replay", "restart", "replayWAL", 2, &[Call("newRaft"), Field("replayWAL.ents", "[1")]),
+    ("snapshot, compaction", "snapshot", "MemoryStorage.Compact", 3, &[Field("raftLog.Storage.snapshot", "5")]),
+    ("MemoryStorage.ents, dummy entry, firstIndex", "snapshot", "MemoryStorage.Compact", 3, &[Field("raftLog.Storage.ents.dummy", "5"), Field("raftLog.firstIndex", "6")]),
+    ("pendingConfIndex", "snapshot", "ProposeConfChange", 3, &[Field("raft.pendingConfIndex", "6")]),
+    ("MsgSnap", "snapshot", "maybeSendSnapshot", 3, &[Call("send(MsgSnap"), Field("trk.Progress.4.State", "Snapshot")]),
+];
+
+/// Opens the script at a mark.
+fn store_at(mark: &str) -> Store {
+    let mut store = Store::with_options(&[("depth", "etcd")]);
+    store.open_script_text(SCRIPT);
+    assert_eq!(store.view.script.error, None);
+    let position = store.run.timeline.named(mark).expect("the mark exists");
+    store.reduce(Time::Seek(position));
+    store
+}
+
+/// Returns nothing if the step shows what is expected, and otherwise what it shows instead.
+fn mismatch(store: &Store, expected: Shown) -> Option<String> {
+    let (found, text) = match expected {
+        Call(text) => {
+            let step = store.step_calls();
+            let calls = step.calls.iter().map(inspector::text::signature);
+            (Vec::from_iter(calls).join("; "), text)
+        }
+        Field(path, text) => {
+            let node = store.inspected_node().expect("the cluster has nodes");
+            let mut fields = store.fields_of(store.lab(), node).into_iter();
+            let value = match fields.find(|field| field.path == path).map(|it| it.value) {
+                Some(Value::Code(code)) => code,
+                Some(Value::Status(status)) => format!("{status:?}"),
+                None => String::new(),
+            };
+            (value, text)
+        }
+    };
+    (!found.contains(text)).then(|| format!("expected {expected:?}, found {found:?}"))
+}
+
+#[test]
+fn every_mechanism_is_shown_in_the_step_where_it_happens() {
+    let mut failures = Vec::new();
+    for (name, mark, function, node, shown) in MECHANISMS {
+        let mut store = store_at(mark);
+        let (node, direction, from) = (Some(node), Direction::Next, None);
+        store.reduce(Time::SetBreakpoint(Breakpoint { function, node }));
+        store.reduce(Time::RunTo { direction, from });
+        if !store.notice_keys().is_empty() {
+            failures.push(format!("{name}: {function} does not run"));
+            continue;
+        }
+        let mismatches = shown.iter().filter_map(|shown| mismatch(&store, *shown));
+        failures.extend(mismatches.map(|mismatch| format!("{name}: {mismatch}")));
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn the_default_step_stops_at_a_snapshot_in_flight() {
+    let mut store = store_at("snapshot");
+    store.view.prefs.stop = StopAt::Headline;
+    let is_in_flight = |store: &Store| {
+        let messages = store.lab().messages();
+        messages.iter().any(|it| it.kind == MessageType::MsgSnap)
+    };
+    while !is_in_flight(&store) {
+        assert!(
+            store.position() < store.run.timeline.len(),
+            "it was skipped"
+        );
+        store.reduce(Time::Step);
+    }
+    let headline = store.describe_step().headline_text(store.locale());
+    assert_eq!(headline, "n3 sends its snapshot to n4.");
+}
