@@ -67,8 +67,27 @@ fn lines_that_ran(store: &Store) -> String {
 #[test]
 fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
     let store = at_backoff();
-    expect![[""]].assert_eq(&tree(&store));
-    expect![[""]].assert_eq(&lines_that_ran(&store));
+    expect![[r#"
+        |n1 Step(MsgAppResp n3→n1 Reject Index 5 RejectHint 4 LogTerm 2)
+        |    stepLeader
+        |     handle_append_rejection
+        |      findConflictByTerm(index 4, term 2) → {index 2, term 1}
+        >      MaybeDecrTo(rejected 5, match_hint 2) → true
+        |      sendAppend(n3)
+        |       maybeSendAppend(n3, send_if_empty true) → true
+        |        send(MsgApp to n3 Index 2 LogTerm 1 Commit 7 [3–7])
+        |        SentEntries(entries 5, bytes 9)
+    "#]].assert_eq(&tree(&store));
+    expect![[r#"
+        pub fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool { «rejected = 5» «match_hint = 2»
+        if self.state == ProgressState::Replicate { «false»
+        if self.next - 1 != rejected { «false»
+        let next = min(rejected, match_hint + 1); «next = 3»
+        self.next = max(next, self.matched + 1); «6 → 3»
+        self.sent_commit = min(self.sent_commit, self.next - 1); «7 → 2»
+        self.msg_app_flow_paused = false; «true → false»
+        true «→ true»
+    "#]].assert_eq(&lines_that_ran(&store));
     let selected = calls(&store).selected.expect("a call is selected");
     let source = selected.source.as_ref().expect("the source is loaded");
     assert_eq!(source.name, "Progress::maybe_decr_to");
@@ -84,7 +103,28 @@ fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
 fn a_truncating_append_selects_maybe_append_with_the_operands_of_commit_to() {
     let store = stale_tail_at(|event| matches!(event, LogEvent::Truncated { .. }));
     assert_eq!(selected_name(&store), "maybeAppend");
-    expect![[""]].assert_eq(&lines_that_ran(&store));
+    expect![[r#"
+        pub(crate) fn maybe_append(
+        &mut self,
+        prev: EntryId, «prev = {index 2, term 1}»
+        ents: &[Entry], «ents = [3–7]»
+        committed: Index, «committed = 7»
+        rules: Rules,
+        events: &mut EventLog,
+        ) -> Result<Option<Index>, Malformed> {
+        if !self.match_term(prev) && !self.skips_check(prev, rules) { «false»
+        let lastnewi = prev.index + ents.len() as u64; «lastnewi = 7»
+        let mut ci = self.find_conflict(ents, events); «ci = 3»
+        if !rules.holds(Rule::TruncateOnlyOnConflict) && ci == 0 { «false»
+        if ci == 0 { «false»
+        } else if ci <= self.committed { «false»
+        } else {
+        let offset = prev.index + 1; «offset = 3»
+        self.append(&ents[(ci - offset) as usize..], events);
+        if rules.holds(Rule::AppendCommitLimit) { «true»
+        self.commit_to(min(committed, lastnewi))?;
+        Ok(Some(lastnewi)) «→ 7»
+    "#]].assert_eq(&lines_that_ran(&store));
 }
 
 #[test]
