@@ -1,6 +1,7 @@
 //! Tests the built web app in Chromium.
 mod app;
 mod bad_input;
+mod calls;
 mod embed;
 mod embed_integration;
 mod environments;

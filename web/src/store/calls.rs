@@ -8,6 +8,7 @@ mod ranking;
 use super::Store;
 use super::prefs::{StopAt, Tab};
 use crate::action::Direction;
+pub(crate) use inspector::text::name as call_name;
 use raft_core::NodeId;
 use raft_core::calls::{self, Call};
 use std::cell::{Cell, OnceCell, RefCell};
@@ -61,14 +62,6 @@ impl SelectedCall {
             depth = depth.min(call.depth);
             encloses
         })
-    }
-}
-
-/// Returns the etcd name of the called function, or the Rust name if it is part of a longer one.
-pub(crate) fn call_name(call: &Call) -> &'static str {
-    match call.function.etcd {
-        "" => call.function.name,
-        name => name,
     }
 }
 

@@ -61,7 +61,9 @@ impl Inspected {
         let is_shown = store.shows_calls() && !store.is_between_stops();
         let selected = is_shown.then(|| store.selected_call()).flatten();
         let selected = selected.filter(|call| call.is_chosen || store.depth() == Depth::Etcd);
-        selected.as_ref().map(Self::of_call).unwrap_or_default()
+        selected
+            .map(|call| Self::of_call(store, &call))
+            .unwrap_or_default()
     }
 
     /// Returns the marker or the entries that show the field selected in the Node tab, if any do.
@@ -80,7 +82,7 @@ impl Inspected {
     }
 
     /// Returns the entries in a call's arguments and result, and the markers that its lines use.
-    pub(crate) fn of_call(selected: &SelectedCall) -> Self {
+    pub(crate) fn of_call(store: &Store, selected: &SelectedCall) -> Self {
         let (call, mut inspected) = (selected.call(), Self::default());
         let peer = std::iter::once(call)
             .chain(selected.callers())
@@ -88,8 +90,9 @@ impl Inspected {
         // The indexes that a `Progress` works with refer to the follower's log.
         let is_progress = call.function.file.ends_with("progress.rs");
         let log = peer.filter(|_| is_progress).unwrap_or(call.node);
+        let last_index = store.node(log).map_or(0, |node| node.log.last);
         for value in call.arguments().chain(call.result()) {
-            inspected.add_entries(log, value);
+            inspected.add_entries(log, last_index, value);
         }
         for target in markers(call) {
             match (target, peer) {
@@ -142,7 +145,9 @@ impl Inspected {
         Vec::from_iter(names).join(", ")
     }
 
-    fn add_entries(&mut self, node: NodeId, value: &Value) {
+    /// Highlights the entries that a value refers to. Those after `last_index` are left out, because
+    /// an outline around an empty slot would look like an entry.
+    fn add_entries(&mut self, node: NodeId, last_index: Index, value: &Value) {
         let (first, last) = match value {
             Value::Index(index) => (*index, *index),
             Value::EntryId(id) | Value::Snapshot(id) => (id.index, id.index),
@@ -151,16 +156,19 @@ impl Inspected {
                 (message.index, message.index + message.entries.len() as u64)
             }
             Value::Tuple(values) | Value::List(values) => {
-                return values.iter().for_each(|it| self.add_entries(node, it));
+                return values
+                    .iter()
+                    .for_each(|it| self.add_entries(node, last_index, it));
             }
             Value::Struct(fields) => {
                 let ranges = fields
                     .iter()
                     .filter(|(_, it)| matches!(it, Value::Entries(_)));
-                return ranges.for_each(|(_, it)| self.add_entries(node, it));
+                return ranges.for_each(|(_, it)| self.add_entries(node, last_index, it));
             }
             _ => return,
         };
+        let last = last.min(last_index);
         let covers = |(from, to): (Index, Index)| from <= first && last <= to;
         // Index 0 is not an entry. It also starts the range of proposed entries, which have none.
         if (1..=last).contains(&first) && !self.entries(node).any(covers) {

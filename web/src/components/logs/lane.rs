@@ -22,7 +22,7 @@ use yew::prelude::*;
 const BRACKET_DEPTH: i32 = 3;
 /// The space between a bracket and the cells.
 const BRACKET_GAP: i32 = 3;
-/// How far the backdrop of inspected entries extends above and below them.
+/// How far the outline of inspected entries extends above and below them.
 const INSPECTED_MARGIN: i32 = 4;
 /// The distance between two quorum dots if there is enough room.
 const DOT_PITCH: f64 = 10.0;
@@ -156,7 +156,7 @@ fn cells(CellsProps { lane, geometry }: &CellsProps) -> Html {
     html! { <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g> }
 }
 
-/// Renders a backdrop behind the entries that the open tab refers to.
+/// Renders an outline around the entries that the open tab refers to.
 fn inspected_entries(extent: Extent, geometry: &Geometry) -> Html {
     html! {
         <rect class="inspected" x={px(extent.x - 1)} y={px(geometry.cell_top - INSPECTED_MARGIN)} width={px(extent.width + 2)} height={px(geometry.cell_height + 2 * INSPECTED_MARGIN)} rx="9" />

@@ -77,7 +77,8 @@ fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
         |       maybeSendAppend(n3, send_if_empty true) → true
         |        send(MsgApp to n3 Index 2 LogTerm 1 Commit 7 [3–7])
         |        SentEntries(entries 5, bytes 9)
-    "#]].assert_eq(&tree(&store));
+    "#]]
+    .assert_eq(&tree(&store));
     expect![[r#"
         pub fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool { «rejected = 5» «match_hint = 2»
         if self.state == ProgressState::Replicate { «false»
@@ -124,7 +125,8 @@ fn a_truncating_append_selects_maybe_append_with_the_operands_of_commit_to() {
         if rules.holds(Rule::AppendCommitLimit) { «true»
         self.commit_to(min(committed, lastnewi))?;
         Ok(Some(lastnewi)) «→ 7»
-    "#]].assert_eq(&lines_that_ran(&store));
+    "#]]
+    .assert_eq(&lines_that_ran(&store));
 }
 
 #[test]
@@ -252,7 +254,9 @@ fn the_cut_source_matches_every_recorded_call_of_the_scenarios() {
         let mut store = Store::with_scenario(scenario);
         let timeline = &mut store.run.timeline;
         timeline.seek(0);
-        let (_, calls) = raft_core::calls::record(|| timeline.seek(usize::MAX));
+        let (_, calls) = raft_core::calls::record(|| {
+            while timeline.position() < timeline.len() && timeline.step() {}
+        });
         assert!(calls.len() > 100, "{scenario}");
         for call in calls {
             let function = call.function;
