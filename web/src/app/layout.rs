@@ -41,7 +41,7 @@ use yew::prelude::*;
 const COMPACT_WIDTH: f64 = 1100.0;
 
 /// From this width in CSS pixels, a lesson's tabs are beside the card instead of below it.
-const THREE_COLUMN_WIDTH: f64 = 1200.0;
+const THREE_COLUMN_WIDTH: f64 = 1000.0;
 
 /// Below this width of the logs in CSS pixels, the toolbar omits the keyboard shortcuts.
 const ROOMY_TOOLBAR_WIDTH: f64 = 940.0;

@@ -154,10 +154,20 @@ pub(super) fn navigate(rows: &[RowVm], at: usize, key: &str) -> Option<(usize, A
     Some((next, select(&rows[next], None)))
 }
 
-/// Scrolls the row `at` into the part of its pane that the explanation leaves free. Unlike
-/// `scrollIntoView`, this never scrolls a host page.
+/// Returns the last visible descendant of a row, or the row itself if it has none.
+fn last_descendant(row: &Element) -> Element {
+    let level = |row: &Element| row.get_attribute("aria-level")?.parse::<usize>().ok();
+    let later = std::iter::successors(row.next_element_sibling(), Element::next_element_sibling);
+    let descendants = later.take_while(|other| level(other) > level(row));
+    descendants.last().unwrap_or_else(|| row.clone())
+}
+
+/// Scrolls the row `at`, and as many of its descendants as fit, into the part of its pane that the
+/// explanation leaves free. Unlike `scrollIntoView`, this never scrolls a host page.
 fn reveal(tree: &Element, at: usize) -> Option<()> {
-    let row = tree.children().item(at as u32)?.get_bounding_client_rect();
+    let row = tree.children().item(at as u32)?;
+    let bottom = last_descendant(&row).get_bounding_client_rect().bottom();
+    let row = row.get_bounding_client_rect();
     let help = tree.next_element_sibling()?.get_bounding_client_rect();
     let own = tree.closest(".scrolls").ok()?;
     let own = own.filter(|pane| pane.scroll_height() > pane.client_height());
@@ -168,7 +178,7 @@ fn reveal(tree: &Element, at: usize) -> Option<()> {
     let top = story.map_or(area.top(), |story| {
         area.top() + story.get_bounding_client_rect().height()
     });
-    let below = row.bottom() - (area.bottom() - help.height());
+    let below = bottom - (area.bottom() - help.height());
     let distance = below.max(0.0).min(row.top() - top);
     pane.set_scroll_top(pane.scroll_top() + distance as i32);
     Some(())

@@ -523,8 +523,9 @@ fn a_step_leaves_the_card_until_the_lecturer_returns_to_it() {
 #[test]
 fn a_chosen_view_overrides_the_one_that_the_script_implies() {
     for (id, line, expected) in [
-        ("05-the-ready-loop", "view: etcd\n", Depth::Etcd),
-        ("05-the-ready-loop", "", Depth::Paper),
+        ("24-async-storage-writes", "view: etcd\n", Depth::Etcd),
+        ("24-async-storage-writes", "", Depth::Paper),
+        ("05-the-ready-loop", "", Depth::Etcd),
         ("07-when-logs-disagree", "view: paper\n", Depth::Paper),
         ("07-when-logs-disagree", "", Depth::Etcd),
     ] {
