@@ -21,11 +21,13 @@ const isCut = (element) => {
   return pen.measureText(element.selectedOptions[0]?.textContent.trim() ?? '').width > room;
 };
 const scrolls = (element) => ['auto', 'scroll'].includes(getComputedStyle(element).overflowY) && element.scrollHeight > element.clientHeight + 2;
-const controls = visible.filter((element) => element.matches('button, select, input, a[href], summary'));
+// The Calls tab is a debugger: its code and its scrolling panes are exempt from the limits on amounts.
+const isOutsideCalls = (element) => !element.closest('.calls') && !(element.matches('.tab-panel') && element.querySelector('.calls'));
+const controls = visible.filter(isOutsideCalls).filter((element) => element.matches('button, select, input, a[href], summary'));
 return {
   controls: controls.length,
-  words: texts.filter((element) => !element.ownerSVGElement).flatMap((element) => ownText(element).split(/\s+/).filter(Boolean)).length,
+  words: texts.filter(isOutsideCalls).filter((element) => !element.ownerSVGElement).flatMap((element) => ownText(element).split(/\s+/).filter(Boolean)).length,
   smallest: Math.min(...texts.map(fontSize)),
   cut: visible.filter((element) => element.matches('button, select, label, summary, a, .name') && isCut(element)).map((element) => element.textContent.trim().slice(0, 30)),
-  scrolling: visible.filter(scrolls).map((element) => element.className),
+  scrolling: visible.filter(isOutsideCalls).filter(scrolls).map((element) => element.className),
 };

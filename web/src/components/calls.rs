@@ -19,6 +19,8 @@ use yew::prelude::*;
 const MAX_INDENT: usize = 12;
 /// The space that the selected row keeps from the edges of the tree, in CSS pixels.
 const SCROLL_MARGIN: f64 = 22.0;
+/// The space above the last earlier step when the list opens, which shows the steps before it.
+const EARLIER_MARGIN: f64 = 72.0;
 
 /// Numbers the trees, because element ids must be unique even with several apps in one document.
 static TREE_COUNT: AtomicU32 = AtomicU32::new(0);
@@ -66,6 +68,11 @@ fn Tree(props: &Props<CallsVm>) -> Html {
     use_effect({
         let pane = pane.clone();
         move || drop(reveal(&pane, "[aria-selected=true]", SCROLL_MARGIN))
+    });
+    // This runs second, so a list that has just been opened comes into view.
+    use_effect_with(vm.earlier.is_some(), {
+        let pane = pane.clone();
+        move |_| drop(reveal(&pane, ".call--earlier:last-child", EARLIER_MARGIN))
     });
     let id = |row: &CallRowVm| format!("raftglass-call-{number}-{}", row.index);
     let item = |row: &CallRowVm| {

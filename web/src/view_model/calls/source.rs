@@ -117,11 +117,13 @@ pub(super) fn source(call: &Call) -> Option<SourceVm> {
             is_change: false,
         });
     }
-    // A dispatcher ends with `Ok(())`, far below the arm that ran.
-    let is_work = |line: &LineVm| ran(line) && is_statement(line) && line.code != "Ok(())";
-    let last_change = lines
-        .iter()
-        .rposition(|line| line.state == LineState::Changed);
+    // A dispatcher ends with `Ok(..)`, far below the arm that ran.
+    let is_work = |line: &LineVm| ran(line) && is_statement(line) && !line.code.starts_with("Ok(");
+    let is_change = |at: &usize| lines[*at].state == LineState::Changed;
+    // Of several assignments in a row, the first is the decision and the others follow from it.
+    let last_change = (0..lines.len())
+        .rfind(is_change)
+        .map(|last| (0..last).rev().take_while(is_change).last().unwrap_or(last));
     Some(SourceVm {
         name: function.name,
         file: call.function.file,

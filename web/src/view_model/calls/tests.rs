@@ -68,7 +68,7 @@ fn lines_that_ran(store: &Store) -> String {
 fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
     let store = at_backoff();
     expect![[r#"
-        |n1 Step(MsgAppResp n3→n1 Reject Index 5 RejectHint 4 LogTerm 2)
+        |n1 Step(MsgAppResp from n3 to n1 Reject Index 5 RejectHint 4 LogTerm 2)
         |    stepLeader
         |     handle_append_rejection
         |      findConflictByTerm(index 4, term 2) → {index 2, term 1}
@@ -92,7 +92,11 @@ fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
     let selected = calls(&store).selected.expect("a call is selected");
     let source = selected.source.as_ref().expect("the source is loaded");
     assert_eq!(source.name, "Progress::maybe_decr_to");
-    assert_eq!(source.lines[source.focus].state, LineState::Changed);
+    assert!(
+        source.lines[source.focus]
+            .code
+            .starts_with("self.next = max(")
+    );
     let (_, url) = selected.link.as_ref().expect("the call has a link");
     assert!(
         url.ends_with("5993ffcd6be2/tracker/progress.go#L226"),
