@@ -90,7 +90,7 @@ pub struct Implementation {
 
 impl Implementation {
     /// Returns the implementation whose nodes have the type `N`.
-    pub fn of<N: Node>() -> Self {
+    pub fn new<N: Node>() -> Self {
         Self {
             name: N::NAME,
             run: commit_proposals::<N>,

@@ -7,8 +7,8 @@ use raft::storage::MemStorage;
 
 fn main() {
     proposals::main(&[
-        Implementation::of::<RaftCoreNode>(),
-        Implementation::of::<RaftRsNode>(),
+        Implementation::new::<RaftCoreNode>(),
+        Implementation::new::<RaftRsNode>(),
     ]);
 }
 

@@ -4,5 +4,5 @@ use bench::RaftCoreNode;
 use bench::proposals::{self, Implementation};
 
 fn main() {
-    proposals::main(&[Implementation::of::<RaftCoreNode>()]);
+    proposals::main(&[Implementation::new::<RaftCoreNode>()]);
 }

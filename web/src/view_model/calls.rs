@@ -172,7 +172,7 @@ fn row(store: &Store, step: &StepCalls, index: usize) -> CallRowVm {
 
 /// Formats the arguments of a call. Numbers and booleans get their names from the source.
 fn arguments(call: &Call) -> String {
-    let source = FunctionText::of(call);
+    let source = FunctionText::for_call(call);
     let notes = call.notes.iter();
     let arguments = notes.take_while(|note| note.kind == NoteKind::Argument);
     let texts = arguments.map(|note| {

@@ -189,7 +189,7 @@ fn peer(call: &Call) -> Option<NodeId> {
 /// Returns the markers whose fields appear in the lines that ran, or that the call is a method of.
 fn markers(call: &Call) -> Vec<Target> {
     let mut fields = Vec::new();
-    let lines = FunctionText::of(call)
+    let lines = FunctionText::for_call(call)
         .into_iter()
         .flat_map(FunctionText::lines);
     for (_, line) in lines.filter(|(number, _)| call.ran(*number)) {

@@ -22,7 +22,7 @@ pub(crate) struct FunctionText {
 
 impl FunctionText {
     /// Returns the text of the called function, or `None` if the source has not been fetched yet.
-    pub(crate) fn of(call: &Call) -> Option<Self> {
+    pub(crate) fn for_call(call: &Call) -> Option<Self> {
         let first_line = call.function.first_line;
         let key = format!("{}:{first_line}", call.function.file.replace('\\', "/"));
         let (name, text) =
@@ -89,7 +89,7 @@ pub(crate) struct ValueVm {
 
 /// Returns the source of a call, or `None` if it has not been fetched yet.
 pub(super) fn source(call: &Call) -> Option<SourceVm> {
-    let function = FunctionText::of(call)?;
+    let function = FunctionText::for_call(call)?;
     let indent = |line: &str| line.len() - line.trim_start().len();
     let line = |(number, line): (u32, &'static str)| {
         let values = values(call, function, number);

@@ -264,7 +264,7 @@ fn the_cut_source_matches_every_recorded_call_of_the_scenarios() {
         assert!(calls.len() > 100, "{scenario}");
         for call in calls {
             let function = call.function;
-            let text = FunctionText::of(&call).unwrap_or_else(|| panic!("{function:?}"));
+            let text = FunctionText::for_call(&call).unwrap_or_else(|| panic!("{function:?}"));
             assert_eq!(
                 text.lines().last().map(|(at, _)| at),
                 Some(function.last_line)

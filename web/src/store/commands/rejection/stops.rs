@@ -29,7 +29,7 @@ impl Phase {
 
     /// Returns the phase that an event can be for the follower `node`, and the `Index` of its
     /// `MsgApp`.
-    fn of(event: &Event, node: NodeId) -> Option<(Phase, Index)> {
+    fn from_event(event: &Event, node: NodeId) -> Option<(Phase, Index)> {
         match event {
             Event::Network(NetworkEvent::Sent { message }) => match message.kind {
                 MessageType::MsgApp if message.to == node => {
@@ -60,7 +60,7 @@ pub(super) fn rejection_stops(steps: &[Step], follower: NodeId) -> Vec<Waypoint>
     let (mut stops, mut seen) = (Vec::new(), Vec::new());
     for (number, step) in (1..).zip(steps) {
         for event in &step.events {
-            let Some((phase, index)) = Phase::of(event, follower) else {
+            let Some((phase, index)) = Phase::from_event(event, follower) else {
                 continue;
             };
             let stop = Waypoint {
