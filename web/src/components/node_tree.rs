@@ -20,7 +20,7 @@ pub(crate) fn NodeTree(props: &Props) -> Html {
     let tree = use_node_ref();
     let hovered = use_state_eq(|| None);
     let selected = vm.rows.iter().position(|row| row.is_selected);
-    use_effect_with(selected.map(|at| vm.rows[at].path.clone()), {
+    use_effect_with(vm.selected.clone(), {
         let tree = tree.clone();
         move |_| {
             let _ = tree.cast().and_then(|tree| reveal(&tree, selected?));
@@ -162,8 +162,8 @@ fn last_descendant(row: &Element) -> Element {
     descendants.last().unwrap_or_else(|| row.clone())
 }
 
-/// Scrolls the row `at`, and as many of its descendants as fit, into the part of its pane that the
-/// explanation leaves free. Unlike `scrollIntoView`, this never scrolls a host page.
+/// Scrolls the row `at`, and as many of its descendants as fit, into the part of its pane that no
+/// sticky element covers. Unlike `scrollIntoView`, this never scrolls a host page.
 fn reveal(tree: &Element, at: usize) -> Option<()> {
     let row = tree.children().item(at as u32)?;
     let bottom = last_descendant(&row).get_bounding_client_rect().bottom();
@@ -174,10 +174,8 @@ fn reveal(tree: &Element, at: usize) -> Option<()> {
     // On a small page the tab does not scroll by itself, and the narration sticks to the top.
     let pane = own.or_else(|| tree.closest(".bench").ok()?)?;
     let area = pane.get_bounding_client_rect();
-    let story = pane.query_selector(".story").ok()?;
-    let top = story.map_or(area.top(), |story| {
-        area.top() + story.get_bounding_client_rect().height()
-    });
+    let cover = pane.query_selector(".story, .node-tree__head").ok()??;
+    let top = area.top() + cover.get_bounding_client_rect().height();
     let below = bottom - (area.bottom() - help.height());
     let distance = below.max(0.0).min(row.top() - top);
     pane.set_scroll_top(pane.scroll_top() + distance as i32);

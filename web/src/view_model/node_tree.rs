@@ -27,6 +27,8 @@ pub(crate) struct NodeTreeVm {
     /// A sentence that says why parts of the tree are missing.
     pub note: Option<String>,
     pub rows: Vec<RowVm>,
+    /// The path of the selected field, even if this node does not have it.
+    pub selected: Option<String>,
 }
 
 /// A visible field.
@@ -86,6 +88,7 @@ pub(crate) fn node_tree(store: &Store) -> Option<NodeTreeVm> {
         },
         choices: choices(store),
         note: texts::note(store, &node),
+        selected: store.selection.fields.selected.clone(),
         rows: visible_rows(store, &node, &fields),
     })
 }

@@ -75,10 +75,9 @@ fn storage(tree: &mut Tree, view: &MemoryStorageView) {
     let dummy = view.dummy.index;
     let first = dummy + 1;
     let last = view.last_entries.last().map_or(dummy, |entry| entry.index);
-    let range = range_text(span(first, last));
-    let storage = tree.structure("Storage", &range, &mut |tree| {
-        tree.field("ents", &format_args!("dummy {dummy}, {range}"))
-            .shows(Target::Storage);
+    let ents = format!("dummy {dummy}, {}", range_text(span(first, last)));
+    let storage = tree.structure("Storage", &ents, &mut |tree| {
+        tree.field("ents", &ents).shows(Target::Storage);
         tree.children("Entry", &mut |tree| {
             let row = tree.field("dummy", &position(view.dummy));
             "[0]".clone_into(&mut row.described("dummy").summary().name);
@@ -89,8 +88,5 @@ fn storage(tree: &mut Tree, view: &MemoryStorageView) {
         tree.hard_state("hardState", Some(view.hard_state));
         tree.snapshot("snapshot", Some(view.snapshot));
     });
-    storage
-        .described("MemoryStorage")
-        .expanded()
-        .shows(Target::Storage);
+    storage.described("MemoryStorage").shows(Target::Storage);
 }

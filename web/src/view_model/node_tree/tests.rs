@@ -1,6 +1,6 @@
 //! Tests of the Node tab on real runs.
 use super::*;
-use crate::action::{Client, Time, View};
+use crate::action::{Client, Command, Time, View};
 use crate::i18n::Locale;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
@@ -82,7 +82,7 @@ fn a_proposal_changes_unstable_and_the_pending_ready() {
             ("raftLog.committed", "1"),
             ("raftLog.unstable.offset", "2"),
             ("raftLog.unstable.entries", "[] → [2]"),
-            ("raftLog.Storage.ents", "dummy 0, [1]"),
+            ("raftLog.Storage", "dummy 0, [1]"),
             ("Ready", "not taken yet"),
             ("Ready.Entries", "[] → [2]"),
             ("Ready.Messages", "[] → [MsgApp ×2]"),
@@ -90,7 +90,8 @@ fn a_proposal_changes_unstable_and_the_pending_ready() {
             ("host.TakeReady", "next"),
             ("host.WalSync", "to do"),
             ("host.Apply", "not needed"),
-            ("WAL", "all records fsynced"),
+            // The HardState that committed entry 1 needed no fsync.
+            ("WAL", "1 not fsynced"),
         ],
     );
     assert!(shown(&tab.rows, "raft").starts_with('•'), "msgs changed");
@@ -228,7 +229,7 @@ fn storage_threads_have_their_own_stages_and_queues() {
 fn a_membership_change_in_the_wal_has_its_name_in_the_diagram() {
     let mut store = Store::fresh();
     let leader = store.leader().expect("there is a leader");
-    store.reduce(crate::action::Command::ChangeMembership("l4".to_owned()));
+    store.reduce(Command::ChangeMembership(format!("r{}", leader % 3 + 1)));
     run_to(&mut store, leader, HostStage::WalSave);
     let rows = all_rows(&mut store);
     let record = rows.iter().find(|row| row.path == "WAL.records.i2t1");
