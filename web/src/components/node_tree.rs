@@ -71,7 +71,7 @@ fn row(props: &Props, at: usize, is_tab_stop: bool, hover: &Callback<Option<usiz
         row.stage.as_ref().map(|_| "is-stage")
     );
     html! {
-        <div {class} role="treeitem" data-field={row.path.clone()} {tabindex} aria-level={(row.depth + 1).to_string()}
+        <div key={row.path.clone()} {class} role="treeitem" data-field={row.path.clone()} {tabindex} aria-level={(row.depth + 1).to_string()}
             aria-expanded={row.is_expanded.map(|is_expanded| is_expanded.to_string())} aria-selected={row.is_selected.to_string()}
             onclick={on_click(&props.dispatch, activate(row))}
             onpointermove={hover.reform(move |_| Some(at))} onfocus={hover.reform(move |_| Some(at))} onblur={hover.reform(|_| None)}>

@@ -61,6 +61,19 @@ impl Tree {
         field
     }
 
+    /// Returns `key`, extended until no child of the open list has it as its last segment.
+    pub(super) fn unused_key(&self, mut key: String) -> String {
+        let start = self.ancestors.last().map_or(0, |(at, _)| at + 1);
+        let siblings = &self.fields[start..];
+        while siblings
+            .iter()
+            .any(|row| row.path.rsplit('.').next() == Some(&key))
+        {
+            key.push('x');
+        }
+        key
+    }
+
     /// Makes the fields that `children` adds the children of the last field, and returns that
     /// field. `type_name` starts the keys of their explanations.
     pub(super) fn children(

@@ -87,7 +87,8 @@ fn record(tree: &mut Tree, lab: &Lab, node: &NodeView, view: WalRecordView, stat
             (format!("s{index}"), "Snapshot", detail, 0)
         }
     };
-    let row = tree.element(&key, name, "");
+    // The WAL can hold the same record twice, for example an entry that was truncated in between.
+    let row = tree.element(&tree.unused_key(key), name, "");
     row.described(&detail).status(status).entry(index);
 }
 
@@ -128,7 +129,7 @@ pub(super) fn kv_store(tree: &mut Tree, node: &NodeView) {
 }
 
 /// Returns the path segment of a key: `k`, then the key with anything but ASCII letters and digits
-/// in hexadecimal between two `Z`s. `Z` itself is escaped too, so that different keys stay distinct.
+/// in hexadecimal between two `Z`s. `Z` is escaped too, so that different keys stay distinct.
 fn key_segment(key: &str) -> String {
     let mut segment = "k".to_owned();
     for letter in key.chars() {

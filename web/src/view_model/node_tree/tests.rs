@@ -275,6 +275,7 @@ fn for_each_step(mut visit: impl FnMut(&timeline::Timeline, u64)) {
         "compaction",
         "follower-into-snapshot",
         "joint-auto-leave",
+        "figure-8",
         "pause",
         "restart",
         "torn-tail",
@@ -305,9 +306,11 @@ fn every_field_has_a_usable_path_and_an_explanation_in_every_language() {
     let mut used = BTreeSet::new();
     for_each_step(|timeline, node| {
         for view in [fields::View::Etcd, fields::View::Paper] {
+            let mut paths = BTreeSet::new();
             for field in fields::tree(timeline.lab(), node, view) {
                 let is_plain = |letter: char| letter.is_ascii_alphanumeric() || letter == '.';
                 assert!(field.path.chars().all(is_plain), "{}", field.path);
+                assert!(paths.insert(field.path.clone()), "{} twice", field.path);
                 used.insert(field.explanation);
             }
         }
