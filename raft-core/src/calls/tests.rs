@@ -1,7 +1,7 @@
 //! Tests of the `traced` attribute and the recorder, on small functions in this file.
 
 use super::*;
-use crate::{DropReason, Error, Index, Term};
+use crate::{DropReason, Entry, Error, Index, Term};
 use expect_test::{Expect, expect};
 
 const SOURCE: &str = include_str!("tests.rs");
@@ -91,11 +91,26 @@ fn is_large(first_operand_of_the_chain: bool, second_operand_of_the_chain: u64) 
         || is_even(second_operand_of_the_chain)
 }
 
+#[traced(result = out)]
+fn push_last(last: Index, out: &mut Vec<Entry>) {
+    out.push(Entry {
+        index: last,
+        ..Entry::default()
+    });
+}
+
 fn log() -> Log {
     Log {
         id: 3,
         committed: 5,
     }
+}
+
+#[test]
+fn an_output_parameter_is_the_result_and_not_an_argument() {
+    let (_, calls) = record(|| push_last(7, &mut Vec::new()));
+    assert_eq!(calls[0].arguments().collect::<Vec<_>>(), [&Value::Index(7)]);
+    assert_eq!(calls[0].result(), Some(&Value::Entries(7..=7)));
 }
 
 #[test]

@@ -10,7 +10,7 @@ impl<S: Storage> RaftLog<S> {
     /// `nextCommittedEnts`). Appends nothing while there is an unstable snapshot. Unless
     /// `allow_unstable` is true, only persisted entries qualify.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "nextCommittedEnts"))]
+    #[cfg_attr(feature = "calls", traced(etcd = "nextCommittedEnts", result = out))]
     pub(crate) fn next_committed_ents(&self, allow_unstable: bool, out: &mut Vec<Entry>) {
         if self.applying_paused || self.has_unstable_snapshot() {
             return;

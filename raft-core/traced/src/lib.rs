@@ -8,7 +8,7 @@ use instrument::Instrumenter;
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
 use site::{MAX_LINES, NoteKind, Origin, Unit, line_of};
-use syn::{FnArg, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote};
+use syn::{FnArg, Ident, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote};
 
 /// Records the function's arguments and result, the lines that ran, the outcome of each condition,
 /// the values of bindings, and the values before and after an assignment.
@@ -17,6 +17,7 @@ use syn::{FnArg, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote};
 /// longer etcd function. The expansion refers to `crate::calls`, so a crate other than raft-core
 /// needs `use raft_core::calls;` at its root.
 ///
+/// - `result = out` records the output parameter `out` as the result instead of as an argument.
 /// - A value is recorded only if its type implements `calls::ToValue`.
 /// - A closure or a macro call counts as one piece. Write a `for` loop to show each round.
 /// - The function can have at most 128 lines, and cannot return `impl Trait`.
@@ -28,23 +29,31 @@ pub fn traced(
     item: proc_macro::TokenStream,
 ) -> proc_macro::TokenStream {
     let mut etcd_name = String::new();
+    let mut output = None;
     let parser = syn::meta::parser(|meta| {
-        if !meta.path.is_ident("etcd") {
-            return Err(meta.error("expected `etcd = \"Name\"`"));
+        if meta.path.is_ident("etcd") {
+            etcd_name = meta.value()?.parse::<LitStr>()?.value();
+        } else if meta.path.is_ident("result") {
+            output = Some(meta.value()?.parse::<Ident>()?);
+        } else {
+            return Err(meta.error("expected `etcd = \"Name\"` or `result = parameter`"));
         }
-        etcd_name = meta.value()?.parse::<LitStr>()?.value();
         Ok(())
     });
     syn::parse_macro_input!(arguments with parser);
     let function = syn::parse_macro_input!(item as ItemFn);
-    expand(function, &etcd_name)
+    expand(function, &etcd_name, output.as_ref())
         .unwrap_or_else(|error| error.to_compile_error())
         .into()
 }
 
 /// Inserts an instrumented copy of the body before the original, which stays as it is. The lints
 /// therefore check the code as it was written, and it runs at full speed when nobody records.
-fn expand(mut function: ItemFn, etcd_name: &str) -> syn::Result<TokenStream> {
+fn expand(
+    mut function: ItemFn,
+    etcd_name: &str,
+    output: Option<&Ident>,
+) -> syn::Result<TokenStream> {
     let signature = &function.sig;
     let first_line = line_of(signature.fn_token.span);
     let last_line = line_of(function.block.brace_token.span.close());
@@ -57,18 +66,20 @@ fn expand(mut function: ItemFn, etcd_name: &str) -> syn::Result<TokenStream> {
     let mut body = (*function.block).clone();
     let own_lines = origin.lines(signature) | instrumenter.instrument_body(&mut body);
     let node = set_node(signature);
+    let is_output = |pattern: &Pat| matches!(pattern, Pat::Ident(it) if Some(&it.ident) == output);
     let arguments = signature.inputs.iter().map(|input| match input {
-        FnArg::Typed(argument) => {
+        FnArg::Typed(argument) if !is_output(&argument.pat) => {
             instrumenter.note_names(NoteKind::Argument, &argument.pat, Some(&argument.ty))
         }
-        FnArg::Receiver(_) => TokenStream::new(),
+        _ => TokenStream::new(),
     });
     let (result_type, unit) = match &signature.output {
         ReturnType::Default => (quote!(()), Unit::Number),
         ReturnType::Type(_, result) => (result.to_token_stream(), Unit::from_type(result)),
     };
     let site = origin.site(NoteKind::Result, unit, &signature.ident);
-    let result = instrument::note(site, &quote!(__result));
+    let returned = output.map_or(quote!(__result), ToTokens::to_token_stream);
+    let result = instrument::note(site, &returned);
     let name = signature.ident.to_string();
     let instrumented = parse_quote! {
         if crate::calls::probe::runs_instrumented_copy() {
