@@ -7,7 +7,7 @@ use super::env::{CommandError, Env, Node};
 use super::storage::HistoryStorage;
 use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, StateAtCrash};
 use cluster::observe::Observer;
-use raft_core::{Config, Index, NO_LIMIT, NodeId, Storage};
+use raft_core::{Config, Index, NO_LIMIT, NodeId, Snapshot, Storage};
 use std::collections::VecDeque;
 
 /// Maximum number of nodes in a script.
@@ -25,7 +25,7 @@ pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Command
             return Err(env.fatal_error(format!("a script may have {MAX_NODES} nodes at the most")));
         }
         let mut snapshot = options.snapshot.clone();
-        if options.bootstraps {
+        if snapshot != Snapshot::default() {
             if snapshot.metadata.index <= 1 {
                 return Err(CommandError::printed(
                     "index must be specified as > 1 due to bootstrap",

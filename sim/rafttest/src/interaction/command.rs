@@ -56,8 +56,6 @@ pub(crate) enum NodeCommand {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct AddNodes {
     pub(crate) count: u64,
-    /// Whether voters, learners or an index are given, so that the nodes start from a snapshot.
-    pub(crate) bootstraps: bool,
     /// The snapshot that new nodes start from; empty for blank nodes.
     pub(crate) snapshot: Snapshot,
     /// The config of the new nodes, apart from the id and the `ext-config` overrides.

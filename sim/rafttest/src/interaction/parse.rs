@@ -107,7 +107,6 @@ fn parse_add_nodes_option(
     arg: &Arg,
     value: &str,
 ) -> Result<(), CommandError> {
-    nodes.bootstraps |= matches!(arg.key.as_str(), "voters" | "learners" | "index");
     let (metadata, config) = (&mut nodes.snapshot.metadata, &mut nodes.config);
     let id = || args.parse(arg, value, "the id of a node");
     let boolean = || args.boolean(arg, value);
