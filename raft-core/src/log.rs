@@ -248,7 +248,8 @@ impl<S: Storage> RaftLog<S> {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     #[cfg_attr(feature = "calls", traced(etcd = "findConflict"))]
     fn find_conflict(&self, ents: &[Entry], events: &mut EventLog) -> Index {
-        for id in ents.iter().map(Entry::id) {
+        for e in ents {
+            let id = e.id();
             if !self.match_term(id) {
                 // Past the end of the log, the entry is just new.
                 if id.index <= self.last_index() {

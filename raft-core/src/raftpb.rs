@@ -153,6 +153,7 @@ pub(crate) fn entries_size_upper_bound(entries: &[Entry], payload: u64) -> u64 {
 
 /// Returns the longest prefix of at most `max_size` encoded bytes, but always includes the first
 /// entry (etcd `limitSize`).
+#[inline]
 pub fn limit_size(entries: &[Entry], max_size: u64) -> &[Entry] {
     if max_size == u64::MAX || entries.len() <= 1 {
         entries
@@ -162,6 +163,7 @@ pub fn limit_size(entries: &[Entry], max_size: u64) -> &[Entry] {
 }
 
 /// Implements [`limit_size`] for two or more entries and a finite limit.
+#[inline(never)]
 fn limit_size_of_many(entries: &[Entry], max_size: u64) -> &[Entry] {
     if entries_size_upper_bound(entries, payloads_size(entries)) <= max_size {
         return entries;

@@ -115,7 +115,7 @@ impl<S: Storage> RawNode<S> {
     /// or cannot campaign, for example because it is not a member.
     #[cfg_attr(feature = "calls", traced(etcd = "Campaign"))]
     pub fn campaign(&mut self) -> Result<(), Error> {
-        self.step_raft(Message::local(MsgHup, NONE))
+        self.step_local(Message::local(MsgHup, NONE))
     }
 
     /// Fires a timer directly, as [`tick`](Self::tick) does when one expires. This is for
@@ -125,7 +125,7 @@ impl<S: Storage> RawNode<S> {
         if !matches!(msg_type, MsgHup | MsgBeat | MsgCheckQuorum) {
             return Err(Error::StepLocalMsg);
         }
-        self.step_raft(Message::local(msg_type, self.raft.id))
+        self.step_local(Message::local(msg_type, self.raft.id))
     }
 
     /// Proposes data to append to the log. `Ok` only means that the proposal was submitted; it can
@@ -133,7 +133,7 @@ impl<S: Storage> RawNode<S> {
     /// identify the request. A retried proposal can end up in the log twice.
     #[cfg_attr(feature = "calls", traced(etcd = "Propose"))]
     pub fn propose(&mut self, data: impl Into<Payload>) -> Result<(), Error> {
-        self.step_raft(Message {
+        self.step_local(Message {
             entries: Entry::normal(data).into(),
             ..Message::local(MsgProp, self.raft.id)
         })
@@ -146,7 +146,7 @@ impl<S: Storage> RawNode<S> {
     #[cfg_attr(feature = "calls", traced(etcd = "ProposeConfChange"))]
     pub fn propose_conf_change(&mut self, change: impl IntoConfChangeEntry) -> Result<(), Error> {
         let (entry_type, data) = change.into_entry();
-        self.step_raft(Message {
+        self.step_local(Message {
             entries: Entry::with_type(entry_type, data).into(),
             ..Message::local(MsgProp, NONE)
         })
@@ -215,21 +215,23 @@ impl<S: Storage> RawNode<S> {
     /// messages addressed to other nodes, local-only messages, and responses from nodes that are
     /// not members. An error is not fatal: log it and continue.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn step(&mut self, message: Message) -> Result<(), Error> {
+    pub fn step(&mut self, mut message: Message) -> Result<(), Error> {
         self.check_endpoints(&message)?;
-        self.raft.check_well_formed(&message)?;
-        self.step_raft(message)
+        let raft = self.raft_for_update();
+        raft.check_well_formed(&message)?;
+        if let Err(error) = raft.step(&mut message) {
+            return Err(raft.report_error(&message, error));
+        }
+        message.release();
+        std::mem::forget(message);
+        Ok(())
     }
 
-    /// Passes a message to the Raft state machine, and converts its error to the public type.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn step_raft(&mut self, mut m: Message) -> Result<(), Error> {
+    /// Steps a message that the node itself created, which needs no checks.
+    fn step_local(&mut self, mut m: Message) -> Result<(), Error> {
         let raft = self.raft_for_update();
-        if let Err(error) = raft.step(&mut m) {
-            return Err(raft.report_error(&m, error));
-        }
-        m.discard();
-        Ok(())
+        let stepped = raft.step(&mut m);
+        stepped.map_err(|error| raft.report_error(&m, error))
     }
 
     /// Checks that a message is addressed to this node and that its sender may send it. An awaited
@@ -297,7 +299,7 @@ impl<S: Storage> RawNode<S> {
     /// one `MsgApp` at a time, until it responds.
     #[cfg_attr(feature = "calls", traced(etcd = "ReportUnreachable"))]
     pub fn report_unreachable(&mut self, id: NodeId) {
-        let _ = self.step_raft(Message::local(MsgUnreachable, id));
+        let _ = self.step_local(Message::local(MsgUnreachable, id));
     }
 
     /// Reports the outcome of sending a snapshot to `id`. Call this for every
@@ -307,7 +309,7 @@ impl<S: Storage> RawNode<S> {
     #[cfg_attr(feature = "calls", traced(etcd = "ReportSnapshot"))]
     pub fn report_snapshot(&mut self, id: NodeId, status: SnapshotStatus) {
         let reject = status == SnapshotStatus::Failure;
-        let _ = self.step_raft(Message {
+        let _ = self.step_local(Message {
             reject,
             ..Message::local(MsgSnapStatus, id)
         });
@@ -318,13 +320,13 @@ impl<S: Storage> RawNode<S> {
     #[cfg_attr(feature = "calls", traced(etcd = "TransferLeader"))]
     pub fn transfer_leader(&mut self, transferee: NodeId) {
         let m = Message::local(MsgTransferLeader, transferee);
-        let _ = self.step_raft(m);
+        let _ = self.step_local(m);
     }
 
     /// Makes a follower forget its leader, so that it can vote for another candidate at once.
     #[cfg_attr(feature = "calls", traced(etcd = "ForgetLeader"))]
     pub fn forget_leader(&mut self) -> Result<(), Error> {
-        self.step_raft(Message::local(MsgForgetLeader, NONE))
+        self.step_local(Message::local(MsgForgetLeader, NONE))
     }
 
     /// Requests the index for a linearizable read. The index is returned with `context` in
@@ -341,7 +343,7 @@ impl<S: Storage> RawNode<S> {
     #[cfg_attr(feature = "calls", traced(etcd = "ReadIndex"))]
     pub fn read_index(&mut self, context: impl Into<Payload>) {
         // The read is queued, served or silently dropped.
-        let _ = self.step_raft(Message {
+        let _ = self.step_local(Message {
             entries: Entry::normal(context).into(),
             ..Message::local(MsgReadIndex, NONE)
         });

@@ -13,7 +13,7 @@ use crate::{
     HELP,
     browser::Browser,
     dist,
-    page::root,
+    page::{root, target_dir},
     process::{Binaries, cargo, exit_code, output, run as run_command},
     serve, single_file,
     suite::{self, Scope},
@@ -136,7 +136,7 @@ fn compare_with_raft_rs() -> Result<()> {
     run_command(
         command
             .arg("--target-dir")
-            .arg(crate::page::target_dir().join("raft-rs")),
+            .arg(target_dir().join("raft-rs")),
     )
 }
 

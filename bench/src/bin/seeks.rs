@@ -33,6 +33,7 @@ fn report() {
     let mut timeline = record();
     print_speed("recording, 7 nodes", RECORDED_EVENTS, start);
     time_seeks(&mut timeline);
+    time_calls(&mut timeline);
     if let Some(peak) = peak_mib() {
         println!("peak memory: {peak} MiB");
     }
@@ -73,9 +74,26 @@ fn time_seeks(timeline: &mut Timeline) {
             *took = took.min(start.elapsed().as_secs_f64() * 1e3);
         }
     }
-    took.sort_by(f64::total_cmp);
-    let [median, p99, worst] = [500, 990, 999].map(|at| took[at]);
-    println!("seek: median {median:.2} ms, p99 {p99:.2} ms, worst {worst:.2} ms");
+    print_times("seek", took);
+}
+
+/// Prints how long it takes to record the calls of a step. Without this use of the recorder, the
+/// optimizer would remove its checks from all other measurements.
+fn time_calls(timeline: &mut Timeline) {
+    let mut took = [0.0; 1_000];
+    for (position, took) in random_positions().zip(&mut took) {
+        timeline.seek(position);
+        let start = Instant::now();
+        std::hint::black_box(timeline.calls());
+        *took = start.elapsed().as_secs_f64() * 1e3;
+    }
+    print_times("calls of a step", took);
+}
+
+fn print_times(what: &str, mut millis: [f64; 1_000]) {
+    millis.sort_by(f64::total_cmp);
+    let [median, p99, worst] = [500, 990, 999].map(|at| millis[at]);
+    println!("{what}: median {median:.2} ms, p99 {p99:.2} ms, worst {worst:.2} ms");
 }
 
 /// Plays one short run of five nodes for each seed.

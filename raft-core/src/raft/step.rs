@@ -17,6 +17,7 @@ impl<S: Storage> Raft<S> {
     /// Handles one message (etcd `Step`). Parts that the node keeps may be moved out of `m`. Even
     /// if this fails, the node may have adopted the message's higher term, or recorded the sender
     /// as the leader and reset its election timer.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     #[cfg_attr(feature = "calls", traced(etcd = "Step"))]
     pub(crate) fn step(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.term == 0 {

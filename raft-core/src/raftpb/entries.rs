@@ -83,6 +83,7 @@ impl From<Entry> for Entries {
 }
 
 impl From<&[Entry]> for Entries {
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn from(entries: &[Entry]) -> Self {
         match entries {
             [] => Self::default(),

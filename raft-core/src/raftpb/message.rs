@@ -244,16 +244,28 @@ impl Message {
         (stores && !state.is_empty()).then_some(state)
     }
 
-    /// Drops a handled message. Most messages own nothing by then, and checking for that is faster
-    /// than dropping each field.
+    /// Frees everything that a handled message owns, after which it can be forgotten. Most messages
+    /// own nothing but entries, and checking for that is faster than dropping each field.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn discard(self) {
-        if self.entries.is_none()
-            && self.snapshot.is_none()
-            && self.context.is_nil()
-            && self.responses.is_none()
-        {
-            std::mem::forget(self);
+    pub(crate) fn release(&mut self) {
+        if self.snapshot.is_some() || !self.context.is_nil() || !self.responses.is_none() {
+            self.release_all();
+        } else if !self.entries.is_none() {
+            self.entries = Entries::default();
+        }
+    }
+
+    #[cold]
+    fn release_all(&mut self) {
+        *self = Self::default();
+    }
+
+    /// Empties a vector of handled messages.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(crate) fn release_each(messages: &mut Vec<Self>) {
+        messages.iter_mut().for_each(Self::release);
+        while let Some(released) = messages.pop() {
+            std::mem::forget(released);
         }
     }
 }

@@ -23,6 +23,7 @@ impl<S: Storage> RawNode<S> {
     /// Panics if `advance` was not called for the previous `Ready`, for example after a failed
     /// write, or if the storage cannot be read. In both cases, drop the node; see [when the disk
     /// fails](Self#when-the-disk-fails).
+    #[inline(never)]
     #[must_use = "dropping a Ready loses votes and entries that the node will not return again"]
     #[cfg_attr(feature = "calls", traced(etcd = "Ready"))]
     pub fn ready(&mut self) -> Box<Ready> {
@@ -44,8 +45,10 @@ impl<S: Storage> RawNode<S> {
         let mut rd = self.empty_ready();
         let allow_unstable = self.apply_unstable_entries();
         let r = &mut self.raft;
-        let ents = r.log.unstable.next_entries();
-        extend_cloned(&mut rd.entries, ents);
+        if r.log.unstable.has_next_entries() {
+            let ents = r.log.unstable.next_entries();
+            extend_cloned(&mut rd.entries, ents);
+        }
         let committed = &mut rd.committed_entries;
         r.log.next_committed_ents(allow_unstable, committed);
         move_all(&mut r.msgs, &mut rd.messages);
@@ -62,7 +65,7 @@ impl<S: Storage> RawNode<S> {
             rd.snapshot = Some(Box::new(snapshot.clone()));
         }
         move_all(&mut r.read_states, &mut rd.read_states);
-        rd.must_sync = must_sync(hard_st, prev, ents.len());
+        rd.must_sync = must_sync(hard_st, prev, rd.entries.len());
         if self.async_storage_writes {
             // The storage threads get their work as messages.
             if need_storage_append_msg(r, &rd) {
@@ -135,7 +138,7 @@ impl<S: Storage> RawNode<S> {
             }
             let _ = self.raft.step(m);
         }
-        self.steps_on_advance.drain(..).for_each(Message::discard);
+        Message::release_each(&mut self.steps_on_advance);
     }
 
     /// Returns an empty `Ready`, with the allocations of the last one if possible.
@@ -172,13 +175,16 @@ fn move_all<T>(from: &mut Vec<T>, to: &mut Vec<T>) {
 fn move_responses_to_peers<S>(r: &mut Raft<S>, messages: &mut Vec<Message>) {
     let is_own = |m: &Message| m.to == r.id;
     let waiting = &mut r.msgs_after_append;
+    let Some((first, rest)) = waiting.split_first() else {
+        return;
+    };
     // Usually all of the messages take the same route.
-    if !waiting.iter().any(is_own) {
-        move_all(waiting, messages);
-    } else if !waiting.iter().all(is_own) {
+    if rest.iter().any(|m| is_own(m) != is_own(first)) {
         let (own, to_peers): (Vec<_>, Vec<_>) = waiting.drain(..).partition(is_own);
         *waiting = own;
         messages.extend(to_peers);
+    } else if !is_own(first) {
+        move_all(waiting, messages);
     }
 }
 

@@ -31,11 +31,9 @@ impl ProgressMap {
     }
 
     /// Returns the `Progress` of member `id`.
+    #[inline]
     pub fn get(&self, id: NodeId) -> Option<&Progress> {
-        let mut members = self.0.iter();
-        members
-            .find(|(member, _)| *member == id)
-            .map(|(_, progress)| progress)
+        Some(&self.0[self.slot(id)?].1)
     }
 
     /// Iterates over the members and their `Progress`, in id order.
@@ -49,11 +47,20 @@ impl ProgressMap {
         self.0[slot].0
     }
 
+    /// Returns the slot of member `id`. Ids often count from 1, so that slot is tried first.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn slot(&self, id: NodeId) -> Option<usize> {
+        let guess = id.wrapping_sub(1) as usize;
+        match self.0.get(guess) {
+            Some((member, _)) if *member == id => Some(guess),
+            _ => self.0.iter().position(|(member, _)| *member == id),
+        }
+    }
+
+    #[inline]
     pub(crate) fn get_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
-        let mut members = self.0.iter_mut();
-        members
-            .find(|(member, _)| *member == id)
-            .map(|(_, progress)| progress)
+        let slot = self.slot(id)?;
+        Some(&mut self.0[slot].1)
     }
 
     pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = (NodeId, &mut Progress)> + '_ {
