@@ -198,7 +198,7 @@ fn arguments(call: &Call) -> String {
 
 fn details(store: &Store, selected: &SelectedCall) -> SelectedCallVm {
     let name = call_name(selected.call());
-    let targets = Inspected::of_call(store, selected).describe(store.locale());
+    let targets = Inspected::for_call(store, selected).describe(store.locale());
     SelectedCallVm {
         link: catalogue::find(name).map(|go| (format!("{}:{}", go.file, go.line), go.url())),
         explanation: inspector_texts::get(Table::Functions, store.locale(), name),

@@ -56,18 +56,18 @@ impl Inspected {
     /// that nobody chose.
     pub(crate) fn from_store(store: &Store) -> Self {
         if store.view.prefs.tab == Tab::Node && store.shows_tabs() {
-            return Self::of_field(store).unwrap_or_default();
+            return Self::for_field(store).unwrap_or_default();
         }
         let is_shown = store.shows_calls() && !store.is_between_stops();
         let selected = is_shown.then(|| store.selected_call()).flatten();
         let selected = selected.filter(|call| call.is_chosen || store.depth() == Depth::Etcd);
         selected
-            .map(|call| Self::of_call(store, &call))
+            .map(|call| Self::for_call(store, &call))
             .unwrap_or_default()
     }
 
     /// Returns the marker or the entries that show the field selected in the Node tab, if any do.
-    fn of_field(store: &Store) -> Option<Self> {
+    fn for_field(store: &Store) -> Option<Self> {
         let (node, target) = node_tree::selected_target(store)?;
         Some(Self(vec![match target {
             fields::Target::Committed => (node, Target::Committed),
@@ -82,7 +82,7 @@ impl Inspected {
     }
 
     /// Returns the entries in a call's arguments and result, and the markers that its lines use.
-    pub(crate) fn of_call(store: &Store, selected: &SelectedCall) -> Self {
+    pub(crate) fn for_call(store: &Store, selected: &SelectedCall) -> Self {
         let (call, mut inspected) = (selected.call(), Self::default());
         let peer = std::iter::once(call)
             .chain(selected.callers())
