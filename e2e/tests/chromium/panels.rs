@@ -50,7 +50,8 @@ async fn a_process_crashes_after_the_chosen_stage() -> Result {
     app.click_css("[data-field=WAL]").await?;
     app.click("stage-WalSave").await?;
     app.wait_for_text("tab-summary", "fsync").await?;
-    assert_eq!(app.page.count(".field-row.is-unsynced").await?, 1);
+    // The new entry, and the HardState that committed entry 1 without an fsync.
+    assert_eq!(app.page.count(".field-row.is-unsynced").await?, 2);
     app.click("crash-after-WalSync").await?;
     let down = app
         .keys_until("ArrowRight", |view| {
