@@ -41,8 +41,11 @@ pub(crate) fn calls(props: Props<CallsVm>, tools: Html) -> Html {
     };
     html! {
         <div class="calls" data-name="calls">
-            <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
-            <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
+            // The tab is open on many first visits, which should not pay for texts they do not show.
+            if !vm.rows.is_empty() || vm.earlier.is_some() {
+                <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
+                <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
+            }
             <div class="calls__bar">
                 { adjacent("previous-call", keys::CALLS_PREVIOUS, "↑", Direction::Previous) }
                 { adjacent("next-call", keys::CALLS_NEXT, "↓", Direction::Next) }
