@@ -4,7 +4,9 @@ use super::{Store, replace};
 use crate::action::{Direction, Time};
 use crate::i18n::keys;
 use cluster::input::Input;
+use inspector::catalogue::FUNCTIONS;
 use raft_core::NodeId;
+use timeline::lab::Lab;
 use timeline::{SEARCH_LIMIT, Timeline};
 
 /// The maximum number of recorded steps that one search replays, so that the page stays responsive.
@@ -37,8 +39,20 @@ impl Breakpoint {
             Some(_) => MAX_SEARCHED_STEPS,
             None => usize::MAX,
         };
-        timeline.find_call(self.function, self.node, direction, limit)
+        let name = recorded_name(self.function, timeline.lab());
+        timeline.find_call(name, self.node, direction, limit)
     }
+}
+
+/// Returns the name under which `lab` records a function. A simulated host calls the methods of
+/// `MemoryStorage` through `raftStorage`, as raftexample does.
+fn recorded_name(function: &'static str, lab: &Lab) -> &'static str {
+    let method = function.strip_prefix("MemoryStorage.");
+    let method = method.filter(|_| lab.cluster().is_some());
+    let mut names = FUNCTIONS.iter().map(|function| function.name);
+    method
+        .and_then(|method| names.find(|name| name.strip_prefix("raftStorage.") == Some(method)))
+        .unwrap_or(function)
 }
 
 /// Returns where to continue if a search from the current position finds nothing, or `None` if that
@@ -168,6 +182,13 @@ mod tests {
         assert_eq!(store.node(3).map(|node| node.log.last), Some(2));
         let found = run_to(&mut store, Direction::Previous, ("appendEntry", None));
         assert_eq!((found, store.position()), (Some(("appendEntry", 1)), end));
+    }
+
+    #[test]
+    fn a_method_of_memory_storage_is_found_under_the_hosts_name() {
+        let mut store = opened("clock on\npropose 1 x=1\n");
+        let found = run_to(&mut store, Direction::Next, ("MemoryStorage.Append", None));
+        assert_eq!(found, Some(("raftStorage.Append", 1)));
     }
 
     #[test]
