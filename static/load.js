@@ -53,7 +53,9 @@ export const load = async (options, onProgress = () => {}) => {
   try {
     const { mount, needs, learn } = await program;
     await Promise.all(needs(options).map(async (name) => learn(name, await text(name))));
-    return { mount };
+    // Without `base`, the app would look for the inspector's texts beside the host page.
+    const withBase = (given) => ({ base: BASE, ...(typeof given === 'object' && given) });
+    return { mount: (place, given, onEvent) => mount(place, withBase(given), onEvent) };
   } catch (error) {
     program = undefined; // allow another attempt
     throw error;
