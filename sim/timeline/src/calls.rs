@@ -11,7 +11,7 @@ use raft_core::calls::{self, Call};
 /// The call that [`Timeline::find_call`] searches for.
 #[derive(Clone, Copy)]
 struct Target<'a> {
-    etcd_name: &'a str,
+    name: &'a str,
     node: Option<NodeId>,
 }
 
@@ -19,7 +19,11 @@ impl Target<'_> {
     /// Applies `input`, and returns the index of the first matching call that it makes.
     fn find_in_step(self, lab: &mut Lab, input: &Input) -> Option<usize> {
         let is_target = |call: &Call| {
-            call.function.etcd == self.etcd_name && self.node.is_none_or(|id| id == call.node)
+            let name = match call.function.etcd {
+                "" => call.function.name,
+                name => name,
+            };
+            name == self.name && self.node.is_none_or(|id| id == call.node)
         };
         record_step(lab, input).iter().position(is_target)
     }
@@ -51,22 +55,23 @@ impl Timeline {
         }
     }
 
-    /// Seeks to the next or previous step that calls the function with this etcd name, on `node` or
-    /// on any node. Returns the index in [`calls`](Self::calls) of the first such call.
+    /// Seeks to the next or previous step that calls a function, on `node` or on any node. `name`
+    /// is its name in etcd or, for a part of an etcd function, in Rust. Returns the index in
+    /// [`calls`](Self::calls) of the first such call.
     ///
     /// At most `limit` steps are searched, of which at most [`SEARCH_LIMIT`] are new steps after
     /// the recorded ones. Returns `None` and changes nothing if none of them makes the call.
     pub fn find_call(
         &mut self,
-        etcd_name: &str,
+        name: &str,
         node: Option<NodeId>,
         direction: Direction,
         limit: usize,
     ) -> Option<usize> {
-        if etcd_name.is_empty() || self.lab().recording().is_some() {
+        if self.lab().recording().is_some() {
             return None;
         }
-        let target = Target { etcd_name, node };
+        let target = Target { name, node };
         let found = match direction {
             Direction::Next => self.find_later_call(target, limit),
             Direction::Previous => self.find_earlier_call(target, limit),

@@ -108,6 +108,14 @@ fn a_search_finds_the_nearest_call_within_its_limit() {
 }
 
 #[test]
+fn a_search_finds_a_part_of_an_etcd_function_by_its_rust_name() {
+    let mut timeline = new_timeline(3);
+    let found = timeline.find_call("step_vote", None, Direction::Next, usize::MAX);
+    let call = &timeline.calls()[found.expect("a node receives a vote request")];
+    assert_eq!((call.function.etcd, call.function.name), ("", "step_vote"));
+}
+
+#[test]
 fn a_search_keeps_new_steps_only_if_it_finds_the_call() {
     let mut timeline = new_timeline(3);
     assert_eq!(
