@@ -5,7 +5,6 @@ mod source;
 use super::button::on_click;
 use super::handlers::filter_map_event;
 use super::load_texts::LoadTexts;
-use super::memo::memo;
 use super::props::Props;
 use crate::action::{Action, Direction, Select, Table, View};
 use crate::i18n::keys;
@@ -54,19 +53,17 @@ pub(crate) fn calls(props: Props<CallsVm>, tools: Html) -> Html {
                 { tools }
             </div>
             <Tree ..props.with_vm(&props.vm) />
-            if let Some(selected) = &vm.selected {
-                { memo(props.with_vm(selected), source::selected_call) }
-            }
             { for note }
         </div>
     }
 }
 
-/// Renders the earlier steps and the tree, and keeps the selected call in view.
+/// Renders the earlier steps, the tree and the source, and keeps the selected call in view.
 #[component]
 fn Tree(props: &Props<CallsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let pane = use_node_ref();
+    let is_enlarged = use_state(|| false);
     let number = *use_mut_ref(|| TREE_COUNT.fetch_add(1, Ordering::Relaxed)).borrow();
     use_effect({
         let pane = pane.clone();
@@ -98,14 +95,19 @@ fn Tree(props: &Props<CallsVm>) -> Html {
         action.inspect(|_| event.prevent_default())
     });
     html! {
-        <div ref={pane} class="calls__tree">
-            <div class="calls__earlier">{ for vm.earlier.iter().flatten().map(earlier) }</div>
-            if let Some(selected) = vm.rows.iter().find(|row| row.is_selected) {
-                <div role="tree" tabindex="0" data-name="call-tree" aria-label={props.text(keys::CALLS_TREE)} aria-activedescendant={id(selected)} {onkeydown}>
-                    { for vm.rows.iter().map(item) }
-                </div>
+        <>
+            <div ref={pane} class={classes!("calls__tree", is_enlarged.then_some("is-collapsed"))}>
+                <div class="calls__earlier">{ for vm.earlier.iter().flatten().map(earlier) }</div>
+                if let Some(selected) = vm.rows.iter().find(|row| row.is_selected) {
+                    <div role="tree" tabindex="0" data-name="call-tree" aria-label={props.text(keys::CALLS_TREE)} aria-activedescendant={id(selected)} {onkeydown}>
+                        { for vm.rows.iter().map(item) }
+                    </div>
+                }
+            </div>
+            if let Some(selected) = &vm.selected {
+                <source::SelectedCall call={props.with_vm(selected)} {is_enlarged} />
             }
-        </div>
+        </>
     }
 }
 

@@ -14,8 +14,18 @@ use yew::prelude::*;
 /// The space that the line in focus keeps from the edges of the pane, in CSS pixels.
 const SCROLL_MARGIN: f64 = 20.0;
 
+#[derive(Properties, PartialEq)]
+pub(super) struct SelectedCallProps {
+    pub call: Props<SelectedCallVm>,
+    /// Whether the source fills the tab.
+    pub is_enlarged: UseStateHandle<bool>,
+}
+
 /// Renders the selected call.
-pub(super) fn selected_call(props: &Props<SelectedCallVm>) -> Html {
+#[component]
+pub(super) fn SelectedCall(all: &SelectedCallProps) -> Html {
+    let (props, state, is_enlarged) = (&all.call, all.is_enlarged.clone(), *all.is_enlarged);
+    let onclick = move |_| state.set(!is_enlarged);
     let vm = &*props.vm;
     let Some(source) = &vm.source else {
         let retry = Button::new(
@@ -35,8 +45,9 @@ pub(super) fn selected_call(props: &Props<SelectedCallVm>) -> Html {
                 if let Some((label, url)) = &vm.link {
                     <a href={url.clone()} target="_blank" rel="noopener" data-name="go-source" title={props.text(keys::CALLS_GO)}>{ format!("{label} ↗") }</a>
                 }
+                <button type="button" class="button" data-name="enlarge-source" aria-pressed={is_enlarged.to_string()} {onclick}>{ props.text(keys::CALLS_ENLARGE) }</button>
             </p>
-            <Lines label={source.name}>{ for lines }</Lines>
+            <Lines label={source.name} {is_enlarged}>{ for lines }</Lines>
             <p class="source__about" data-name="call-explanation" aria-live="polite">
                 { vm.explanation.unwrap_or_default() }
                 if let Some(highlights) = &vm.highlights {
@@ -50,6 +61,8 @@ pub(super) fn selected_call(props: &Props<SelectedCallVm>) -> Html {
 #[derive(Properties, PartialEq)]
 struct LinesProps {
     label: &'static str,
+    /// A change of size renders the lines again, which keeps the line in focus in view.
+    is_enlarged: bool,
     children: Html,
 }
 

@@ -1,5 +1,6 @@
 //! The source of a call, with the lines that ran and the values that they produced.
 
+use super::syntax::{TokenKind, tokens};
 use super::values::value_text;
 use crate::action::Table;
 use crate::i18n::Locale;
@@ -117,6 +118,11 @@ pub(super) fn source(call: &Call) -> Option<SourceVm> {
             is_change: false,
         });
     }
+    for (number, line) in (function.first_line..).zip(&mut lines) {
+        if ran(line) && line.values.is_empty() {
+            line.values = operands(call, function, number, line.code);
+        }
+    }
     // A dispatcher ends with `Ok(..)`, far below the arm that ran.
     let is_work = |line: &LineVm| ran(line) && is_statement(line) && !line.code.starts_with("Ok(");
     let is_change = |at: &usize| lines[*at].state == LineState::Changed;
@@ -146,6 +152,58 @@ fn values(call: &Call, function: FunctionText, line: u32) -> Vec<ValueVm> {
         }
     }
     places.iter().map(|notes| value(notes, function)).collect()
+}
+
+/// Returns the latest values of the arguments and bindings that a line mentions.
+fn operands(call: &Call, function: FunctionText, line: u32, code: &str) -> Vec<ValueVm> {
+    let (mut operands, mut end) = (Vec::new(), 0);
+    for (kind, name) in tokens(code) {
+        let before = &code[..end];
+        end += name.len();
+        let is_field =
+            (before.ends_with('.') && !before.ends_with("..")) || code[end..].starts_with(':');
+        if kind != TokenKind::Plain || is_field {
+            continue;
+        }
+        if let Some(value) = variable(call, function, line, name) {
+            let operand = ValueVm {
+                text: format!("{name} = {}", value_text(value)),
+                is_change: false,
+            };
+            if !operands.contains(&operand) {
+                operands.push(operand);
+            }
+        }
+    }
+    operands
+}
+
+/// Returns the value that a variable had at a line, or `None` if the notes leave it in doubt, as
+/// they do for a name that is shadowed, bound in a loop or assigned further down.
+fn variable<'a>(
+    call: &'a Call,
+    function: FunctionText,
+    line: u32,
+    name: &str,
+) -> Option<&'a Value> {
+    let (mut latest, mut bindings) = (None, 0);
+    for note in &call.notes {
+        let is_binding = matches!(note.kind, NoteKind::Argument | NoteKind::Binding);
+        if (is_binding || note.kind == NoteKind::After)
+            && note.len as usize == name.len()
+            && function.place(note) == name
+        {
+            bindings += usize::from(is_binding);
+            latest = Some(note);
+        }
+    }
+    let note = latest.filter(|note| bindings == 1 && note.line < line)?;
+    // These are long, and their fields can change without a note under their name.
+    let is_compound = matches!(
+        note.value,
+        Value::Message(_) | Value::Struct(_) | Value::List(_)
+    );
+    (!is_compound).then_some(&note.value)
 }
 
 /// Formats the notes of one place. A place in a loop has notes from every round.

@@ -46,7 +46,7 @@ fn tree(store: &Store) -> String {
         )
     };
     let rows: String = calls(store).rows.iter().map(line).collect();
-    rows.replace('\u{a0}', " ")
+    rows.replace('\u{a0}', " ").replace('\u{2060}', "")
 }
 
 /// Returns the lines of the selected call that ran, with their values.
@@ -61,7 +61,10 @@ fn lines_that_ran(store: &Store) -> String {
         let values = line.values.iter().map(|value| format!(" «{}»", value.text));
         format!("{}{}\n", line.code, values.collect::<String>())
     };
-    ran.map(line).collect::<String>().replace('\u{a0}', " ")
+    ran.map(line)
+        .collect::<String>()
+        .replace('\u{a0}', " ")
+        .replace('\u{2060}', "")
 }
 
 #[test]
@@ -125,12 +128,34 @@ fn a_truncating_append_selects_maybe_append_with_the_operands_of_commit_to() {
         } else if ci <= self.committed { «false»
         } else {
         let offset = prev.index + 1; «offset = 3»
-        self.append(&ents[(ci - offset) as usize..], events);
+        self.append(&ents[(ci - offset) as usize..], events); «ents = [3–7]» «ci = 3» «offset = 3»
         if rules.holds(Rule::AppendCommitLimit) { «true»
-        self.commit_to(min(committed, lastnewi))?;
+        self.commit_to(min(committed, lastnewi))?; «committed = 7» «lastnewi = 7»
         Ok(Some(lastnewi)) «→ 7»
     "#]]
     .assert_eq(&lines_that_ran(&store));
+}
+
+#[test]
+fn entries_are_shown_as_an_index_an_unbreakable_range_or_a_count() {
+    use raft_core::calls::ToValue;
+    use raft_core::{Entry, Message, MessageType};
+    let text = |indexes: &[u64]| {
+        let entry = |&index: &u64| Entry {
+            index,
+            ..Entry::default()
+        };
+        let message = Message {
+            msg_type: MessageType::MsgProp,
+            from: 2,
+            entries: indexes.iter().map(entry).collect(),
+            ..Message::default()
+        };
+        value_text(&message.to_value())
+    };
+    assert_eq!(text(&[0]), "MsgProp from n2, 1 entry");
+    assert_eq!(text(&[2]), "MsgProp from n2 [2]");
+    assert_eq!(value_text(&Value::Entries(2..=22)), "[2–\u{2060}22]");
 }
 
 #[test]
