@@ -53,7 +53,9 @@ pub(crate) fn calls(props: Props<CallsVm>, tools: Html) -> Html {
                 { tools }
             </div>
             <Tree ..props.with_vm(&props.vm) />
-            { for note }
+            if let Some(note) = note {
+                { note }
+            }
         </div>
     }
 }

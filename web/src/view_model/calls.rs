@@ -200,7 +200,11 @@ fn details(store: &Store, selected: &SelectedCall) -> SelectedCallVm {
     let name = call_name(selected.call());
     let targets = Inspected::for_call(store, selected).describe(store.locale());
     SelectedCallVm {
-        link: catalogue::find(name).map(|go| (format!("{}:{}", go.file, go.line), go.url())),
+        link: catalogue::find(name).map(|go| {
+            // The directory is left out, so that the function's name fits beside the link.
+            let file = go.file.rsplit('/').next().unwrap_or_default();
+            (format!("{file}:{}", go.line), go.url())
+        }),
         explanation: inspector_texts::get(Table::Functions, store.locale(), name),
         highlights: (!targets.is_empty()).then(|| store.fill(keys::CALLS_USES, args![targets])),
         source: source::source(selected.call()),
