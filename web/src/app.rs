@@ -6,7 +6,6 @@ mod export;
 mod layout;
 mod pending_fetch;
 mod perform;
-mod redraw;
 mod redraw_throttle;
 
 use crate::action::{Action, Time, View};
@@ -32,9 +31,7 @@ use autosave::Autosave;
 use gloo_events::EventListener;
 use js_sys::Function;
 use pending_fetch::PendingFetch;
-use redraw::{LastRendering, Redraw};
 use redraw_throttle::RedrawThrottle;
-use std::cell::Cell;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -87,9 +84,6 @@ pub(crate) enum Msg {
 pub(crate) struct App {
     store: Store,
     redraw_throttle: RedrawThrottle,
-    /// The parts that the next rendering updates. Only an animation frame leaves any out.
-    redraw: Cell<Redraw>,
-    last_rendering: LastRendering,
     clock: Clock,
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
@@ -127,8 +121,6 @@ impl Component for App {
         }
         let mut app = App {
             redraw_throttle: RedrawThrottle::new(store.revision),
-            redraw: Cell::default(),
-            last_rendering: LastRendering::default(),
             clock: Clock::default(),
             dispatch: ctx.link().callback(Msg::Dispatch),
             frame_turn: FrameTurn::default(),
@@ -188,15 +180,7 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let dropped = ctx.link().callback(Msg::Dropped);
-        let (redraw, last) = (self.redraw.take(), &self.last_rendering);
-        layout::render(
-            &self.store,
-            &self.dispatch,
-            &self.root,
-            dropped,
-            redraw,
-            last,
-        )
+        layout::render(&self.store, &self.dispatch, &self.root, dropped)
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -258,8 +242,6 @@ impl App {
         self.update_clock(ctx);
         let changed = self.store.revision != before;
         if changed {
-            // An animation frame in the same batch may have asked for less.
-            self.redraw.set(Redraw::Everything);
             self.redraw_throttle.record_immediate(self.store.revision);
         }
         self.host_events.report(&self.store);
@@ -279,15 +261,14 @@ impl App {
         self.update_clock(ctx);
         self.host_events.report(&self.store);
         if !self.store.is_playing() || self.store.playback.is_holding() {
-            let is_unfinished = self.redraw_throttle.record_immediate(self.store.revision);
-            return changed || is_unfinished;
+            self.redraw_throttle.record_immediate(self.store.revision);
+            return changed;
         }
         let has_turn = || self.frame_turn.request_turn(at_ms);
-        let redraw = self
-            .redraw_throttle
-            .next_frame(self.store.revision, has_turn);
-        self.redraw.set(redraw.unwrap_or_default());
-        redraw.is_some()
+        changed
+            && self
+                .redraw_throttle
+                .should_redraw(self.store.revision, has_turn)
     }
 
     /// If the store has changed, saves the run for a reload and, if the user has applied an input,

@@ -9,7 +9,6 @@ mod panels;
 mod presentation;
 mod side_panel;
 
-use super::redraw::{LastRendering, Redraw};
 use crate::action::{Action, Panel, View};
 use crate::components::button::on_click;
 use crate::components::focus::{Reveal, Subject};
@@ -58,32 +57,24 @@ struct Layout<'a> {
     dispatch: &'a Callback<Action>,
     dropped: &'a Callback<Dropped>,
     locale: Locale,
-    redraw: Redraw,
-    last: &'a LastRendering,
 }
 
-/// Renders the app. The parts that `redraw` leaves out come from `last`.
+/// Renders the whole app.
 pub(crate) fn render(
     store: &Store,
     dispatch: &Callback<Action>,
     root: &NodeRef,
     dropped: Callback<Dropped>,
-    redraw: Redraw,
-    last: &LastRendering,
 ) -> Html {
     let prefs = store.view.prefs;
-    let logs = || Rc::new(view_model::logs::logs(store, store.view.sizes.logs));
-    let narration = || Rc::new(view_model::narration::narration(store));
     let layout = Layout {
         store,
-        logs: last.logs.get(redraw, Redraw::Timeline, logs),
-        narration: last.narration.get(redraw, Redraw::Timeline, narration),
+        logs: Rc::new(view_model::logs::logs(store, store.view.sizes.logs)),
+        narration: Rc::new(view_model::narration::narration(store)),
         card: lesson::card(store).map(Rc::new),
         dispatch,
         dropped: &dropped,
         locale: prefs.locale,
-        redraw,
-        last,
     };
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
@@ -189,19 +180,12 @@ impl Layout<'_> {
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
-                        { self.workspace() }
+                        <div class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.side_column() }</div>
                         { self.footer() }
                     }
                 </>
             },
         }
-    }
-
-    /// Renders the logs section and the side panel.
-    fn workspace(&self) -> Html {
-        self.last.workspace.get(self.redraw, Redraw::Timeline, || {
-            html! { <div class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.side_column() }</div> }
-        })
     }
 
     /// Scrolls a narrow page back to the logs when the side panel changes, so that the effect of a
@@ -356,14 +340,6 @@ impl Layout<'_> {
 
     /// Renders the timeline.
     fn timeline(&self) -> Html {
-        let last = &self.last.timeline;
-        last.get(self.redraw, Redraw::ExceptTimeline, || {
-            self.current_timeline()
-        })
-    }
-
-    /// Renders the timeline at the current position.
-    fn current_timeline(&self) -> Html {
         let size = self.store.view.sizes.timeline;
         let vm = view_model::timeline_pane::timeline(self.store, size.width, size.height);
         html! {
@@ -414,8 +390,6 @@ mod tests {
                             &Callback::noop(),
                             &NodeRef::default(),
                             Callback::noop(),
-                            Redraw::Everything,
-                            &LastRendering::default(),
                         );
                     }
                     view_model::text::describe_state(&store);
