@@ -105,8 +105,6 @@ pub(super) fn pack(
                 }
                 // Even a tip would touch the label at the end of the applied bar.
                 _ if layout.geometry.markers == MarkerLayout::Inline => None,
-                // Under the line with the `Progress`, a tip would seem to point at a number.
-                _ if layout.geometry.bands.progress.height > 0 => None,
                 // Routine messages only have a tip, which does not cross the labels above them.
                 style => {
                     let style = match style {
@@ -168,6 +166,10 @@ fn pointer(layout: &Layout, label: &LabelVm, x: i32, style: LabelStyle) -> Optio
         .min(label.extent.right() - POINTER_INSET)
         .max(label.extent.x + POINTER_INSET);
     let bands = layout.geometry.bands;
+    // Under the line with the `Progress`, a tip would seem to point at a number.
+    if bands.progress.height > 0 {
+        return None;
+    }
     // A long pointer would strike through the lines of numbers between the label and the log.
     let tip_y = match bands.numbers.height {
         0 => bands.cells.bottom() + 2,
