@@ -198,6 +198,14 @@ impl Store {
         self.playback.playing && self.playback.target.is_none()
     }
 
+    /// Returns whether a cluster plays by itself and is not guided from stop to stop.
+    pub(crate) fn is_playing_freely(&self) -> bool {
+        let playback = &self.playback;
+        self.is_playing_on()
+            && self.lab().is_interactive()
+            && playback.itinerary.rate(playback.speed).is_none()
+    }
+
     /// Returns whether the user has just applied an input, and nothing follows until they play or
     /// step.
     pub(crate) fn is_paused_after_input(&self) -> bool {

@@ -83,7 +83,7 @@ fn with_paper_names(store: &Store, fields: Vec<Field>) -> Vec<Field> {
 
 /// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
 /// last is kept.
-fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
+pub(crate) fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
     let mut later_headline = None;
     let steps = store.run.recent.headlines.iter().rev();
     steps

@@ -58,7 +58,8 @@ impl Inspected {
         if store.view.prefs.tab == Tab::Node && store.shows_tabs() {
             return Self::for_field(store).unwrap_or_default();
         }
-        let is_shown = store.shows_calls() && !store.is_between_stops();
+        let is_shown =
+            store.shows_calls() && !store.is_between_stops() && !store.is_playing_freely();
         let selected = is_shown.then(|| store.selected_call()).flatten();
         let selected = selected.filter(|call| call.is_chosen || store.depth() == Depth::Etcd);
         selected

@@ -140,6 +140,17 @@ impl Layout<'_> {
     /// because its readers may not know etcd's source.
     fn calls_tab(&self) -> Html {
         let run_to = memo(self.props(vm::run_to::run_to(self.store)), run_to::run_to);
+        if self.store.is_playing_freely() {
+            // Nobody can read the calls and events of steps that pass this quickly.
+            let past = vm::details::recent_steps(self.store);
+            return html! {
+                <div class="facts">
+                    { run_to }
+                    <p class="note" data-name="calls-note">{ self.store.text(keys::CALLS_PLAYING) }</p>
+                    { memo(self.props(past), details::recent_steps) }
+                </div>
+            };
+        }
         let calls = calls::calls(self.props(vm::calls::calls(self.store)), run_to);
         let details = memo(
             self.props(vm::details::details(self.store)),
