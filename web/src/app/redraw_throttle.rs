@@ -1,7 +1,7 @@
-//! Throttles redraws to about six per second during playback. Other changes are drawn immediately.
+//! Throttles redraws to five per second during playback. Other changes are drawn immediately.
 
 /// The minimum number of animation frames between two redraws during playback.
-const FRAMES_PER_REDRAW: u32 = 10;
+const FRAMES_PER_REDRAW: u32 = 12;
 
 /// Decides which animation frames redraw the app.
 pub(crate) struct RedrawThrottle {
