@@ -40,7 +40,8 @@ pub(crate) fn calls(props: Props<CallsVm>, tools: Html) -> Html {
     };
     html! {
         <div class="calls" data-name="calls">
-            // The tab is open on many first visits, which should not pay for texts they do not show.
+            // The tab is open on many first visits, which should not pay for texts they do not
+            // show.
             if !vm.rows.is_empty() || vm.earlier.is_some() {
                 <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
                 <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />

@@ -146,8 +146,8 @@ impl Inspected {
         Vec::from_iter(names).join(", ")
     }
 
-    /// Highlights the entries that a value refers to. Those after `last_index` are left out, because
-    /// an outline around an empty slot would look like an entry.
+    /// Highlights the entries that a value refers to. Those after `last_index` are left out,
+    /// because an outline around an empty slot would look like an entry.
     fn add_entries(&mut self, node: NodeId, last_index: Index, value: &Value) {
         let (first, last) = match value {
             Value::Index(index) => (*index, *index),
