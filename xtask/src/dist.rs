@@ -145,13 +145,23 @@ fn short_hash(text: &str) -> String {
         .collect()
 }
 
-/// Removes the comments and the indentation of a style sheet.
+/// Removes the comments and the indentation of a style sheet, and the spaces after punctuation. No
+/// string in our style sheets has such a space.
 fn minify_css(css: &str) -> String {
     let mut parts = css.split("/*");
     let start = parts.next().unwrap_or_default().to_owned();
     let after_comment = |part: &str| part.split_once("*/").map(|(_, rest)| rest.to_owned());
     let css = start + &parts.filter_map(after_comment).collect::<String>();
-    css.lines()
+    css.replace(" { ", "{")
+        .replace("; }", "}")
+        .replace("; ", ";")
+        .replace(": ", ":")
+        .replace(", ", ",")
+        // Older browsers need the space in an empty custom property.
+        .replace(":;", ": ;")
+        .replace(":}", ": ;}")
+        .lines()
+        .filter(|line| !line.trim().is_empty())
         .map(|line| line.trim().to_owned() + "\n")
         .collect()
 }
