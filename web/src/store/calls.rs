@@ -130,7 +130,7 @@ impl Store {
         })
     }
 
-    /// Returns the latest steps with calls before the current one, oldest first. A press of Step
+    /// Returns the latest steps with calls before the current one, oldest first. A click on Step
     /// usually passes several of them.
     pub(crate) fn earlier_calls(&self) -> &[StepCalls] {
         self.run.calls.earlier.get_or_init(|| {
