@@ -25,11 +25,12 @@ fn parse_locale(tag: &str) -> Result<Locale, String> {
     known().ok_or_else(|| "expected en or zh".to_owned())
 }
 
-/// Prints each notable headline with its time and reasons, skipping repetitions.
+/// Prints each notable report with its time and reasons. A routine report that repeats the previous
+/// line is skipped.
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let (run, failure) = play_file(&options.file)?;
     let (mut timeline, locale) = (run.timeline, options.locale);
-    let (end, mut last) = (timeline.position(), None);
+    let (end, mut last) = (timeline.position(), String::new());
     let depth = if options.details {
         Depth::Etcd
     } else {
@@ -38,18 +39,21 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     timeline.seek(0);
     while timeline.position() < end {
         timeline.step();
+        // Most steps have nothing to report, and are not worth a forecast.
         let step = story::describe_step(timeline.lab(), timeline.events(), depth);
-        let notable = step.notable_headline();
-        if notable.is_none() || notable == last {
+        if step.notable_headline().is_none() {
             continue;
         }
-        last = notable;
-        let (headline, reasons) = (
-            step.headline_text(locale),
-            plain(&step.render_reasons(locale)),
-        );
         let at = time(timeline.lab().now_ms());
-        println!("{at}  {}", [headline, reasons].join(" ").trim_end());
+        for report in story::explain_step(&timeline, depth).reports() {
+            let reasons = plain(&report.render_reasons(locale));
+            let line = [report.headline_text(locale), reasons].join(" ");
+            let is_routine = report.notable_headline().is_some_and(|it| it.is_routine());
+            if !is_routine || line != last {
+                println!("{at}  {}", line.trim_end());
+            }
+            last = line;
+        }
     }
     check_completed(&options.file, failure)?;
     Ok(Outcome::Passed)

@@ -34,7 +34,8 @@ const ROUTINE_HEADLINES: [Sentence; 10] = [
 /// What a headline is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HeadlineSubject {
-    Event,
+    /// The event at this position in the step.
+    Event(usize),
     ClusterState,
 }
 
@@ -53,6 +54,8 @@ pub struct StepDescription {
     pub is_violation: bool,
     /// Whether the headline is about an event. Otherwise it describes the state of the cluster.
     pub is_event: bool,
+    also: Vec<StepDescription>,
+    covered: Vec<usize>,
     args: Vec<(&'static str, Arg)>,
     depth: Depth,
     /// Whether Raft's guarantees hold, so that the texts may mention them.
@@ -85,17 +88,53 @@ impl StepDescription {
         let mut suggestions = draft.suggestions.into_iter();
         let suggestion =
             suggestions.find(|next| (next.steps_forward || can_act) && holds(&next.sentence));
+        let mut covered = draft.covered;
+        if let HeadlineSubject::Event(at) = subject {
+            covered.push(at);
+        }
         Some(Self {
             headline,
             reasons: reasons.collect(),
             suggestion: suggestion.map(|suggestion| suggestion.sentence),
             suggests_step: suggestion.is_some_and(|suggestion| suggestion.steps_forward),
             is_violation: draft.is_violation,
-            is_event: subject == HeadlineSubject::Event,
+            is_event: subject != HeadlineSubject::ClusterState,
+            also: Vec::new(),
+            covered,
             args: draft.args,
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
         })
+    }
+
+    /// Adds the less important reports of the same step.
+    pub(crate) fn followed_by(self, also: Vec<Self>) -> Self {
+        Self { also, ..self }
+    }
+
+    /// Returns whether two reports have the same headline and arguments.
+    pub(crate) fn repeats(&self, other: &Self) -> bool {
+        self.headline == other.headline && self.args == other.args
+    }
+
+    /// Makes this report also stand for the events of `repetition`.
+    pub(crate) fn absorb(&mut self, repetition: &Self) {
+        self.covered.extend(&repetition.covered);
+    }
+
+    /// Returns the step's other reports, most important first. Their own lists are empty.
+    pub fn also(&self) -> &[StepDescription] {
+        &self.also
+    }
+
+    /// Iterates over all reports of the step: this one, then those of [`also`](Self::also).
+    pub fn reports(&self) -> impl Iterator<Item = &StepDescription> {
+        std::iter::once(self).chain(&self.also)
+    }
+
+    /// Returns the positions, among the step's events, of those that this report accounts for.
+    pub fn covered_events(&self) -> &[usize] {
+        &self.covered
     }
 
     /// Renders a sentence in a language, with the arguments of this step.
@@ -150,9 +189,14 @@ impl StepDescription {
     }
 
     /// Returns the headline if playback should stop at it. Returns `None` for a headline about the
-    /// state of the cluster or about a minor stage of replication.
+    /// state of the cluster or about a minor stage of replication. If the headline is routine but
+    /// another report of the step is not, returns the headline of that report.
     pub fn notable_headline(&self) -> Option<NotableHeadline> {
         let is_routine = ROUTINE_HEADLINES.contains(&self.headline);
+        let mut others = self.also.iter().filter_map(Self::notable_headline);
+        if is_routine && let Some(other) = others.find(|other| !other.is_routine()) {
+            return Some(other);
+        }
         (self.is_event && !MINOR_HEADLINES.contains(&self.headline)).then(|| NotableHeadline {
             headline: self.headline,
             args: (!is_routine).then(|| self.args.clone()),

@@ -2,7 +2,8 @@
 
 use crate::arg::{Arg, IntoArg, typed_args};
 use crate::keys::Sentence;
-use crate::step_context::VoterCount;
+use crate::step_context::{StepContext, VoterCount};
+use cluster::event::Event;
 
 /// A headline with its candidate reasons and suggestions.
 pub(crate) struct Draft {
@@ -15,6 +16,8 @@ pub(crate) struct Draft {
     pub args: Vec<(&'static str, Arg)>,
     /// Whether the headline reports a violated invariant.
     pub is_violation: bool,
+    /// The positions in the step of the other events that the draft accounts for.
+    pub covered: Vec<usize>,
     /// A draft that is used instead of this one if its headline's claims hold.
     pub preferred: Option<Box<Draft>>,
 }
@@ -36,14 +39,25 @@ impl Draft {
             reasons: Vec::new(),
             suggestions: Vec::new(),
             is_violation: false,
+            covered: Vec::new(),
             preferred: None,
         }
     }
 
-    /// Starts a fallback draft with the same arguments, which is used if the claims of the current
-    /// headline do not hold. Later calls change only the fallback.
+    /// Marks the events that satisfy `test` as accounted for, so that they get no report of their
+    /// own from this or a less important rule. The event that the draft is about needs no mark.
+    pub(crate) fn covering(mut self, step: &StepContext, test: &dyn Fn(&Event) -> bool) -> Self {
+        let positions = 0..step.events.len();
+        let positions = positions.filter(|at| test(&step.events[*at]));
+        self.covered.extend(positions);
+        self
+    }
+
+    /// Starts a fallback draft with the same arguments and covered events, which is used if the
+    /// claims of the current headline do not hold. Later calls change only the fallback.
     pub(crate) fn fall_back_to(self, headline: Sentence) -> Self {
         let mut fallback = Draft::new(headline, &self.args);
+        fallback.covered.clone_from(&self.covered);
         fallback.preferred = Some(Box::new(self));
         fallback
     }

@@ -1,7 +1,7 @@
-//! Chooses the headline of a step, with its reasons and a suggestion for what to try next.
+//! Chooses the reports of a step, each with its reasons and a suggestion for what to try next.
 //!
-//! The rules in the submodules each propose a [`Draft`]. The first draft whose headline's claims
-//! hold is used.
+//! Every rule in the submodules is applied to every event that no earlier report covers, and can
+//! propose a [`Draft`]. A draft becomes a report if the claims of its headline hold.
 
 mod clients;
 mod cluster_state;
@@ -19,6 +19,7 @@ use crate::draft::Draft;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::Event;
+use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// A rule that drafts a headline for one event of a step, or returns `None` if it does not apply.
@@ -53,8 +54,8 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     repair::probe_sent,
 ];
 
-/// The rules for routine replication, which rank below [`HEADLINE_RULES`]. They are skipped while
-/// there are two leaders, because that matters more.
+/// The rules for routine replication, which rank below [`HEADLINE_RULES`]. While there are two
+/// leaders, their routine reports are left out, because the two leaders matter more.
 const REPLICATION_RULES: &[HeadlineRule] = &[
     replication::progress_changed,
     replication::entry_acknowledged,
@@ -64,25 +65,86 @@ const REPLICATION_RULES: &[HeadlineRule] = &[
     replication::message_lost,
 ];
 
+/// A rule that drafts a headline from the cluster's state, or returns `None` if it does not apply.
+type StateRule = fn(&StepContext) -> Option<Draft>;
+
+/// The rules for a step without a report, most important first. They say what the cluster is
+/// waiting for. The last rule always applies.
+const STATE_RULES: &[StateRule] = &[
+    cluster_state::script_or_trace,
+    cluster_state::stalled_disks,
+    cluster_state::election_in_progress,
+    cluster_state::leader_without_quorum,
+    leaders::two_leaders,
+    cluster_state::cluster_with_leader,
+    cluster_state::too_few_running,
+    cluster_state::leaderless,
+];
+
 /// Describes the step that produced `events` and left the simulator in the state `lab`.
+///
+/// This is cheap enough for every step of playback, because it leaves out the reasons that need a
+/// forecast or a replay. [`explain_step`] includes them.
 pub fn describe_step(lab: &Lab, events: &[Event], depth: Depth) -> StepDescription {
-    let step = &StepContext::new(lab, events, depth);
-    let replication_rules = if step.leaders().len() < 2 {
-        REPLICATION_RULES
-    } else {
-        &[]
-    };
-    let apply_to_events = |rule: &HeadlineRule| {
-        step.find_event(|event| {
-            StepDescription::from_draft(step, rule(step, event)?, HeadlineSubject::Event)
-        })
-    };
-    let apply_to_state = |rule: &cluster_state::StateRule| {
+    describe(&StepContext::new(lab, events, depth))
+}
+
+/// Describes the step that led to the timeline's position, for showing it to a reader.
+///
+/// The headlines are those of [`describe_step`]. The reasons also include predictions and causes,
+/// which can take thousands of simulated steps to verify.
+pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
+    describe(&StepContext::with_timeline(timeline, depth))
+}
+
+fn describe(step: &StepContext) -> StepDescription {
+    let mut reports = event_reports(step);
+    if !reports.is_empty() {
+        return reports.remove(0).followed_by(reports);
+    }
+    let apply = |rule: &StateRule| {
         StepDescription::from_draft(step, rule(step)?, HeadlineSubject::ClusterState)
     };
-    let mut event_rules = HEADLINE_RULES.iter().chain(replication_rules);
-    event_rules
-        .find_map(apply_to_events)
-        .or_else(|| cluster_state::STATE_RULES.iter().find_map(apply_to_state))
-        .expect("the last state rule always applies")
+    let description = STATE_RULES.iter().find_map(apply);
+    description.expect("the last state rule always applies")
+}
+
+/// Returns the reports about a step's events, most important first. A minor stage of replication
+/// is reported only if nothing else is.
+fn event_reports(step: &StepContext) -> Vec<StepDescription> {
+    let has_two_leaders = step.leaders().len() > 1;
+    let (mut reports, mut minor) = (Vec::new(), None);
+    let mut is_covered = vec![false; step.events.len()];
+    for (rank, rule) in HEADLINE_RULES.iter().chain(REPLICATION_RULES).enumerate() {
+        for (at, event) in step.events.iter().enumerate() {
+            if is_covered[at] {
+                continue;
+            }
+            let subject = HeadlineSubject::Event(at);
+            let draft = rule(step, event);
+            let Some(report) = draft.and_then(|it| StepDescription::from_draft(step, it, subject))
+            else {
+                continue;
+            };
+            let notable = report.notable_headline();
+            let is_routine = notable.as_ref().is_none_or(|it| it.is_routine());
+            if has_two_leaders && is_routine && rank >= HEADLINE_RULES.len() {
+                continue;
+            }
+            for covered in report.covered_events() {
+                is_covered[*covered] = true;
+            }
+            if notable.is_none() {
+                minor = minor.or(Some(report));
+            } else if let Some(same) = reports.iter_mut().find(|it| report.repeats(it)) {
+                same.absorb(&report);
+            } else {
+                reports.push(report);
+            }
+        }
+    }
+    if reports.is_empty() {
+        reports.extend(minor);
+    }
+    reports
 }

@@ -1,13 +1,18 @@
 //! The facts about a step that sentences depend on: its events, the leaders, which nodes can reach
 //! each other, and which nodes hold an entry.
 
+mod verification;
+
 use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView, NodeView};
+use raft_core::calls::Call;
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
+use std::cell::OnceCell;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// Returns the running nodes whose role satisfies `has_role`, highest term first.
@@ -50,6 +55,11 @@ pub(crate) struct StepContext<'a> {
     /// The directed links that are cut, as `(from, to)` pairs.
     pub cuts: Vec<(NodeId, NodeId)>,
     pub depth: Depth,
+    /// The run that led to the step. It is present only if the description is shown to a reader,
+    /// which justifies the cost of forecasts and replays.
+    timeline: Option<&'a Timeline>,
+    previous_lab: OnceCell<Option<Lab>>,
+    calls: OnceCell<Vec<Call>>,
 }
 
 impl<'a> StepContext<'a> {
@@ -60,6 +70,17 @@ impl<'a> StepContext<'a> {
             nodes: lab.nodes(),
             cuts: lab.cuts(),
             depth,
+            timeline: None,
+            previous_lab: OnceCell::new(),
+            calls: OnceCell::new(),
+        }
+    }
+
+    /// Creates the context of a timeline's last step, in which forecasts and replays are available.
+    pub(crate) fn with_timeline(timeline: &'a Timeline, depth: Depth) -> Self {
+        StepContext {
+            timeline: Some(timeline),
+            ..Self::new(timeline.lab(), timeline.events(), depth)
         }
     }
 

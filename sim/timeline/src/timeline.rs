@@ -75,6 +75,11 @@ impl Timeline {
         &self.lab
     }
 
+    /// Returns the simulator at position 0.
+    pub fn origin(&self) -> &Lab {
+        self.checkpoints.nearest(0).1
+    }
+
     /// Returns the simulator as it was before the last step, or `None` at position 0. This replays
     /// the steps since the nearest checkpoint, so it costs as much as a seek.
     pub fn previous_lab(&self) -> Option<Lab> {

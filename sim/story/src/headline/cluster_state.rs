@@ -1,6 +1,6 @@
 //! Headline rules that describe the state of the cluster when no event is worth a headline.
 
-use super::{elections, leaders};
+use super::elections;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -10,23 +10,8 @@ use cluster::view::NodeView;
 use raft_core::StateType;
 use timeline::lab::Lab;
 
-/// A rule that drafts a headline from the cluster's state, or returns `None` if it does not apply.
-pub(super) type StateRule = fn(&StepContext) -> Option<Draft>;
-
-/// The state rules, most important first. The last rule always applies.
-pub(super) const STATE_RULES: &[StateRule] = &[
-    script_or_trace,
-    stalled_disks,
-    election_in_progress,
-    leader_without_quorum,
-    leaders::two_leaders,
-    cluster_with_leader,
-    too_few_running,
-    leaderless,
-];
-
 /// Describes an etcd test script or a trace, which the user can only play.
-fn script_or_trace(step: &StepContext) -> Option<Draft> {
+pub(super) fn script_or_trace(step: &StepContext) -> Option<Draft> {
     match step.lab {
         Lab::Cluster(_) => None,
         Lab::Interaction(_) => {
@@ -39,7 +24,7 @@ fn script_or_trace(step: &StepContext) -> Option<Draft> {
 }
 
 /// Describes stalled disks that leave too few voters for a quorum.
-fn stalled_disks(step: &StepContext) -> Option<Draft> {
+pub(super) fn stalled_disks(step: &StepContext) -> Option<Draft> {
     let stalls = |node: &NodeView| node.up && node.host.disk_stalled;
     let stalled = step.node_ids_where(&stalls);
     let working = step.count_voters(
@@ -55,7 +40,7 @@ fn stalled_disks(step: &StepContext) -> Option<Draft> {
 }
 
 /// Describes a candidate that can win and is waiting for votes.
-fn election_in_progress(step: &StepContext) -> Option<Draft> {
+pub(super) fn election_in_progress(step: &StepContext) -> Option<Draft> {
     let candidate =
         *running_nodes_by_term(&step.nodes, |role| role == StateType::Candidate).first()?;
     let is_newest = step
@@ -67,7 +52,7 @@ fn election_in_progress(step: &StepContext) -> Option<Draft> {
 }
 
 /// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
-fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
+pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::entry_at(step, leader.id, leader.log.last);
     let draft = Draft::new(
@@ -86,7 +71,7 @@ fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
 
 /// Describes a cluster with a leader: idle, replicating an entry, or waiting for a follower. If the
 /// cluster is idle after a violation, reports the first violated invariant instead.
-fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
+pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let log = leader.log;
     let is_behind = |node: &&NodeView| {
@@ -123,7 +108,7 @@ fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
 }
 
 /// Describes a cluster in which too few voters are running to elect a leader.
-fn too_few_running(step: &StepContext) -> Option<Draft> {
+pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
     let running = step.count_voters(
         step.best_informed_node()?,
         &step.node_ids_where(&|node| node.up),
@@ -138,7 +123,7 @@ fn too_few_running(step: &StepContext) -> Option<Draft> {
 }
 
 /// Describes a cluster without a leader.
-fn leaderless(_: &StepContext) -> Option<Draft> {
+pub(super) fn leaderless(_: &StepContext) -> Option<Draft> {
     let draft = Draft::new(Sentence::Nobody, &[]).reason(Sentence::NobodyWhy);
     Some(
         draft
