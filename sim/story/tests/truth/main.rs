@@ -1,6 +1,5 @@
 //! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
 
-mod compat;
 mod judge;
 mod oracle;
 mod random_runs;

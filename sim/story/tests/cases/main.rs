@@ -1,0 +1,3 @@
+//! Tests of the narration of particular situations, and of the names that earlier releases had.
+
+mod compat;
