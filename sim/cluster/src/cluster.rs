@@ -188,6 +188,13 @@ impl Cluster {
         self.hosts.iter().map(view).collect()
     }
 
+    /// Returns the target of the leadership transfer that `leader` aborted in its last call to
+    /// raft, if it is still the leader. A timeout has no event, because etcd logs nothing for it.
+    pub fn aborted_transferee(&self, leader: NodeId) -> Option<NodeId> {
+        let host = self.hosts.iter().find(|host| host.id() == leader)?;
+        host.aborted_transferee()
+    }
+
     /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
     /// skipped.
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {

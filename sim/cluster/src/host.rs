@@ -295,6 +295,11 @@ impl Host {
             .map_or(&[], |process| process.observer.progress())
     }
 
+    /// Returns the target of the leadership transfer that the last call to raft aborted.
+    pub(crate) fn aborted_transferee(&self) -> Option<NodeId> {
+        self.process.as_ref()?.observer.aborted_transferee
+    }
+
     /// Truncates a torn WAL record, clears a past panic and starts a new process from the disk.
     /// Panics if the host is already running.
     pub(crate) fn restart(&mut self, events: &mut Vec<Event>) {

@@ -31,6 +31,8 @@ pub struct Observer {
     /// The number of rejections from each follower in the current term as leader, excluding stale
     /// ones.
     rejections: BTreeMap<NodeId, u64>,
+    /// The target of the leadership transfer that the last action aborted, if it aborted one.
+    pub(crate) aborted_transferee: Option<NodeId>,
 }
 
 /// The part of raft's state that is compared to derive events.
@@ -39,6 +41,7 @@ struct ObservedState {
     role: StateType,
     term: Term,
     vote: NodeId,
+    lead_transferee: NodeId,
     last: Index,
     committed: Index,
     /// The number of messages that are waiting for the next Ready.
@@ -52,6 +55,7 @@ impl Observer {
             last_state: ObservedState::from_raw_node(raw),
             progress: Vec::new(),
             rejections: BTreeMap::new(),
+            aborted_transferee: None,
         };
         observer.update_progress(raw, &mut Vec::new());
         observer
@@ -82,6 +86,7 @@ impl ObservedState {
             role: raft.state(),
             term: raft.term(),
             vote: raft.vote(),
+            lead_transferee: raft.lead_transferee(),
             last: raft.log().last_index(),
             committed: raft.log().committed(),
             outgoing: raft.outgoing().len(),

@@ -28,6 +28,8 @@ impl Observer {
         if now.term != before.term || now.role != before.role {
             self.rejections.clear();
         }
+        self.aborted_transferee = Some(before.lead_transferee)
+            .filter(|id| *id != 0 && *id != now.lead_transferee && now.role == StateType::Leader);
         let rejected = lines.iter().find_map(app_rejected_event);
         let removed = truncated_entries(raw.raft(), &lines).map(|(entries, reason)| {
             let views = entries.iter().map(|e| entry_view(e, durability(e)));
