@@ -12,7 +12,8 @@
 mod history;
 mod open;
 
-pub(crate) use open::{OpenRequest, Wait};
+pub(crate) use open::OpenRequest;
+pub use open::Wait;
 
 use crate::config::{ClusterConfig, RETRY_MS};
 use crate::event::Event;
@@ -218,6 +219,11 @@ impl Clients {
     /// Returns the highest index known to be committed.
     pub(crate) fn commit_index(&self) -> Index {
         self.committed_kv.applied()
+    }
+
+    /// Returns the index at which a write was first committed, while its session keeps it.
+    pub(crate) fn commit_index_of(&self, id: RequestId) -> Option<Index> {
+        Some(self.committed_kv.reply(Self::tag(id))?.0)
     }
 
     /// Returns the open requests, oldest first.

@@ -11,6 +11,7 @@ mod finish_step;
 mod network;
 mod nodes;
 mod reports;
+mod requests;
 mod settings;
 
 use crate::clients::Clients;

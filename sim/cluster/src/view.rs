@@ -3,6 +3,7 @@
 mod host;
 mod internals;
 
+pub use crate::clients::Wait as RequestWait;
 pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
 pub(crate) use internals::index_range;
 pub use internals::{
@@ -293,6 +294,11 @@ impl MessageText {
     /// Wraps a message without formatting it.
     pub fn new(message: Message) -> Self {
         Self(Arc::new(message))
+    }
+
+    /// Returns the message itself.
+    pub fn message(&self) -> &Message {
+        &self.0
     }
 
     /// Returns the entries in the message, all with [`Durability::Unstable`].

@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 /// The condition that an open request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Wait {
+#[non_exhaustive]
+pub enum Wait {
     /// The node that received the write has to apply its entry.
     Entry,
     /// Raft has to return the read index. A request of any kind that was sent to a paused node also
