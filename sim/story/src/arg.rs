@@ -12,7 +12,7 @@ use cluster::input::Setting;
 use cluster::kv::Reply;
 use cluster::rule::Rule;
 use cluster::view::EntryView;
-use raft_core::{Index, NodeId};
+use raft_core::{ConfChangeV2, Index, NodeId};
 use std::fmt::Display;
 
 /// The number of characters of an entry's data that a sentence shows.
@@ -38,6 +38,8 @@ pub(crate) enum Arg {
         incoming: usize,
         outgoing: Option<usize>,
     },
+    /// A membership change, described in words.
+    Change(Box<ConfChangeV2>),
     Setting(Box<Setting>),
     Reply(Reply),
     /// An event of the step, shown as its own description.
@@ -85,13 +87,14 @@ impl Arg {
         !entry.text.is_empty() && !entry.conf_change
     }
 
-    /// Returns `Phrase` for a single entry without client data, which [`text`](Self::text)
-    /// describes in words, and `Literal` for any other value.
+    /// Returns `Phrase` for a membership change or a single entry without client data, which
+    /// [`text`](Self::text) describes in words, and `Literal` for any other value.
     pub(crate) fn kind(&self) -> ValueKind {
         match self {
             Arg::Entries(entries) if matches!(&entries[..], [entry] if !Arg::has_client_data(entry)) => {
                 ValueKind::Phrase
             }
+            Arg::Change(_) => ValueKind::Phrase,
             _ => ValueKind::Literal,
         }
     }
@@ -113,7 +116,9 @@ impl Arg {
                 [entry] if Arg::has_client_data(entry) => {
                     entry.text.chars().take(MAX_VALUE_CHARS).collect()
                 }
-                [entry] if entry.conf_change => locale.get(keys::TOLD_THE_CHANGE).into_owned(),
+                [entry] if entry.conf_change => {
+                    locale.format(keys::TOLD_THE_CHANGE_AT, crate::args![index = entry.index])
+                }
                 [entry] if entry.index == 1 => locale.get(keys::TOLD_THE_EMPTY).into_owned(),
                 [entry] => locale.format(keys::TOLD_THE_EMPTY_OF, crate::args![term = entry.term]),
             },
@@ -126,6 +131,10 @@ impl Arg {
                 incoming: new,
                 outgoing: Some(old),
             } => locale.format(keys::TOLD_NEEDED_OF_BOTH, crate::args![new, old]),
+            Arg::Change(change) => {
+                let change = raft_core::conf_changes_to_string(&change.changes);
+                locale.format(keys::TOLD_CHANGE_TEXT, crate::args![change])
+            }
             Arg::Setting(setting) => setting_text(locale, setting),
             Arg::Reply(reply) => narration::reply_text(locale, reply),
             Arg::Event(event) => {

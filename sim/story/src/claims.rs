@@ -11,8 +11,7 @@ use crate::keys::Sentence;
 use Claim::*;
 use cluster::rule::Rule::{self, PersistBeforeSend, PersistVote, Raft};
 use raft_core::Rule::{
-    JointQuorum, LogMatchingCheck, OneVotePerTerm, OwnTermCommit, QuorumSize, ReadQuorumRound,
-    TruncateOnlyOnConflict, UpToDateVote,
+    LogMatchingCheck, OneVotePerTerm, OwnTermCommit, TruncateOnlyOnConflict, UpToDateVote,
 };
 
 /// The name of a placeholder whose value is a node or a list of nodes.
@@ -73,11 +72,9 @@ enum Claim {
 #[expect(clippy::too_many_lines, reason = "a flat table of all sentences")]
 fn claims(sentence: Sentence) -> &'static [Claim] {
     match sentence {
-        Sentence::Committed
-        | Sentence::Knows
-        | Sentence::KnowsAll
-        | Sentence::Learns
-        | Sentence::GaveUpCommitted => &[Committed],
+        Sentence::Committed | Sentence::Knows | Sentence::KnowsAll | Sentence::Learns => {
+            &[Committed]
+        }
         Sentence::Survived => &[Committed, InLog("leader"), InheritedBy("leader")],
         Sentence::ElectedWith | Sentence::RestartedForgot => &[Committed, InLog("node")],
         Sentence::KnowsWhy => &[OnDisk("holders"), OnQuorum("leader")],
@@ -87,8 +84,6 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::OlderUnchecked => &[OnQuorum("leader"), Not(&RuleEnabled(Raft(OwnTermCommit)))],
         Sentence::DropsWhy | Sentence::DropsAllWhy => &[Uncommitted],
         Sentence::DropsCommittedWhy => &[Not(&Uncommitted)],
-        Sentence::GaveUpReplaced => &[Replaced, GuaranteesHold],
-        Sentence::GaveUpHeld => &[Uncommitted, Not(&Replaced)],
         Sentence::CrashLoses | Sentence::CrashLosesWhy => &[Gone],
         Sentence::CrashPartly => &[Not(&Gone)],
         Sentence::CrashCopyWhy => &[InLog("others")],
@@ -101,17 +96,15 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::UnderWayWhy => &[Uncommitted, Not(&OnQuorum("leader"))],
         Sentence::StuckWhy => &[Uncommitted, InLog("leader")],
 
-        Sentence::Takes | Sentence::VotesNext => &[ReachesQuorum("node")],
-        Sentence::TakesAlone | Sentence::CannotWin | Sentence::ReadAskedAlone => {
-            &[Not(&ReachesQuorum("node"))]
-        }
+        Sentence::VotesNext => &[ReachesQuorum("node")],
+        Sentence::CannotWin | Sentence::ReadAskedAlone => &[Not(&ReachesQuorum("node"))],
         Sentence::LeaderCutWhy => &[Not(&ReachesQuorum("node"))],
         Sentence::Stuck => &[Not(&ReachesQuorum("leader"))],
         Sentence::IsolatedWhy | Sentence::CommittedNext => &[ReachesQuorum("leader")],
         Sentence::TwoLead => &[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold],
         Sentence::LeaderCut | Sentence::PausedLeads | Sentence::IgnoresLeads => &[IsLeader("node")],
-        Sentence::Leads | Sentence::Change | Sentence::SplitLeader => &[IsLeader("leader")],
-        Sentence::ForwardsWhy | Sentence::ForwardsNext => &[
+        Sentence::Leads | Sentence::SplitLeader => &[IsLeader("leader")],
+        Sentence::ForwardsNext => &[
             IsLeader("leader"),
             CanReceive {
                 to: "leader",
@@ -172,14 +165,6 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
             &[RuleEnabled(Raft(LogMatchingCheck))]
         }
         Sentence::RefusesVoted => &[RuleEnabled(Raft(OneVotePerTerm))],
-        Sentence::ReadAskedWhy => &[
-            RuleEnabled(Raft(ReadQuorumRound)),
-            RuleEnabled(Raft(QuorumSize)),
-        ],
-        Sentence::Joint => &[
-            RuleEnabled(Raft(JointQuorum)),
-            RuleEnabled(Raft(QuorumSize)),
-        ],
         Sentence::ReadyWhy | Sentence::StalledWhy => &[RuleEnabled(PersistBeforeSend)],
         Sentence::RestartedWhy => &[RuleEnabled(PersistVote)],
         Sentence::AppliesWhy | Sentence::ReplicatesWhy | Sentence::SplitWhy => &[GuaranteesHold],
@@ -189,6 +174,10 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::Again
         | Sentence::AgainWhy
         | Sentence::Applies
+        | Sentence::AutoLeave
+        | Sentence::AutoLeaveFailed
+        | Sentence::AutoLeaveTransfer
+        | Sentence::AutoLeaveWhy
         | Sentence::Back
         | Sentence::BackHint
         | Sentence::BackOne
@@ -205,8 +194,14 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::BrokenCause
         | Sentence::BrokenDisk
         | Sentence::BrokenNext
+        | Sentence::Change
+        | Sentence::ChangeApplied
+        | Sentence::ChangeAppliedAt
+        | Sentence::ChangeKeepsLeader
+        | Sentence::ChangeNotAdvanced
         | Sentence::ChangePending
         | Sentence::ChangeRefused
+        | Sentence::ChangeText
         | Sentence::ChangeUntold
         | Sentence::ChangeWhy
         | Sentence::CommittedWhy
@@ -236,12 +231,21 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Elected
         | Sentence::ElectedNext
         | Sentence::ElectedWhy
+        | Sentence::Failed
+        | Sentence::FailedWhy
         | Sentence::Follows
         | Sentence::FollowsWhy
         | Sentence::Forward
         | Sentence::Forwards
+        | Sentence::ForwardsWhy
         | Sentence::FromStartNext
         | Sentence::GaveUp
+        | Sentence::GaveUpAbsent
+        | Sentence::GaveUpCommitted
+        | Sentence::GaveUpHeld
+        | Sentence::GaveUpInFlight
+        | Sentence::GaveUpLate
+        | Sentence::GaveUpReplaced
         | Sentence::GaveUpUnknown
         | Sentence::HandsOver
         | Sentence::HandsOverWhy
@@ -256,10 +260,12 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Installed
         | Sentence::InstalledWhy
         | Sentence::Isolated
+        | Sentence::Joint
         | Sentence::JointWhy
         | Sentence::LeaderCutNext
         | Sentence::LeadsWithout
         | Sentence::LeadsWithoutWhy
+        | Sentence::Learners
         | Sentence::LearnsWhy
         | Sentence::LinkCut
         | Sentence::LinkWhole
@@ -279,6 +285,34 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::NeededOfBoth
         | Sentence::NeedsSnapshot
         | Sentence::NeedsSnapshotWhy
+        | Sentence::Pending
+        | Sentence::PendingApply
+        | Sentence::PendingReadIndex
+        | Sentence::PendingRetry
+        | Sentence::PendingRound
+        | Sentence::ReadArrives
+        | Sentence::ReadAskedWhy
+        | Sentence::ReadConfirmed
+        | Sentence::ReadConfirmedWhy
+        | Sentence::ReadDeferred
+        | Sentence::ReadForwarded
+        | Sentence::ReadIndexArrives
+        | Sentence::ReadLeaderless
+        | Sentence::ReadLease
+        | Sentence::ReadLocal
+        | Sentence::ReadNotVoter
+        | Sentence::ReadSoleVoter
+        | Sentence::ReadTooEarly
+        | Sentence::ReadUnchecked
+        | Sentence::RefusedQuota
+        | Sentence::RequestDown
+        | Sentence::RequestPaused
+        | Sentence::SnapshotForeign
+        | Sentence::SnapshotIgnored
+        | Sentence::SnapshotMatches
+        | Sentence::SnapshotOutdated
+        | Sentence::SnapshotRestored
+        | Sentence::SnapshotRestoredWhy
         | Sentence::SnapshotSent
         | Sentence::NoJoint
         | Sentence::NoQuorum
@@ -355,6 +389,8 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Snapshot
         | Sentence::SnapshotLost
         | Sentence::SnapshotLostWhy
+        | Sentence::SnapshotWithheld
+        | Sentence::SnapshotWithheldWhy
         | Sentence::Split
         | Sentence::SplitNone
         | Sentence::Stale
@@ -371,10 +407,14 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::StillJoint
         | Sentence::StopsLeading
         | Sentence::SurvivedWhy
+        | Sentence::Takes
+        | Sentence::TakesAlone
         | Sentence::TakesAloneNext
         | Sentence::TakesAloneWhy
         | Sentence::TakesNext
+        | Sentence::TakesStalled
         | Sentence::TheChange
+        | Sentence::TheChangeAt
         | Sentence::TheEmpty
         | Sentence::TheEmptyOf
         | Sentence::TooFewDisks

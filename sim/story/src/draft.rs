@@ -62,6 +62,11 @@ impl Draft {
         fallback
     }
 
+    /// Replaces the headline and keeps everything else.
+    pub(crate) fn with_headline(self, headline: Sentence) -> Self {
+        Draft { headline, ..self }
+    }
+
     /// Adds a reason, which is used if its claims hold.
     pub(crate) fn reason(self, sentence: Sentence) -> Self {
         self.first_true_reason(&[sentence])

@@ -10,8 +10,11 @@ mod elections;
 mod faults;
 mod leaders;
 mod membership;
+mod proposals;
+mod reads;
 mod repair;
 mod replication;
+mod snapshots;
 mod violations;
 
 use crate::description::{HeadlineSubject, StepDescription};
@@ -32,9 +35,10 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     faults::network_fault,
     faults::setting_changed,
     faults::self_explanatory_input,
-    clients::response_received,
-    clients::request_retried_or_failed,
-    clients::request_received,
+    clients::request_sent,
+    proposals::proposal_received,
+    clients::request_ended,
+    reads::read_message_delivered,
     repair::append_rejected,
     leaders::leader_elected,
     leaders::leader_steps_down,
@@ -47,7 +51,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     elections::campaign_or_vote,
     elections::vote_message_delivered,
     elections::starts_following,
-    membership::snapshot_event,
+    snapshots::snapshot_event,
     membership::membership_change,
     repair::next_lowered,
     repair::rejection_sent,
@@ -76,6 +80,7 @@ const STATE_RULES: &[StateRule] = &[
     cluster_state::election_in_progress,
     cluster_state::leader_without_quorum,
     leaders::two_leaders,
+    clients::request_pending,
     cluster_state::cluster_with_leader,
     cluster_state::too_few_running,
     cluster_state::leaderless,

@@ -1,52 +1,180 @@
-//! Headline rules for proposals, client requests and their responses.
+//! Headline rules for the client's side of a request: waiting, retrying, giving up and receiving a
+//! response. Requests are matched by id, because several can have the same text.
 
+use super::reads;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent, RetryReason};
+use cluster::Cluster;
+use cluster::event::{ClientEvent, Event, RetryReason, UnknownReason};
+use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
-use raft_core::{MessageType, NodeId, StateType};
+use cluster::view::{EntryView, RequestWait};
+use raft_core::{Index, Message, MessageType, Term};
 
-/// Describes a response to a client: a stale read, a read, a failed compare-and-swap or a write.
-pub(super) fn response_received(step: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Client(ClientEvent::RequestAnswered {
-        node,
-        text,
-        reply: response,
-        stale,
-        ..
-    }) = event
+/// Describes an attempt. A write that reaches raft is left to [`proposals`](super::proposals), and
+/// a local read to its response.
+pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
+    let (id, node, text, retry) = match event {
+        Event::Client(ClientEvent::RequestSent {
+            request,
+            node,
+            text,
+        }) => (request, node, text, None),
+        Event::Client(ClientEvent::RequestRetried {
+            request,
+            node,
+            text,
+            reason,
+        }) => (request, node, text, Some(*reason)),
+        _ => return None,
+    };
+    let (request, view) = (find_request(step, *id)?, step.node(*node)?);
+    let args = typed_args![node = Node(*node), value = text];
+    let draft = match retry {
+        None => Draft::new(Sentence::ReadAsked, args),
+        Some(reason) => Draft::new(Sentence::Retry, args)
+            .reason(match reason {
+                RetryReason::Dropped => Sentence::RetryRefused,
+                RetryReason::TimedOut => Sentence::RetryLate,
+                RetryReason::Crashed => Sentence::RetryCrashed,
+            })
+            .reason_if(
+                reason != RetryReason::Dropped && !is_read(&request),
+                Sentence::RetryOnce,
+            ),
+    };
+    Some(match step.lab.cluster()?.request_wait(*id) {
+        _ if view.paused => draft.reason(Sentence::RequestPaused),
+        _ if !view.up => draft.reason(Sentence::RequestDown),
+        _ if !is_read(&request) || is_local_read(&request) => return retry.map(|_| draft),
+        // The host drops a read that raft could not serve now.
+        Some(RequestWait::Retry(_)) | None if view.lead == 0 => {
+            draft.reason(Sentence::ReadLeaderless)
+        }
+        Some(RequestWait::Retry(_)) | None => draft.reason(Sentence::ReadTooEarly),
+        Some(_) => reads::with_branch(step, draft, view),
+    })
+}
+
+/// Describes a request that is answered, fails, or ends with an unknown outcome.
+pub(super) fn request_ended(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Client(
+        ending @ (ClientEvent::RequestAnswered {
+            request: id,
+            node,
+            text,
+            ..
+        }
+        | ClientEvent::RequestFailed {
+            request: id,
+            node,
+            text,
+        }
+        | ClientEvent::RequestUnknown {
+            request: id,
+            node,
+            text,
+            ..
+        }),
+    ) = event
     else {
         return None;
     };
-    let mut args = typed_args![
-        node = Node(*node),
-        value = text,
-        reply = Arg::Reply(response.clone())
-    ]
-    .to_vec();
-    if let Some(stale) = stale {
-        let newest = Arg::Reply(Reply::Value(stale.newest.clone()));
-        args.push(("newest", newest));
-        return Some(
-            Draft::new(Sentence::Stale, &args)
-                .reason(Sentence::StaleWhy)
-                .suggest(Sentence::StaleNext),
-        );
-    }
-    Some(match response {
-        Reply::Value(_) => Draft::new(Sentence::Read, &args).reason(Sentence::ReadWhy),
-        Reply::Swapped { swapped: false } => {
-            Draft::new(Sentence::NotSwapped, &args).reason(Sentence::NotSwappedWhy)
+    let request = find_request(step, *id)?;
+    let draft = Draft::new(Sentence::GaveUp, typed_args![node = Node(*node), value = text])
+        .covering(step, &|other| {
+            matches!(other, Event::Client(ClientEvent::RequestSent { request, .. }) if request == id)
+        });
+    match ending {
+        ClientEvent::RequestUnknown { reason, .. } => {
+            let draft = draft.reason(match reason {
+                UnknownReason::Crashed => Sentence::RequestDown,
+                UnknownReason::TimedOut => Sentence::GaveUpLate,
+            });
+            if is_read(&request) {
+                return Some(draft);
+            }
+            Some(with_fate_of_write(step, step.lab.cluster()?, draft, *id))
         }
+        ClientEvent::RequestFailed { .. } => Some(
+            draft
+                .with_headline(Sentence::Failed)
+                .reason(Sentence::FailedWhy),
+        ),
+        _ => response(step, draft, ending, &request),
+    }
+}
+
+/// Returns the operation of a request that is open or finished in this step.
+fn find_request(step: &StepContext, id: RequestId) -> Option<Request> {
+    let finished = step.lab.finished_requests(step.events.len());
+    let mut views = finished.into_iter().chain(step.lab.open_requests());
+    views.find(|view| view.id == id).map(|view| view.request)
+}
+
+fn is_read(request: &Request) -> bool {
+    matches!(request, Request::Get { .. })
+}
+
+fn is_local_read(request: &Request) -> bool {
+    matches!(
+        request,
+        Request::Get {
+            mode: ReadMode::Local,
+            ..
+        }
+    )
+}
+
+/// Describes a response: a stale read, a read, a failed compare-and-swap or a write.
+fn response(
+    step: &StepContext,
+    draft: Draft,
+    event: &ClientEvent,
+    request: &Request,
+) -> Option<Draft> {
+    let ClientEvent::RequestAnswered {
+        reply,
+        index,
+        stale,
+        ..
+    } = event
+    else {
+        return None;
+    };
+    let draft = draft.with_args(typed_args![reply = Arg::Reply(reply.clone()), index]);
+    let is_local = is_local_read(request);
+    Some(match (reply, stale) {
+        (_, Some(stale)) => {
+            let newest = Arg::Reply(Reply::Value(stale.newest.clone()));
+            let draft = draft
+                .with_headline(Sentence::Stale)
+                .with_args(typed_args![newest, committed = stale.committed])
+                .reason_if(*index < stale.committed, Sentence::StaleWhy);
+            if !is_local {
+                return Some(draft);
+            }
+            draft
+                .reason(Sentence::ReadLocal)
+                .suggest(Sentence::StaleNext)
+        }
+        (Reply::Value(_), _) => draft
+            .with_headline(Sentence::Read)
+            .reason(Sentence::ReadWhy)
+            .reason_if(is_local, Sentence::ReadLocal),
+        (Reply::Swapped { swapped: false }, _) => draft
+            .with_headline(Sentence::NotSwapped)
+            .reason(Sentence::NotSwappedWhy),
         _ => {
-            let leader = step.leaders().first().map(|leader| Node(leader.id));
-            let draft = Draft::new(Sentence::Done, &args).reason(Sentence::DoneWhy);
-            match leader {
+            let draft = draft
+                .with_headline(Sentence::Done)
+                .reason(Sentence::DoneWhy);
+            match step.leaders().first() {
                 Some(leader) => draft
-                    .with_args(typed_args![leader])
+                    .with_args(typed_args![leader = Node(leader.id)])
                     .suggest(Sentence::DoneNext),
                 None => draft,
             }
@@ -54,130 +182,104 @@ pub(super) fn response_received(step: &StepContext, event: &Event) -> Option<Dra
     })
 }
 
-/// Describes a request that is retried, is rejected, or ends without a response.
-pub(super) fn request_retried_or_failed(step: &StepContext, event: &Event) -> Option<Draft> {
-    match event {
-        Event::Client(ClientEvent::RequestUnknown { text, .. }) => Some(client_gave_up(step, text)),
-        Event::Client(ClientEvent::RequestFailed { node, text, .. }) => {
-            let args = typed_args![node = Node(*node), value = text];
-            Some(Draft::new(Sentence::Refused, args).reason(Sentence::RefusedTold))
-        }
-        Event::Client(ClientEvent::RequestRetried {
-            node, text, reason, ..
-        }) => {
-            let args = typed_args![node = Node(*node), value = text];
-            let reason = match reason {
-                RetryReason::Dropped => Sentence::RetryRefused,
-                RetryReason::TimedOut => Sentence::RetryLate,
-                RetryReason::Crashed => Sentence::RetryCrashed,
-            };
-            Some(
-                Draft::new(Sentence::Retry, args)
-                    .reason(reason)
-                    .reason(Sentence::RetryOnce),
-            )
-        }
-        _ => None,
-    }
-}
-
-/// Describes a client that gives up on the request `text`, and whether the request's entry was
-/// committed, was replaced, or is still in some logs.
-fn client_gave_up(step: &StepContext, text: &str) -> Draft {
-    let logs = step.nodes.iter();
-    let entries = logs.flat_map(|node| step.lab.entries(node.id, node.log.first..=node.log.last));
-    // A client that retried can leave several entries. The one that got furthest decides the
-    // outcome.
-    let entry = entries
-        .filter(|entry| *entry.text == *text)
-        .max_by_key(|entry| (step.is_committed(entry), !step.is_replaced(entry)));
-    let Some(entry) = entry else {
-        return Draft::new(Sentence::GaveUp, typed_args![value = text])
-            .reason(Sentence::GaveUpUnknown);
-    };
-    let holders = Nodes(step.node_ids_where(&|node| step.durability_on(node, &entry).is_some()));
-    Draft::new(
-        Sentence::GaveUp,
-        typed_args![value = Arg::entry(&entry), holders],
-    )
-    .first_true_reason(&[
-        Sentence::GaveUpCommitted,
-        Sentence::GaveUpReplaced,
-        Sentence::GaveUpHeld,
-        Sentence::GaveUpUnknown,
-    ])
-}
-
-/// Describes a proposal or request that reaches a node, which appends, forwards or rejects it or
-/// starts a read.
-pub(super) fn request_received(step: &StepContext, event: &Event) -> Option<Draft> {
-    let (node, value) = match event {
-        Event::Node(NodeEvent::Proposed { node, data }) => (*node, data),
-        Event::Node(NodeEvent::ProposalDropped { node, data }) => {
-            return Some(proposal_rejected(step, *node, data));
-        }
-        Event::Client(ClientEvent::RequestSent { node, text, .. }) => (*node, text),
-        _ => return None,
-    };
-    let dropped = |event: &Event| matches!(event, Event::Node(NodeEvent::ProposalDropped { node: at, .. }) if *at == node);
-    if step.any_event(dropped) {
-        return Some(proposal_rejected(step, node, value));
-    }
-    let appended = step.find_event(|event| match event {
-        Event::Log(LogEvent::Appended { node: at, last, .. }) if *at == node => Some(*last),
-        _ => None,
-    });
-    let view = step.node(node)?;
-    let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
-    let draft = |headline| Draft::new(headline, args).with_count(step.reachable_voters(view));
-    Some(match appended {
-        Some(index) => draft(Sentence::Takes)
-            .with_args(typed_args![value = Arg::entry_at(step, node, index), index])
-            .reason(Sentence::TakesWhy)
-            .suggest_step(Sentence::TakesNext)
-            .fall_back_to(Sentence::TakesAlone)
-            .reason(Sentence::TakesAloneWhy)
-            .suggest(Sentence::TakesAloneNext),
-        None if view.paused => draft(Sentence::ReadAsked),
-        None if view.role == StateType::Leader => {
-            if value.contains("read=index") {
-                draft(Sentence::ReadAsked)
-                    .first_true_reason(&[Sentence::ReadAskedAlone, Sentence::ReadAskedWhy])
-            } else {
-                draft(Sentence::ReadAsked)
+/// Adds where the write `id` is now that its client has given up.
+fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: RequestId) -> Draft {
+    let mut copies = Vec::new();
+    for node in &step.nodes {
+        for index in node.log.first..=node.log.last {
+            if cluster.entry(node.id, index).and_then(RequestId::of_write) == Some(id) {
+                copies.extend(step.entry_at(node.id, index));
             }
         }
-        None if view.lead == 0 => return None,
-        None => draft(Sentence::Forwards)
-            .reason_if(!value.starts_with("get "), Sentence::ForwardsWhy)
-            .first_true_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost])
-            .suggest_step(Sentence::ForwardsNext),
-    })
+    }
+    let committed = copies.iter().find(|entry| step.is_committed(entry));
+    let committed = cluster
+        .request_commit_index(id)
+        .or(committed.map(|entry| entry.index));
+    if let Some(index) = committed {
+        return draft
+            .with_args(typed_args![index])
+            .reason(Sentence::GaveUpCommitted);
+    }
+    // Each attempt can leave its own entry. One that can still be committed matters most.
+    let viable = copies
+        .iter()
+        .find(|entry| superseded_by(step, entry).is_none());
+    let draft = match viable.or(copies.first()) {
+        None => draft.reason(Sentence::GaveUpAbsent),
+        Some(entry) => {
+            let holders =
+                step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term));
+            let (holders, index, old) = (Nodes(holders), entry.index, entry.term);
+            let draft = draft.with_args(typed_args![holders, index, old]);
+            match superseded_by(step, entry) {
+                None => draft.reason(Sentence::GaveUpHeld),
+                Some((committed, term)) => draft
+                    .with_args(typed_args![committed, term])
+                    .reason(Sentence::GaveUpReplaced),
+            }
+        }
+    };
+    draft
+        .reason_if(is_being_forwarded(step, id), Sentence::GaveUpInFlight)
+        .reason(Sentence::GaveUpUnknown)
 }
 
-/// Describes a proposal that `node` drops, and why.
-fn proposal_rejected(step: &StepContext, node: NodeId, value: &str) -> Draft {
-    let view = step.node(node);
-    let is_leader = view.is_some_and(|view| view.role == StateType::Leader);
-    let transferee = view.map_or(0, |view| view.lead_transferee);
-    let args = typed_args![node = Node(node), value, peer = Node(transferee)];
-    // If the proposal was forwarded, the client is not notified.
-    let is_forwarded = step.any_event(|event| match event {
-        Event::Network(NetworkEvent::Delivered { message }) => {
-            message.to == node && message.kind == MessageType::MsgProp
-        }
-        _ => false,
-    });
-    let lead = view.map_or(0, |view| view.lead);
-    let draft = match () {
-        () if transferee > 0 => Draft::new(Sentence::RefusedTransfer, args),
-        () if !is_leader && lead != 0 => Draft::new(Sentence::RefusedNotLeading, args),
-        () if !is_leader => Draft::new(Sentence::RefusedLeaderless, args),
-        () => Draft::new(Sentence::Refused, args),
+/// Returns the index and term of a committed entry that keeps `entry` from ever being committed.
+///
+/// Every later leader has all committed entries (Leader Completeness), and the terms in a log never
+/// decrease. So no such leader has `entry` if another entry is committed at its index, or if an
+/// entry from a later term is committed before it. An earlier leader cannot commit it either,
+/// because a quorum has moved to a later term.
+fn superseded_by(step: &StepContext, entry: &EntryView) -> Option<(Index, Term)> {
+    let index = step.lab.committed()?.min(entry.index);
+    let (term, _) = step.lab.committed_entry(index)?;
+    let conflicts = term > entry.term || (index == entry.index && term != entry.term);
+    conflicts.then_some((index, term))
+}
+
+/// Returns whether a `MsgProp` with the write `id` is queued at a node or is in flight.
+fn is_being_forwarded(step: &StepContext, id: RequestId) -> bool {
+    let carries = |message: &Message| {
+        message.msg_type == MessageType::MsgProp
+            && message.entries.first().and_then(RequestId::of_write) == Some(id)
     };
-    draft.reason(if is_forwarded {
-        Sentence::RefusedUntold
-    } else {
-        Sentence::RefusedTold
+    let in_flight = step.lab.messages();
+    in_flight.iter().any(|view| carries(view.text.message()))
+        || step.nodes.iter().any(|node| {
+            let mut queued = node.host.inbox.iter().chain(&node.host.outbox);
+            queued.any(|view| carries(view.text.message()))
+                || step.lab.outgoing(node.id).iter().any(carries)
+        })
+}
+
+/// Describes what the oldest open request is waiting for. A write is left to the rules for
+/// replication while the leader has uncommitted entries.
+pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
+    let leader = *step.leaders().first()?;
+    let is_replicating = leader.log.last > leader.log.committed;
+    let mut open = step.lab.open_requests().into_iter();
+    let open = open.find(|open| !is_replicating || is_read(&open.request))?;
+    let (cluster, node) = (step.lab.cluster()?, step.node(open.node)?);
+    let args = typed_args![
+        node = Node(node.id),
+        value = &open.request,
+        applied = node.log.machine
+    ];
+    let draft = Draft::new(Sentence::Pending, args).suggest_step(Sentence::Forward);
+    Some(match cluster.request_wait(open.id)? {
+        RequestWait::Retry(_) => draft.with_headline(Sentence::PendingRetry),
+        _ if node.paused => draft.reason(Sentence::RequestPaused),
+        RequestWait::Entry => match cluster.request_commit_index(open.id) {
+            Some(index) => draft
+                .with_args(typed_args![index])
+                .reason(Sentence::PendingApply),
+            None => draft.reason_if(is_being_forwarded(step, open.id), Sentence::GaveUpInFlight),
+        },
+        RequestWait::Applied(index) => draft
+            .with_args(typed_args![index])
+            .reason(Sentence::PendingApply),
+        RequestWait::ReadState if is_read(&open.request) => reads::with_round(step, draft, node),
+        _ => draft,
     })
 }

@@ -1,112 +1,89 @@
-//! Headline rules for snapshots and membership changes.
+//! Headline rules for membership changes that take effect, and for leaving a joint configuration.
 
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
+use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
-use raft_core::{
-    ConfChangeV2, MessageType, NodeId, ProgressState, StateType, conf_changes_to_string,
-};
+use cluster::event::{Event, LogEvent, NodeEvent};
+use raft_core::{ConfState, Index, NodeId, RaftEvent, Rule, StateType};
 
-/// Describes a snapshot that is needed, sent, installed, taken or lost.
-pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft> {
-    match event {
-        Event::Log(LogEvent::ProgressChanged {
-            leader,
-            follower,
-            before,
-            after,
-        }) if after.state == ProgressState::Snapshot && before.state != after.state => {
-            let args = typed_args![leader = Node(*leader), node = Node(*follower)];
-            Some(Draft::new(Sentence::NeedsSnapshot, args).reason(Sentence::NeedsSnapshotWhy))
-        }
-        Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgSnap => {
-            let args = typed_args![leader = Node(message.from), node = Node(message.to)];
-            Some(Draft::new(Sentence::SnapshotSent, args).suggest_step(Sentence::Forward))
-        }
-        Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
-            let args = typed_args![node = Node(*node), index];
-            Some(Draft::new(Sentence::Installed, args).reason(Sentence::InstalledWhy))
-        }
-        Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
-            let compacted_to = step.find_event(|event| match event {
-                Event::Log(LogEvent::Compacted { last, .. }) => Some(*last),
-                _ => None,
-            });
-            let args = typed_args![node = Node(*node), index, last = compacted_to.unwrap_or(0)];
-            Some(
-                Draft::new(Sentence::Snapshot, args)
-                    .reason_if(compacted_to.is_some(), Sentence::Compacted),
-            )
-        }
-        Event::Node(NodeEvent::SnapshotReported {
-            node,
-            peer,
-            arrived: false,
-        }) => {
-            let args = typed_args![leader = Node(*node), node = Node(*peer)];
-            Some(Draft::new(Sentence::SnapshotLost, args).reason(Sentence::SnapshotLostWhy))
-        }
-        _ => None,
-    }
-}
-
-/// Describes a membership change that the leader `id` silently replaced with a no-op entry. Returns
-/// `None` if the node is not the leader or accepted the change.
-fn change_rejected(step: &StepContext, id: NodeId, change: &ConfChangeV2) -> Option<Draft> {
-    let node = step.node(id)?;
-    let is_change = step.entry_at(id, node.log.last)?.conf_change;
-    if node.role != StateType::Leader || is_change {
-        return None;
-    }
-    let joint = !node.config.voters_outgoing.is_empty();
-    let reason = match (change.changes.is_empty(), joint) {
-        (true, false) => Sentence::NoJoint,
-        (false, true) => Sentence::StillJoint,
-        _ => Sentence::ChangePending,
-    };
-    let args = typed_args![leader = Node(id), pending = node.pending_conf_index];
-    let draft = Draft::new(Sentence::ChangeRefused, args).reason(reason);
-    Some(draft.reason(Sentence::ChangeUntold))
-}
-
-/// Describes a membership change that is proposed or applied.
+/// Describes an applied membership change, or a leader's own proposal to leave a joint
+/// configuration.
 pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Draft> {
     match event {
-        Event::Log(LogEvent::ConfChangeProposed { node, change }) => {
-            if let Some(draft) = change_rejected(step, *node, change) {
-                return Some(draft);
-            }
-            let view = step.node(*node)?;
-            let index = view.log.last;
-            let change = match change.changes[..] {
-                [] => Arg::Localized(keys::MACHINE_CHANGE_LEAVE),
-                _ => Arg::Text(conf_changes_to_string(&change.changes)),
-            };
-            if view.role != StateType::Leader {
-                let args =
-                    typed_args![node = Node(*node), value = change, leader = Node(view.lead)];
-                return Some(Draft::new(Sentence::Forwards, args));
-            }
-            let args = typed_args![leader = Node(*node), index, change];
-            Some(Draft::new(Sentence::Change, args).reason(Sentence::ChangeWhy))
+        Event::Log(LogEvent::ConfChanged {
+            node,
+            index,
+            config,
+        }) => Some(change_applied(step, *node, *index, config)),
+        Event::Node(NodeEvent::Raft {
+            node,
+            event: RaftEvent::AutoLeave { .. },
+        }) => {
+            let args = typed_args![node = Node(*node), index = step.node(*node)?.log.last];
+            let draft = Draft::new(Sentence::AutoLeave, args).reason(Sentence::AutoLeaveWhy);
+            Some(draft.covering(step, &|other| {
+                matches!(other, Event::Log(LogEvent::Appended { .. }))
+            }))
         }
-        Event::Log(LogEvent::ConfChanged { node, config, .. }) => {
-            let args = typed_args![
-                node = Node(*node),
-                voters = Nodes(config.voters.to_vec()),
-                old_voters = Nodes(config.voters_outgoing.to_vec()),
-                needed = step.quorum_size(&config.voters),
-                needed_old = step.quorum_size(&config.voters_outgoing)
-            ];
-            Some(if config.voters_outgoing.is_empty() {
-                Draft::new(Sentence::Voters, args).reason(Sentence::VotersWhy)
-            } else {
-                Draft::new(Sentence::Joint, args).reason(Sentence::JointWhy)
-            })
+        Event::Node(NodeEvent::Raft {
+            node,
+            event: RaftEvent::AutoLeaveFailed { .. },
+        }) => {
+            let peer = step.raft_events().find_map(|line| match line {
+                RaftEvent::ProposalDuringTransfer { transferee, .. } => Some(*transferee),
+                _ => None,
+            });
+            let args = typed_args![node = Node(*node), peer = Node(peer.unwrap_or(0))];
+            let draft = Draft::new(Sentence::AutoLeaveFailed, args);
+            Some(draft.reason_if(peer.is_some(), Sentence::AutoLeaveTransfer))
         }
         _ => None,
     }
+}
+
+/// Describes the change in the entry at `index`, and the configuration that results from it.
+fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfState) -> Draft {
+    let (voters, outgoing) = (&config.voters, &config.voters_outgoing);
+    let args = typed_args![
+        node = Node(node),
+        index,
+        voters = Nodes(voters.to_vec()),
+        old_voters = Nodes(outgoing.to_vec()),
+        learners = Nodes(config.learners.to_vec()),
+        needed = step.quorum_size(voters),
+        needed_old = step.quorum_size(outgoing)
+    ];
+    // Only a cluster gives access to the data of an entry.
+    let entry = step
+        .lab
+        .cluster()
+        .and_then(|cluster| cluster.entry(node, index));
+    let draft = match entry.and_then(|entry| entry.conf_change().ok()?) {
+        Some(change) => Draft::new(Sentence::ChangeApplied, args)
+            .with_args(typed_args![value = Arg::Change(Box::new(change))]),
+        None => Draft::new(Sentence::ChangeAppliedAt, args),
+    };
+    let is_joint = !outgoing.is_empty() && step.is_rule_enabled(Rule::JointQuorum);
+    let is_leader = step
+        .node(node)
+        .is_some_and(|view| view.role == StateType::Leader);
+    let is_voter = voters.contains(&node) || outgoing.contains(&node);
+    draft
+        .reason(if is_joint {
+            Sentence::Joint
+        } else {
+            Sentence::Voters
+        })
+        .reason_if(
+            is_leader,
+            if is_joint {
+                Sentence::JointWhy
+            } else {
+                Sentence::VotersWhy
+            },
+        )
+        .reason_if(!config.learners.is_empty(), Sentence::Learners)
+        .reason_if(is_leader && !is_voter, Sentence::ChangeKeepsLeader)
 }

@@ -1,0 +1,158 @@
+//! Headline rules for proposals, including membership changes: a node appends, forwards or drops
+//! each one.
+
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::observe::payload_text;
+use cluster::view::NodeView;
+use raft_core::{ConfChangeRefusal, ConfChangeV2, Index, MessageType, RaftEvent, StateType};
+
+/// Describes a proposal that reaches a node, from its own host or forwarded by another node.
+pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Draft> {
+    let change = |change: &ConfChangeV2| Arg::Change(Box::new(change.clone()));
+    let (node, value, if_dropped) = match event {
+        Event::Node(
+            NodeEvent::Proposed { node, data } | NodeEvent::ProposalDropped { node, data },
+        ) => (*node, data.into_arg(), Sentence::RefusedTold),
+        Event::Log(
+            LogEvent::ConfChangeProposed {
+                node,
+                change: proposed,
+            }
+            | LogEvent::ConfChangeDropped {
+                node,
+                change: proposed,
+            },
+        ) => (*node, change(proposed), Sentence::RefusedTold),
+        // A trace does not record what the receiver does with the message.
+        Event::Network(NetworkEvent::Delivered { message })
+            if message.kind == MessageType::MsgProp && step.lab.recording().is_none() =>
+        {
+            let entry = message.text.message().entries.first()?;
+            let value = match entry.conf_change().ok()? {
+                Some(proposed) => change(&proposed),
+                None => payload_text(&entry.data).into_arg(),
+            };
+            (message.to, value, Sentence::RefusedUntold)
+        }
+        _ => return None,
+    };
+    let view = step.node(node)?;
+    let is_change = matches!(value, Arg::Change(_));
+    let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
+    let effects = step.effects_of(event);
+    let draft = Draft::new(Sentence::Forwards, args).covering(step, &|other| match other {
+        Event::Client(ClientEvent::RequestSent { .. }) => true,
+        Event::Log(LogEvent::Appended { .. }) => {
+            effects.iter().any(|effect| std::ptr::eq(effect, other))
+        }
+        _ => false,
+    });
+    if let Some(index) = appended_index(step, event) {
+        let draft = draft.with_args(typed_args![index]);
+        return Some(if is_change {
+            change_appended(step, event, draft, view)
+        } else {
+            value_appended(step, draft, view, index)
+        });
+    }
+    let mut lines = step.raft_events_caused_by(event);
+    let dropped = lines.find_map(|line| match line {
+        RaftEvent::ProposalDuringTransfer { transferee, .. } => {
+            Some((Sentence::RefusedTransfer, *transferee))
+        }
+        RaftEvent::UncommittedLimit { .. } => Some((Sentence::RefusedQuota, 0)),
+        RaftEvent::NoLeaderForProposal { .. } => Some((Sentence::RefusedLeaderless, 0)),
+        RaftEvent::NotForwarding { .. } => Some((Sentence::RefusedNotLeading, 0)),
+        _ => None,
+    });
+    // A leader that was removed is the only node that drops a proposal without logging it.
+    let is_removed =
+        view.role == StateType::Leader && view.progress.iter().all(|row| row.follower != node);
+    match dropped.or(is_removed.then_some((Sentence::Refused, 0))) {
+        Some((headline, peer)) => Some(
+            draft
+                .with_headline(headline)
+                .with_args(typed_args![peer = Node(peer)])
+                .reason(if_dropped),
+        ),
+        None if view.role == StateType::Leader || view.lead == 0 => None,
+        None => Some(
+            draft
+                .reason(Sentence::ForwardsWhy)
+                .first_true_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost])
+                .suggest_step(Sentence::ForwardsNext),
+        ),
+    }
+}
+
+/// Returns the index of the entry that the proposal in `event` added to the log.
+fn appended_index(step: &StepContext, event: &Event) -> Option<Index> {
+    step.effects_of(event)
+        .iter()
+        .find_map(|effect| match effect {
+            Event::Log(LogEvent::Appended { first, .. }) => Some(*first),
+            _ => None,
+        })
+}
+
+/// Describes a leader that appends a value, and any lack of voters that could persist it.
+fn value_appended(step: &StepContext, draft: Draft, leader: &NodeView, index: Index) -> Draft {
+    let draft = draft.with_args(typed_args![value = Arg::entry_at(step, leader.id, index)]);
+    let is_reachable = |node: &NodeView| {
+        !node.paused && step.can_receive(node, leader.id) && step.can_receive(leader, node.id)
+    };
+    let working = step.node_ids_where(&|node| is_reachable(node) && !node.host.disk_stalled);
+    let working = step.count_voters(leader, &working);
+    let reachable = step.count_voters(leader, &step.node_ids_where(&is_reachable));
+    let draft = draft.with_headline(Sentence::Takes);
+    if !reachable.is_quorum {
+        draft
+            .with_headline(Sentence::TakesAlone)
+            .with_count(reachable)
+            .reason(Sentence::TakesAloneWhy)
+            .suggest(Sentence::TakesAloneNext)
+    } else if !working.is_quorum {
+        let nodes = Nodes(step.node_ids_where(&|node| node.up && node.host.disk_stalled));
+        let draft = draft.with_args(typed_args![nodes]).with_count(working);
+        draft.reason(Sentence::TakesStalled)
+    } else {
+        draft
+            .reason(Sentence::TakesWhy)
+            .suggest_step(Sentence::TakesNext)
+    }
+}
+
+/// Describes a leader that appends a membership change, or a no-op entry in its place.
+fn change_appended(step: &StepContext, event: &Event, draft: Draft, leader: &NodeView) -> Draft {
+    let refusal = step
+        .raft_events_caused_by(event)
+        .find_map(|line| match line {
+            RaftEvent::IgnoringConfChange(ignored) => Some(ignored.reason),
+            _ => None,
+        });
+    let Some(refusal) = refusal else {
+        return draft
+            .with_headline(Sentence::Change)
+            .reason(Sentence::ChangeWhy);
+    };
+    let draft = draft.with_headline(Sentence::ChangeRefused);
+    let draft = match refusal {
+        ConfChangeRefusal::PossiblyUnapplied { pending, applied } => {
+            let draft = draft.with_args(typed_args![pending, applied]);
+            draft.reason(if leader.log.machine >= pending {
+                Sentence::ChangeNotAdvanced
+            } else {
+                Sentence::ChangePending
+            })
+        }
+        ConfChangeRefusal::MustLeaveJointFirst => draft.reason(Sentence::StillJoint),
+        ConfChangeRefusal::NotInJoint => draft.reason(Sentence::NoJoint),
+        _ => draft,
+    };
+    draft.reason(Sentence::ChangeUntold)
+}

@@ -1,0 +1,157 @@
+//! Headline rules for ReadIndex: a read reaches the leader, a quorum confirms the leadership, and
+//! the read index returns to the node that serves the read.
+
+use crate::arg::Arg::{Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{Event, NetworkEvent};
+use cluster::view::{Internals, MessageView, NodeView};
+use raft_core::{MessageType, NodeId, RaftEvent, ReadOnlyOption, Rule, StateType};
+
+/// Describes the arrival of a forwarded read, of the heartbeat response that confirms a read, or of
+/// a read index.
+pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Delivered { message }) = event else {
+        return None;
+    };
+    let node = step.node(message.to)?;
+    let draft = |headline| {
+        Draft::new(
+            headline,
+            typed_args![node = Node(node.id), from = Node(message.from)],
+        )
+    };
+    match message.kind {
+        MessageType::MsgReadIndex => {
+            let draft = draft(Sentence::ReadArrives);
+            let mut lines = step.raft_events_caused_by(event);
+            Some(
+                if lines.any(|line| matches!(line, RaftEvent::NoLeaderForRead { .. })) {
+                    draft.reason(Sentence::ReadLeaderless)
+                } else if step.delivers_one_message() {
+                    with_branch(step, draft, node)
+                } else {
+                    draft
+                },
+            )
+        }
+        MessageType::MsgReadIndexResp => Some(
+            draft(Sentence::ReadIndexArrives)
+                .with_args(typed_args![
+                    index = message.index,
+                    applied = node.log.machine
+                ])
+                .reason_if(node.log.machine < message.index, Sentence::PendingApply),
+        ),
+        MessageType::MsgHeartbeatResp => {
+            let holders = confirming_quorum(step, node, message)?;
+            let draft = draft(Sentence::ReadConfirmed).reason(Sentence::ReadConfirmedWhy);
+            Some(draft.with_args(typed_args![holders = Nodes(holders)]))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the voters that confirmed a read, if the heartbeat `response` completed their quorum.
+fn confirming_quorum(
+    step: &StepContext,
+    leader: &NodeView,
+    response: &MessageView,
+) -> Option<Vec<NodeId>> {
+    // The context is the number of the latest read. It is empty in an ordinary heartbeat.
+    let context = response.text.message().context.as_slice();
+    let read = u64::from_le_bytes(context.try_into().ok()?);
+    let internals = step.lab.internals(leader.id)?;
+    let holders = acknowledged(step, leader, &internals, read);
+    let mut others = holders.clone();
+    others.retain(|id| *id != response.from);
+    let is_decisive = response.term == leader.term
+        && internals.read_only.confirmed == read
+        && has_read_index(&internals)
+        && !step.count_voters(leader, &others).is_quorum;
+    is_decisive.then_some(holders)
+}
+
+/// Returns the voters that have acknowledged the read with the number `read`.
+fn acknowledged(
+    step: &StepContext,
+    leader: &NodeView,
+    internals: &Internals,
+    read: u64,
+) -> Vec<NodeId> {
+    let (acks, config) = (&internals.read_only.acks, &leader.config);
+    step.node_ids_where(&|node| {
+        (config.voters.contains(&node.id) || config.voters_outgoing.contains(&node.id))
+            && acks
+                .iter()
+                .any(|(id, latest)| *id == node.id && *latest >= read)
+    })
+}
+
+/// Returns whether a read index is waiting for the node's next `Ready`.
+fn has_read_index(internals: &Internals) -> bool {
+    let mut messages = internals.msgs.iter();
+    !internals.read_states.is_empty()
+        || messages.any(|message| message.kind == MessageType::MsgReadIndexResp)
+}
+
+/// Adds the branch that raft took for the `MsgReadIndex` that `node` has just stepped. raft logs
+/// none of them, so this follows `step_read_index` on the state that it left.
+pub(super) fn with_branch(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let Some(internals) = step.lab.internals(node.id) else {
+        return draft;
+    };
+    let (leader, voters) = (Node(node.lead), Nodes(node.config.voters.to_vec()));
+    let draft = draft.with_args(typed_args![leader, voters, index = node.log.committed]);
+    let is_deferred = !internals.pending_read_index_messages.is_empty()
+        && step.is_rule_enabled(Rule::ReadAfterOwnCommit);
+    match node.role {
+        StateType::Leader if internals.tracker.is_singleton() => {
+            draft.reason(Sentence::ReadSoleVoter).reason_if(
+                !node.config.voters.contains(&node.id),
+                Sentence::ReadNotVoter,
+            )
+        }
+        StateType::Leader if is_deferred => draft.reason(Sentence::ReadDeferred),
+        StateType::Leader if internals.read_only.option == ReadOnlyOption::LeaseBased => {
+            draft.reason(Sentence::ReadLease)
+        }
+        StateType::Leader if !step.is_rule_enabled(Rule::ReadQuorumRound) => {
+            draft.reason(Sentence::ReadUnchecked)
+        }
+        StateType::Leader => draft
+            .with_count(step.reachable_voters(node))
+            .reason(Sentence::ReadAskedWhy)
+            .reason(Sentence::ReadAskedAlone),
+        _ if node.lead == 0 => draft.reason(Sentence::ReadLeaderless),
+        _ => draft
+            .reason(Sentence::ReadForwarded)
+            .first_true_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost]),
+    }
+}
+
+/// Adds why `node` has no read index yet: the state of its leader's heartbeat round.
+pub(super) fn with_round(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let draft = draft.reason(Sentence::PendingReadIndex);
+    let Some((leader, internals)) = step.node(node.lead).zip(step.lab.internals(node.lead)) else {
+        return draft;
+    };
+    // A leader's own reads have no sender.
+    let is_own = |from: NodeId| from == node.id || (from == 0 && node.id == leader.id);
+    let draft = draft.with_args(typed_args![leader = Node(leader.id)]);
+    let mut unconfirmed = internals.read_only.unconfirmed.iter();
+    let Some(position) = unconfirmed.position(|(from, _)| is_own(*from)) else {
+        let mut deferred = internals.pending_read_index_messages.iter();
+        return draft.reason_if(
+            deferred.any(|read| is_own(read.from)),
+            Sentence::ReadDeferred,
+        );
+    };
+    let read = internals.read_only.confirmed + position as u64 + 1;
+    let holders = acknowledged(step, leader, &internals, read);
+    draft
+        .with_count(step.count_voters(leader, &holders))
+        .reason(Sentence::PendingRound)
+}

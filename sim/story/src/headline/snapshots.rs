@@ -1,0 +1,99 @@
+//! Headline rules for snapshots and log compaction.
+
+use crate::arg::Arg::{self, Node};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::format::Depth;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use raft_core::{MessageType, NodeId, RaftEvent};
+
+/// Describes a snapshot that is taken, sent, lost or installed, and a log that is compacted.
+pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft> {
+    Some(match event {
+        Event::Node(NodeEvent::Raft { node, event }) => return decision(step, *node, event),
+        Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgSnap => {
+            let args = typed_args![leader = Node(message.from), node = Node(message.to)];
+            Draft::new(Sentence::SnapshotSent, args).suggest_step(Sentence::Forward)
+        }
+        Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
+            let args = typed_args![node = Node(*node), index];
+            Draft::new(Sentence::Installed, args).reason(Sentence::InstalledWhy)
+        }
+        Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
+            Draft::new(Sentence::Snapshot, typed_args![node = Node(*node), index])
+        }
+        Event::Log(LogEvent::Compacted { node, first, last }) => {
+            let args = typed_args![node = Node(*node), entries = Arg::Indexes(*first, *last)];
+            Draft::new(Sentence::Compacted, args)
+        }
+        Event::Node(NodeEvent::SnapshotReported {
+            node,
+            peer,
+            arrived: false,
+        }) => {
+            let is_handled = step
+                .raft_events()
+                .any(|line| matches!(line, RaftEvent::SnapshotReported { to, .. } if to == peer));
+            let args = typed_args![leader = Node(*node), node = Node(*peer)];
+            Draft::new(Sentence::SnapshotLost, args)
+                .reason_if(is_handled, Sentence::SnapshotLostWhy)
+        }
+        _ => return None,
+    })
+}
+
+/// Describes what raft on `node` decided about sending or restoring a snapshot.
+fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft> {
+    Some(match line {
+        RaftEvent::SentSnapshot {
+            first_index,
+            to,
+            progress,
+            ..
+        } => {
+            let next_name = match step.depth {
+                Depth::Etcd => "Next",
+                Depth::Paper => "nextIndex",
+            };
+            let args = typed_args![
+                leader = Node(node),
+                node = Node(*to),
+                next = progress.next,
+                first = first_index,
+                next_name
+            ];
+            Draft::new(Sentence::NeedsSnapshot, args)
+                .reason_if(progress.next < *first_index, Sentence::NeedsSnapshotWhy)
+        }
+        RaftEvent::SnapshotToInactive { to } => {
+            let args = typed_args![leader = Node(node), node = Node(*to)];
+            Draft::new(Sentence::SnapshotWithheld, args).reason(Sentence::SnapshotWithheldWhy)
+        }
+        RaftEvent::RestoredSnapshot { snapshot, .. } => {
+            let args = typed_args![node = Node(node), index = snapshot.index];
+            Draft::new(Sentence::SnapshotRestored, args).reason(Sentence::SnapshotRestoredWhy)
+        }
+        RaftEvent::IgnoredSnapshot {
+            commit, snapshot, ..
+        } => {
+            // `restore` logs its reason just before this line, unless the snapshot is outdated.
+            let earlier = step
+                .raft_events()
+                .take_while(|other| !std::ptr::eq(*other, line));
+            let reason = match earlier.last() {
+                Some(RaftEvent::FastForwarded { .. }) => Sentence::SnapshotMatches,
+                Some(RaftEvent::NotInConfState { .. }) => Sentence::SnapshotForeign,
+                _ => Sentence::SnapshotOutdated,
+            };
+            let args = typed_args![
+                node = Node(node),
+                index = snapshot.index,
+                committed = commit
+            ];
+            Draft::new(Sentence::SnapshotIgnored, args).reason(reason)
+        }
+        _ => return None,
+    })
+}
