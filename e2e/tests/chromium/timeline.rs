@@ -118,7 +118,7 @@ async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
         "n3 sends x=1",
         "x=1 is committed: it is on 2",
         "n3 knows that x=1",
-        "x=1 is done",
+        "the response to x=1",
     ] {
         assert!(announced.contains(headline), "{headline}: {announced}");
     }

@@ -40,7 +40,10 @@ async fn the_headline_has_its_paper_section() {
     let facts = super::details::details(&props(crate::view_model::details::details(&store)));
     let html =
         memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
-    assert!(html.contains("takes <code>x=1</code> as entry 2"), "{html}");
+    assert!(
+        html.contains("appends <code>x=1</code> to its log as entry 2"),
+        "{html}"
+    );
     assert!(html.contains("paper, section 8"), "{html}");
 }
 

@@ -159,5 +159,5 @@ fn the_default_step_stops_at_a_snapshot_in_flight() {
         store.reduce(Time::Step);
     }
     let headline = store.describe_step().headline_text(store.locale());
-    assert_eq!(headline, "n3 sends its snapshot to n4.");
+    assert_eq!(headline, "n3 sends a snapshot (MsgSnap) to n4.");
 }

@@ -1,3 +1,4 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
 mod compat;
+mod requests;

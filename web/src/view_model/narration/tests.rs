@@ -54,7 +54,7 @@ fn follows_a_value_to_the_disks() {
     assert_text(
         narrate_steps(&mut store, 30),
         expect![[r#"
-            n3 takes x=1 as entry 2. | So far it is only in n3’s memory: a crash now would lose it. | Press → to follow it to the disks, or C to crash n3 and see what is left. Playback is paused: use the play or step button below.
+            n3 appends x=1 to its log as entry 2. | The entry is only in memory, in unstable, and is not persisted yet. | Press → to follow the entry, or C to crash n3 before it is persisted. Playback is paused: use the play or step button below.
             n3 is about to write x=1 to its disk. | Messages that wait until it is there: 2. | Press → to follow it.
             n3 has written x=1, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n3 right here.
             n3 has x=1 on disk. | A crash no longer loses it here. The leader commits it once a majority has it on disk. | Press → to follow it.
@@ -200,7 +200,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
 fn a_caption_belongs_to_its_own_events() {
     let mut store = store(&[("scenario", "stale-read")]);
     let mut positions = 0..=store.run.timeline.len();
-    let is_stale = |line: &String| line.contains("That is stale");
+    let is_stale = |line: &String| line.contains("with a stale value");
     let stale = positions.find(|position| {
         store.reduce(Time::Seek(*position));
         details(&store).events.iter().any(is_stale)
@@ -241,8 +241,8 @@ fn a_user_input_becomes_the_headline() {
     assert_text(
         lines.join("\n"),
         expect![[r#"
-        Heartbeat from n3 to n1 is kept back.
-        Clients now wait 700 ms for an answer and ask again 2 times.
+        Heartbeat from n3 to n1 is held.
+        The client timeout is now 700 ms, and the retry limit is 2.
         n3’s disk has stopped answering.
         n3's disk answers again.
         n4 is a new machine with an empty disk. It is no member yet; a leader has to find it."#]],
@@ -260,7 +260,7 @@ fn a_proposal_forwarded_to_a_former_leader_may_be_lost() {
     assert_text(
         sentences(&store),
         expect![
-            "n1 passes x=1 on to n3. | n3 no longer leads, and n1 has not noticed yet. Unless n3 knows who does, x=1 gets lost, and nobody tells the client."
+            "n1 forwards x=1 to n3 in a MsgProp. | Only the leader can append new entries. n3 is no longer the leader, but n1 does not know that yet."
         ],
     );
 }
@@ -358,7 +358,7 @@ fn seek_until(store: &mut Store, predicate: impl Fn(&Store) -> bool) -> bool {
 #[test]
 fn reports_a_follower_that_needs_a_snapshot() {
     let mut store = store(&[("scenario", "follower-into-snapshot")]);
-    let is_reported = |store: &Store| headline(store).contains("no longer has");
+    let is_reported = |store: &Store| headline(store).contains("falls back to a snapshot");
     assert!(seek_until(&mut store, is_reported));
 }
 
@@ -382,7 +382,10 @@ fn a_safety_violation_names_the_committed_entry() {
 
 #[test]
 fn warns_about_a_proposal_that_cannot_be_committed() {
-    for (is_leader, expected) in [(true, "cannot commit it now"), (false, "gets lost")] {
+    for (is_leader, expected) in [
+        (true, "cannot reach a quorum"),
+        (false, "but cannot reach it"),
+    ] {
         let mut store = store(&[]);
         let leader = store.leader().expect("the page opens with a leader");
         let node = if is_leader { leader } else { leader % 3 + 1 };
@@ -406,5 +409,5 @@ fn a_membership_change_is_rejected_while_another_is_pending() {
         store.reduce(Command::ChangeMembership(change.to_owned()));
     }
     let text = sentences(&store);
-    assert!(text.contains("refuses the change"), "{text}");
+    assert!(text.contains("drops the membership change"), "{text}");
 }

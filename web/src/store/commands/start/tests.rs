@@ -58,7 +58,7 @@ fn only_a_page_without_released_parameters_opens_the_start_run() {
 fn following_the_proposal_ends_when_it_is_applied() {
     let mut store = start_page();
     expect![[r#"
-        n1 takes x=1 as entry 7.
+        n1 appends x=1 to its log as entry 7.
         n1 has x=1 on disk.
         n1 sends x=1 to n2.
         n2 has x=1 in memory.
