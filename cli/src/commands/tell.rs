@@ -46,8 +46,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         }
         let at = time(timeline.lab().now_ms());
         for report in story::explain_step(&timeline, depth).reports() {
-            let reasons = plain(&report.render_reasons(locale));
-            let line = [report.headline_text(locale), reasons].join(" ");
+            let line = plain(&report.render_report(locale));
             let is_routine = report.notable_headline().is_some_and(|it| it.is_routine());
             if !is_routine || line != last {
                 println!("{at}  {}", line.trim_end());

@@ -94,13 +94,14 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::OnDiskFollower => &[OnDisk("node")],
         Sentence::OnDiskLeader => &[Uncommitted, Not(&OnQuorum("node")), GuaranteesHold],
         Sentence::UnderWayWhy => &[Uncommitted, Not(&OnQuorum("leader"))],
+        Sentence::UnderWayAcks => &[OnQuorum("leader")],
         Sentence::StuckWhy => &[Uncommitted, InLog("leader")],
 
         Sentence::VotesNext => &[ReachesQuorum("node")],
         Sentence::CannotWin | Sentence::ReadAskedAlone => &[Not(&ReachesQuorum("node"))],
         Sentence::LeaderCutWhy => &[Not(&ReachesQuorum("node"))],
         Sentence::Stuck => &[Not(&ReachesQuorum("leader"))],
-        Sentence::IsolatedWhy | Sentence::CommittedNext => &[ReachesQuorum("leader")],
+        Sentence::CommittedNext => &[ReachesQuorum("leader")],
         Sentence::TwoLead => &[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold],
         Sentence::LeaderCut | Sentence::PausedLeads | Sentence::IgnoresLeads => &[IsLeader("node")],
         Sentence::Leads | Sentence::SplitLeader => &[IsLeader("leader")],
@@ -153,7 +154,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::RestartNext => &[Not(&IsRunning("node"))],
         Sentence::HealNext => &[SomeLinkIsCut],
         Sentence::Healed => &[Not(&SomeLinkIsCut)],
-        Sentence::CrashLedNext | Sentence::PlayNext => &[CanElect],
+        Sentence::PlayNext => &[CanElect],
         Sentence::CrashBlocksElection => &[Not(&CanElect), SomeLinkIsCut],
         Sentence::TooFew | Sentence::StuckNext => &[Not(&CanElect)],
 
@@ -165,9 +166,9 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
             &[RuleEnabled(Raft(LogMatchingCheck))]
         }
         Sentence::RefusesVoted => &[RuleEnabled(Raft(OneVotePerTerm))],
-        Sentence::ReadyWhy | Sentence::StalledWhy => &[RuleEnabled(PersistBeforeSend)],
+        Sentence::ReadyWhy => &[RuleEnabled(PersistBeforeSend)],
         Sentence::RestartedWhy => &[RuleEnabled(PersistVote)],
-        Sentence::AppliesWhy | Sentence::ReplicatesWhy | Sentence::SplitWhy => &[GuaranteesHold],
+        Sentence::AppliesWhy | Sentence::ReplicatesWhy => &[GuaranteesHold],
 
         // Each of these only repeats its event or what its headline rule has just read from the
         // simulator, explains a rule, or is a phrase inside another sentence.
@@ -210,9 +211,12 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::CountDisks
         | Sentence::Counts
         | Sentence::CrashCopy
+        | Sentence::CrashElection
         | Sentence::CrashForgot
         | Sentence::CrashKept
         | Sentence::CrashLed
+        | Sentence::CrashLedNext
+        | Sentence::CrashOtherLeader
         | Sentence::CrashSafe
         | Sentence::Deposed
         | Sentence::DeposedAnswer
@@ -250,6 +254,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::HandsOver
         | Sentence::HandsOverWhy
         | Sentence::HealedNext
+        | Sentence::HealedStepsDown
         | Sentence::HealedTerm
         | Sentence::HealedTwo
         | Sentence::Hint
@@ -260,6 +265,8 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Installed
         | Sentence::InstalledWhy
         | Sentence::Isolated
+        | Sentence::IsolatedNoQuorum
+        | Sentence::IsolatedWhy
         | Sentence::Joint
         | Sentence::JointWhy
         | Sentence::LeaderCutNext
@@ -318,7 +325,6 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::NoQuorum
         | Sentence::NoQuorumWhy
         | Sentence::Nobody
-        | Sentence::NobodyWhy
         | Sentence::NotSwapped
         | Sentence::NotSwappedWhy
         | Sentence::OldTerm
@@ -342,7 +348,6 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Read
         | Sentence::ReadAsked
         | Sentence::ReadOld
-        | Sentence::ReadOldWhy
         | Sentence::ReadWhy
         | Sentence::Ready
         | Sentence::Reconnected
@@ -393,10 +398,12 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::SnapshotWithheldWhy
         | Sentence::Split
         | Sentence::SplitNone
+        | Sentence::SplitWhy
         | Sentence::Stale
         | Sentence::StaleNext
         | Sentence::StaleWhy
         | Sentence::Stalled
+        | Sentence::StalledWhy
         | Sentence::Stands
         | Sentence::StandsAlone
         | Sentence::StandsHanded
@@ -429,6 +436,13 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::TwoLeadNext
         | Sentence::TwoLeadWhy
         | Sentence::UnderWay
+        | Sentence::WaitsAck
+        | Sentence::WaitsApply
+        | Sentence::WaitsCommit
+        | Sentence::WaitsDisk
+        | Sentence::WaitsLink
+        | Sentence::WaitsPaused
+        | Sentence::WaitsTimer
         | Sentence::Unreachable
         | Sentence::UnreachableWhy
         | Sentence::Voters

@@ -8,6 +8,7 @@ use crate::i18n::Locale;
 use crate::keys::Sentence;
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::step_context::StepContext;
+use raft_core::NodeId;
 
 /// The headlines for stages of replication that are too small to stop at.
 const MINOR_HEADLINES: [Sentence; 4] = [
@@ -137,6 +138,17 @@ impl StepDescription {
         &self.covered
     }
 
+    /// Returns the first node that the suggestion names in a language, if it names any.
+    pub fn suggested_node(&self, locale: Locale) -> Option<NodeId> {
+        let text = locale.get(self.suggestion?.key());
+        text.split(['{', '}']).find_map(|placeholder| {
+            match self.args.iter().find(|(name, _)| *name == placeholder)? {
+                (_, Arg::Node(id)) => Some(*id),
+                _ => None,
+            }
+        })
+    }
+
     /// Renders a sentence in a language, with the arguments of this step.
     pub fn render(&self, locale: Locale, sentence: Sentence) -> RichText {
         self.render_template(locale, &locale.get(sentence.key()))
@@ -159,6 +171,13 @@ impl StepDescription {
     pub fn render_reasons(&self, locale: Locale) -> RichText {
         let reasons = self.reasons.iter();
         rich_text::join_sentences(locale, reasons.map(|reason| self.render(locale, *reason)))
+    }
+
+    /// Renders the headline in a language, followed by its reasons.
+    pub fn render_report(&self, locale: Locale) -> RichText {
+        let sentences = std::iter::once(&self.headline).chain(&self.reasons);
+        let texts = sentences.map(|sentence| self.render(locale, *sentence));
+        rich_text::join_sentences(locale, texts)
     }
 
     /// Returns the headline in a language, without styles.
@@ -184,7 +203,7 @@ impl StepDescription {
     /// Returns whether the headline is still worth reading after later steps. That holds for a
     /// leader's commits and for notable headlines that are not routine.
     pub fn belongs_in_history(&self) -> bool {
-        let notable = self.notable_headline();
+        let notable = self.own_notable_headline();
         self.headline == Sentence::Knows || notable.is_some_and(|headline| !headline.is_routine())
     }
 
@@ -192,11 +211,13 @@ impl StepDescription {
     /// state of the cluster or about a minor stage of replication. If the headline is routine but
     /// another report of the step is not, returns the headline of that report.
     pub fn notable_headline(&self) -> Option<NotableHeadline> {
+        let mut headlines = self.reports().filter_map(Self::own_notable_headline);
+        let important = headlines.find(|headline| !headline.is_routine());
+        important.or_else(|| self.own_notable_headline())
+    }
+
+    fn own_notable_headline(&self) -> Option<NotableHeadline> {
         let is_routine = ROUTINE_HEADLINES.contains(&self.headline);
-        let mut others = self.also.iter().filter_map(Self::notable_headline);
-        if is_routine && let Some(other) = others.find(|other| !other.is_routine()) {
-            return Some(other);
-        }
         (self.is_event && !MINOR_HEADLINES.contains(&self.headline)).then(|| NotableHeadline {
             headline: self.headline,
             args: (!is_routine).then(|| self.args.clone()),

@@ -25,14 +25,26 @@ pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     if nodes.iter().any(is_busy) || in_flight.any(|message| !is_heartbeat(message.kind)) {
         return None;
     }
-    ms_until_first_timeout(lab, &nodes)
+    first_to_time_out(lab, &nodes).map(|node| remaining_ms(&node.timers))
 }
 
-/// Returns the virtual milliseconds until the first election timer expires among the running voters
-/// that do not hear from a leader.
-fn ms_until_first_timeout(lab: &Lab, nodes: &[NodeView]) -> Option<u64> {
+/// Returns whether a node's host is blocked in an fsync on a stalled disk.
+pub(crate) fn waits_for_disk(node: &NodeView) -> bool {
+    let host = &node.host;
+    let threads = host.threads.iter().map(|thread| thread.stage);
+    let mut stages = threads.chain([host.stage]).flatten();
+    let uses_disk = |stage: HostStage| stage.uses_disk();
+    node.up && host.disk_stalled && stages.any(uses_disk)
+}
+
+/// Returns the running voter whose election timer expires first among those that do not hear from a
+/// leader.
+pub(crate) fn first_to_time_out<'a>(lab: &Lab, nodes: &'a [NodeView]) -> Option<&'a NodeView> {
     let cuts = lab.cuts();
-    let is_running = |node: &&NodeView| node.up && !node.paused;
+    let is_running = |node: &&NodeView| {
+        // With synchronous writes, the loop that waits for the disk also delivers the ticks.
+        node.up && !node.paused && !(waits_for_disk(node) && node.host.threads.is_empty())
+    };
     let hears_leader = |node: &NodeView| {
         let mut leaders = nodes.iter().filter(is_running);
         leaders.any(|leader| {
@@ -43,8 +55,8 @@ fn ms_until_first_timeout(lab: &Lab, nodes: &[NodeView]) -> Option<u64> {
     let waiting = nodes.iter().filter(is_running);
     let waiting = waiting.filter(|node| node.role != StateType::Leader && !hears_leader(node));
     let voters = waiting.filter(|node| node.config.voters.contains(&node.id));
-    let remaining = voters.map(|node| remaining_ms(&node.timers));
-    remaining.filter(|ms| *ms > 0).min()
+    let counting = voters.filter(|node| remaining_ms(&node.timers) > 0);
+    counting.min_by_key(|node| remaining_ms(&node.timers))
 }
 
 /// Returns the virtual milliseconds until a node's election timer expires.

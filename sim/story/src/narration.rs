@@ -109,20 +109,25 @@ fn is_redundant(event: &Event, events: &[Event]) -> bool {
     })
 }
 
-/// Describes the events of a step. The most important event comes first, and the others keep their
-/// order. The `Applied` event of a membership change is left out, because `ConfChanged` covers it.
+/// Describes the events of a step in the order in which they happened. The `Applied` event of a
+/// membership change is left out, because `ConfChanged` covers it.
+pub fn describe_events_in_order(locale: Locale, events: &[Event]) -> Vec<EventDescription> {
+    let listed = events.iter().filter(|event| !is_redundant(event, events));
+    listed.map(|event| describe_event(locale, event)).collect()
+}
+
+/// Returns the position of the most important description, or of the first of several such.
+pub fn main_event(descriptions: &[EventDescription]) -> Option<usize> {
+    // Reversed, because `max_by_key` returns the last of equal weights.
+    let positions = (0..descriptions.len()).rev();
+    positions.max_by_key(|at| descriptions[*at].weight)
+}
+
+/// Like [`describe_events_in_order`], but moves the most important event to the front.
 pub fn describe_events(locale: Locale, events: &[Event]) -> Vec<EventDescription> {
-    let descriptions = events.iter().filter(|event| !is_redundant(event, events));
-    let mut descriptions: Vec<EventDescription> = descriptions
-        .map(|event| describe_event(locale, event))
-        .collect();
-    let weights = descriptions
-        .iter()
-        .map(|description| description.weight)
-        .enumerate();
-    // Reversed, because `max_by_key` returns the last of equal weights and the first is wanted.
-    if let Some((headline, _)) = weights.rev().max_by_key(|(_, weight)| *weight) {
-        descriptions[..=headline].rotate_right(1);
+    let mut descriptions = describe_events_in_order(locale, events);
+    if let Some(main) = main_event(&descriptions) {
+        descriptions[..=main].rotate_right(1);
     }
     descriptions
 }

@@ -1,14 +1,60 @@
-//! Headline rules that describe the state of the cluster when no event is worth a headline.
+//! Headline rules that describe the state of the cluster when no event is worth a headline: what
+//! it is waiting for.
 
 use super::elections;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::election_wait::{first_to_time_out, waits_for_disk};
 use crate::keys::Sentence;
-use crate::step_context::{StepContext, running_nodes_by_term};
+use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
 use cluster::view::NodeView;
-use raft_core::StateType;
+use raft_core::{NodeId, StateType};
 use timeline::lab::Lab;
+
+/// Returns whether a node is running and can write to its disk.
+pub(super) fn works(node: &NodeView) -> bool {
+    node.up && !node.paused && !node.host.disk_stalled
+}
+
+/// Returns whether the links between two nodes deliver messages in both directions.
+fn are_connected(step: &StepContext, a: NodeId, b: NodeId) -> bool {
+    let links = step.lab.links();
+    let mut blocked = links.iter().filter(|link| link.cut || link.held);
+    !blocked.any(|link| [(a, b), (b, a)].contains(&(link.from, link.to)))
+}
+
+/// Counts the voters that work and are connected to `leader`, which can include the leader.
+pub(super) fn working_voters(step: &StepContext, leader: &NodeView) -> VoterCount {
+    let can_acknowledge = |node: &NodeView| works(node) && are_connected(step, leader.id, node.id);
+    step.count_voters(leader, &step.node_ids_where(&can_acknowledge))
+}
+
+/// Describes a node that is paused or waits for a stalled disk. Returns `None` for any other node.
+fn blocked(node: &NodeView) -> Option<Draft> {
+    let args = typed_args![node = Node(node.id)];
+    if node.paused {
+        return Some(Draft::new(Sentence::WaitsPaused, args).reason(Sentence::PausedWhy));
+    }
+    waits_for_disk(node).then(|| {
+        Draft::new(Sentence::WaitsDisk, args)
+            .reason(Sentence::StalledWhy)
+            .suggest(Sentence::DisksStalledNext)
+    })
+}
+
+/// Adds the election timer that expires first among the voters that hear no leader, if there is one.
+fn with_election_timer(step: &StepContext, draft: Draft) -> Draft {
+    let Some(node) = first_to_time_out(step.lab, &step.nodes) else {
+        return draft;
+    };
+    let args = typed_args![
+        waiting = Node(node.id),
+        elapsed = node.timers.election_elapsed,
+        timeout = node.timers.randomized_election_timeout
+    ];
+    draft.with_args(args).reason(Sentence::WaitsTimer)
+}
 
 /// Describes an etcd test script or a trace, which the user can only play.
 pub(super) fn script_or_trace(step: &StepContext) -> Option<Draft> {
@@ -39,40 +85,41 @@ pub(super) fn stalled_disks(step: &StepContext) -> Option<Draft> {
     })
 }
 
-/// Describes a candidate that can win and is waiting for votes.
+/// Describes a candidate or pre-candidate that can reach a quorum and is waiting for votes.
 pub(super) fn election_in_progress(step: &StepContext) -> Option<Draft> {
-    let candidate =
-        *running_nodes_by_term(&step.nodes, |role| role == StateType::Candidate).first()?;
-    let is_newest = step
-        .leaders()
-        .iter()
-        .all(|leader| leader.term < candidate.term);
-    let can_win = is_newest && step.reachable_voters(candidate).is_quorum;
-    can_win.then(|| elections::vote_count_draft(step, candidate).suggest_step(Sentence::VotesNext))
+    let campaigns = |role| matches!(role, StateType::Candidate | StateType::PreCandidate);
+    let candidate = *running_nodes_by_term(&step.nodes, campaigns).first()?;
+    let leaders = step.leaders();
+    let is_newest = leaders.iter().all(|leader| leader.term < candidate.term);
+    (is_newest && step.reachable_voters(candidate).is_quorum).then(|| {
+        blocked(candidate).unwrap_or_else(|| {
+            elections::vote_count_draft(step, candidate).suggest_step(Sentence::VotesNext)
+        })
+    })
 }
 
 /// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
+///
+/// It does not say that nothing can be committed, because acknowledgements can be in flight.
 pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::entry_at(step, leader.id, leader.log.last);
-    let draft = Draft::new(
-        Sentence::Stuck,
-        typed_args![leader = Node(leader.id), value],
-    );
-    let draft = draft
+    let args = typed_args![leader = Node(leader.id), value];
+    let draft = Draft::new(Sentence::Stuck, args)
         .with_count(step.reachable_voters(leader))
-        .reason(Sentence::StuckWhy);
-    Some(
-        draft
-            .suggest(Sentence::StuckNext)
-            .suggest(Sentence::PlayNext),
-    )
+        .reason(Sentence::StuckWhy)
+        .suggest(Sentence::StuckNext)
+        .suggest(Sentence::PlayNext);
+    (!leader.paused).then(|| with_election_timer(step, draft))
 }
 
-/// Describes a cluster with a leader: idle, replicating an entry, or waiting for a follower. If the
+/// Describes a cluster with a leader: idle, replicating an entry, or waiting for a node. If the
 /// cluster is idle after a violation, reports the first violated invariant instead.
 pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
+    if let Some(draft) = blocked(leader) {
+        return Some(with_election_timer(step, draft));
+    }
     let log = leader.log;
     let is_behind = |node: &&NodeView| {
         let own = (node.log.last, node.log.last_term, node.log.machine);
@@ -91,20 +138,48 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
             ..draft
         });
     }
-    Some(match step.entry_at(leader.id, log.last) {
-        _ if behind.is_empty() => Draft::new(Sentence::Quiet, args)
-            .reason(Sentence::QuietWhy)
-            .suggest(Sentence::QuietNext),
-        Some(entry) if log.last > log.committed => Draft::new(Sentence::UnderWay, args)
+    // A node that is making progress is the more immediate wait.
+    let running = behind.iter().filter(|node| node.up);
+    let awaited = running.min_by_key(|node| !works(node) || node.isolated);
+    Some(match (step.entry_at(leader.id, log.last), awaited) {
+        _ if behind.is_empty() => {
+            let draft = Draft::new(Sentence::Quiet, args)
+                .reason_if(leader.progress.len() > 1, Sentence::QuietWhy)
+                .suggest(Sentence::QuietNext);
+            with_election_timer(step, draft)
+        }
+        (Some(entry), _) if log.last > log.committed => Draft::new(Sentence::UnderWay, args)
             .with_args(typed_args![value = Arg::entry(&entry)])
             .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
-            .reason(Sentence::UnderWayWhy)
+            .first_true_reason(&[Sentence::UnderWayWhy, Sentence::UnderWayAcks])
             .suggest_step(Sentence::Forward),
-        _ if behind.iter().all(|node| !node.up) => {
-            Draft::new(Sentence::QuietRunning, args).suggest(Sentence::RestartAnyNext)
-        }
-        _ => Draft::new(Sentence::Leads, args).suggest_step(Sentence::Forward),
+        (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),
+        (_, None) => Draft::new(Sentence::QuietRunning, args).suggest(Sentence::RestartAnyNext),
     })
+}
+
+/// Describes what a running node lacks after its leader has committed its whole log.
+fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft {
+    let last = leader.log.last;
+    let args = typed_args![
+        leader = Node(leader.id),
+        node = Node(node.id),
+        term = leader.term,
+        last
+    ];
+    if !are_connected(step, leader.id, node.id) {
+        let draft = Draft::new(Sentence::WaitsLink, args).suggest(Sentence::HealNext);
+        return with_election_timer(step, draft);
+    }
+    let mut rows = leader.progress.iter();
+    let headline = match () {
+        () if node.term > leader.term => Sentence::Leads,
+        () if rows.any(|row| row.follower == node.id && row.matched < last) => Sentence::WaitsAck,
+        () if node.log.committed < last => Sentence::WaitsCommit,
+        () if node.log.machine < last => Sentence::WaitsApply,
+        () => Sentence::Leads,
+    };
+    Draft::new(headline, args).suggest_step(Sentence::Forward)
 }
 
 /// Describes a cluster in which too few voters are running to elect a leader.
@@ -123,11 +198,9 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
 }
 
 /// Describes a cluster without a leader.
-pub(super) fn leaderless(_: &StepContext) -> Option<Draft> {
-    let draft = Draft::new(Sentence::Nobody, &[]).reason(Sentence::NobodyWhy);
-    Some(
-        draft
-            .suggest(Sentence::PlayNext)
-            .suggest(Sentence::StuckNext),
-    )
+pub(super) fn leaderless(step: &StepContext) -> Option<Draft> {
+    let draft = Draft::new(Sentence::Nobody, &[])
+        .suggest(Sentence::PlayNext)
+        .suggest(Sentence::StuckNext);
+    Some(with_election_timer(step, draft))
 }

@@ -1,17 +1,18 @@
 //! Headline rules for what the user does to the cluster: crashes, restarts, disk and network
 //! faults, and changes to settings and rules.
 
+use super::cluster_state;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::{self, Sentence};
-use crate::step_context::StepContext;
+use crate::step_context::{StepContext, voters};
 use cluster::event::{
     Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect, StateAtCrash,
     TruncateReason,
 };
 use cluster::view::NodeView;
-use raft_core::{NodeId, StateType};
+use raft_core::{Index, NodeId, StateType};
 
 /// Describes a node that crashes, panics, restarts, pauses or resumes, or whose disk fails.
 pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -33,9 +34,12 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             .reason(Sentence::CrashBlocksElection)
             .suggest(Sentence::RestartNext),
         MachineEvent::DiskLost { node } => node_draft(node, Sentence::DiskLost)
+            .covering(step, &is_recovery)
             .reason(Sentence::DiskLostWhy)
             .suggest(Sentence::DiskLostNext),
-        MachineEvent::Restarted { node, .. } => restart_draft(step, step.node(*node)?),
+        MachineEvent::Restarted { node, commit, .. } => {
+            restart_draft(step, step.node(*node)?, *commit).covering(step, &is_recovery)
+        }
         MachineEvent::DiskStalled { node, on: true } => {
             node_draft(node, Sentence::Stalled).reason(Sentence::StalledWhy)
         }
@@ -70,7 +74,7 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
             };
             Draft::new(headline, typed_args![from = Node(*from), to = Node(*to)])
         }
-        NetworkEvent::Healed => heal_draft(step),
+        NetworkEvent::Healed => heal_draft(step).covering(step, &is_release),
         _ => return None,
     })
 }
@@ -99,7 +103,7 @@ pub(super) fn setting_changed(_: &StepContext, event: &Event) -> Option<Draft> {
 }
 
 /// Uses the event's own description as the headline, for inputs that need no explanation.
-pub(super) fn self_explanatory_input(_: &StepContext, event: &Event) -> Option<Draft> {
+pub(super) fn self_explanatory_input(step: &StepContext, event: &Event) -> Option<Draft> {
     let is_plain = matches!(
         event,
         Event::Lab(
@@ -118,26 +122,57 @@ pub(super) fn self_explanatory_input(_: &StepContext, event: &Event) -> Option<D
         ) | Event::Node(NodeEvent::ForgetAsked { .. })
     );
     let text = is_plain.then(|| Arg::Event(Box::new(event.clone())))?;
-    Some(Draft::new(Sentence::Plain, typed_args![text]))
+    let draft = Draft::new(Sentence::Plain, typed_args![text]);
+    Some(match event {
+        Event::Network(NetworkEvent::LinkHeld { .. }) => draft.covering(step, &is_release),
+        _ => draft,
+    })
 }
 
-/// Describes a crash and what the node loses in it.
+/// Returns whether an event releases a held message.
+fn is_release(event: &Event) -> bool {
+    matches!(event, Event::Network(NetworkEvent::Released { .. }))
+}
+
+/// Returns whether an event of a restart or a disk loss only shows the node taking on the state of
+/// its disk.
+fn is_recovery(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Node(_) | Event::Log(_) | Event::Machine(MachineEvent::TornTailCut { .. })
+    )
+}
+
+/// Describes a crash, what the node loses in it, and what follows if it was the leader.
 fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash) -> Draft {
     let lost = step.find_event(|event| match event {
         Event::Log(LogEvent::Truncated {
             removed,
             reason: TruncateReason::Crash,
             ..
-        }) => Some(removed),
+        }) if !removed.is_empty() => Some(removed),
         _ => None,
     });
-    let args = typed_args![node = Node(node.id), last = node.log.last];
-    let Some(lost) = lost.filter(|lost| !lost.is_empty()) else {
-        let draft = Draft::new(Sentence::CrashSafe, args);
+    let args = typed_args![
+        node = Node(node.id),
+        last = node.log.last,
+        term = before_crash.term
+    ];
+    let draft = |headline| {
+        Draft::new(headline, args).covering(step, &|event| {
+            matches!(
+                event,
+                Event::Log(LogEvent::Truncated {
+                    reason: TruncateReason::Crash,
+                    ..
+                })
+            )
+        })
+    };
+    let Some(lost) = lost else {
+        let draft = draft(Sentence::CrashSafe);
         return match before_crash.role {
-            StateType::Leader => draft
-                .reason(Sentence::CrashLed)
-                .suggest(Sentence::CrashLedNext),
+            StateType::Leader => with_succession(step, node.id, draft.reason(Sentence::CrashLed)),
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
                 draft.reason(Sentence::CrashKept)
             }
@@ -149,7 +184,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             .all(|entry| step.durability_on(other, entry).is_some())
     };
     let others = Nodes(step.node_ids_where(&has_all));
-    Draft::new(Sentence::CrashLoses, args)
+    draft(Sentence::CrashLoses)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
         .reason(Sentence::CrashLosesWhy)
         .reason(Sentence::CrashBlocksElection)
@@ -158,12 +193,35 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
         .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly])
 }
 
-/// Describes a restart and what the node recovers from its disk.
-fn restart_draft(step: &StepContext, node: &NodeView) -> Draft {
+/// Adds what follows the crash of the leader `crashed`: another node is the leader already, or a
+/// forecast shows an election.
+fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
+    if let Some(leader) = step.leaders().first() {
+        let args = typed_args![leader = Node(leader.id), next_term = leader.term];
+        return draft.with_args(args).reason(Sentence::CrashOtherLeader);
+    }
+    let mut campaigns = false;
+    let is_elected = step.forecast(&mut |_, event| {
+        let Event::Node(NodeEvent::RoleChanged { node, to, .. }) = *event else {
+            return false;
+        };
+        let followed = step.node(node).is_some_and(|view| view.lead == crashed);
+        campaigns |= followed && to != StateType::Follower;
+        to == StateType::Leader
+    });
+    let draft = draft.reason_if(campaigns, Sentence::CrashElection);
+    match is_elected {
+        Some(true) => draft.suggest(Sentence::CrashLedNext),
+        _ => draft,
+    }
+}
+
+/// Describes a restart and what the node recovers from its disk, whose commit index is `commit`.
+fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
     let last = node.log.last;
     let known = step.lab.committed().unwrap_or(0).min(last);
     let value = Arg::entry_at(step, node.id, known);
-    let args = typed_args![node = Node(node.id), last, value];
+    let args = typed_args![node = Node(node.id), last, value, commit];
     if step.any_event(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }))) {
         return Draft::new(Sentence::Torn, args).reason(Sentence::TornWhy);
     }
@@ -174,35 +232,39 @@ fn restart_draft(step: &StepContext, node: &NodeView) -> Draft {
     })
 }
 
-/// Describes a partition into `groups`, and which group, if any, can still commit.
+/// Describes a partition into `groups`, and which group, if any, has a quorum of working voters.
 fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
     let informed = step.best_informed_node()?;
-    let works = |node: &NodeView| node.up && !node.paused && !node.host.disk_stalled;
-    let can_commit = |group: &&Vec<NodeId>| {
-        let working = step.node_ids_where(&|node| group.contains(&node.id) && works(node));
-        step.count_voters(informed, &working).is_quorum
+    let count = |group: &[NodeId]| {
+        let is_working = |node: &NodeView| group.contains(&node.id) && cluster_state::works(node);
+        step.count_voters(informed, &step.node_ids_where(&is_working))
     };
     let draft = Draft::new(
         Sentence::Split,
         typed_args![groups = Arg::Groups(groups.to_vec())],
     );
-    Some(match groups.iter().find(can_commit) {
+    // A voter that is in no group keeps its links, so it can be part of a quorum with any group.
+    let is_grouped = |id: &NodeId| groups.iter().any(|group| group.contains(id));
+    if !voters(informed).iter().all(is_grouped) {
+        return Some(draft);
+    }
+    Some(match groups.iter().find(|group| count(group).is_quorum) {
         Some(side) => draft
             .with_args(typed_args![
                 side = Nodes(side.clone()),
                 leader = Node(informed.id)
             ])
-            .with_count(step.count_voters(informed, side))
+            .with_count(count(side))
             .reason(Sentence::SplitWhy)
             .reason_if(!side.contains(&informed.id), Sentence::SplitLeader),
         None => draft
-            .with_count(step.count_voters(informed, &[]))
+            .with_count(count(&[]))
             .reason(Sentence::SplitNone)
             .suggest(Sentence::HealNext),
     })
 }
 
-/// Describes a node that is cut off from all others.
+/// Describes a node that is cut off from all others, and whether the leader still has a quorum.
 fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
     let args = typed_args![node = Node(node.id), term = node.term];
     let draft = Draft::new(Sentence::LeaderCut, args)
@@ -210,26 +272,30 @@ fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
         .suggest(Sentence::LeaderCutNext)
         .fall_back_to(Sentence::Isolated)
         .suggest(Sentence::HealNext);
-    match step.leaders().first() {
-        Some(leader) => draft
-            .with_args(typed_args![leader = Node(leader.id)])
-            .with_count(step.reachable_voters(leader))
-            .reason(Sentence::IsolatedWhy),
-        None => draft,
-    }
+    let Some(&leader) = step.leaders().first() else {
+        return draft;
+    };
+    let working = cluster_state::working_voters(step, leader);
+    let reason = match working.is_quorum {
+        true => Sentence::IsolatedWhy,
+        false => Sentence::IsolatedNoQuorum,
+    };
+    draft
+        .with_args(typed_args![leader = Node(leader.id)])
+        .with_count(working)
+        .reason_if(cluster_state::works(leader), reason)
 }
 
-/// Describes a healed network, and warns of a leader that is about to learn of a higher term.
+/// Describes a healed network, and a leader that has yet to learn of a higher term.
 fn heal_draft(step: &StepContext) -> Draft {
     let leaders = step.leaders();
     let term = |node: &&NodeView| node.term;
     let highest = step.nodes.iter().filter(|node| node.up).max_by_key(term);
-    match (&leaders[..], highest) {
+    let (old, draft) = match (&leaders[..], highest) {
         ([new, .., old], _) if old.term < new.term => {
-            let args = typed_args![old = Node(old.id), new = Node(new.id), term = old.term];
-            Draft::new(Sentence::Healed, args)
-                .reason(Sentence::HealedTwo)
-                .suggest_step(Sentence::HealedNext)
+            let args = typed_args![new = Node(new.id), term = old.term];
+            let draft = Draft::new(Sentence::Healed, args);
+            (old.id, draft.reason(Sentence::HealedTwo))
         }
         ([leader], Some(highest)) if highest.term > leader.term => {
             let args = typed_args![
@@ -237,10 +303,17 @@ fn heal_draft(step: &StepContext) -> Draft {
                 node = Node(highest.id),
                 term = highest.term
             ];
-            Draft::new(Sentence::Healed, args)
-                .reason(Sentence::HealedTerm)
-                .suggest_step(Sentence::HealedNext)
+            let draft = Draft::new(Sentence::Healed, args);
+            (leader.id, draft.reason(Sentence::HealedTerm))
         }
-        _ => Draft::new(Sentence::Healed, &[]),
-    }
+        _ => return Draft::new(Sentence::Healed, &[]),
+    };
+    let steps_down = step.forecast(&mut |_, event| {
+        matches!(event, Event::Node(NodeEvent::RoleChanged { node, from: StateType::Leader, .. })
+            if *node == old)
+    });
+    draft
+        .with_args(typed_args![old = Node(old)])
+        .reason_if(steps_down == Some(true), Sentence::HealedStepsDown)
+        .suggest_step(Sentence::HealedNext)
 }

@@ -1,12 +1,13 @@
-//! Headline rules for violated invariants: what went wrong and what made it possible. A violation
-//! needs a disabled rule, a lost disk, or a trace of another Raft implementation.
+//! Headline rules for violated invariants: what went wrong and a cause that a replay confirms.
 
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::format::Depth;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
+use cluster::input::{Input, NodeInput, Setting};
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView, RequestOutcome};
 use raft_core::{Index, NodeId};
@@ -29,22 +30,30 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
     let rule = Arg::invariant(violation.invariant);
     let mut draft = draft.unwrap_or_else(|| Draft::new(Sentence::Broken, typed_args![rule]));
     draft.is_violation = true;
-    Some(with_cause(step, draft).suggest(Sentence::BrokenNext))
+    Some(with_cause(step, violation.invariant, draft).suggest(Sentence::BrokenNext))
 }
 
-/// Adds a reason that names the cause of a violation, if exactly one rule is disabled or exactly
-/// one disk was lost, but not both.
-fn with_cause(step: &StepContext, draft: Draft) -> Draft {
-    let disabled: Vec<Rule> = step.lab.rules().off().collect();
-    match (&disabled[..], &step.lab.nodes_without_disk()[..]) {
-        ([rule], []) => draft
-            .with_args(typed_args![cause = rule.name()])
-            .reason(Sentence::BrokenCause),
-        ([], [node]) => draft
-            .with_args(typed_args![cause = Node(*node)])
-            .reason(Sentence::BrokenDisk),
-        _ => draft,
+/// Adds the cause of a violation: a rule that was switched off or a disk that was lost, if a replay
+/// without it does not violate `invariant`.
+fn with_cause(step: &StepContext, invariant: &str, draft: Draft) -> Draft {
+    let is_prevented = |remedy, is_cause: &dyn Fn(&Input) -> bool| {
+        let replay = step.replay_without(remedy, is_cause);
+        replay.is_some_and(|lab| lab.violations().iter().all(|it| it.invariant != invariant))
+    };
+    for rule in Rule::ALL {
+        let switch = |on| Input::Set(Setting::Rule { rule, on });
+        if step.was_ever_off(rule) && is_prevented(Some(switch(true)), &|it| *it == switch(false)) {
+            let args = typed_args![cause = rule.name()];
+            return draft.with_args(args).reason(Sentence::BrokenCause);
+        }
     }
+    for node in step.lab.nodes_without_disk() {
+        if is_prevented(None, &|it| *it == Input::Node(node, NodeInput::LoseDisk)) {
+            let args = typed_args![cause = Node(node)];
+            return draft.with_args(args).reason(Sentence::BrokenDisk);
+        }
+    }
+    draft
 }
 
 /// Refers to a committed entry by its data, or by its index if it has no data.
@@ -83,7 +92,9 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
         .iter()
         .any(|request| {
             let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
+            // A read, or the write that took the entry's place, can be answered at the same index.
             matches!(outcome, Some(RequestOutcome::Answered { index: at, .. }) if *at == index)
+                && request.request.to_string() == *text
         });
     Some(if was_answered {
         Draft::new(Sentence::LostPromise, args)
@@ -172,12 +183,16 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
     let args = typed_args![
         leader = Node(leader.id),
         node = Node(row.follower),
-        matched = row.matched
+        matched = row.matched,
+        match_name = match step.depth {
+            Depth::Etcd => "Match",
+            Depth::Paper => "matchIndex",
+        }
     ];
     Some(Draft::new(Sentence::Believes, args).reason(Sentence::BelievesWhy))
 }
 
-/// Describes a client that read a stale value.
+/// Describes a stale read. The report about the response says why the node served it.
 fn stale_read(step: &StepContext) -> Option<Draft> {
     let (node, text, reply) = step.find_event(|event| match event {
         Event::Client(ClientEvent::RequestAnswered {
@@ -191,5 +206,5 @@ fn stale_read(step: &StepContext) -> Option<Draft> {
     })?;
     let reply = Arg::Reply(reply.clone());
     let args = typed_args![node = Node(node), value = text, reply];
-    Some(Draft::new(Sentence::ReadOld, args).reason(Sentence::ReadOldWhy))
+    Some(Draft::new(Sentence::ReadOld, args))
 }

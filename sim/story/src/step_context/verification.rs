@@ -5,7 +5,8 @@
 
 use super::StepContext;
 use cluster::event::Event;
-use cluster::input::Input;
+use cluster::input::{Input, Setting};
+use cluster::rule::Rule;
 use raft_core::calls::Call;
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -65,6 +66,16 @@ impl StepContext<'_> {
             }
         }
         Some(lab)
+    }
+
+    /// Returns whether a rule was off at any time up to this step, or `false` if that is not known.
+    pub(crate) fn was_ever_off(&self, rule: Rule) -> bool {
+        let switch_off = Input::Set(Setting::Rule { rule, on: false });
+        self.timeline.is_some_and(|timeline| {
+            let mut actions = timeline.inputs().actions();
+            !timeline.origin().rules().holds(rule)
+                || actions.any(|(at, input)| at < timeline.position() && *input == switch_off)
+        })
     }
 
     /// Returns the state before the step, or `None` if it is not available.

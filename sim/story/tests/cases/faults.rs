@@ -1,0 +1,157 @@
+//! Tests the narration of faults, of violations and their causes, and of a cluster that waits.
+
+use story::format::Depth;
+use story::i18n::Locale;
+use story::rich_text::plain;
+use story::{Sentence, StepDescription};
+use timeline::Timeline;
+
+/// Three nodes, of which n1 is the leader.
+const LED_BY_N1: &str = "cluster nodes=3\ncampaign 1\nrun until quiet\n";
+
+fn play(script: &str) -> Timeline {
+    script::open(script, &Default::default()).expect("the script runs")
+}
+
+fn explain(timeline: &Timeline) -> StepDescription {
+    story::explain_step(timeline, Depth::Etcd)
+}
+
+/// Explains the last step of `commands`, which run after [`LED_BY_N1`].
+fn explain_after(commands: &str) -> StepDescription {
+    explain(&play(&format!("{LED_BY_N1}{commands}")))
+}
+
+fn text(report: &StepDescription) -> String {
+    let reasons = plain(&report.render_reasons(Locale::EN));
+    format!("{} {reasons}", report.headline_text(Locale::EN))
+}
+
+/// Explains the first step of a script that violates an invariant.
+fn first_violation(script: &str) -> StepDescription {
+    let mut timeline = play(script);
+    timeline.seek(0);
+    while timeline.lab().violations().is_empty() {
+        assert!(timeline.position() < timeline.len(), "nothing is violated");
+        timeline.step();
+    }
+    explain(&timeline)
+}
+
+/// Returns the first description of the cluster's state after a script.
+fn state_after(script: &str) -> StepDescription {
+    let mut timeline = play(script);
+    while explain(&timeline).is_event {
+        assert!(timeline.step());
+    }
+    explain(&timeline)
+}
+
+#[test]
+fn a_disabled_rule_that_played_no_part_is_not_blamed() {
+    let violation = first_violation(
+        "cluster nodes=3 seed=3 checkquorum=true lease-reads=true rules-off=joint-quorum
+        campaign 1
+        run until quiet
+        put 1 x=old
+        run until now >= 1250ms
+        isolate 1
+        run until leader == 2 || leader == 3 max=3s
+        put leader x=new
+        run until answered(2) max=500ms
+        get 1 x read=lease
+        run 5ms",
+    );
+    assert_eq!(violation.headline, Sentence::ReadOld);
+    assert_eq!(violation.reasons, []);
+    assert_eq!(violation.also().len(), 1, "the response is reported too");
+}
+
+/// A script in which n3 becomes the leader without an entry that n1 and n2 have committed.
+const INCOMPLETE_LEADER: &str = "campaign 1\nstabilize\nisolate 3\npropose 1 x=1\nstabilize
+    heal\ncampaign 3\nstabilize\n";
+
+#[test]
+fn a_replay_finds_the_cause_among_several_disabled_rules() {
+    let violation = first_violation(&format!(
+        "cluster nodes=3 clock=off\nrule own-term-commit off\nrule up-to-date-vote off
+        {INCOMPLETE_LEADER}"
+    ));
+    let cause =
+        "With the rule “up-to-date-vote” on, the same inputs do not violate this invariant.";
+    assert!(text(&violation).ends_with(cause), "{}", text(&violation));
+}
+
+#[test]
+fn a_replay_confirms_a_lost_disk_as_the_cause() {
+    let violation = first_violation(
+        "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nisolate 3\npropose 1 x=1\nstabilize
+        crash 1\ncrash 2\nlose-disk 2\nrestart 2\nheal\ncampaign 3\nstabilize",
+    );
+    let cause = "If n2 keeps its disk, the same inputs do not violate this invariant.";
+    assert!(text(&violation).ends_with(cause), "{}", text(&violation));
+}
+
+#[test]
+fn a_voter_with_a_stalled_disk_does_not_count_towards_a_quorum() {
+    assert_eq!(
+        text(&explain_after("stall-disk 2 on\nisolate 3")),
+        "n3 is isolated. The leader, n1, has no quorum: only 1 of 3 voters are reachable and \
+         working."
+    );
+    assert_eq!(explain_after("isolate 3").reasons, [Sentence::IsolatedWhy]);
+}
+
+#[test]
+fn an_election_is_predicted_only_if_a_forecast_shows_it() {
+    use Sentence::{CrashElection, CrashLed, CrashOtherLeader};
+    let timeline = play(&format!("{LED_BY_N1}crash 1"));
+    assert_eq!(explain(&timeline).reasons, [CrashLed, CrashElection]);
+    let unverified = story::describe_step(timeline.lab(), timeline.events(), Depth::Etcd);
+    assert_eq!(unverified.reasons, [CrashLed]);
+
+    let replaced = explain_after("isolate 1\nrun until count(leaders) == 2\nrun 500ms\ncrash 1");
+    assert_eq!(replaced.reasons, [CrashLed, CrashOtherLeader]);
+    let alone = play("cluster nodes=1\ncampaign 1\nrun until quiet\ncrash 1");
+    assert_eq!(explain(&alone).reasons, [CrashLed]);
+    assert_eq!(explain(&alone).suggestion, Some(Sentence::RestartNext));
+}
+
+#[test]
+fn a_step_down_after_healing_is_predicted_only_if_a_forecast_shows_it() {
+    let two_leaders = "isolate 1\nrun until count(leaders) == 2\n";
+    let reasons = |commands| explain_after(&format!("{two_leaders}{commands}")).reasons;
+    assert_eq!(
+        reasons("heal"),
+        [Sentence::HealedTwo, Sentence::HealedStepsDown]
+    );
+    assert_eq!(reasons("pause 1\nheal"), [Sentence::HealedTwo]);
+}
+
+#[test]
+fn a_crash_and_the_request_that_it_ends_are_both_reported() {
+    let crash = explain(&play(
+        "cluster nodes=3 client-retries=0\ncampaign 1\nrun until quiet\nput 1 x=1\ncrash 1",
+    ));
+    let headlines: Vec<_> = crash.reports().map(|report| report.headline).collect();
+    assert_eq!(headlines, [Sentence::CrashLoses, Sentence::GaveUp]);
+}
+
+#[test]
+fn a_cluster_that_waits_says_for_what() {
+    for (fault, expected) in [
+        ("stall-disk 3 on", "n3 is waiting for its stalled disk."),
+        ("stall-disk 1 on", "n1 is waiting for its stalled disk."),
+        ("pause 3", "n3 is paused."),
+        ("cut 1->3", "n3 is behind, and its link to or from n1 is"),
+        ("cut 1->3", "n3 is waiting for its election timer"),
+        ("crash 3", "every running member has every entry"),
+    ] {
+        let script = format!("{LED_BY_N1}{fault}\npropose 1 x=1\nrun 400ms");
+        let state = text(&state_after(&script));
+        assert!(state.contains(expected), "{fault}: {state}");
+    }
+    let leaderless = state_after(&format!("{LED_BY_N1}crash 1\nrun 400ms"));
+    assert_eq!(leaderless.headline, Sentence::Nobody);
+    assert_eq!(leaderless.reasons, [Sentence::WaitsTimer]);
+}
