@@ -19,6 +19,7 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
+            { for vm.also.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
             if !vm.next.is_empty() {
                 <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
             }

@@ -87,7 +87,7 @@ impl Store {
 
     /// Returns the node that the restart shortcut applies to: the selected node if it is down, else
     /// the first node that is down, else the selected node.
-    fn node_to_restart(&self) -> Option<u64> {
+    pub(crate) fn node_to_restart(&self) -> Option<u64> {
         let selected = self.selection.node;
         let nodes = self.lab().nodes();
         let mut down = nodes.iter().filter(|node| !node.up).map(|node| node.id);

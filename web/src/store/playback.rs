@@ -89,6 +89,9 @@ pub(super) const MAX_CARD_ANIMATION_MS: f64 = 2_500.0;
 const MAX_STEP_ANIMATION_MS: f64 = 900.0;
 /// Maximum number of events in one step if no new headline appears.
 const MAX_EVENTS_PER_STEP: usize = 100;
+/// The virtual time by which a step advances if no new headline appears: etcd's default heartbeat
+/// interval.
+const IDLE_STEP_MS: u64 = 100;
 /// How long playback holds a new headline, in virtual time at the selected speed.
 const HOLD_VIRTUAL_MS: f64 = 75.0;
 /// Maximum real time for which playback holds a new headline.
@@ -116,7 +119,7 @@ pub(crate) struct Playback {
     target: Option<PlayTarget>,
     /// The remaining stops if playback is guided. They survive toggling play, but not a step.
     itinerary: Itinerary,
-    /// The narration of the last stop of guided playback.
+    /// The narration of the last stop of guided playback, or from before an animated step.
     last_stop: Option<story::StepDescription>,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
@@ -303,7 +306,12 @@ impl Store {
         true
     }
 
-    /// Returns the narration of the current step.
+    /// Returns the narration of the current step, with the reasons that are slow to verify.
+    pub(crate) fn explain_step(&self) -> story::StepDescription {
+        self.run.recent.explain(&self.run.timeline, self.depth())
+    }
+
+    /// Returns the narration of the current step, without the reasons that are slow to verify.
     pub(crate) fn describe_step(&self) -> story::StepDescription {
         let timeline = &self.run.timeline;
         story::describe_step(timeline.lab(), timeline.events(), self.depth())
@@ -340,6 +348,7 @@ impl Store {
             factor: self.playback.speed.factor().max(span / limit_ms),
             steps: position.saturating_sub(start) / MAX_ANIMATION_FRAMES + 1,
         });
+        self.playback.last_stop = None;
         self.playback.playing = true;
         self.playback.display_ms = self.now_ms();
     }

@@ -1,6 +1,7 @@
 //! Keeps the events and headlines of the last few steps, because the simulator keeps only those of
 //! the current step.
 use cluster::event::Event;
+use std::cell::RefCell;
 use story::StepDescription;
 use story::format::Depth;
 use timeline::{Stop, Timeline};
@@ -14,6 +15,9 @@ pub(crate) struct RecentSteps {
     pub events: Vec<(usize, Vec<Event>)>,
     /// Only the important headlines, which stay available however many other steps follow.
     pub headlines: Vec<(usize, StepDescription)>,
+    /// The full explanation of the current step, once it has been shown. Its forecasts are too
+    /// slow to repeat for every redraw.
+    explanation: RefCell<Option<(usize, Depth, StepDescription)>>,
 }
 
 impl RecentSteps {
@@ -22,21 +26,46 @@ impl RecentSteps {
         let (position, events) = (timeline.position(), timeline.events());
         let description = (Stop::Interesting.matches(&timeline.summary_at(position)))
             .then(|| story::describe_step(timeline.lab(), events, depth));
-        record_at(&mut self.events, position, Some(events.to_vec()));
-        record_at(
-            &mut self.headlines,
-            position,
-            description.filter(StepDescription::belongs_in_history),
-        );
+        record_at(&mut self.events, position, vec![events.to_vec()]);
+        let reports = description.iter().flat_map(StepDescription::reports);
+        let important = reports.filter(|report| report.belongs_in_history());
+        let mut important: Vec<_> = important.cloned().collect();
+        // The list is shown from its end, and the headline should come first.
+        important.reverse();
+        record_at(&mut self.headlines, position, important);
+        self.explanation.take();
+    }
+
+    /// Returns the explanation of the current step if it has been computed.
+    pub(crate) fn cached_explanation(
+        &self,
+        timeline: &Timeline,
+        depth: Depth,
+    ) -> Option<StepDescription> {
+        let cached = self.explanation.borrow();
+        let (at, at_depth, explanation) = cached.as_ref()?;
+        ((*at, *at_depth) == (timeline.position(), depth)).then(|| explanation.clone())
+    }
+
+    /// Returns the description of the current step with its verified predictions and causes.
+    pub(crate) fn explain(&self, timeline: &Timeline, depth: Depth) -> StepDescription {
+        self.cached_explanation(timeline, depth).unwrap_or_else(|| {
+            let explanation = story::explain_step(timeline, depth);
+            let cached = (timeline.position(), depth, explanation.clone());
+            self.explanation.replace(Some(cached));
+            explanation
+        })
     }
 }
 
-/// Appends `step` if there is one, and drops the oldest item beyond [`MAX_STEPS`]. First discards
-/// the items from `position` on, because a rewind or a new branch has made them invalid.
-fn record_at<T>(steps: &mut Vec<(usize, T)>, position: usize, step: Option<T>) {
+/// Appends `items`, and drops the oldest ones beyond [`MAX_STEPS`]. First discards the items from
+/// `position` on, because a rewind or a new branch has made them invalid.
+fn record_at<T>(steps: &mut Vec<(usize, T)>, position: usize, items: Vec<T>) {
     steps.retain(|(earlier, _)| *earlier < position);
-    steps.extend(step.map(|step| (position, step)));
-    if steps.len() > MAX_STEPS {
-        steps.remove(0);
+    for item in items {
+        steps.push((position, item));
+        if steps.len() > MAX_STEPS {
+            steps.remove(0);
+        }
     }
 }

@@ -6,7 +6,7 @@ use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::prefs::Depth;
-use ::story::narration::{DETAIL_THRESHOLD, EventDescription, describe_events};
+use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
 
 /// Number of earlier steps that are listed.
 const MAX_PAST: usize = 3;
@@ -16,7 +16,7 @@ const MAX_TRIVIAL_WEIGHT: u8 = 5;
 /// The details behind a headline.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DetailsVm {
-    /// A sentence for each notable event of the step, most important first.
+    /// A sentence for each notable event of the step, with causes before their effects.
     pub events: Vec<String>,
     /// The fields of the step's most important event.
     pub fields: Vec<Field>,
@@ -41,26 +41,27 @@ pub(crate) fn details(store: &Store) -> DetailsVm {
     let locale = store.locale();
     let is_etcd_view = store.depth() == Depth::Etcd;
     let past = recent_steps(store);
-    let mut events = describe_events(locale, store.run.timeline.events()).into_iter();
-    let Some(first) = events.next() else {
+    let events = describe_events_in_order(locale, store.run.timeline.events());
+    let Some(main) = main_event(&events) else {
         return DetailsVm {
             past,
             ..DetailsVm::default()
         };
     };
-    let is_relevant = |event: &EventDescription| {
-        event.weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || event.weight >= DETAIL_THRESHOLD)
-    };
-    let section = first.source.map_or("", |source| source.section);
+    let main_description = events[main].clone();
+    let is_relevant =
+        |weight| weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || weight >= DETAIL_THRESHOLD);
+    let listed = events.iter().enumerate();
+    let listed = listed.filter(|(at, event)| *at == main || is_relevant(event.weight));
+    let section = main_description.source.map_or("", |source| source.section);
     DetailsVm {
-        events: std::iter::once(first.text)
-            .chain(events.filter(is_relevant).map(|other| other.text))
-            .map(|text| labels::rename_message_types(store.depth(), &text))
+        events: listed
+            .map(|(_, event)| labels::rename_message_types(store.depth(), &event.text))
             .collect(),
         fields: if is_etcd_view {
-            first.fields
+            main_description.fields
         } else {
-            with_paper_names(store, first.fields)
+            with_paper_names(store, main_description.fields)
         },
         section: (!section.is_empty())
             .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),

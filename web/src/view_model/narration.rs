@@ -6,6 +6,7 @@ mod tests;
 
 use crate::i18n::{Sentence, args, keys};
 use crate::store::Store;
+use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment};
 
 /// The narration of the last step.
@@ -13,6 +14,8 @@ use ::story::rich_text::{RichText, Segment};
 pub(crate) struct NarrationVm {
     pub headline: RichText,
     pub explanation: RichText,
+    /// The step's other reports, each with its reasons, most important first.
+    pub also: Vec<RichText>,
     /// A suggestion for what to try next.
     pub next: RichText,
     /// Whether the suggestion is to step forward.
@@ -46,6 +49,9 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
         .filter(|sentence| !is_running || !starts_time(*sentence))
         .filter(|_| !(description.suggests_step && store.is_playing_on()));
     let mut next = next.map(render).unwrap_or_default();
+    if let Some(note) = selection_note(store, &description, &next) {
+        next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
+    }
     if description.suggests_step && store.is_paused_after_input() {
         next.extend([
             ::story::rich_text::space(locale),
@@ -62,8 +68,10 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
         }
         None => description.render_reasons(locale),
     };
+    let also = description.also().iter();
     NarrationVm {
         headline: render(description.headline),
+        also: also.map(|report| report.render_report(locale)).collect(),
         explanation,
         next,
         suggests_step: description.suggests_step,
@@ -72,6 +80,23 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
             .map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
     }
+}
+
+/// Returns an instruction to select a node, if `suggestion` names a shortcut that would otherwise
+/// act on a different node than the one in the sentence.
+fn selection_note(
+    store: &Store,
+    description: &StepDescription,
+    suggestion: &RichText,
+) -> Option<String> {
+    let (key, target) = suggestion.iter().find_map(|segment| match segment {
+        Segment::Key(key) if key == "C" => Some((key, store.selection.node)),
+        Segment::Key(key) if key == "R" => Some((key, store.node_to_restart())),
+        _ => None,
+    })?;
+    let named = description.suggested_node(store.locale())?;
+    let args = args![node = super::labels::node(named), key];
+    (target != Some(named)).then(|| store.locale().format(keys::STORY_SELECT_FIRST, args))
 }
 
 /// Returns the headline as plain text, for the speaker window and for exports.

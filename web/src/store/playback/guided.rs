@@ -92,7 +92,7 @@ impl Store {
         focus: Focus,
         is_done: &dyn Fn(&Lab) -> bool,
     ) -> usize {
-        let description = self.describe_step();
+        let description = self.explain_step();
         let hold_ms = match focus {
             Focus::Everything => self.reading_ms(&description),
             Focus::Rejection => GLANCE_MS * slowdown(self.playback.speed),
@@ -136,7 +136,7 @@ impl Store {
 
     /// Describes the current step with a headline about `subject`, if there is one.
     fn describe_subject(&self, subject: Option<&Event>) -> StepDescription {
-        let whole = self.describe_step();
+        let whole = self.explain_step();
         let headline = |description: &StepDescription| description.headline_text(self.locale());
         // The whole step gives more reasons, so prefer it if it has the same headline.
         subject
@@ -145,12 +145,19 @@ impl Store {
             .unwrap_or(whole)
     }
 
-    /// Returns the description to show. Between two stops of guided playback it is that of the last
-    /// stop, because the steps in between pass too quickly to read.
+    /// Returns the description to show. During an animated step and between two stops of guided
+    /// playback it is that of the last stop, because the steps in between pass too quickly to read.
+    /// For the same reason, steps that playback does not hold get no forecasts.
     pub(crate) fn narrated_step(&self) -> StepDescription {
-        let is_guided = self.playback.playing && !self.playback.itinerary.is_empty();
-        let last_stop = self.playback.last_stop.as_ref().filter(|_| is_guided);
-        last_stop.map_or_else(|| self.describe_step(), Clone::clone)
+        let playback = &self.playback;
+        let is_in_transit = playback.target.is_some() || !playback.itinerary.is_empty();
+        match &playback.last_stop {
+            Some(last_stop) if playback.playing && is_in_transit => last_stop.clone(),
+            _ if !playback.playing || playback.is_holding() => self.explain_step(),
+            _ => (self.run.recent)
+                .cached_explanation(&self.run.timeline, self.depth())
+                .unwrap_or_else(|| self.describe_step()),
+        }
     }
 
     /// Pauses if playback is guided, because its stops no longer apply after a user's input.

@@ -1,5 +1,5 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
-use super::{MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
+use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::commands::rejection_notice;
@@ -22,19 +22,9 @@ impl Store {
         }
         self.pause();
         self.run.has_user_moved = true;
-        let start = self.run.timeline.position();
-        let before = self.notable_headline();
-        let is_new = |store: &Self| {
-            store
-                .notable_headline()
-                .is_some_and(|headline| Some(headline) != before)
-        };
-        for _ in 0..MAX_EVENTS_PER_STEP {
-            if !self.run.timeline.step_until(Stop::Event) || is_new(self) {
-                break;
-            }
-        }
-        let end = self.run.timeline.position();
+        let (start, end) = (self.position(), self.next_headline_position());
+        let narration = self.explain_step();
+        while self.position() < end && self.run.timeline.step() {}
         if end == start {
             self.notify_nothing_found();
         }
@@ -43,8 +33,32 @@ impl Store {
         } else {
             self.run.timeline.seek(start);
             self.play_until(end, MAX_STEP_ANIMATION_MS);
+            self.playback.last_stop = Some(narration);
         }
         true
+    }
+
+    /// Returns the position of the next new headline. If none comes soon, returns that of the first
+    /// event after [`IDLE_STEP_MS`], so that a cluster that only waits does not run far ahead.
+    /// Searches a copy of the timeline, because the steps after that position must not be recorded.
+    fn next_headline_position(&self) -> usize {
+        let before = self.notable_headline();
+        let idle_end_ms = self.lab().now_ms() + IDLE_STEP_MS;
+        let (mut ahead, mut idle_stop) = (self.run.timeline.clone(), None);
+        for _ in 0..MAX_EVENTS_PER_STEP {
+            if !ahead.step_until(Stop::Event) {
+                return ahead.position();
+            }
+            let description = story::describe_step(ahead.lab(), ahead.events(), self.depth());
+            let headline = description.notable_headline();
+            if headline.is_some() && headline != before {
+                return ahead.position();
+            }
+            if ahead.lab().now_ms() >= idle_end_ms {
+                idle_stop = idle_stop.or(Some(ahead.position()));
+            }
+        }
+        idle_stop.unwrap_or(ahead.position())
     }
 
     /// Steps back to the position at which the previous headline first appeared, or to the previous

@@ -1,5 +1,6 @@
 //! Tests of the narration at key positions of real runs.
 mod every_step;
+mod interaction;
 
 use super::*;
 use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};

@@ -1,0 +1,83 @@
+//! Tests of how the narration responds to the selection and to the Step button.
+use super::*;
+use crate::store::prefs::StopAt;
+
+#[test]
+fn a_shortcut_that_would_hit_another_node_comes_with_an_instruction_to_select() {
+    let mut store = store(&[]);
+    let leader = store.leader().expect("the page opens with a leader");
+    store.reduce(Select::Node(Some(leader % 3 + 1)));
+    store.reduce(Client::ProposeDraft);
+    let instruction = format!("Select n{leader} before you press C.");
+    assert!(sentences(&store).contains(&instruction));
+    store.reduce(Select::Node(Some(leader)));
+    assert!(!sentences(&store).contains("Select"));
+}
+
+/// Steps to the next headline and finishes the animation. Returns the headlines shown meanwhile.
+fn press_step(store: &mut Store) -> Vec<RichText> {
+    store.view.prefs.stop = StopAt::Headline;
+    store.reduce(Time::Step);
+    let mut shown = Vec::new();
+    while store.is_playing() {
+        shown.push(narration(store).headline);
+        store.reduce(Time::Elapsed(16.0));
+    }
+    shown
+}
+
+#[test]
+fn a_step_does_not_run_on_while_the_cluster_waits() {
+    let mut store = store(&[]);
+    let follower = store.leader().expect("the page opens with a leader") % 3 + 1;
+    store.reduce(Input::Node(follower, NodeInput::StallDisk { on: true }));
+    store.reduce(Client::ProposeDraft);
+    for _ in 0..25 {
+        let before_ms = store.lab().now_ms();
+        press_step(&mut store);
+        assert!(store.lab().now_ms() - before_ms < 300);
+        assert_eq!(store.position(), store.run.timeline.len());
+    }
+    let expected = format!("n{follower} is waiting for its stalled disk.");
+    assert_eq!(headline(&store), expected);
+}
+
+#[test]
+fn the_narration_does_not_change_until_a_step_arrives() {
+    let mut store = store(&[]);
+    store.reduce(Client::ProposeDraft);
+    for _ in 0..6 {
+        let before = narration(&store).headline;
+        let shown = press_step(&mut store);
+        assert!(!shown.is_empty() && shown.iter().all(|headline| *headline == before));
+        assert_ne!(narration(&store).headline, before);
+    }
+}
+
+#[test]
+fn the_other_reports_of_a_step_follow_the_headline() {
+    let mut store = store(&[]);
+    store.reduce(Input::Set(cluster::input::Setting::Client {
+        timeout_ms: 1_000,
+        retries: 0,
+    }));
+    store.reduce(Client::ProposeDraft);
+    store.reduce(Command::OnSelected(Shortcut::Crash));
+    let also = narration(&store).also;
+    assert_eq!(also.len(), 1);
+    assert!(rich_text::plain(&also[0]).contains("client"));
+}
+
+#[test]
+fn the_details_list_a_cause_before_its_effect() {
+    let mut store = store(&[("scenario", "figure-7")]);
+    let is_rejection = |store: &Store| store.describe_step().headline == Sentence::TooShort;
+    assert!((0..2_000).any(|_| {
+        store.reduce(Time::Step);
+        is_rejection(&store)
+    }));
+    let cause = ::story::narration::describe_event(Locale::EN, &store.run.timeline.events()[0]);
+    let events = details(&store).events;
+    assert!(events.len() > 1);
+    assert_eq!(events[0], cause.text);
+}
