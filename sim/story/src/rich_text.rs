@@ -62,7 +62,7 @@ pub(crate) fn join_sentences(
     sentences: impl Iterator<Item = RichText>,
 ) -> RichText {
     let mut segments = RichText::new();
-    for sentence in sentences {
+    for sentence in sentences.filter(|sentence| !sentence.is_empty()) {
         if !segments.is_empty() {
             segments.push(space(locale));
         }

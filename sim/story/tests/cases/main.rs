@@ -1,5 +1,5 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
 mod compat;
-mod requests;
 mod faults;
+mod requests;
