@@ -132,7 +132,7 @@ impl Arg {
                 outgoing: Some(old),
             } => locale.format(keys::TOLD_NEEDED_OF_BOTH, crate::args![new, old]),
             Arg::Change(change) => {
-                let change = raft_core::conf_changes_to_string(&change.changes);
+                let change = narration::change_text(locale, change);
                 locale.format(keys::TOLD_CHANGE_TEXT, crate::args![change])
             }
             Arg::Setting(setting) => setting_text(locale, setting),

@@ -10,9 +10,7 @@ pub(crate) use checker::ClaimChecker;
 use crate::keys::Sentence;
 use Claim::*;
 use cluster::rule::Rule::{self, PersistBeforeSend, PersistVote, Raft};
-use raft_core::Rule::{
-    LogMatchingCheck, OneVotePerTerm, OwnTermCommit, TruncateOnlyOnConflict, UpToDateVote,
-};
+use raft_core::Rule::{JointQuorum, LogMatchingCheck, OwnTermCommit, QuorumSize};
 
 /// The name of a placeholder whose value is a node or a list of nodes.
 type NodeArg = &'static str;
@@ -81,7 +79,11 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::KnowsAllWhy => &[FromTermOf("leader")],
         Sentence::Older => &[OnQuorum("leader"), Not(&FromTermOf("leader"))],
         Sentence::OlderWhy => &[RuleEnabled(Raft(OwnTermCommit))],
-        Sentence::OlderUnchecked => &[OnQuorum("leader"), Not(&RuleEnabled(Raft(OwnTermCommit)))],
+        Sentence::OlderUncheckedWhy => &[Not(&RuleEnabled(Raft(OwnTermCommit)))],
+        Sentence::JointQuorum => &[
+            RuleEnabled(Raft(JointQuorum)),
+            RuleEnabled(Raft(QuorumSize)),
+        ],
         Sentence::DropsWhy | Sentence::DropsAllWhy => &[Uncommitted],
         Sentence::DropsCommittedWhy => &[Not(&Uncommitted)],
         Sentence::CrashLoses | Sentence::CrashLosesWhy => &[Gone],
@@ -103,7 +105,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::Stuck => &[Not(&ReachesQuorum("leader"))],
         Sentence::CommittedNext => &[ReachesQuorum("leader")],
         Sentence::TwoLead => &[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold],
-        Sentence::LeaderCut | Sentence::PausedLeads | Sentence::IgnoresLeads => &[IsLeader("node")],
+        Sentence::LeaderCut | Sentence::PausedLeads => &[IsLeader("node")],
         Sentence::Leads | Sentence::SplitLeader => &[IsLeader("leader")],
         Sentence::ForwardsNext => &[
             IsLeader("leader"),
@@ -134,10 +136,6 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
             to: "node",
             from: "leader",
         }],
-        Sentence::HandsOverNext => &[CanReceive {
-            to: "peer",
-            from: "leader",
-        }],
         Sentence::LinkCutWhy => &[
             IsRunning("to"),
             CanReceive {
@@ -158,14 +156,9 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::CrashBlocksElection => &[Not(&CanElect), SomeLinkIsCut],
         Sentence::TooFew | Sentence::StuckNext => &[Not(&CanElect)],
 
-        Sentence::VotesWhy | Sentence::WouldVoteWhy => &[RuleEnabled(Raft(UpToDateVote))],
-        Sentence::RefusesTerm | Sentence::RefusesShort => &[RuleEnabled(Raft(UpToDateVote))],
-        Sentence::VotesUncheckedWhy => &[Not(&RuleEnabled(Raft(UpToDateVote)))],
-        Sentence::Drops | Sentence::DeposedDrops => &[RuleEnabled(Raft(TruncateOnlyOnConflict))],
         Sentence::ProbeSent | Sentence::ProbeWhy | Sentence::DropsWithoutBackoff => {
             &[RuleEnabled(Raft(LogMatchingCheck))]
         }
-        Sentence::RefusesVoted => &[RuleEnabled(Raft(OneVotePerTerm))],
         Sentence::ReadyWhy => &[RuleEnabled(PersistBeforeSend)],
         Sentence::RestartedWhy => &[RuleEnabled(PersistVote)],
         Sentence::AppliesWhy | Sentence::ReplicatesWhy => &[GuaranteesHold],
@@ -174,6 +167,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         // simulator, explains a rule, or is a phrase inside another sentence.
         Sentence::Again
         | Sentence::AgainWhy
+        | Sentence::AlreadyLeader
         | Sentence::Applies
         | Sentence::AutoLeave
         | Sentence::AutoLeaveFailed
@@ -181,11 +175,14 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::AutoLeaveWhy
         | Sentence::Back
         | Sentence::BackHint
+        | Sentence::BackLimited
+        | Sentence::BackNone
         | Sentence::BackOne
         | Sentence::BackOnePaper
         | Sentence::BackOneWhy
         | Sentence::BackSearched
         | Sentence::BackStale
+        | Sentence::BackStaleMatched
         | Sentence::BackStaleWhy
         | Sentence::BackSure
         | Sentence::BackSureWhy
@@ -205,11 +202,13 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::ChangeText
         | Sentence::ChangeUntold
         | Sentence::ChangeWhy
+        | Sentence::CommitIndex
         | Sentence::CommittedWhy
         | Sentence::Compacted
         | Sentence::ConfirmedWhy
         | Sentence::CountDisks
         | Sentence::Counts
+        | Sentence::CountsDenied
         | Sentence::CrashCopy
         | Sentence::CrashElection
         | Sentence::CrashForgot
@@ -218,6 +217,12 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::CrashLedNext
         | Sentence::CrashOtherLeader
         | Sentence::CrashSafe
+        | Sentence::Declines
+        | Sentence::DeclinesCampaigning
+        | Sentence::DeclinesChange
+        | Sentence::DeclinesNotVoter
+        | Sentence::DeclinesSnapshot
+        | Sentence::DeclinesTransfer
         | Sentence::Deposed
         | Sentence::DeposedAnswer
         | Sentence::DeposedVote
@@ -231,9 +236,11 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Done
         | Sentence::DoneNext
         | Sentence::DoneWhy
+        | Sentence::Drops
         | Sentence::DropsUnchecked
         | Sentence::Elected
         | Sentence::ElectedNext
+        | Sentence::ElectedUncounted
         | Sentence::ElectedWhy
         | Sentence::Failed
         | Sentence::FailedWhy
@@ -260,6 +267,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Hint
         | Sentence::HintLast
         | Sentence::Ignores
+        | Sentence::IgnoresLeads
         | Sentence::IgnoresWhy
         | Sentence::InMemoryWhy
         | Sentence::Installed
@@ -276,51 +284,23 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::LearnsWhy
         | Sentence::LinkCut
         | Sentence::LinkWhole
+        | Sentence::LosesElection
         | Sentence::Lost
         | Sentence::LostCommit
         | Sentence::LostCut
+        | Sentence::LostDropped
         | Sentence::LostNetwork
         | Sentence::LostPromise
+        | Sentence::LostQueue
         | Sentence::MessageAnswer
-        | Sentence::MessageAppend
         | Sentence::MessageHeartbeat
         | Sentence::MessageOrder
         | Sentence::MessageRead
-        | Sentence::MessageRequest
-        | Sentence::MessageSnapshot
         | Sentence::MessageValue
         | Sentence::NeededOfBoth
         | Sentence::NeedsSnapshot
         | Sentence::NeedsSnapshotWhy
-        | Sentence::Pending
-        | Sentence::PendingApply
-        | Sentence::PendingReadIndex
-        | Sentence::PendingRetry
-        | Sentence::PendingRound
-        | Sentence::ReadArrives
-        | Sentence::ReadAskedWhy
-        | Sentence::ReadConfirmed
-        | Sentence::ReadConfirmedWhy
-        | Sentence::ReadDeferred
-        | Sentence::ReadForwarded
-        | Sentence::ReadIndexArrives
-        | Sentence::ReadLeaderless
-        | Sentence::ReadLease
-        | Sentence::ReadLocal
-        | Sentence::ReadNotVoter
-        | Sentence::ReadSoleVoter
-        | Sentence::ReadTooEarly
-        | Sentence::ReadUnchecked
-        | Sentence::RefusedQuota
-        | Sentence::RequestDown
-        | Sentence::RequestPaused
-        | Sentence::SnapshotForeign
-        | Sentence::SnapshotIgnored
-        | Sentence::SnapshotMatches
-        | Sentence::SnapshotOutdated
-        | Sentence::SnapshotRestored
-        | Sentence::SnapshotRestoredWhy
-        | Sentence::SnapshotSent
+        | Sentence::NewTerm
         | Sentence::NoJoint
         | Sentence::NoQuorum
         | Sentence::NoQuorumWhy
@@ -328,13 +308,18 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::NotSwapped
         | Sentence::NotSwappedWhy
         | Sentence::OldTerm
-        | Sentence::OlderUncheckedWhy
         | Sentence::OnNext
         | Sentence::Panicked
         | Sentence::PanickedWhy
         | Sentence::Paused
         | Sentence::PausedWhy
+        | Sentence::Pending
+        | Sentence::PendingApply
+        | Sentence::PendingReadIndex
+        | Sentence::PendingRetry
+        | Sentence::PendingRound
         | Sentence::Plain
+        | Sentence::PreCounts
         | Sentence::PreStands
         | Sentence::PreStandsWhy
         | Sentence::Prepares
@@ -346,20 +331,40 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::QuietNext
         | Sentence::QuietRunning
         | Sentence::Read
+        | Sentence::ReadArrives
         | Sentence::ReadAsked
+        | Sentence::ReadAskedWhy
+        | Sentence::ReadConfirmed
+        | Sentence::ReadConfirmedWhy
+        | Sentence::ReadDeferred
+        | Sentence::ReadForwarded
+        | Sentence::ReadIndexArrives
+        | Sentence::ReadLeaderless
+        | Sentence::ReadLease
+        | Sentence::ReadLocal
+        | Sentence::ReadNotVoter
         | Sentence::ReadOld
+        | Sentence::ReadSoleVoter
+        | Sentence::ReadTooEarly
+        | Sentence::ReadUnchecked
         | Sentence::ReadWhy
         | Sentence::Ready
         | Sentence::Reconnected
         | Sentence::Refused
         | Sentence::RefusedLeaderless
         | Sentence::RefusedNotLeading
+        | Sentence::RefusedQuota
         | Sentence::RefusedTold
         | Sentence::RefusedTransfer
         | Sentence::RefusedUntold
         | Sentence::Refuses
         | Sentence::RefusesAppend
         | Sentence::RefusesAppendWhy
+        | Sentence::RefusesLeader
+        | Sentence::RefusesSelf
+        | Sentence::RefusesShort
+        | Sentence::RefusesTerm
+        | Sentence::RefusesVoted
         | Sentence::RefusesVotedWhy
         | Sentence::RefusesWhy
         | Sentence::RejectionHint
@@ -367,9 +372,9 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::RejectionNoHint
         | Sentence::RejectionSent
         | Sentence::RejectionSentPaper
-        | Sentence::RejectsAndStepsDown
-        | Sentence::RejectsInNewTerm
         | Sentence::Replicates
+        | Sentence::RequestDown
+        | Sentence::RequestPaused
         | Sentence::RestartAnyNext
         | Sentence::Restarted
         | Sentence::RestartedEmpty
@@ -392,8 +397,15 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::SendsSeveral
         | Sentence::Set
         | Sentence::Snapshot
+        | Sentence::SnapshotForeign
+        | Sentence::SnapshotIgnored
         | Sentence::SnapshotLost
         | Sentence::SnapshotLostWhy
+        | Sentence::SnapshotMatches
+        | Sentence::SnapshotOutdated
+        | Sentence::SnapshotRestored
+        | Sentence::SnapshotRestoredWhy
+        | Sentence::SnapshotSent
         | Sentence::SnapshotWithheld
         | Sentence::SnapshotWithheldWhy
         | Sentence::Split
@@ -401,11 +413,14 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::SplitWhy
         | Sentence::Stale
         | Sentence::StaleNext
+        | Sentence::StaleTerm
+        | Sentence::StaleTermResponds
         | Sentence::StaleWhy
         | Sentence::Stalled
         | Sentence::StalledWhy
         | Sentence::Stands
         | Sentence::StandsAlone
+        | Sentence::StandsAsks
         | Sentence::StandsHanded
         | Sentence::StandsHandedWhy
         | Sentence::StandsPre
@@ -433,9 +448,31 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::TornWhy
         | Sentence::Trace
         | Sentence::TraceNext
+        | Sentence::TransferAborted
+        | Sentence::TransferDrops
+        | Sentence::TransferForwarded
+        | Sentence::TransferIgnored
+        | Sentence::TransferLate
+        | Sentence::TransferLearner
+        | Sentence::TransferNoLeader
+        | Sentence::TransferNotMember
+        | Sentence::TransferRemoved
+        | Sentence::TransferRepeated
+        | Sentence::TransferReplaced
+        | Sentence::TransferStale
         | Sentence::TwoLeadNext
         | Sentence::TwoLeadWhy
         | Sentence::UnderWay
+        | Sentence::Unreachable
+        | Sentence::UnreachableWhy
+        | Sentence::Voters
+        | Sentence::VotersWhy
+        | Sentence::Votes
+        | Sentence::VotesAgain
+        | Sentence::VotesPersisted
+        | Sentence::VotesTwiceWhy
+        | Sentence::VotesUncheckedWhy
+        | Sentence::VotesWhy
         | Sentence::WaitsAck
         | Sentence::WaitsApply
         | Sentence::WaitsCommit
@@ -443,15 +480,10 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::WaitsLink
         | Sentence::WaitsPaused
         | Sentence::WaitsTimer
-        | Sentence::Unreachable
-        | Sentence::UnreachableWhy
-        | Sentence::Voters
-        | Sentence::VotersWhy
-        | Sentence::Votes
-        | Sentence::VotesAgain
         | Sentence::Window
         | Sentence::WindowWhy
         | Sentence::WouldVote
+        | Sentence::WouldVoteWhy
         | Sentence::WrittenNext
         | Sentence::WrittenWhy => &[],
     }

@@ -19,9 +19,11 @@ const MINOR_HEADLINES: [Sentence; 4] = [
 ];
 
 /// The headlines that follow every proposal or election, once per node.
-const ROUTINE_HEADLINES: [Sentence; 10] = [
+const ROUTINE_HEADLINES: [Sentence; 12] = [
     Sentence::Votes,
+    Sentence::WouldVote,
     Sentence::Counts,
+    Sentence::PreCounts,
     Sentence::Sends,
     Sentence::InMemory,
     Sentence::OnDisk,

@@ -98,7 +98,14 @@ pub fn message(depth: Depth, kind: MessageType) -> String {
     }
 }
 
-/// Replaces etcd's names of message types in `text` with their names at `depth`.
+/// etcd's names of the fields that event descriptions mention, each with the paper's name.
+const FIELD_NAMES: [(&str, &str); 3] = [
+    ("Progress.Match", "matchIndex"),
+    ("Progress.Next", "nextIndex"),
+    ("RejectHint", "hint"),
+];
+
+/// Replaces etcd's names of message types and fields in `text` with their names at `depth`.
 pub fn rename_message_types(depth: Depth, text: &str) -> String {
     // Longer names come first, because `MsgAppResp` starts with `MsgApp`.
     let kinds = [
@@ -110,7 +117,13 @@ pub fn rename_message_types(depth: Depth, text: &str) -> String {
         MessageType::MsgHeartbeat,
         MessageType::MsgSnap,
     ];
-    kinds.into_iter().fold(text.to_owned(), |text, kind| {
+    let mut text = text.to_owned();
+    if depth == Depth::Paper {
+        for (etcd, paper) in FIELD_NAMES {
+            text = text.replace(etcd, paper);
+        }
+    }
+    kinds.into_iter().fold(text, |text, kind| {
         text.replace(&format!("{kind:?}"), &message(depth, kind))
     })
 }

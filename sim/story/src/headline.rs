@@ -3,6 +3,7 @@
 //! Every rule in the submodules is applied to every event that no earlier report covers, and can
 //! propose a [`Draft`]. A draft becomes a report if the claims of its headline hold.
 
+mod action;
 mod clients;
 mod cluster_state;
 mod commits;
@@ -16,6 +17,8 @@ mod repair;
 mod replication;
 mod snapshots;
 mod violations;
+mod vocabulary;
+mod votes;
 
 use crate::description::{HeadlineSubject, StepDescription};
 use crate::draft::Draft;
@@ -40,19 +43,25 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     clients::request_ended,
     reads::read_message_delivered,
     repair::append_rejected,
+    leaders::second_leader_elected,
     leaders::leader_elected,
     leaders::leader_steps_down,
-    leaders::transfer_started,
+    leaders::transfer_advanced,
+    leaders::transfer_aborted,
+    leaders::transfer_not_started,
     repair::conflict_truncated,
     commits::durable_on_quorum,
     commits::inherited_entry_committed,
     commits::commit_index_advanced,
     commits::entry_applied,
-    elections::campaign_or_vote,
-    elections::vote_message_delivered,
-    elections::starts_following,
+    elections::campaign_started,
+    elections::campaign_declined,
+    votes::vote_decided,
+    elections::vote_counted,
+    votes::stale_request_ignored,
     snapshots::snapshot_event,
     membership::membership_change,
+    votes::term_or_leader_learned,
     repair::next_lowered,
     repair::rejection_sent,
     repair::probe_sent,

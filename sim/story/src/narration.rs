@@ -25,6 +25,7 @@ mod tests;
 #[allow(deprecated)]
 pub use crate::compat::{DETAIL, Sentence, sentence, step};
 pub use client::reply_text;
+pub(crate) use log::change_text;
 pub use network::message_fields;
 
 use crate::format::Field;

@@ -1,15 +1,21 @@
 //! Headline rules for entries that become committed, are known to be committed, or are applied.
 
+use super::action::Action;
+use super::{replication, vocabulary};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NodeEvent};
-use cluster::view::HostStage;
-use raft_core::StateType;
+use cluster::view::{HostStage, NodeView};
+use raft_core::{MessageType, StateType};
 
 /// Describes the fsync that makes an entry durable on a quorum, before the leader knows it.
+///
+/// The reason promises that every later leader has the entry. This is the paper's Leader
+/// Completeness property: each later leader needs the vote of a node that persisted the entry in
+/// the entry's own term, and that node denies its vote to any log without it.
 pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::StageDone {
         node,
@@ -32,17 +38,29 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let args = typed_args![value, leader = Node(leader.id), old, term];
     let draft = |headline| Draft::new(headline, args).with_count(count);
     if old >= term {
-        let draft = draft(Sentence::Committed).reason(Sentence::CommittedWhy);
+        let draft =
+            with_joint_reason(draft(Sentence::Committed), leader).reason(Sentence::CommittedWhy);
         return Some(draft.suggest_step(Sentence::CommittedNext));
     }
     // Whether a membership change is committed depends on the configuration its own leader used.
     (!entry.conf_change).then(|| {
-        draft(Sentence::Committed)
-            .fall_back_to(Sentence::OlderUnchecked)
-            .reason(Sentence::OlderUncheckedWhy)
+        with_joint_reason(draft(Sentence::Committed), leader)
             .fall_back_to(Sentence::Older)
-            .reason(Sentence::OlderWhy)
+            .first_true_reason(&[Sentence::OlderWhy, Sentence::OlderUncheckedWhy])
     })
+}
+
+/// If `leader` is in a joint configuration, adds why the counted voters are a quorum.
+pub(super) fn with_joint_reason(draft: Draft, leader: &NodeView) -> Draft {
+    let config = &leader.config;
+    if config.voters_outgoing.is_empty() {
+        return draft;
+    }
+    let args = typed_args![
+        voters = Nodes(config.voters.to_vec()),
+        old_voters = Nodes(config.voters_outgoing.to_vec())
+    ];
+    draft.with_args(args).reason(Sentence::JointQuorum)
 }
 
 /// Describes a leader's commit that includes a value from an earlier term.
@@ -68,33 +86,66 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     };
     let (view, entry) = (step.node(*node)?, step.entry_at(*node, *to)?);
     let value = Arg::entry(&entry);
-    if view.role != StateType::Leader {
-        let args = typed_args![node = Node(*node), value, leader = Node(view.lead)];
-        return Some(
-            Draft::new(Sentence::Learns, args).reason_if(view.lead != 0, Sentence::LearnsWhy),
-        );
-    }
+    let action = Action::of(step, event);
     let (leader, first) = (Node(*node), from + 1);
-    if step
-        .term_at(*node, first)
-        .is_some_and(|old| old < entry.term)
-    {
-        let args = typed_args![leader, value, first, last = to];
-        return Some(Draft::new(Sentence::KnowsAll, args).reason(Sentence::KnowsAllWhy));
-    }
-    let mut holders = step.durable_holders(&entry);
-    let count = step.count_voters(view, &holders);
-    holders.retain(|id| voters(view).contains(id));
-    let args = typed_args![leader, value, holders = Nodes(holders)];
-    let draft = Draft::new(Sentence::Knows, args).with_count(count);
-    Some(draft.reason(Sentence::KnowsWhy))
+    let args = typed_args![node = Node(*node), leader, value, first, last = to];
+    let draft = |headline| vocabulary::draft(step, headline, args);
+    let is_from_leader = |kind| matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat);
+    let draft = match action.message_to(*node) {
+        Some(message) if is_from_leader(message.kind) => draft(Sentence::Learns)
+            .with_args(typed_args![
+                leader = Node(message.from),
+                message = vocabulary::message_name(step, message.kind),
+                commit = message.commit
+            ])
+            .reason_if(message.commit >= *to, Sentence::LearnsWhy),
+        _ if view.role != StateType::Leader => draft(Sentence::Learns),
+        _ if step
+            .term_at(*node, first)
+            .is_some_and(|old| old < entry.term) =>
+        {
+            draft(Sentence::KnowsAll).reason(Sentence::KnowsAllWhy)
+        }
+        _ => {
+            let mut holders = replication::acknowledgers(view, *to);
+            let count = step.count_voters(view, &holders);
+            holders.retain(|id| voters(view).contains(id));
+            let draft = draft(Sentence::Knows)
+                .with_args(typed_args![holders = Nodes(holders)])
+                .with_count(count)
+                .reason(Sentence::KnowsWhy);
+            if count.is_quorum {
+                with_joint_reason(draft, view)
+            } else {
+                draft
+            }
+        }
+    };
+    // Without Raft's guarantees, a node can be wrong about what is committed.
+    Some(draft.fall_back_to(Sentence::CommitIndex))
 }
 
-/// Describes a node that applies an entry with data to its state machine.
-pub(super) fn entry_applied(_: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Log(LogEvent::Applied { node, text, .. }) = event else {
+/// Describes a node that applies entries with data to its state machine.
+pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Log(LogEvent::Applied { node, index, text }) = event else {
         return None;
     };
-    let args = typed_args![node = Node(*node), value = text];
-    (!text.is_empty()).then(|| Draft::new(Sentence::Applies, args).reason(Sentence::AppliesWhy))
+    if text.is_empty() {
+        return None;
+    }
+    let applied_index = |event: &Event| match event {
+        Event::Log(LogEvent::Applied {
+            node: id,
+            index,
+            text,
+        }) if id == node && !text.is_empty() => Some(*index),
+        _ => None,
+    };
+    let value = match step.events.iter().rev().find_map(applied_index) {
+        Some(last) if last > *index => Arg::Indexes(*index, last),
+        _ => text.into_arg(),
+    };
+    let draft = Draft::new(Sentence::Applies, typed_args![node = Node(*node), value]);
+    let draft = draft.covering(step, &|event| applied_index(event).is_some());
+    Some(draft.reason(Sentence::AppliesWhy))
 }

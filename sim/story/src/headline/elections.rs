@@ -1,186 +1,162 @@
-//! Headline rules for elections: campaigns, and votes that are granted or denied.
+//! Headline rules for a candidate: it starts an election or cannot, and counts its votes.
 
+use super::action::{Action, is_term_change, logged};
+use super::vocabulary::{self, ballot, message_name};
 use crate::arg::Arg::{Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::{StepContext, VoterCount, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
-use cluster::view::{MessageView, NodeView};
-use raft_core::{MessageType, NodeId, RaftEvent, StateType, Term};
+use cluster::view::NodeView;
+use raft_core::{MessageType, RaftEvent, StateType};
 
-/// Describes a node that starts an election or a pre-vote, or votes for another node.
-pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draft> {
-    match *event {
+/// Describes a node that starts an election or a pre-vote, and why.
+pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draft> {
+    let (node, term, is_pre_vote) = match *event {
         Event::Node(NodeEvent::RoleChanged {
             node,
             term,
-            from,
-            to,
-        }) => {
-            let view = step.node(node)?;
-            let (headline, reason) = match to {
-                StateType::Candidate => campaign_cause(step, view, from),
-                StateType::PreCandidate => (Sentence::PreStands, Sentence::PreStandsWhy),
-                _ => return None,
-            };
-            Some(
-                campaign_draft(step, view, term, headline)
-                    .first_true_reason(&[Sentence::CannotWin, reason]),
-            )
-        }
-        Event::Node(NodeEvent::VoteCast {
-            node,
-            term,
-            candidate,
-        }) if node != candidate => {
-            let args = typed_args![node = Node(node), from = Node(candidate), term];
-            let reason = [Sentence::VotesWhy, Sentence::VotesUncheckedWhy];
-            Some(Draft::new(Sentence::Votes, args).first_true_reason(&reason))
-        }
-        _ => None,
-    }
-}
-
-/// Returns the sender of a `MsgTimeoutNow` that was delivered in this step, if there is one.
-fn transferring_leader(step: &StepContext) -> Option<NodeId> {
-    step.find_event(|event| match event {
-        Event::Network(NetworkEvent::Delivered { message }) => {
-            (message.kind == MessageType::MsgTimeoutNow).then_some(message.from)
-        }
-        _ => None,
-    })
-}
-
-/// Returns the headline and the reason for a node that becomes a candidate after having the role
-/// `from`.
-fn campaign_cause(step: &StepContext, node: &NodeView, from: StateType) -> (Sentence, Sentence) {
-    let ticked = Event::Node(NodeEvent::Ticked { node: node.id });
-    match from {
-        _ if transferring_leader(step).is_some() => {
-            (Sentence::StandsHanded, Sentence::StandsHandedWhy)
-        }
-        StateType::PreCandidate if step.granted_votes().is_some() => {
-            (Sentence::Stands, Sentence::StandsPre)
-        }
-        StateType::Candidate => (Sentence::Again, Sentence::AgainWhy),
-        _ if voters(node).len() == 1 => (Sentence::Stands, Sentence::StandsAlone),
-        _ if step.events.contains(&ticked) => (Sentence::Stands, Sentence::StandsWhy),
-        _ => (Sentence::Stands, Sentence::StandsTold),
-    }
-}
-
-/// Builds the draft for a node that starts an election or a pre-vote in `term`.
-fn campaign_draft(step: &StepContext, node: &NodeView, term: Term, headline: Sentence) -> Draft {
-    let others = voters(node).into_iter().filter(|id| *id != node.id);
+            to: to @ (StateType::Candidate | StateType::PreCandidate),
+            ..
+        }) => (node, term, to == StateType::PreCandidate),
+        // A pre-candidate that starts again changes neither its role nor its term.
+        Event::Node(NodeEvent::Raft {
+            event: RaftEvent::BecamePreCandidate { id, term },
+            ..
+        }) => (id, term, true),
+        _ => return None,
+    };
+    let (view, action) = (step.node(node)?, Action::of(step, event));
+    let is_transfer = action.has_logged(|it| matches!(it, RaftEvent::TimeoutNowReceived { .. }));
+    let is_retry = matches!(action.role_change(), Some((StateType::Candidate, _)));
+    let (headline, request) = match () {
+        () if is_pre_vote => (Sentence::PreStands, MessageType::MsgPreVote),
+        () if is_transfer => (Sentence::StandsHanded, MessageType::MsgVote),
+        () if is_retry => (Sentence::Again, MessageType::MsgVote),
+        () => (Sentence::Stands, MessageType::MsgVote),
+    };
+    let others = Vec::from_iter(voters(view).into_iter().filter(|id| *id != node));
+    let consequence = match () {
+        () if is_pre_vote => Sentence::PreStandsWhy,
+        () if others.is_empty() => Sentence::StandsAlone,
+        () => Sentence::StandsAsks,
+    };
     let args = typed_args![
-        node = Node(node.id),
+        node = Node(node),
         term,
-        old = term.saturating_sub(1),
+        old = action.term_before(node)?,
         next_term = term.saturating_add(1),
-        others = Nodes(others.collect()),
-        leader = Node(transferring_leader(step).unwrap_or(0))
+        others = Nodes(others),
+        leader = Node(action.message_to(node).map_or(0, |message| message.from)),
+        message = message_name(step, request)
     ];
-    let too_few = Some(step.reachable_voters(node)).filter(|reach| !reach.is_quorum);
-    Draft::new(headline, args)
-        .with_count(too_few.unwrap_or_else(|| winning_votes(step, node)))
-        .suggest_step(Sentence::VotesNext)
-        .suggest(Sentence::StuckNext)
-        .suggest(Sentence::PlayNext)
+    let draft = vocabulary::draft(step, headline, args);
+    let draft = match action.tally() {
+        Some((granted, _)) => draft
+            .with_count(count_of(step, view, granted))
+            .reason(Sentence::StandsPre)
+            .reason(consequence),
+        None => {
+            let cause = match () {
+                () if is_transfer => Sentence::StandsHandedWhy,
+                () if !action.is_tick_of(node) => Sentence::StandsTold,
+                () if is_retry => Sentence::AgainWhy,
+                () => Sentence::StandsWhy,
+            };
+            // A trace does not record why an election starts.
+            draft
+                .with_count(step.reachable_voters(view))
+                .reason_if(step.lab.recording().is_none(), cause)
+                .first_true_reason(&[Sentence::CannotWin, consequence])
+        }
+    };
+    let draft = action.cover(draft, |event| {
+        is_term_change(event)
+            || matches!(
+                event,
+                Event::Node(NodeEvent::RoleChanged { .. } | NodeEvent::VoteCast { .. })
+                    | Event::Network(NetworkEvent::Delivered { .. })
+            )
+    });
+    Some(
+        draft
+            .suggest_step(Sentence::VotesNext)
+            .suggest(Sentence::StuckNext)
+            .suggest(Sentence::PlayNext),
+    )
 }
 
-/// Counts the votes with which `node` wins an election or pre-vote in this step. Without a tally,
-/// assumes exactly a quorum.
-pub(super) fn winning_votes(step: &StepContext, node: &NodeView) -> VoterCount {
+/// Describes a node that does not start an election, although it was asked to or timed out.
+pub(super) fn campaign_declined(step: &StepContext, event: &Event) -> Option<Draft> {
+    let (node, reason) = match *logged(event)? {
+        RaftEvent::IgnoredHup { id } => (id, Sentence::AlreadyLeader),
+        RaftEvent::CannotCampaign { id, .. } => (id, Sentence::DeclinesChange),
+        RaftEvent::TimeoutNowIgnored { id, .. } => (id, Sentence::DeclinesCampaigning),
+        // These are the two conditions of `promotable`.
+        RaftEvent::Unpromotable { id } if voters(step.node(id)?).contains(&id) => {
+            (id, Sentence::DeclinesSnapshot)
+        }
+        RaftEvent::Unpromotable { id } => (id, Sentence::DeclinesNotVoter),
+        _ => return None,
+    };
+    let (headline, from) = match Action::of(step, event).message_to(node) {
+        Some(message) if message.kind == MessageType::MsgTimeoutNow => {
+            (Sentence::DeclinesTransfer, message.from)
+        }
+        _ => (Sentence::Declines, 0),
+    };
+    let args = typed_args![node = Node(node), from = Node(from)];
+    Some(vocabulary::draft(step, headline, args).reason(reason))
+}
+
+/// Compares `have` votes with the quorum of `node`'s configuration.
+pub(super) fn count_of(step: &StepContext, node: &NodeView, have: usize) -> VoterCount {
     let count = step.count_voters(node, &[]);
-    let have = step.granted_votes().unwrap_or(count.needed);
     VoterCount { have, ..count }
 }
 
-/// Describes how many votes a candidate has so far.
+/// Describes how many votes a candidate, or how many pre-votes a pre-candidate, has so far.
 pub(super) fn vote_count_draft(step: &StepContext, node: &NodeView) -> Draft {
     let votes = step.node_ids_where(&|voter| node.votes.contains(&(voter.id, true)));
-    Draft::new(Sentence::Counts, typed_args![node = Node(node.id)])
+    let headline = match node.role {
+        StateType::PreCandidate => Sentence::PreCounts,
+        _ => Sentence::Counts,
+    };
+    Draft::new(headline, typed_args![node = Node(node.id)])
         .with_count(step.count_voters(node, &votes))
 }
 
-/// Describes a delivered vote request that does not lead to a new vote, or a vote response that
-/// reaches a candidate.
-pub(super) fn vote_message_delivered(step: &StepContext, event: &Event) -> Option<Draft> {
+/// Describes a candidate that counts a vote response and has not won.
+pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Network(NetworkEvent::Delivered { message }) = event else {
         return None;
     };
-    let to = step.node(message.to)?;
-    match message.kind {
-        MessageType::MsgVote | MessageType::MsgPreVote => Some(vote_decision(step, to, message)),
-        MessageType::MsgVoteResp | MessageType::MsgPreVoteResp => {
-            let is_campaigning = matches!(to.role, StateType::Candidate | StateType::PreCandidate);
-            is_campaigning.then(|| vote_count_draft(step, to))
-        }
-        _ => None,
-    }
-}
-
-/// Describes how the node `to` responds to a vote or pre-vote request, and why.
-fn vote_decision(step: &StepContext, to: &NodeView, request: &MessageView) -> Draft {
-    let (log_is_behind, own, theirs) = if request.log_term == to.log.last_term {
-        (Sentence::RefusesShort, to.log.last, request.index)
-    } else {
-        (Sentence::RefusesTerm, to.log.last_term, request.log_term)
+    let headline = match message.kind {
+        MessageType::MsgVoteResp => Sentence::Counts,
+        MessageType::MsgPreVoteResp => Sentence::PreCounts,
+        _ => return None,
+    };
+    let (view, action) = (step.node(message.to)?, Action::of(step, event));
+    let Some((granted, denied)) = action.tally() else {
+        // A trace has no tally.
+        let is_campaigning = matches!(view.role, StateType::Candidate | StateType::PreCandidate);
+        let is_trace = step.lab.recording().is_some();
+        return (is_trace && is_campaigning).then(|| vote_count_draft(step, view));
     };
     let args = typed_args![
-        node = Node(to.id),
-        from = Node(request.from),
-        other = Node(to.vote),
-        leader = Node(to.lead),
-        own,
-        theirs,
-        term = request.term
+        node = Node(view.id),
+        from = Node(message.from),
+        ballot = ballot(message.kind),
+        denied
     ];
-    let draft = |headline| Draft::new(headline, args);
-    let has_voted = to.term == request.term && ![0, request.from].contains(&to.vote);
-    let decision = match step.raft_events().next() {
-        Some(RaftEvent::LeaseNotExpired { .. }) => draft(Sentence::IgnoresLeads)
-            .reason(Sentence::IgnoresWhy)
-            .fall_back_to(Sentence::Ignores)
-            .reason(Sentence::IgnoresWhy),
-        Some(RaftEvent::CastVote(vote)) => match vote.msg_type {
-            MessageType::MsgVote => draft(Sentence::VotesAgain),
-            _ => draft(Sentence::WouldVote).reason(Sentence::WouldVoteWhy),
-        },
-        _ if to.term > request.term => draft(Sentence::OldTerm),
-        _ if theirs < own => draft(log_is_behind).reason(Sentence::RefusesWhy),
-        _ if has_voted => draft(Sentence::RefusesVoted).reason(Sentence::RefusesVotedWhy),
-        _ => return draft(Sentence::Refuses),
+    let draft = match action.role_change() {
+        None => Draft::new(headline, args).reason_if(message.reject, Sentence::CountsDenied),
+        Some((_, StateType::Follower)) => action
+            .cover(Draft::new(Sentence::LosesElection, args), |event| {
+                matches!(event, Event::Node(NodeEvent::RoleChanged { .. }))
+            }),
+        Some(_) => return None,
     };
-    decision.fall_back_to(Sentence::Refuses)
-}
-
-/// Describes a node that starts to follow a leader.
-pub(super) fn starts_following(step: &StepContext, event: &Event) -> Option<Draft> {
-    let (Event::Node(NodeEvent::RoleChanged {
-        node,
-        term,
-        to: StateType::Follower,
-        ..
-    })
-    | Event::Node(NodeEvent::TermChanged { node, to: term, .. })) = event
-    else {
-        return None;
-    };
-    let lead = step.node(*node)?.lead;
-    let from = match event {
-        Event::Node(NodeEvent::RoleChanged { from, .. }) => *from,
-        _ => StateType::Follower,
-    };
-    let args = typed_args![node = Node(*node), leader = Node(lead), term];
-    (lead != 0).then(|| {
-        let draft = Draft::new(Sentence::Follows, args);
-        let term_changed =
-            step.any_event(|event| matches!(event, Event::Node(NodeEvent::TermChanged { .. })));
-        draft.reason_if(
-            from == StateType::Candidate && !term_changed,
-            Sentence::FollowsWhy,
-        )
-    })
+    Some(draft.with_count(count_of(step, view, granted)))
 }

@@ -1,15 +1,17 @@
-//! Headline rules for changes of leadership.
+//! Headline rules for changes of leadership: elections that are won, leaders that step down, and
+//! leadership transfers.
 
-use super::{elections, repair};
+use super::action::{Action, is_term_change, logged};
+use super::{commits, elections, vocabulary, votes};
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::event::{Event, NetworkEvent, NodeEvent};
-use raft_core::{MessageType, RaftEvent, StateType};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
-/// Describes a node that wins an election. If an old leader is still running, prefers to say that.
+/// Describes a node that wins an election.
 pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::RoleChanged {
         node,
@@ -20,18 +22,31 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
     else {
         return None;
     };
-    let view = step.node(node)?;
-    let before_noop = step.entry_at(node, view.log.last.saturating_sub(1));
+    let (view, action) = (step.node(node)?, Action::of(step, event));
+    let args = typed_args![node = Node(node), term];
+    let Some((granted, _)) = action.tally() else {
+        // A trace does not record how many votes the node counted.
+        return Some(Draft::new(Sentence::ElectedUncounted, args));
+    };
+    let before_noop = action.events.iter().find_map(|event| match event {
+        Event::Log(LogEvent::Appended { first, .. }) => step.entry_at(node, first - 1),
+        _ => None,
+    });
     let value = Arg::Entries(Vec::from_iter(before_noop.filter(Arg::has_client_data)));
-    let mut draft = Draft::new(
-        Sentence::Elected,
-        typed_args![node = Node(node), term, value],
-    )
-    .with_count(elections::winning_votes(step, view))
-    .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
-    .suggest_step(Sentence::ElectedNext);
-    draft.preferred = two_leaders(step).map(Box::new);
-    Some(draft)
+    let draft = Draft::new(Sentence::Elected, args)
+        .with_args(typed_args![value])
+        .with_count(elections::count_of(step, view, granted));
+    let draft = commits::with_joint_reason(draft, view)
+        .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
+        .suggest_step(Sentence::ElectedNext);
+    Some(action.cover(draft, |event| {
+        matches!(event, Event::Log(LogEvent::Appended { .. }))
+    }))
+}
+
+/// Describes the election of a leader while an earlier one is still running.
+pub(super) fn second_leader_elected(step: &StepContext, event: &Event) -> Option<Draft> {
+    matches!(logged(event)?, RaftEvent::BecameLeader { .. }).then(|| two_leaders(step))?
 }
 
 /// Describes two running nodes that both consider themselves leader.
@@ -39,7 +54,12 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
     let [new, old, ..] = step.leaders()[..] else {
         return None;
     };
-    let args = typed_args![old = Node(old.id), new = Node(new.id), term = new.term];
+    let args = typed_args![
+        old = Node(old.id),
+        new = Node(new.id),
+        term = new.term,
+        old_term = old.term
+    ];
     let draft = Draft::new(Sentence::TwoLead, args).reason(Sentence::TwoLeadWhy);
     let draft = draft.suggest(if old.log.last > old.log.committed {
         Sentence::HealNext
@@ -60,56 +80,102 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
     else {
         return None;
     };
-    let received = step.find_event(|event| match event {
-        Event::Network(NetworkEvent::Delivered { message }) if message.to == node => Some(message),
-        _ => None,
-    });
+    let action = Action::of(step, event);
     let args = typed_args![node = Node(node)];
-    let mut reasons = step.raft_events();
-    if reasons.any(|reason| matches!(reason, RaftEvent::SteppedDown { .. })) {
+    if action.has_logged(|it| matches!(it, RaftEvent::SteppedDown { .. })) {
         let draft = Draft::new(Sentence::NoQuorum, args).reason(Sentence::NoQuorumWhy);
         return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
     }
-    let Some(message) = received.filter(|message| message.term >= term) else {
-        return Some(Draft::new(Sentence::StopsLeading, args));
+    let Some(message) = action.message_to(node).filter(|it| it.term >= term) else {
+        let is_removed = action.has_logged(|it| matches!(it, RaftEvent::SwitchedConfig { .. }));
+        let draft = Draft::new(Sentence::StopsLeading, args);
+        return Some(draft.reason_if(is_removed, Sentence::DeclinesNotVoter));
+    };
+    let headline = match message.kind {
+        MessageType::MsgVote => Sentence::DeposedVote,
+        kind if votes::is_from_leader(kind) => Sentence::Deposed,
+        _ => Sentence::DeposedAnswer,
     };
     let args = typed_args![old = Node(node), from = Node(message.from), term];
-    Some(match message.kind {
-        MessageType::MsgVote | MessageType::MsgPreVote => {
-            Draft::new(Sentence::DeposedVote, args).reason(Sentence::DeposedVoteWhy)
+    let draft = Draft::new(headline, args)
+        .reason_if(headline != Sentence::Deposed, Sentence::DeposedVoteWhy);
+    Some(action.cover(draft, is_term_change))
+}
+
+/// Describes a leadership transfer that starts, or whose target has caught up.
+pub(super) fn transfer_advanced(step: &StepContext, event: &Event) -> Option<Draft> {
+    let is_sent: fn(&RaftEvent) -> bool = |it| {
+        matches!(
+            it,
+            RaftEvent::TimeoutNowSent { .. } | RaftEvent::TimeoutNowAfterAppend { .. }
+        )
+    };
+    let (RaftEvent::TransferStarted { id, to, .. } | RaftEvent::TimeoutNowAfterAppend { id, to }) =
+        *logged(event)?
+    else {
+        return None;
+    };
+    let (headline, reason) = if Action::of(step, event).has_logged(is_sent) {
+        (Sentence::HandsOver, Sentence::HandsOverWhy)
+    } else {
+        (Sentence::Prepares, Sentence::PreparesWhy)
+    };
+    let args = typed_args![leader = Node(id), peer = Node(to)];
+    Some(
+        vocabulary::draft(step, headline, args)
+            .reason(reason)
+            .reason(Sentence::TransferDrops)
+            .suggest_step(Sentence::Forward),
+    )
+}
+
+/// Describes a request for a leadership transfer that a node forwards or ignores.
+pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<Draft> {
+    let (node, peer) = match event {
+        Event::Node(NodeEvent::TransferAsked { node, to }) => (*node, *to),
+        // The sender field of this message names the target.
+        Event::Network(NetworkEvent::Delivered { message })
+            if message.kind == MessageType::MsgTransferLeader =>
+        {
+            (message.to, message.from)
         }
-        MessageType::MsgApp | MessageType::MsgHeartbeat | MessageType::MsgSnap => {
-            let dropped = step.find_event(|event| repair::conflict_truncated(step, event));
-            let draft = Draft::new(Sentence::Deposed, args);
-            match dropped {
-                Some(dropped) => draft
-                    .with_args(&dropped.args)
-                    .reason(Sentence::DeposedDrops),
-                None => draft,
-            }
-        }
-        _ => Draft::new(Sentence::DeposedAnswer, args),
+        _ => return None,
+    };
+    let action = Action::of(step, event);
+    let leader = action.known_leader(node);
+    let args = typed_args![
+        node = Node(node),
+        peer = Node(peer),
+        leader = Node(leader.unwrap_or(0))
+    ];
+    let ignored = Draft::new(Sentence::TransferIgnored, args);
+    let decision = action.events.iter().filter_map(logged).next_back();
+    Some(match decision {
+        Some(RaftEvent::TransferToLearner { .. }) => ignored.reason(Sentence::TransferLearner),
+        Some(RaftEvent::TransferToSelf { .. }) => ignored.reason(Sentence::AlreadyLeader),
+        Some(RaftEvent::TransferInProgress { .. }) => ignored.reason(Sentence::TransferRepeated),
+        Some(RaftEvent::NoProgress { .. }) => ignored.reason(Sentence::TransferNotMember),
+        Some(RaftEvent::NoLeaderForTransfer { .. }) => ignored.reason(Sentence::TransferNoLeader),
+        Some(RaftEvent::LowerTermIgnored { .. }) => ignored.reason(Sentence::TransferStale),
+        Some(_) => return None,
+        None if leader.is_some() => Draft::new(Sentence::TransferForwarded, args),
+        // A candidate ignores the request without logging it.
+        None if action.later.is_empty() => ignored.reason(Sentence::TransferNoLeader),
+        None => return None,
     })
 }
 
-/// Describes the start of a leadership transfer.
-pub(super) fn transfer_started(step: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Node(NodeEvent::TransferAsked { node, to }) = *event else {
-        return None;
+/// Describes a leader that aborts a leadership transfer, and why.
+pub(super) fn transfer_aborted(step: &StepContext, event: &Event) -> Option<Draft> {
+    let target = |leader: NodeId| step.lab.cluster()?.aborted_transferee(leader);
+    let (leader, peer, reason) = match *event {
+        Event::Node(NodeEvent::Ticked { node }) => (node, target(node)?, Sentence::TransferLate),
+        _ => match *logged(event)? {
+            RaftEvent::TransferAborted { id, to, .. } => (id, to, Sentence::TransferReplaced),
+            RaftEvent::SwitchedConfig { id, .. } => (id, target(id)?, Sentence::TransferRemoved),
+            _ => return None,
+        },
     };
-    let leader = step.node(node).filter(|node| node.lead_transferee == to)?;
-    let progress = leader.progress.iter().find(|row| row.follower == to);
-    let is_up_to_date = progress.is_some_and(|row| row.matched == leader.log.last);
-    let args = typed_args![
-        leader = Node(node),
-        peer = Node(to),
-        next = progress.map_or(0, |row| row.matched + 1)
-    ];
-    Some(if is_up_to_date {
-        Draft::new(Sentence::HandsOver, args)
-            .reason(Sentence::HandsOverWhy)
-            .suggest_step(Sentence::HandsOverNext)
-    } else {
-        Draft::new(Sentence::Prepares, args).reason(Sentence::PreparesWhy)
-    })
+    let args = typed_args![leader = Node(leader), peer = Node(peer)];
+    Some(Draft::new(Sentence::TransferAborted, args).reason(reason))
 }

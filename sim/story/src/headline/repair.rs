@@ -4,22 +4,30 @@
 //! A rejection has four headlines: [`probe_sent`], [`append_rejected`], [`rejection_sent`] and
 //! [`next_lowered`].
 
+use super::action::Action;
+use super::vocabulary::draft;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::format::{self, Depth};
-use crate::keys::{self, Sentence};
+use crate::format::Depth;
+use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
 use cluster::view::{MessageView, ProgressView};
-use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState, StateType};
+use raft_core::{Index, MessageType, NodeId, ProbeStrategy, ProgressState};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
 pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Truncated {
         node,
         removed,
-        reason: TruncateReason::Conflict { leader, index, .. },
+        reason:
+            TruncateReason::Conflict {
+                leader,
+                index,
+                old_term,
+                new_term,
+            },
     }) = event
     else {
         return None;
@@ -29,19 +37,30 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
         1 => (Arg::Entries(removed.clone()), Sentence::DropsWhy),
         _ => (Arg::Entries(removed.clone()), Sentence::DropsAllWhy),
     };
-    let args = typed_args![node = Node(*node), value, leader = Node(*leader), index];
+    let args = typed_args![
+        node = Node(*node),
+        value,
+        leader = Node(*leader),
+        index,
+        own = old_term,
+        theirs = new_term
+    ];
     let reason = [uncommitted_reason, Sentence::DropsCommittedWhy];
     let is_first_try = step.lab.is_interactive()
         && progress(step, *leader, *node).is_some_and(|progress| {
             progress.state == ProgressState::Probe && progress.rejections == 0
         });
-    let draft = Draft::new(Sentence::Drops, args)
-        .first_true_reason(&reason)
-        .reason_if(is_first_try, Sentence::DropsWithoutBackoff);
+    // With the rule against it disabled, a follower also truncates entries that match.
+    let is_conflict = old_term != new_term;
+    let headline = if is_conflict {
+        Sentence::Drops
+    } else {
+        Sentence::DropsUnchecked
+    };
     Some(
-        draft
-            .fall_back_to(Sentence::DropsUnchecked)
-            .first_true_reason(&reason),
+        draft(step, headline, args)
+            .first_true_reason(&reason)
+            .reason_if(is_conflict && is_first_try, Sentence::DropsWithoutBackoff),
     )
 }
 
@@ -94,7 +113,7 @@ fn is_headed_for_rejection(step: &StepContext, append: &MessageView) -> bool {
         .any(supplies_entry)
 }
 
-/// Describes a follower that rejects a `MsgApp`, and mentions any change of its term.
+/// Describes a follower that rejects a `MsgApp`, and the hint that it computes.
 pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
@@ -108,15 +127,13 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     else {
         return None;
     };
-    let view = step.node(*follower);
-    let last = view.map_or(*hint, |node| node.log.last);
+    let last = last_index_after(step, event, *follower).unwrap_or(*hint);
     let args = typed_args![
         node = Node(*follower),
         leader = Node(*leader),
         index,
         theirs = leader_term,
         own = follower_term.unwrap_or(0),
-        term = view.map_or(0, |node| node.term),
         last,
         hint,
         hint_term
@@ -125,23 +142,28 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
         Some(_) => (Sentence::RefusesAppend, Sentence::RefusesAppendWhy),
         None => (Sentence::TooShort, Sentence::TooShortWhy),
     };
-    let steps_down = step.any_event(|event| {
-        matches!(event, Event::Node(NodeEvent::RoleChanged { node, from: StateType::Leader, .. })
-            if node == follower)
-    });
-    let has_new_term = step.any_event(
-        |event| matches!(event, Event::Node(NodeEvent::TermChanged { node, .. }) if node == follower),
-    );
     let hints_last_index = *hint_term == 0 && *hint > 0 && *hint == last;
     Some(
         draft(step, headline, args)
             .reason(reason)
             .reason_if(*hint_term > 0, Sentence::Hint)
             .reason_if(hints_last_index, Sentence::HintLast)
-            .reason_if(steps_down, Sentence::RejectsAndStepsDown)
-            .reason_if(has_new_term && !steps_down, Sentence::RejectsInNewTerm)
             .suggest_step(Sentence::Forward),
     )
+}
+
+/// Returns the last index of a follower's log right after `event`. Later messages of the same step
+/// can have changed the log since.
+fn last_index_after(step: &StepContext, event: &Event, follower: NodeId) -> Option<Index> {
+    let mut later = Action::of(step, event).later.iter();
+    let before_change = later.find_map(|event| match event {
+        Event::Log(LogEvent::Truncated { node, removed, .. }) if *node == follower => {
+            Some(removed.last()?.index)
+        }
+        Event::Log(LogEvent::Appended { node, first, .. }) if *node == follower => Some(first - 1),
+        _ => None,
+    });
+    before_change.or(step.node(follower).map(|view| view.log.last))
 }
 
 /// Describes a `MsgAppResp` in flight that reports a rejection.
@@ -177,6 +199,7 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
 }
 
 /// Describes a leader that lowers a follower's `Next` after a rejection, or ignores a stale one.
+/// The cases are the branches of `MaybeDecrTo`.
 pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::RejectHandled {
         leader,
@@ -207,45 +230,34 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         search
     ];
     let draft = |headline| draft(step, headline, args);
+    let is_replicating = *state == ProgressState::Replicate;
     if *stale {
-        return Some(draft(Sentence::BackStale).reason(Sentence::BackStaleWhy));
+        let reason = if is_replicating {
+            Sentence::BackStaleMatched
+        } else {
+            Sentence::BackStaleWhy
+        };
+        return Some(draft(Sentence::BackStale).reason(reason));
     }
-    let by_one = next_before.saturating_sub(*next_after) == 1;
-    let draft = match () {
-        () if *state == ProgressState::Replicate => {
-            draft(Sentence::BackSure).reason(Sentence::BackSureWhy)
-        }
-        () if *strategy == ProbeStrategy::Decrement => {
-            draft(Sentence::BackOne).reason(Sentence::BackOnePaper)
-        }
-        () if by_one => {
-            draft(Sentence::BackOne).reason_if(search + 1 >= *rejected, Sentence::BackOneWhy)
-        }
-        () if search < hint => draft(Sentence::Back).reason(Sentence::BackSearched),
-        () => draft(Sentence::Back).reason(Sentence::BackHint),
+    let headline = match next_before.saturating_sub(*next_after) {
+        0 => Sentence::BackNone,
+        _ if is_replicating => Sentence::BackSure,
+        1 => Sentence::BackOne,
+        _ => Sentence::Back,
     };
-    Some(draft.suggest_step(Sentence::BackNext))
-}
-
-/// Starts a draft whose sentences can name messages and fields in the vocabulary of the view.
-fn draft(step: &StepContext, headline: Sentence, args: &[(&'static str, Arg)]) -> Draft {
-    let name = |etcd: &str, paper: &str| match step.depth {
-        Depth::Etcd => etcd.into_arg(),
-        Depth::Paper => paper.into_arg(),
+    let reason = match () {
+        () if is_replicating => Sentence::BackSureWhy,
+        () if *next_after > (*rejected).min(search + 1) => Sentence::BackLimited,
+        () if *strategy == ProbeStrategy::Decrement => Sentence::BackOnePaper,
+        () if search + 1 >= *rejected => Sentence::BackOneWhy,
+        () if search < hint => Sentence::BackSearched,
+        () => Sentence::BackHint,
     };
-    // Figure 2 has no hint, so the Paper view uses the plain word.
-    let hint_name = match step.depth {
-        Depth::Etcd => "RejectHint".into_arg(),
-        Depth::Paper => Arg::Localized(keys::WORD_HINT),
-    };
-    Draft::new(headline, args).with_args(typed_args![
-        append = format::message(step.depth, MessageType::MsgApp),
-        index_name = name("Index", "prevLogIndex"),
-        term_name = name("LogTerm", "prevLogTerm"),
-        next_name = name("Next", "nextIndex"),
-        match_name = name("Match", "matchIndex"),
-        hint_name
-    ])
+    Some(
+        draft(headline)
+            .reason(reason)
+            .suggest_step(Sentence::BackNext),
+    )
 }
 
 /// Returns the `Progress` that `leader` keeps for `follower`.

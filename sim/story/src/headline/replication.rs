@@ -1,15 +1,16 @@
 //! Headline rules for the replication of an entry, from the leader's memory to the followers'
 //! disks.
 
+use super::vocabulary::message_name;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::format::Depth;
-use crate::keys::{self, Key, Sentence};
+use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
-use cluster::view::HostStage;
-use raft_core::{MessageType, NodeId, ProgressState};
+use cluster::view::{HostStage, NodeView};
+use raft_core::{Index, MessageType, NodeId, ProgressState, StateType};
 
 /// Describes a node that takes entries from a `Ready`, writes them to its WAL, or fsyncs them.
 pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -50,7 +51,12 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         _ => None,
     };
     let (from, _, range) = append(event)?;
-    let appends = || step.events.iter().filter_map(append);
+    let appends = || {
+        step.events
+            .iter()
+            .filter_map(append)
+            .filter(|it| it.0 == from)
+    };
     let headline = if appends().all(|(.., other)| other == range) {
         Sentence::Sends
     } else {
@@ -59,7 +65,9 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let others = Nodes(step.node_ids_where(&|node| appends().any(|(_, to, _)| to == node.id)));
     let value = Arg::entry_range(step, from, range);
     let args = typed_args![leader = Node(from), value, others];
-    Some(Draft::new(headline, args).suggest_step(Sentence::Forward))
+    let is_sibling = |event: &Event| append(event).is_some_and(|it| it.0 == from);
+    let draft = Draft::new(headline, args).covering(step, &is_sibling);
+    Some(draft.suggest_step(Sentence::Forward))
 }
 
 /// Describes a node that appends entries to its log in memory.
@@ -71,7 +79,10 @@ pub(super) fn entries_appended(step: &StepContext, event: &Event) -> Option<Draf
     let draft = Draft::new(Sentence::InMemory, typed_args![node = Node(*node), value]);
     Some(
         draft
-            .reason(Sentence::InMemoryWhy)
+            .reason_if(
+                step.node(*node)?.role != StateType::Leader,
+                Sentence::InMemoryWhy,
+            )
             .suggest_step(Sentence::Forward),
     )
 }
@@ -91,14 +102,18 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
         return None;
     }
     let view = step.node(*leader)?;
-    let rows = view.progress.iter();
-    let rows = rows.filter(|row| row.matched >= after.matched);
-    let acknowledged: Vec<NodeId> = rows.map(|row| row.follower).collect();
+    let acknowledged = acknowledgers(view, after.matched);
     let value = Arg::entry_at(step, *leader, after.matched);
     let args = typed_args![leader = Node(*leader), node = Node(*follower), value];
     let draft =
         Draft::new(Sentence::Confirmed, args).with_count(step.count_voters(view, &acknowledged));
     Some(draft.reason_if(view.log.committed < after.matched, Sentence::ConfirmedWhy))
+}
+
+/// Returns the members whose `Match` has reached `index` in the view of `leader`.
+pub(super) fn acknowledgers(leader: &NodeView, index: Index) -> Vec<NodeId> {
+    let rows = leader.progress.iter().filter(|row| row.matched >= index);
+    rows.map(|row| row.follower).collect()
 }
 
 /// Describes a `Progress` that switches between Probe and Replicate, or whose `Inflights` fill up.
@@ -142,7 +157,7 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
 }
 
 /// Describes a lost message. A lost heartbeat counts only if it was dropped manually.
-pub(super) fn message_lost(_: &StepContext, event: &Event) -> Option<Draft> {
+pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Network(NetworkEvent::Lost { message, reason }) = event else {
         return None;
     };
@@ -153,29 +168,18 @@ pub(super) fn message_lost(_: &StepContext, event: &Event) -> Option<Draft> {
     if is_heartbeat && *reason != LossReason::Dropped {
         return None;
     }
-    let reason = match reason {
-        LossReason::Cut => Sentence::LostCut,
-        LossReason::Down | LossReason::QueueFull => Sentence::LostDown,
-        _ => Sentence::LostNetwork,
+    let reason: &[Sentence] = match reason {
+        LossReason::Cut => &[Sentence::LostCut],
+        LossReason::Down => &[Sentence::LostDown],
+        LossReason::QueueFull => &[Sentence::LostQueue],
+        LossReason::Dropped => &[Sentence::LostDropped],
+        LossReason::Chance => &[Sentence::LostNetwork],
+        LossReason::Unrecorded => &[],
     };
     let args = typed_args![
         from = Node(message.from),
         to = Node(message.to),
-        message = Arg::Localized(message_noun(message.kind))
+        message = message_name(step, message.kind)
     ];
-    Some(Draft::new(Sentence::Lost, args).reason(reason))
-}
-
-/// Returns the noun for a message type in a sentence.
-fn message_noun(kind: MessageType) -> Key {
-    match kind {
-        MessageType::MsgApp => keys::TOLD_MESSAGE_APPEND,
-        MessageType::MsgVote | MessageType::MsgPreVote => keys::TOLD_MESSAGE_REQUEST,
-        MessageType::MsgProp => keys::TOLD_MESSAGE_VALUE,
-        MessageType::MsgSnap => keys::TOLD_MESSAGE_SNAPSHOT,
-        MessageType::MsgHeartbeat => keys::TOLD_MESSAGE_HEARTBEAT,
-        MessageType::MsgReadIndex => keys::TOLD_MESSAGE_READ,
-        kind if kind.is_response() => keys::TOLD_MESSAGE_ANSWER,
-        _ => keys::TOLD_MESSAGE_ORDER,
-    }
+    Some(Draft::new(Sentence::Lost, args).first_true_reason(reason))
 }

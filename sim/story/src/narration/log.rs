@@ -2,12 +2,12 @@
 //! snapshots.
 use super::EventDescription;
 use crate::args;
-use crate::format::{entries, nodes, progress_state};
+use crate::format::{self, entries, nodes, progress_state};
 use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{EntryView, ProgressView};
-use raft_core::{ConfChangeV2, ConfState, ProbeStrategy, ProgressState, conf_changes_to_string};
+use raft_core::{ConfChangeType, ConfChangeV2, ConfState, ProbeStrategy, ProgressState};
 
 /// Describes a log event. The numbers are [weights](EventDescription::weight).
 #[expect(clippy::too_many_lines, reason = "one flat arm per kind of event")]
@@ -76,8 +76,11 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             let key = match strategy {
                 _ if *stale => keys::EVENT_REJECT_STALE,
                 _ if *state == ProgressState::Replicate => keys::EVENT_REJECT_REPLICATING,
+                _ if *after > (*rejected).min(search + 1) => keys::EVENT_REJECT_LIMITED,
                 ProbeStrategy::Decrement => keys::EVENT_REJECT_DECREMENT,
                 ProbeStrategy::LastIndex => keys::EVENT_REJECT_LAST_INDEX,
+                // The leader searches its log only if the hint has a term.
+                ProbeStrategy::TermHint if *hint_term == 0 => keys::EVENT_REJECT_LAST_INDEX,
                 ProbeStrategy::TermHint => keys::EVENT_REJECT_TERM_HINT,
             };
             let function = match strategy {
@@ -212,6 +215,9 @@ fn describe_progress_change(
             keys::EVENT_PROGRESS_STATE,
             transition_function(after.state),
         ),
+        () if before.matched != after.matched && leader == follower => {
+            (45, keys::EVENT_PROGRESS_OWN_MATCH, "Progress::maybe_update")
+        }
         () if before.matched != after.matched => {
             (45, keys::EVENT_PROGRESS_MATCH, "Progress::maybe_update")
         }
@@ -278,10 +284,19 @@ fn describe_new_config(
     EventDescription::new(locale, 83, key, args).with_source("6", "RawNode::try_apply_conf_change")
 }
 
-/// Formats a membership change in etcd's notation. An empty change leaves the joint configuration.
-fn change_text(locale: Locale, change: &ConfChangeV2) -> String {
-    match change.changes[..] {
-        [] => locale.get(keys::MACHINE_CHANGE_LEAVE).into_owned(),
-        _ => conf_changes_to_string(&change.changes),
+/// Describes a membership change in words. An empty change leaves the joint configuration.
+pub(crate) fn change_text(locale: Locale, change: &ConfChangeV2) -> String {
+    if change.changes.is_empty() {
+        return locale.get(keys::MACHINE_CHANGE_LEAVE).into_owned();
     }
+    let parts = change.changes.iter().map(|single| {
+        let key = match single.change_type {
+            ConfChangeType::ConfChangeAddNode => keys::MACHINE_CHANGE_VOTER,
+            ConfChangeType::ConfChangeAddLearnerNode => keys::MACHINE_CHANGE_LEARNER,
+            ConfChangeType::ConfChangeRemoveNode => keys::MACHINE_CHANGE_REMOVE,
+            ConfChangeType::ConfChangeUpdateNode => keys::MACHINE_CHANGE_UPDATE,
+        };
+        locale.format(key, args![node = format::node(single.node_id)])
+    });
+    parts.collect::<Vec<_>>().join(&locale.get(keys::WORD_LIST))
 }

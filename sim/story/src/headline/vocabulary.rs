@@ -1,0 +1,63 @@
+//! Names messages and fields in the vocabulary of the view: etcd's or the paper's.
+
+use crate::arg::{Arg, IntoArg};
+use crate::draft::Draft;
+use crate::format::{self, Depth};
+use crate::keys::{self, Sentence};
+use crate::step_context::StepContext;
+use raft_core::MessageType;
+
+/// The placeholders for names, each with etcd's name and the paper's.
+const NAMES: [(&str, &str, &str); 7] = [
+    ("append", "MsgApp", "AppendEntries"),
+    ("timeout_now", "MsgTimeoutNow", "TimeoutNow"),
+    ("index_name", "Index", "prevLogIndex"),
+    ("term_name", "LogTerm", "prevLogTerm"),
+    ("next_name", "Next", "nextIndex"),
+    ("match_name", "Match", "matchIndex"),
+    ("commit_name", "Commit", "leaderCommit"),
+];
+
+/// Starts a draft whose sentences can use the placeholders of [`NAMES`] and `hint_name`.
+pub(super) fn draft(step: &StepContext, headline: Sentence, args: &[(&'static str, Arg)]) -> Draft {
+    let is_etcd = step.depth == Depth::Etcd;
+    let mut draft = Draft::new(headline, args);
+    for (placeholder, etcd, paper) in NAMES {
+        let name = if is_etcd { etcd } else { paper };
+        draft.args.push((placeholder, name.into_arg()));
+    }
+    // Figure 2 has no hint, so the Paper view uses the plain word.
+    let hint = match step.depth {
+        Depth::Etcd => "RejectHint".into_arg(),
+        Depth::Paper => Arg::Localized(keys::WORD_HINT),
+    };
+    draft.args.push(("hint_name", hint));
+    draft
+}
+
+/// Returns the name of a message type. The Paper view uses a plain noun if neither the paper nor
+/// the dissertation names the type.
+pub(super) fn message_name(step: &StepContext, kind: MessageType) -> Arg {
+    match kind {
+        _ if step.depth == Depth::Etcd => format::message(step.depth, kind).into_arg(),
+        MessageType::MsgApp | MessageType::MsgVote | MessageType::MsgSnap => {
+            format::message(step.depth, kind).into_arg()
+        }
+        MessageType::MsgPreVote => "PreVote".into_arg(),
+        MessageType::MsgTimeoutNow => "TimeoutNow".into_arg(),
+        MessageType::MsgProp => Arg::Localized(keys::TOLD_MESSAGE_VALUE),
+        MessageType::MsgHeartbeat => Arg::Localized(keys::TOLD_MESSAGE_HEARTBEAT),
+        MessageType::MsgReadIndex => Arg::Localized(keys::TOLD_MESSAGE_READ),
+        kind if kind.is_response() => Arg::Localized(keys::TOLD_MESSAGE_ANSWER),
+        _ => Arg::Localized(keys::TOLD_MESSAGE_ORDER),
+    }
+}
+
+/// Returns the noun for what a vote request or response of this type is about: a vote or a
+/// pre-vote.
+pub(super) fn ballot(kind: MessageType) -> Arg {
+    Arg::Localized(match kind {
+        MessageType::MsgPreVote | MessageType::MsgPreVoteResp => keys::WORD_PRE_VOTE,
+        _ => keys::WORD_VOTE,
+    })
+}

@@ -1,0 +1,197 @@
+//! Headline rules for the receiver of a message: it grants or denies a vote, updates its term, or
+//! ignores a message from an earlier term.
+
+use super::action::{Action, is_term_change, logged};
+use super::vocabulary::{ballot, message_name};
+use crate::arg::Arg::Node;
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{Event, NetworkEvent, NodeEvent};
+use raft_core::{MessageType, RaftEvent, Rule, StateType, Term, VoteRequest};
+
+/// Describes how a node decides on a vote or pre-vote request, and why.
+pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
+    if let Event::Node(NodeEvent::VoteCast {
+        node,
+        term,
+        candidate,
+    }) = *event
+    {
+        // A trace records the vote, but not the decision.
+        let args = typed_args![node = Node(node), from = Node(candidate), term];
+        return (node != candidate).then(|| Draft::new(Sentence::Votes, args));
+    }
+    let decision = logged(event)?;
+    let (RaftEvent::CastVote(request)
+    | RaftEvent::RejectedVote(request)
+    | RaftEvent::LeaseNotExpired { request, .. }) = decision
+    else {
+        return None;
+    };
+    let action = Action::of(step, event);
+    let term = action.message_to(request.id)?.term;
+    let leader = action.known_leader(request.id);
+    let draft = match decision {
+        RaftEvent::CastVote(_) => action.cover(granted(request, term), |event| {
+            is_term_change(event) || matches!(event, Event::Node(NodeEvent::VoteCast { .. }))
+        }),
+        RaftEvent::LeaseNotExpired { remaining, .. } => {
+            let headline = match leader {
+                Some(leader) if leader == request.id => Sentence::IgnoresLeads,
+                Some(_) => Sentence::Ignores,
+                None => Sentence::Refuses,
+            };
+            let args = typed_args![leader = Node(leader.unwrap_or(0)), remaining];
+            Draft::new(headline, args).reason(Sentence::IgnoresWhy)
+        }
+        _ => denied(step, request, term, leader.is_some()),
+    };
+    Some(draft.with_args(typed_args![
+        node = Node(request.id),
+        from = Node(request.from),
+        other = Node(request.vote),
+        term,
+        current = request.term,
+        ballot = ballot(request.msg_type),
+        message = message_name(step, request.msg_type),
+        own_index = request.last.index,
+        own = request.last.term,
+        their_index = request.candidate_last.index,
+        theirs = request.candidate_last.term
+    ]))
+}
+
+/// Returns whether the candidate's log is less up to date than the voter's (`isUpToDate`).
+fn is_behind(request: &VoteRequest) -> bool {
+    let (own, theirs) = (request.last, request.candidate_last);
+    (theirs.term, theirs.index) < (own.term, own.index)
+}
+
+/// Returns whether the voter already voted for a different node in the request's `term`.
+fn has_voted(request: &VoteRequest, term: Term) -> bool {
+    request.term == term && ![0, request.from].contains(&request.vote)
+}
+
+fn granted(request: &VoteRequest, term: Term) -> Draft {
+    let is_pre_vote = request.msg_type == MessageType::MsgPreVote;
+    let headline = match () {
+        () if is_pre_vote => Sentence::WouldVote,
+        () if request.vote == request.from => Sentence::VotesAgain,
+        () => Sentence::Votes,
+    };
+    let comparison = if is_behind(request) {
+        Sentence::VotesUncheckedWhy
+    } else {
+        Sentence::VotesWhy
+    };
+    Draft::new(headline, &[])
+        .reason(comparison)
+        .reason_if(has_voted(request, term), Sentence::VotesTwiceWhy)
+        .reason_if(is_pre_vote, Sentence::WouldVoteWhy)
+        .reason_if(headline == Sentence::Votes, Sentence::VotesPersisted)
+}
+
+/// Names the first condition that fails, in the order in which etcd's `Step` tests them: the term,
+/// then `canVote`, then `isUpToDate`.
+fn denied(step: &StepContext, request: &VoteRequest, term: Term, has_leader: bool) -> Draft {
+    let votes_once = step.is_rule_enabled(Rule::OneVotePerTerm);
+    let follows = votes_once && request.term == term && request.vote == 0 && has_leader;
+    let draft = |headline| Draft::new(headline, &[]);
+    if term < request.term {
+        draft(Sentence::OldTerm)
+    } else if votes_once && has_voted(request, term) {
+        let headline = if request.vote == request.id {
+            Sentence::RefusesSelf
+        } else {
+            Sentence::RefusesVoted
+        };
+        draft(headline).reason(Sentence::RefusesVotedWhy)
+    } else if follows || !is_behind(request) || !step.is_rule_enabled(Rule::UpToDateVote) {
+        draft(Sentence::RefusesLeader)
+    } else if request.last.term == request.candidate_last.term {
+        draft(Sentence::RefusesShort).reason(Sentence::RefusesWhy)
+    } else {
+        draft(Sentence::RefusesTerm).reason(Sentence::RefusesWhy)
+    }
+}
+
+/// Describes a node that ignores a request from an earlier term. Heartbeats are left out, because
+/// a stale leader repeats them on every tick.
+pub(super) fn stale_request_ignored(step: &StepContext, event: &Event) -> Option<Draft> {
+    use MessageType::{MsgApp, MsgSnap, MsgTimeoutNow, MsgVote};
+    let Event::Network(NetworkEvent::Delivered { message }) = event else {
+        return None;
+    };
+    if !matches!(message.kind, MsgApp | MsgSnap | MsgTimeoutNow | MsgVote) {
+        return None;
+    }
+    let action = Action::of(step, event);
+    let current = action.term_before(message.to)?;
+    // A trace can come from an implementation that handles such a message differently.
+    if message.term >= current || step.lab.recording().is_some() {
+        return None;
+    }
+    let args = typed_args![
+        node = Node(message.to),
+        from = Node(message.from),
+        message = message_name(step, message.kind),
+        term = message.term,
+        current
+    ];
+    let is_silent = action.has_logged(|it| matches!(it, RaftEvent::LowerTermIgnored { .. }));
+    Some(Draft::new(Sentence::StaleTerm, args).reason_if(!is_silent, Sentence::StaleTermResponds))
+}
+
+/// Describes a node that starts to follow a leader, or learns of a later term from a message.
+pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Option<Draft> {
+    let (Event::Node(NodeEvent::RoleChanged {
+        node,
+        term,
+        to: StateType::Follower,
+        ..
+    })
+    | Event::Node(NodeEvent::TermChanged { node, to: term, .. })) = event
+    else {
+        return None;
+    };
+    let action = Action::of(step, event);
+    let old = action.term_before(*node)?;
+    let (headline, from, kind) = match action.message_to(*node) {
+        Some(message) if is_from_leader(message.kind) => {
+            (Sentence::Follows, message.from, message.kind)
+        }
+        Some(message) if old < *term => (Sentence::NewTerm, message.from, message.kind),
+        // A trace records the change separately from the message that caused it.
+        _ => (
+            Sentence::Follows,
+            action.known_leader(*node)?,
+            MessageType::MsgApp,
+        ),
+    };
+    let args = typed_args![
+        node = Node(*node),
+        leader = Node(from),
+        from = Node(from),
+        message = message_name(step, kind),
+        old,
+        term
+    ];
+    let was_campaigning = matches!(
+        action.role_change(),
+        Some((StateType::Candidate | StateType::PreCandidate, _))
+    );
+    let draft = Draft::new(headline, args).reason_if(was_campaigning, Sentence::FollowsWhy);
+    Some(action.cover(draft, |event| {
+        is_term_change(event) || matches!(event, Event::Node(NodeEvent::RoleChanged { .. }))
+    }))
+}
+
+/// Returns whether a node recognizes the sender of such a message as the leader.
+pub(super) fn is_from_leader(kind: MessageType) -> bool {
+    matches!(
+        kind,
+        MessageType::MsgApp | MessageType::MsgHeartbeat | MessageType::MsgSnap
+    )
+}
