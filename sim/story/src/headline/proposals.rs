@@ -9,7 +9,9 @@ use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::observe::payload_text;
 use cluster::view::NodeView;
-use raft_core::{ConfChangeRefusal, ConfChangeV2, Index, MessageType, RaftEvent, StateType};
+use raft_core::{
+    ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, RaftEvent, StateType,
+};
 
 /// Describes a proposal that reaches a node, from its own host or forwarded by another node.
 pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -28,9 +30,8 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
                 change: proposed,
             },
         ) => (*node, change(proposed), Sentence::RefusedTold),
-        // A trace does not record what the receiver does with the message.
         Event::Network(NetworkEvent::Delivered { message })
-            if message.kind == MessageType::MsgProp && step.lab.recording().is_none() =>
+            if message.kind == MessageType::MsgProp =>
         {
             let entry = message.text.message().entries.first()?;
             let value = match entry.conf_change().ok()? {
@@ -70,6 +71,12 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
         RaftEvent::NotForwarding { .. } => Some((Sentence::RefusedNotLeading, 0)),
         _ => None,
     });
+    // A trace records neither log lines nor queued messages, so the remaining branches are unknown.
+    if step.lab.recording().is_some() {
+        return None;
+    }
+    let is_forwarded =
+        |message: &Message| message.msg_type == MessageType::MsgProp && message.to == view.lead;
     // A leader that was removed is the only node that drops a proposal without logging it.
     let is_removed =
         view.role == StateType::Leader && view.progress.iter().all(|row| row.follower != node);
@@ -80,7 +87,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
                 .with_args(typed_args![peer = Node(peer)])
                 .reason(if_dropped),
         ),
-        None if view.role == StateType::Leader || view.lead == 0 => None,
+        None if !step.lab.outgoing(node).iter().any(is_forwarded) => None,
         None => Some(
             draft
                 .reason(Sentence::ForwardsWhy)

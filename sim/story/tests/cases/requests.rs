@@ -135,7 +135,7 @@ fn a_dropped_last_attempt_and_the_end_of_its_request_are_both_reported() {
             "The client retries x=1 on n2. The previous attempt timed out.",
             "n2 drops x=1 because it knows of no leader.",
             "The client gives up on x=1.",
-            "The write is entry 2 on n1, n2, n3",
+            "The write is committed as entry 2",
         ],
         &["safe to send it again"],
     );
@@ -144,8 +144,13 @@ fn a_dropped_last_attempt_and_the_end_of_its_request_are_both_reported() {
 #[test]
 fn a_proposal_names_the_stalled_disk_that_leaves_no_quorum() {
     assert_narrates(
-        &format!("cluster nodes=3\n{ELECTED}\nstall-disk 2 on\nisolate 3\nput 1 x=1"),
-        &["The disk is stalled on n2, so only 1 of 3 voters can persist the entry now."],
+        &format!(
+            "cluster nodes=3\n{ELECTED}\nstall-disk 2 on\nisolate 3\nput 1 x=1\nrun until unknown(1)"
+        ),
+        &[
+            "The disk is stalled on n2, so only 1 of 3 voters can persist the entry now.",
+            "The write is entry 2 on n1, n2, and is not committed so far.",
+        ],
         &[],
     );
 }
