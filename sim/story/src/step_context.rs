@@ -47,13 +47,6 @@ pub(crate) fn voters(node: &NodeView) -> BTreeSet<NodeId> {
     cluster::collect_by_insert(config.voters.iter().chain(&config.voters_outgoing).copied())
 }
 
-fn is_delivery(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::Network(cluster::event::NetworkEvent::Delivered { .. })
-    )
-}
-
 /// A step's events and the simulator's state after the step.
 pub(crate) struct StepContext<'a> {
     pub lab: &'a Lab,
@@ -116,29 +109,6 @@ impl<'a> StepContext<'a> {
             _ => None,
         });
         tallies.last()
-    }
-
-    /// Returns the events that follow `cause`, up to the next delivery. A process that resumes
-    /// handles all its queued messages in one step.
-    pub(crate) fn effects_of(&self, cause: &Event) -> &'a [Event] {
-        let at = self.events.iter().position(|it| std::ptr::eq(it, cause));
-        let later = &self.events[at.map_or(self.events.len(), |at| at + 1)..];
-        later.split(is_delivery).next().unwrap_or_default()
-    }
-
-    /// Iterates over the log events among the [effects](Self::effects_of) of `cause`.
-    pub(crate) fn raft_events_caused_by(&self, cause: &Event) -> impl Iterator<Item = &RaftEvent> {
-        self.effects_of(cause)
-            .iter()
-            .filter_map(|event| match event {
-                Event::Node(NodeEvent::Raft { event, .. }) => Some(event),
-                _ => None,
-            })
-    }
-
-    /// Returns whether exactly one message arrives, so that the state after the step is its result.
-    pub(crate) fn delivers_one_message(&self) -> bool {
-        self.events.iter().filter(|it| is_delivery(it)).count() == 1
     }
 
     pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {

@@ -1,6 +1,7 @@
 //! Headline rules for proposals, including membership changes: a node appends, forwards or drops
 //! each one.
 
+use super::action::{Action, logged};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -45,23 +46,22 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let view = step.node(node)?;
     let is_change = matches!(value, Arg::Change(_));
     let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
-    let effects = step.effects_of(event);
-    let draft = Draft::new(Sentence::Forwards, args).covering(step, &|other| match other {
-        Event::Client(ClientEvent::RequestSent { .. }) => true,
-        Event::Log(LogEvent::Appended { .. }) => {
-            effects.iter().any(|effect| std::ptr::eq(effect, other))
-        }
-        _ => false,
+    let action = Action::of(step, event);
+    let draft = action.cover(Draft::new(Sentence::Forwards, args), |other| {
+        matches!(
+            other,
+            Event::Client(ClientEvent::RequestSent { .. }) | Event::Log(LogEvent::Appended { .. })
+        )
     });
-    if let Some(index) = appended_index(step, event) {
+    if let Some(index) = appended_index(action) {
         let draft = draft.with_args(typed_args![index]);
         return Some(if is_change {
-            change_appended(step, event, draft, view)
+            change_appended(action, draft, view)
         } else {
             value_appended(step, draft, view, index)
         });
     }
-    let mut lines = step.raft_events_caused_by(event);
+    let mut lines = action.events.iter().filter_map(logged);
     let dropped = lines.find_map(|line| match line {
         RaftEvent::ProposalDuringTransfer { transferee, .. } => {
             Some((Sentence::RefusedTransfer, *transferee))
@@ -97,14 +97,12 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     }
 }
 
-/// Returns the index of the entry that the proposal in `event` added to the log.
-fn appended_index(step: &StepContext, event: &Event) -> Option<Index> {
-    step.effects_of(event)
-        .iter()
-        .find_map(|effect| match effect {
-            Event::Log(LogEvent::Appended { first, .. }) => Some(*first),
-            _ => None,
-        })
+/// Returns the index of the entry that a proposal added to the log.
+fn appended_index(action: Action) -> Option<Index> {
+    action.events.iter().find_map(|effect| match effect {
+        Event::Log(LogEvent::Appended { first, .. }) => Some(*first),
+        _ => None,
+    })
 }
 
 /// Describes a leader that appends a value, and any lack of voters that could persist it.
@@ -135,9 +133,11 @@ fn value_appended(step: &StepContext, draft: Draft, leader: &NodeView, index: In
 }
 
 /// Describes a leader that appends a membership change, or a no-op entry in its place.
-fn change_appended(step: &StepContext, event: &Event, draft: Draft, leader: &NodeView) -> Draft {
-    let refusal = step
-        .raft_events_caused_by(event)
+fn change_appended(action: Action, draft: Draft, leader: &NodeView) -> Draft {
+    let refusal = action
+        .events
+        .iter()
+        .filter_map(logged)
         .find_map(|line| match line {
             RaftEvent::IgnoringConfChange(ignored) => Some(ignored.reason),
             _ => None,

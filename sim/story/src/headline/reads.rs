@@ -1,6 +1,7 @@
 //! Headline rules for ReadIndex: a read reaches the leader, a quorum confirms the leadership, and
 //! the read index returns to the node that serves the read.
 
+use super::action::Action;
 use crate::arg::Arg::{Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -26,11 +27,11 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
     match message.kind {
         MessageType::MsgReadIndex => {
             let draft = draft(Sentence::ReadArrives);
-            let mut lines = step.raft_events_caused_by(event);
+            let action = Action::of(step, event);
             Some(
-                if lines.any(|line| matches!(line, RaftEvent::NoLeaderForRead { .. })) {
+                if action.has_logged(|line| matches!(line, RaftEvent::NoLeaderForRead { .. })) {
                     draft.reason(Sentence::ReadLeaderless)
-                } else if step.delivers_one_message() {
+                } else if action.later.is_empty() {
                     with_branch(step, draft, node)
                 } else {
                     draft

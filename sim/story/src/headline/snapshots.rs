@@ -1,9 +1,9 @@
 //! Headline rules for snapshots and log compaction.
 
+use super::vocabulary;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::format::Depth;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
@@ -53,18 +53,13 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
             progress,
             ..
         } => {
-            let next_name = match step.depth {
-                Depth::Etcd => "Next",
-                Depth::Paper => "nextIndex",
-            };
             let args = typed_args![
                 leader = Node(node),
                 node = Node(*to),
                 next = progress.next,
-                first = first_index,
-                next_name
+                first = first_index
             ];
-            Draft::new(Sentence::NeedsSnapshot, args)
+            vocabulary::draft(step, Sentence::NeedsSnapshot, args)
                 .reason_if(progress.next < *first_index, Sentence::NeedsSnapshotWhy)
         }
         RaftEvent::SnapshotToInactive { to } => {
