@@ -22,8 +22,6 @@ enum Claim {
     Committed,
     /// None of the entries is committed.
     Uncommitted,
-    /// Different entries were committed at the indexes of the entries.
-    Replaced,
     /// No node and no message has any of the entries.
     Gone,
     /// The nodes have the entries.
@@ -502,8 +500,8 @@ mod tests {
             | HeardByAll(name) | ReachesQuorum(name) => vec![name],
             CanReceive { to, from } => vec![to, from],
             Not(claim) => node_args(claim),
-            Committed | Uncommitted | Replaced | Gone | CanElect | SomeLinkIsCut
-            | RuleEnabled(_) | GuaranteesHold => Vec::new(),
+            Committed | Uncommitted | Gone | CanElect | SomeLinkIsCut | RuleEnabled(_)
+            | GuaranteesHold => Vec::new(),
         }
     }
 

@@ -43,7 +43,6 @@ impl ClaimChecker<'_> {
         Some(match *claim {
             Committed => all_entries(&|entry| step.is_committed(entry))?,
             Uncommitted => all_entries(&|entry| !step.is_committed(entry))?,
-            Replaced => all_entries(&|entry| step.is_replaced(entry))?,
             Gone => all_entries(&|entry| is_gone(step, entry))?,
             InLog(name) => all_entries_on(name, &|node, entry| {
                 step.durability_on(node, entry).is_some()

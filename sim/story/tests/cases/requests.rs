@@ -256,9 +256,9 @@ fn dropped_changes_auto_leave_and_learners_are_reported() {
         stabilize",
         &[
             "and appends a no-op as entry 3 instead. Only one change can be pending. Entry 2",
-            "The configuration is now joint",
+            "Its configuration is now joint",
             "n1 appends entry 4 to leave the joint configuration.",
-            "The voters are now n1, n2, n4",
+            "now has the voters n1, n2, n4",
             "Learners, which do not vote: n5.",
         ],
         &[],
