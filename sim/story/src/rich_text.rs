@@ -177,7 +177,10 @@ mod tests {
             segments.contains(&Segment::Code("**x**=[1]".to_owned())),
             "{segments:?}"
         );
-        assert_eq!(plain(&segments), "n1 takes **x**=[1] as entry 2.");
+        assert_eq!(
+            plain(&segments),
+            "n1 appends **x**=[1] to its log as entry 2."
+        );
     }
 
     #[test]
