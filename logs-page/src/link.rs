@@ -7,7 +7,8 @@ use std::io::Write;
 
 /// Returns the URL fragment that opens `script` at its first step.
 pub(crate) fn script_link(script: &str) -> String {
-    let text = format!("{}\n0\n\n{script}", env!("CARGO_PKG_VERSION"));
+    // `+2` is the version of the simulator.
+    let text = format!("{}+2\n0\n\n{script}", env!("CARGO_PKG_VERSION"));
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     let compressed = encoder
         .write_all(text.as_bytes())

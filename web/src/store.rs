@@ -82,6 +82,8 @@ pub(crate) struct PendingStart {
     offset_in_step: Option<usize>,
     /// Whether the fetched script is a step of a path.
     is_path_script: bool,
+    /// The simulator version of the saved run that the fetched script continues.
+    version: cluster::SimulatorVersion,
 }
 
 /// The complete state of one app instance. Everything on screen is derived from it.

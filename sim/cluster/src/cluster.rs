@@ -22,6 +22,7 @@ use crate::input::{Input, InputError, MessageId};
 use crate::invariants::Checker;
 use crate::network::Network;
 use crate::observe::storage_view;
+use crate::options::ClusterOptions;
 use crate::prng::Prng;
 use crate::rule::Rules;
 use crate::view::{
@@ -40,6 +41,7 @@ const NETWORK_STREAM: u64 = 1_000;
 pub struct Cluster {
     /// Boxed because it is large.
     config: Box<ClusterConfig>,
+    options: Box<ClusterOptions>,
     now_ms: u64,
     /// The host of node `n` is at index `n - 1`.
     hosts: Vec<Host>,
@@ -70,15 +72,33 @@ impl Cluster {
     /// Creates a cluster in which every node is running. Disks are empty unless `config.disks`
     /// provides their contents.
     ///
-    /// Returns an error if [`ClusterConfig::validate`] rejects the configuration.
+    /// Returns an error if [`ClusterConfig::validate`] rejects the configuration, or if no Raft
+    /// node could have written one of the disks.
     pub fn new(config: ClusterConfig) -> Result<Self, ClusterError> {
+        Self::with_options(config, ClusterOptions::default())
+    }
+
+    /// Works like [`new`](Self::new), with the given options instead of the default ones.
+    pub fn with_options(
+        config: ClusterConfig,
+        options: ClusterOptions,
+    ) -> Result<Self, ClusterError> {
         config.validate()?;
+        for disk in &config.disks {
+            disk.validate()?;
+        }
         let seed = config.seed;
-        let host = |id: &NodeId| Host::new(*id, config.host_config(*id), seed);
+        let host = |id: &NodeId| Host::new(*id, config.host_config(*id, &options), seed);
         let hosts: Vec<Host> = (1..=config.node_count()).map(|id| host(&id)).collect();
         let delays = Prng::stream(seed, NETWORK_STREAM);
         let (clock, rules) = (config.clock, config.link_config());
-        let network = Network::new(delays, rules, clock, config.snapshot_ms_per_kib);
+        let network = Network::new(
+            delays,
+            rules,
+            clock,
+            config.snapshot_ms_per_kib,
+            options.version,
+        );
         let mut cluster = Self {
             now_ms: 0,
             network: Box::new(network),
@@ -88,6 +108,7 @@ impl Cluster {
             was_modified: !config.rules.all_hold(),
             hosts,
             config: Box::new(config),
+            options: Box::new(options),
         };
         cluster.load_disks();
         for host in &mut cluster.hosts {
@@ -121,6 +142,11 @@ impl Cluster {
         &self.config
     }
 
+    /// Returns the simulator version and the settings of single nodes.
+    pub fn options(&self) -> &ClusterOptions {
+        &self.options
+    }
+
     /// Returns the client timeout in ms (0 means forever) and the number of retries.
     pub fn retry_policy(&self) -> (u64, u32) {
         self.clients.retry_policy()
@@ -131,6 +157,10 @@ impl Cluster {
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
         // `run_next_due` handles an empty schedule itself, which saves a second search.
         if *input != Input::Next && self.check(input).is_err() {
+            return Vec::new();
+        }
+        if let Some(ms) = input.wait_ms() {
+            self.now_ms += ms;
             return Vec::new();
         }
         let mut step = Step::default();
@@ -148,6 +178,9 @@ impl Cluster {
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
     pub fn check(&self, input: &Input) -> Result<(), InputError> {
+        if let Some(ms) = input.wait_ms() {
+            return self.check_wait(ms);
+        }
         match input {
             Input::Next => match self.peek() {
                 Some(_) => Ok(()),

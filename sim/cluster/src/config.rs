@@ -3,6 +3,7 @@
 use crate::disk::Disk;
 use crate::input::Setting;
 use crate::network::LinkConfig;
+use crate::options::{ClusterOptions, SimulatorVersion};
 use crate::rule::Rules;
 use crate::units::RATE_SCALE;
 use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
@@ -309,13 +310,16 @@ impl ClusterConfig {
 
     /// Returns the configuration of one host. A host that is added later gets the same initial
     /// members, because the membership changes in the log build on them.
-    pub(crate) fn host_config(&self, id: NodeId) -> HostConfig {
+    pub(crate) fn host_config(&self, id: NodeId, options: &ClusterOptions) -> HostConfig {
         let members = ConfState {
             learners: self.learners.clone(),
             ..ConfState::from_voters(self.voters.iter().copied())
         };
+        let mut raft = self.raft_config(id);
+        raft.pre_vote |= options.pre_vote_nodes.contains(&id);
         HostConfig {
-            raft: self.raft_config(id),
+            raft,
+            version: options.version,
             members,
             tick_ms: self.tick_ms,
             fsync_ms: self.fsync_ms,
@@ -356,6 +360,7 @@ impl ClusterConfig {
 pub(crate) struct HostConfig {
     /// The configuration of raft. Every new process replaces the election seed with a fresh one.
     pub(crate) raft: Config,
+    pub(crate) version: SimulatorVersion,
     /// The membership at the start of the log, which a process without a snapshot starts with. It
     /// is the same on every host.
     pub(crate) members: ConfState,
@@ -391,7 +396,11 @@ fn check_range(
 }
 
 /// Checks that `value` is within the inclusive range `allowed`. `name` labels the error.
-fn check_number(name: &'static str, value: u64, allowed: (u64, u64)) -> Result<(), ClusterError> {
+pub(crate) fn check_number(
+    name: &'static str,
+    value: u64,
+    allowed: (u64, u64),
+) -> Result<(), ClusterError> {
     if (allowed.0..=allowed.1).contains(&value) {
         return Ok(());
     }

@@ -1,5 +1,6 @@
 //! Initial disk contents, which let a node start from an existing log such as that of a real etcd
 //! member.
+use crate::config::{ClusterError, MAX_NODES, check_number};
 use raft_core::{Entry, HardState, NodeId, SnapshotMetadata};
 use std::sync::Arc;
 
@@ -20,6 +21,25 @@ pub struct Disk {
 }
 
 impl Disk {
+    /// Checks the node id and everything that [`check`](Self::check) does, and returns the first
+    /// number that is out of range.
+    pub(crate) fn validate(&self) -> Result<(), ClusterError> {
+        check_number("disk node", self.node, (1, MAX_NODES as u64))?;
+        let (mut index, mut term) = (self.snapshot.index, self.snapshot.term);
+        for entry in &self.entries {
+            index = index.saturating_add(1);
+            check_number("disk entry index", entry.index, (index, index))?;
+            check_number("disk entry term", entry.term, (term.max(1), u64::MAX))?;
+            term = entry.term;
+        }
+        check_number(
+            "disk commit",
+            self.state.commit,
+            (self.snapshot.index, index),
+        )?;
+        check_number("disk term", self.state.term, (term, u64::MAX))
+    }
+
     /// Checks that a Raft node could have written these contents.
     ///
     /// The error holds the name of the invalid script argument and a description of the expected

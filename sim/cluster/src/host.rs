@@ -3,7 +3,9 @@
 //!
 //! The host drives raft as etcd's raftexample does, in the order described in [`stages`]. Ticks and
 //! messages can reach raft between any two stages, as in etcd's `node`, but the next Ready is taken
-//! only after the previous one was advanced. With asynchronous storage writes, an append thread and
+//! only after the previous one was advanced. A long wait for the disk also delays ticks.
+//!
+//! With asynchronous storage writes, an append thread and
 //! an apply thread run alongside the main loop. Each has its own queue and schedule, and the main
 //! loop takes the next Ready while they work.
 mod applying;
@@ -66,6 +68,8 @@ pub(crate) struct Host {
     rng: Prng,
     /// The virtual time of the next tick, in ms, if scheduled.
     pub(crate) tick_due_ms: Option<u64>,
+    /// Whether `tick_due_ms` was moved back because of a slow fsync.
+    is_tick_postponed: bool,
     /// The virtual time at which each actor finishes its next stage, in ms, if scheduled.
     stage_due_ms: [Option<u64>; Actor::COUNT],
     /// The virtual time of the last tick, in ms. Before the first tick, it is one tick length
@@ -88,6 +92,8 @@ struct Process {
     /// The job queue of each actor, current job first. The main loop has at most one job, the
     /// current Ready.
     jobs: [VecDeque<Job>; Actor::COUNT],
+    /// The index up to which the log is compacted once raft knows that it is applied, if any.
+    pending_compaction: Option<Index>,
     /// The data that the process read from the disk, if it started after a crash.
     replayed: Option<ReplayView>,
 }
@@ -131,6 +137,7 @@ impl Host {
             reports: Vec::new(),
             rng: Prng::stream(seed, id),
             tick_due_ms: None,
+            is_tick_postponed: false,
             stage_due_ms: [None; Actor::COUNT],
             last_tick_ms: 0,
         };
@@ -211,6 +218,7 @@ impl Host {
             async_writes,
             transfer_term: 0,
             jobs: Default::default(),
+            pending_compaction: None,
             replayed: self.next_replay(),
         });
         raft_events
@@ -355,7 +363,7 @@ impl Host {
     /// Cancels the scheduled tick and stages. If `on` is true and the process is running and not
     /// paused, schedules them again, the tick with a random phase.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
-        self.tick_due_ms = None;
+        (self.tick_due_ms, self.is_tick_postponed) = (None, false);
         self.stage_due_ms = [None; Actor::COUNT];
         if on && self.is_up() && !self.paused {
             // Wait at least half a tick, so that no node ticks immediately.
@@ -370,5 +378,6 @@ impl Host {
     /// Schedules the tick after the one that is due now.
     pub(crate) fn schedule_tick(&mut self, now_ms: u64) {
         self.tick_due_ms = Some(now_ms + self.config.tick_ms);
+        self.is_tick_postponed = false;
     }
 }

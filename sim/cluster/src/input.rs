@@ -68,10 +68,35 @@ pub enum Input {
     },
 }
 
+impl Input {
+    /// Returns the input that advances the virtual clock by `ms` without running anything. The
+    /// clock must be on, and no work may be due within that time.
+    ///
+    /// It is represented as a delay of the message id 0, which no message has, because a new
+    /// variant would break the programs that match on this enum.
+    pub fn wait(ms: u64) -> Self {
+        Self::Message(MessageId(0), MessageInput::Delay { ms })
+    }
+
+    /// Returns the duration in ms if this input is a [`wait`](Self::wait).
+    pub fn wait_ms(&self) -> Option<u64> {
+        match self {
+            Self::Message(MessageId(0), MessageInput::Delay { ms }) => Some(*ms),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the input only lets time pass: it is [`Next`](Self::Next) or a
+    /// [`wait`](Self::wait).
+    pub fn is_passing_time(&self) -> bool {
+        matches!(self, Self::Next) || self.wait_ms().is_some()
+    }
+}
+
 /// An operation on a node's process, disk or raft.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeInput {
-    /// Calls `Tick()` once.
+    /// Calls `Tick()` once, even if the main loop is waiting for the disk.
     Tick,
     /// Runs the next stage of the node's host.
     Stage,
@@ -116,7 +141,8 @@ pub enum NodeInput {
     Resume,
     /// Replaces a crashed node's disk with an empty one, so that it loses its log and its vote.
     LoseDisk,
-    /// Stalls the node's disk or ends the stall. A write in progress waits.
+    /// Stalls the node's disk or ends the stall. A write in progress waits, and a main loop that
+    /// waits for it gets no ticks from the clock.
     StallDisk {
         /// Whether the disk is stalled from now on.
         on: bool,

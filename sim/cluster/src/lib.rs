@@ -31,6 +31,7 @@ pub mod kv;
 mod linearizability;
 pub mod log_tail;
 mod network;
+mod options;
 mod snap_store;
 mod storage;
 mod transport_report;
@@ -47,6 +48,7 @@ pub use cluster::Cluster;
 pub use collections::{collect_by_insert, insertion_sort_by_key};
 pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub use disk::Disk;
+pub use options::{ClusterOptions, SimulatorVersion};
 
 #[allow(deprecated)]
 pub use crate::compat::{arrange, gather};

@@ -13,6 +13,7 @@ pub(crate) use links::LinkConfig;
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::MessageId;
 use crate::observe::shared_message_view;
+use crate::options::SimulatorVersion;
 use crate::prng::Prng;
 use crate::units::RATE_SCALE;
 use crate::view::MessageView;
@@ -71,6 +72,7 @@ pub(crate) struct Network {
     /// The time that a snapshot transfer adds to the link's delay, in ms per KiB, rounded up to
     /// whole KiB.
     snapshot_ms_per_kib: u64,
+    version: SimulatorVersion,
 }
 
 impl Network {
@@ -79,6 +81,7 @@ impl Network {
         config: LinkConfig,
         clock: bool,
         snapshot_ms_per_kib: u64,
+        version: SimulatorVersion,
     ) -> Self {
         Self {
             rng,
@@ -89,6 +92,7 @@ impl Network {
             link_busy_ms: BTreeMap::new(),
             sent: 0,
             snapshot_ms_per_kib,
+            version,
         }
     }
 
@@ -197,11 +201,25 @@ impl Network {
             return;
         }
         let free = self.in_flight.iter().filter(|(_, e)| !e.held);
-        let links: Vec<_> = free.map(|(id, e)| (*id, e.link())).collect();
-        for (id, link) in links {
-            let due_ms = self.pick_arrival_ms(link, now_ms);
-            self.reschedule(id, due_ms);
+        let ids: Vec<_> = free.map(|(id, _)| *id).collect();
+        for id in ids {
+            self.restart_transfer(id, now_ms);
         }
+    }
+
+    /// Picks a new arrival time for a message in flight, as if it were sent now.
+    fn restart_transfer(&mut self, id: MessageId, now_ms: u64) {
+        let Some(envelope) = self.in_flight.get(&id) else {
+            return;
+        };
+        let link = envelope.link();
+        let due_ms = match &envelope.message.snapshot {
+            Some(snapshot) if self.version != SimulatorVersion::V1 => {
+                self.pick_snapshot_arrival_ms(link, snapshot.data.len(), now_ms)
+            }
+            _ => self.pick_arrival_ms(link, now_ms),
+        };
+        self.reschedule(id, due_ms);
     }
 
     /// Moves the arrival of a message to `due_ms`.

@@ -230,3 +230,46 @@ fn clusters_can_have_one_to_nine_nodes() {
         assert!(cluster.nodes().iter().all(|node| !node.isolated));
     }
 }
+
+#[test]
+fn a_cluster_rejects_disks_that_no_node_could_have_written() {
+    use cluster::{Cluster, ClusterConfig, ClusterError, Disk};
+    use raft_core::{ConfState, Entry};
+    let rejected_number = |change: fn(&mut Disk)| {
+        let mut disk = Disk {
+            node: 1,
+            ..Disk::default()
+        };
+        disk.snapshot.conf_state = ConfState::from_voters([1, 2, 3]);
+        disk.state.term = 2;
+        disk.entries.push(Entry {
+            index: 1,
+            term: 2,
+            ..Entry::normal("x=1")
+        });
+        change(&mut disk);
+        let config = ClusterConfig {
+            disks: vec![disk],
+            ..ClusterConfig::default()
+        };
+        Cluster::new(config).err().map(|error| match error {
+            ClusterError::Number { name, .. } => name,
+            other => panic!("{other}"),
+        })
+    };
+    assert_eq!(rejected_number(|_| {}), None);
+    assert_eq!(rejected_number(|it| it.node = 0), Some("disk node"));
+    assert_eq!(
+        rejected_number(|it| it.state.commit = 2),
+        Some("disk commit")
+    );
+    assert_eq!(rejected_number(|it| it.state.term = 1), Some("disk term"));
+    assert_eq!(
+        rejected_number(|it| it.entries[0].index = 3),
+        Some("disk entry index")
+    );
+    assert_eq!(
+        rejected_number(|it| it.entries[0].term = 0),
+        Some("disk entry term")
+    );
+}

@@ -130,8 +130,8 @@ impl Challenge {
         })
     }
 
-    /// Replays and grades the run in a result link. If the run has a different seed, it is graded
-    /// against this challenge rebuilt with that seed.
+    /// Replays and grades the run in a result link. If the run has a different seed or an
+    /// earlier simulator version, it is graded against this challenge rebuilt with those.
     ///
     /// # Errors
     /// Returns a [`Rejection`] if the link is not a valid attempt at this challenge.
@@ -148,6 +148,12 @@ impl Challenge {
             let other = other.ok().filter(|other| self::seed(&other.start) == seed);
             let verdict = other.ok_or(Rejection::DifferentStart)?.judge(link)?;
             return Ok(Verdict { seed, ..verdict });
+        }
+        let version = run.timeline.lab().version();
+        if version != self.start.timeline.lab().version() {
+            let other = Self::read(&self.id, &script::pin_to_v1(&self.script)).ok();
+            let other = other.filter(|other| other.start.timeline.lab().version() == version);
+            return other.ok_or(Rejection::DifferentStart)?.judge(link);
         }
         let (begin, end) = (self.goal.position, run.timeline.len());
         run.timeline.seek(begin);
@@ -192,7 +198,7 @@ fn seed(run: &Run) -> Option<u64> {
 
 /// Counts the inputs at the positions `from..to`, not counting the passing of time.
 pub fn count_actions(timeline: &Timeline, from: usize, to: usize) -> usize {
-    let actions = timeline.inputs().actions();
+    let actions = timeline.inputs().interventions();
     actions.filter(|(at, _)| (from..to).contains(at)).count()
 }
 

@@ -25,6 +25,10 @@ pub const TEXT_LIMIT: usize = 262_144;
 /// The prefix after `#` that identifies this version of the format.
 const PREFIX: &str = "r1.";
 
+/// Follows the engine version in every link that was written for version 2 of the simulator. The
+/// first releases show it as a different engine, and warn that the run might differ.
+const V2_SUFFIX: &str = "+2";
+
 /// The zlib compression level, from 0 to 10.
 const COMPRESSION: u8 = 9;
 
@@ -40,7 +44,8 @@ pub struct Link {
     pub position: Option<usize>,
     /// The view state of the web app, as one line that is opaque to this module.
     pub view: String,
-    /// The whole run as a script, including goals.
+    /// The whole run as a script, including goals. If the link was written for version 1 of the
+    /// simulator, parsing adds `simulator=1` to it.
     pub script: String,
 }
 
@@ -163,7 +168,7 @@ impl Link {
         let position = self.position.map_or(String::new(), |at| at.to_string());
         let one_line = |text: &str| text.replace(['\n', '\r'], " ");
         format!(
-            "{}\n{position}\n{}\n{}",
+            "{}{V2_SUFFIX}\n{position}\n{}\n{}",
             one_line(engine),
             one_line(&self.view),
             self.script
@@ -179,11 +184,15 @@ impl Link {
             "" => None,
             number => Some(number.parse().ok()?),
         };
+        let (engine, script) = match engine.strip_suffix(V2_SUFFIX) {
+            Some(engine) => (engine, script.to_string()),
+            None => (engine, script::pin_to_v1(script)),
+        };
         Some(Self {
             engine: engine.to_string(),
             position,
             view: view.to_string(),
-            script: script.to_string(),
+            script,
         })
     }
 
@@ -245,7 +254,7 @@ mod tests {
 
     #[test]
     fn links_survive_encoding_and_parsing() {
-        let script = script::library::FIRST_LIGHT_SCRIPT;
+        let script = &(script::library::FIRST_LIGHT_SCRIPT.to_owned() + &"step\n".repeat(20));
         let text = link(script)
             .encode()
             .expect("the link should be within the size limits");

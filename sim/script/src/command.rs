@@ -7,9 +7,9 @@ use super::run::{Goal, Question, SelectionCue};
 use super::scope::Scope;
 use super::statement::Statement;
 use super::value::Value;
-use cluster::ClusterConfig;
 use cluster::input::{Input, MessageInput};
 use cluster::view::HostStage;
+use cluster::{ClusterConfig, ClusterOptions};
 use raft_core::NodeId;
 use std::sync::Arc;
 
@@ -17,6 +17,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(super) struct Setup {
     pub(super) config: ClusterConfig,
+    pub(super) options: ClusterOptions,
     /// The number of nodes that start without being members.
     pub(super) extra_nodes: u64,
 }

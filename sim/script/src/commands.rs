@@ -41,6 +41,9 @@ pub(super) fn find(name: &str) -> Option<&'static CommandSpec> {
 
 /// Formats an input as the script command that produces it.
 pub fn format_input(input: &Input) -> String {
+    if let Some(ms) = input.wait_ms() {
+        return format!("run {}", ::cluster::units::millis(ms));
+    }
     match input {
         Input::Next => "step".to_string(),
         Input::Node(node, input) => nodes::format_input(*node, input),

@@ -27,6 +27,7 @@ mod commands;
 mod pattern;
 mod player;
 mod predicate;
+mod quiet;
 mod resume;
 mod run;
 mod show;
@@ -39,6 +40,7 @@ pub mod library;
 #[cfg(not(target_arch = "wasm32"))]
 mod reference;
 mod rewrite;
+mod version;
 mod write;
 
 pub use commands::{format_input as command_text, reset, settings};
@@ -60,6 +62,7 @@ pub use run::{
     Allowed, AnswerKind, Caption, Expectation, Goal, Print, Question, Run, SelectionCue,
 };
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
+pub use version::pin_to_v1;
 pub use write::write;
 
 use datadriven::Form;

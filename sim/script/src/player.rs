@@ -6,12 +6,12 @@ use super::pattern::{self, Pattern};
 use super::predicate::{Predicate, leader};
 use super::run::{Caption, Expectation, Goal, Print, Question, Run, SelectionCue};
 use super::scope::Scope;
-use super::show;
-use cluster::Cluster;
+use super::{quiet, show};
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::units;
 use cluster::view::{HostStage, HostThread};
+use cluster::{Cluster, SimulatorVersion};
 use datadriven::ScriptError;
 use raft_core::NodeId;
 use std::sync::Arc;
@@ -40,7 +40,7 @@ pub(super) fn run(
     on_failure: OnFailure,
 ) -> Result<(Run, Option<ScriptError>), ScriptError> {
     let setup = &scenario.setup;
-    let cluster = Cluster::new(setup.config.clone())
+    let cluster = Cluster::with_options(setup.config.clone(), setup.options.clone())
         .map_err(|error| ScriptError::new(scenario.line, error.to_string()))?;
     let mut player = Player::new(Timeline::new(Lab::Cluster(cluster)), scenario.line);
     player.record_caption(&scenario.caption);
@@ -267,6 +267,9 @@ impl Player {
         while for_ms > 0 && self.holds(&resolved) && self.has_step_due_by(end_ms) {
             self.push(Input::Next)?;
         }
+        if for_ms > 0 && self.holds(&resolved) {
+            self.wait_until(end_ms)?;
+        }
         let timeline = &self.run.timeline;
         if timeline.position() > position && !self.holds(&resolved) {
             let after = units::millis(timeline.lab().now_ms() - start_ms);
@@ -385,12 +388,25 @@ impl Player {
         Ok(())
     }
 
-    /// Runs every step that is due within the next `ms` of virtual time. The time stops at the last
-    /// of these steps.
+    /// Runs every step that is due within the next `ms` of virtual time. The clock then shows the
+    /// end of that time.
     fn run_for(&mut self, ms: u64) -> Result<(), ScriptError> {
         let end_ms = self.run.timeline.lab().now_ms().saturating_add(ms);
         while self.has_step_due_by(end_ms) {
             self.push(Input::Next)?;
+        }
+        self.wait_until(end_ms)
+    }
+
+    /// Advances the clock from the last step to `end_ms`, unless it is off or already there.
+    fn wait_until(&mut self, end_ms: u64) -> Result<(), ScriptError> {
+        let lab = self.run.timeline.lab();
+        let (ms, clock) = (
+            end_ms - lab.now_ms(),
+            lab.config().is_some_and(|it| it.clock),
+        );
+        if ms > 0 && clock && lab.version() != SimulatorVersion::V1 {
+            self.push(Input::wait(ms))?;
         }
         Ok(())
     }
@@ -401,13 +417,17 @@ impl Player {
         next.is_some_and(|next| next <= end_ms)
     }
 
-    /// Formats the current value of each function call in a condition.
+    /// Formats the current value of each function call in a condition. For a `quiet` that does not
+    /// hold, lists what is still active instead.
     fn format_readings(&self, condition: &Predicate) -> String {
         let timeline = &self.run.timeline;
         let readings = condition.readings(timeline.lab(), timeline.names());
         let readings = readings
             .iter()
-            .map(|(call, value)| format!("{call} is {value}"));
+            .map(|(call, value)| match (call.as_str(), value.as_str()) {
+                ("quiet", "false") => quiet::describe_activity(timeline.lab()),
+                _ => format!("{call} is {value}"),
+            });
         readings.collect::<Vec<_>>().join(", ")
     }
 

@@ -19,7 +19,7 @@ caption in another language. A command is a word and its arguments: values in th
 Nothing runs unless the whole file can be read; an error names line, column and what was expected.
 
 `raftglass check FILE` runs a scenario to its end. It prints what `print` and the other printing commands say, with their lines, and
-fails if a command or an `expect` fails, or if an [invariant](#invariants) breaks and no `expect` asks for `violated`. It only counts
+fails if a command or an `expect` fails, or if an [invariant](#invariants) breaks and no `goal`, `ask` or later `expect` asks for `violated`. It only counts
 `goal`s: one that is not met is no failure. In a link, and in the folder of a challenge, goals have to be met. It warns of commands
 that have no effect, such as `drop to=3` when nothing is on its way to n3, or another one than they seem to have.
 ";

@@ -6,8 +6,8 @@ use datadriven::ScriptError;
 use raft_core::{Index, NodeId};
 use std::fmt;
 use std::sync::Arc;
-use timeline::Timeline;
 use timeline::lab::Lab;
+use timeline::{EventKinds, Timeline};
 
 /// The result of running a script.
 #[derive(Clone, Debug)]
@@ -281,14 +281,22 @@ impl Goal {
 }
 
 impl Run {
-    /// Returns the first invariant violation, unless an expectation mentions `violated`.
+    /// Returns the first invariant violation, unless the script asks for one: in a goal, in a
+    /// question, or in an expectation at or after the violation. An expectation or a goal that only
+    /// says `!violated` does not count.
     pub fn unexpected_violation(&self) -> Option<&Violation> {
-        let expected = |expectation: &Expectation| {
-            let condition = expectation.condition.to_string();
-            condition.contains("violated")
+        let found = self.timeline.lab().violations().first()?;
+        let mut summaries = self.timeline.summaries().iter();
+        let position = summaries.position(|step| step.kinds.contains(EventKinds::VIOLATION));
+        let wants_violation = |condition: &Predicate| {
+            let text = condition.to_string();
+            text.replace("!violated", "").contains("violated")
         };
-        let found = self.timeline.lab().violations().first();
-        found.filter(|_| !self.expectations.iter().any(expected))
+        let is_expected = (self.expectations.iter())
+            .any(|it| Some(it.position) >= position && wants_violation(&it.condition))
+            || self.goals.iter().any(|it| wants_violation(&it.condition))
+            || (self.asks.iter()).any(|it| it.answer.to_string().contains("violated"));
+        (!is_expected).then_some(found)
     }
 
     pub(super) fn new(timeline: Timeline) -> Self {

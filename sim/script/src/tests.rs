@@ -9,6 +9,7 @@ mod language;
 #[path = "../../tests/recorded_errors.rs"]
 mod recorded_errors;
 mod roundtrip;
+mod simulator;
 mod warnings;
 
 fn play_ok(source: &str) -> Run {

@@ -17,7 +17,10 @@ pub fn write(timeline: &Timeline) -> String {
         return String::new();
     };
     let mut writer = Writer::default();
-    writer.write_line(commands::format_cluster(cluster.config()));
+    writer.write_line(commands::format_cluster(
+        cluster.config(),
+        cluster.options(),
+    ));
     let mut marks = timeline.names().to_vec();
     cluster::insertion_sort_by_key(&mut marks, |(_, at)| *at);
     let mut marks = marks.into_iter().peekable();
@@ -32,10 +35,16 @@ pub fn write(timeline: &Timeline) -> String {
             writer.write_line(format!("mark {}", lex::quote_if_needed(&name, "")));
             written = position;
         }
-        writer.write_scheduled_steps(written, at, &mut replay);
-        if let Some(input) = input {
-            replay.seek(at);
-            writer.write_input(input, &mut replay);
+        if input.and_then(Input::wait_ms).is_some() {
+            // One `run` gives both the scheduled steps and the wait after them.
+            let ms = timeline.summary_at(at + 1).at_ms - timeline.summary_at(written).at_ms;
+            writer.write_line(commands::format_input(&Input::wait(ms)));
+        } else {
+            writer.write_scheduled_steps(written, at, &mut replay);
+            if let Some(input) = input {
+                replay.seek(at);
+                writer.write_input(input, &mut replay);
+            }
         }
         written = at + 1;
     }

@@ -25,9 +25,9 @@ impl Branch {
         self.inputs.len()
     }
 
-    /// Returns the first input after the fork that is not [`Input::Next`].
+    /// Returns the first input after the fork that does more than let time pass.
     pub fn first_action(&self) -> Option<&Input> {
-        self.inputs.actions().next().map(|(_, input)| input)
+        self.inputs.interventions().next().map(|(_, input)| input)
     }
 
     /// Moves the fork back to position `at` by copying the inputs and names in between from the

@@ -29,7 +29,7 @@ impl Inputs {
         if at >= self.len {
             return None;
         }
-        let found = partition_point(&self.actions, |(index, _)| *index < at);
+        let found = self.actions_before(at);
         match self.actions.get(found) {
             Some((index, input)) if *index == at => Some(input.clone()),
             _ => Some(Input::Next),
@@ -44,6 +44,17 @@ impl Inputs {
     /// Iterates over the inputs other than [`Input::Next`], each with its index.
     pub fn actions(&self) -> impl ExactSizeIterator<Item = (usize, &Input)> + DoubleEndedIterator {
         self.actions.iter().map(|(index, input)| (*index, input))
+    }
+
+    /// Iterates over the inputs that do more than [let time pass](Input::is_passing_time), each
+    /// with its index.
+    pub fn interventions(&self) -> impl DoubleEndedIterator<Item = (usize, &Input)> {
+        self.actions().filter(|(_, input)| !input.is_passing_time())
+    }
+
+    /// Returns the number of inputs other than [`Input::Next`] before index `at`.
+    pub(super) fn actions_before(&self, at: usize) -> usize {
+        partition_point(&self.actions, |(index, _)| *index < at)
     }
 
     /// Returns the number of leading inputs that are the same in both lists.
@@ -69,7 +80,7 @@ impl Inputs {
 
     /// Removes and returns the inputs from index `at` on.
     pub(super) fn split_off(&mut self, at: usize) -> Self {
-        let cut = partition_point(&self.actions, |(index, _)| *index < at);
+        let cut = self.actions_before(at);
         let actions = self.actions.iter().skip(cut);
         let tail = Self {
             len: self.len.saturating_sub(at),

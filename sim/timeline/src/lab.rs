@@ -8,7 +8,7 @@ use cluster::rule::Rules;
 use cluster::view::{
     EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
 };
-use cluster::{Cluster, ClusterConfig};
+use cluster::{Cluster, ClusterConfig, SimulatorVersion};
 use raft_core::{ConfState, Index, Message, NodeId, ProbeStrategy, Term};
 use rafttest::interaction::Interaction;
 use std::ops::RangeInclusive;
@@ -172,6 +172,12 @@ impl Lab {
     /// Returns the cluster's settings, including later changes, or `None` if this is not a cluster.
     pub fn config(&self) -> Option<&ClusterConfig> {
         self.cluster().map(|cluster| cluster.config())
+    }
+
+    /// Returns the version of the simulator's behavior, which only a cluster can choose.
+    pub fn version(&self) -> SimulatorVersion {
+        let version = self.cluster().map(|cluster| cluster.options().version);
+        version.unwrap_or_default()
     }
 
     /// Returns the client timeout in milliseconds (0 means none) and the number of retries, or

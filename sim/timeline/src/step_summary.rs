@@ -71,7 +71,8 @@ impl StepSummary {
         previous_ordinal: usize,
     ) -> Self {
         let mut kinds = step_event_kinds(events);
-        let is_automatic = matches!(input, Input::Next | Input::Node(_, NodeInput::Tick));
+        let is_automatic =
+            input.is_passing_time() || matches!(input, Input::Node(_, NodeInput::Tick));
         let quiet = is_automatic && events.iter().all(is_quiet);
         if quiet {
             kinds |= EventKinds::QUIET;

@@ -192,23 +192,21 @@ impl Timeline {
     ///
     /// # Errors
     /// Fails if the simulator rejects the input, or if the run has reached [`INPUT_LIMIT`] or
-    /// [`ACTION_LIMIT`]. The limits are checked after any new branch is started.
+    /// [`ACTION_LIMIT`]. The timeline is then unchanged.
     pub fn push(&mut self, input: Input) -> Result<(), InputError> {
         self.lab.check(&input)?;
-        if self.position < self.inputs.len() {
-            if self.inputs.get(self.position).as_ref() == Some(&input) {
-                self.replay_one();
-                return Ok(());
-            }
-            self.fork();
+        if self.inputs.get(self.position).as_ref() == Some(&input) {
+            self.replay_one();
+            return Ok(());
         }
         let (count, limit) = match input {
             Input::Next => (self.position, INPUT_LIMIT),
-            _ => (self.inputs.actions().len(), ACTION_LIMIT),
+            _ => (self.inputs.actions_before(self.position), ACTION_LIMIT),
         };
         if count >= limit {
             return Err(InputError::RunIsFull { limit });
         }
+        self.branch_off();
         self.record(input);
         Ok(())
     }

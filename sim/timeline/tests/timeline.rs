@@ -377,3 +377,18 @@ fn a_search_without_a_match_changes_nothing() {
     assert!(timeline.search(|events| events.iter().any(applied)));
     assert!(timeline.events().iter().any(applied));
 }
+
+#[test]
+fn the_action_limit_counts_only_the_inputs_before_the_position() {
+    let (mut timeline, leader) = idle_timeline();
+    let action = |on| Input::Node(leader, NodeInput::StallDisk { on });
+    while timeline.push(action(false)).is_ok() {}
+    timeline.push(Input::Next).expect("time can still pass");
+    let len = timeline.len();
+    timeline.back();
+    assert!(timeline.push(action(true)).is_err());
+    assert_eq!((timeline.len(), timeline.branches().len()), (len, 0));
+    timeline.back();
+    timeline.push(action(true)).expect("it replaces an action");
+    assert_eq!(timeline.branches().len(), 1);
+}

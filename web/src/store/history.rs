@@ -159,7 +159,7 @@ impl Store {
     /// Returns the next recorded user input as a script command. Playback will replay that input.
     pub(crate) fn next_recorded_input(&self) -> Option<String> {
         let from = self.position().max(self.run.setup.notes_valid_until);
-        let mut inputs = self.run.timeline.inputs().actions();
+        let mut inputs = self.run.timeline.inputs().interventions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;
         Some(script::command_text(input))
     }
@@ -169,7 +169,7 @@ impl Store {
     fn last_recorded_command(&self) -> Option<UndoEntry> {
         let cursor = self.cursor();
         let after_notes = self.run.setup.notes_valid_until..cursor.position;
-        let mut inputs = self.run.timeline.inputs().actions().rev();
+        let mut inputs = self.run.timeline.inputs().interventions().rev();
         let (at, _) = inputs.find(|(at, _)| after_notes.contains(at))?;
         let cursor_at = |position| Cursor {
             branch: cursor.branch.clone(),

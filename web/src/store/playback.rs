@@ -9,7 +9,6 @@ use super::run_to::Breakpoint;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
-use cluster::input::Input;
 use guided::Itinerary;
 pub(super) use guided::{Focus, Waypoint};
 use story::NotableHeadline;
@@ -216,7 +215,7 @@ impl Store {
             .run
             .timeline
             .last_input()
-            .is_some_and(|input| input != Input::Next);
+            .is_some_and(|input| !input.is_passing_time());
         is_input && !self.playback.playing && self.position() > self.run.setup.notes_valid_until
     }
 

@@ -15,6 +15,7 @@ use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
 use super::thumbnail;
 use crate::action::{Run, Study};
 use crate::i18n::keys;
+use cluster::SimulatorVersion;
 use course::lesson::Kind;
 use script::{self, OpenOptions};
 use std::fmt::Write;
@@ -68,7 +69,7 @@ impl Store {
         let mut text = format!("{HEADER}\n");
         let _ = writeln!(
             text,
-            "source {source}\nnodes {}\nseed {}\nprobe {}\nstart {}\nposition {}\ntouched {}\nchanged {}\npresenting {}\npicture {}",
+            "source {source}\nnodes {}\nseed {}\nprobe {}\nstart {}\nposition {}\ntouched {}\nchanged {}\npresenting {}\nsimulator {}\npicture {}",
             setup.nodes,
             setup.seed,
             setup.probe,
@@ -77,6 +78,7 @@ impl Store {
             self.run.has_user_moved,
             self.run.has_user_input,
             self.view.presentation.presenting,
+            timeline.lab().version() as u64,
             thumbnail::rows(timeline.lab()).join(" ")
         );
         let position_on_path = match &self.study.lesson {
@@ -161,6 +163,7 @@ impl Store {
             let pending = pending.unwrap_or_default();
             self.pending = Some(super::PendingStart {
                 saved_text: Some(text.to_owned()),
+                version: saved.version(),
                 ..pending
             });
             match (source, saved.files(lesson)) {
@@ -180,6 +183,9 @@ impl Store {
                 position_on_path.step_index,
                 saved.number("position").unwrap_or(0),
             );
+            if let Some(pending) = &mut self.pending {
+                pending.version = saved.version();
+            }
             return true;
         }
         if !self.restore(&saved) {
@@ -196,6 +202,14 @@ impl Store {
                 .show_offer(keys::NOTICE_RESTORED, Vec::new(), restart);
         }
         true
+    }
+
+    /// Returns a fetched script, pinned to the simulator version of the saved run that it continues.
+    pub(super) fn pin_to_saved_version(&self, script: String) -> String {
+        match self.pending.as_ref().map(|pending| pending.version) {
+            Some(SimulatorVersion::V1) => script::pin_to_v1(&script),
+            _ => script,
+        }
     }
 
     /// Opens the saved run with this name and closes the open panel. The next save replaces that
@@ -257,14 +271,21 @@ impl Store {
                 link: (!link.is_empty()).then(|| link.to_owned()),
             });
         }
+        let is_built_in = lesson.custom_files.is_none();
         self.show_card(card.unwrap_or(0));
         if let Some(timeline) = saved.timeline() {
-            self.replay(&timeline, saved.value("changed") != Some("false"));
+            let has_user_input = saved.value("changed") != Some("false");
+            self.replay(&timeline, has_user_input);
+            // The lesson now starts from a different cluster, so the run is restored on its own.
+            if is_built_in && has_user_input && self.lab() != timeline.lab() {
+                self.restore(&saved);
+            }
         }
     }
 
     /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
-    /// `other` from where the two runs diverge.
+    /// `other` from where the two runs diverge. Otherwise a position after that point means
+    /// nothing in this run, which then stays where it is.
     fn replay(&mut self, other: &Timeline, has_user_input: bool) {
         let timeline = &mut self.run.timeline;
         let inputs = other.inputs();
@@ -277,6 +298,8 @@ impl Store {
                 }
             }
             self.run.has_user_input = true;
+        } else if other.position() > shared && shared < timeline.len() {
+            return;
         }
         self.run.timeline.seek(other.position());
         self.on_timeline_changed();
@@ -316,6 +339,22 @@ impl<'a> SavedText<'a> {
         self.value(name)?.trim().parse().ok()
     }
 
+    /// Returns the simulator version that recorded the run. The first releases did not save it.
+    fn version(&self) -> SimulatorVersion {
+        match self.value("simulator") {
+            None | Some("1") => SimulatorVersion::V1,
+            Some(_) => SimulatorVersion::V2,
+        }
+    }
+
+    /// Returns the script, pinned to the simulator version that recorded it.
+    fn script(&self) -> String {
+        match self.version() {
+            SimulatorVersion::V1 => script::pin_to_v1(self.script),
+            _ => self.script.to_owned(),
+        }
+    }
+
     /// Returns the saved files of a custom lesson, or `None` if the text has none.
     fn files(&self, id: &str) -> Option<LessonFiles> {
         let files = self.values("file").filter_map(|line| line.split_once(' '));
@@ -335,7 +374,7 @@ impl<'a> SavedText<'a> {
     /// Returns how the run was started, or `None` if a header line is missing or invalid.
     fn setup(&self) -> Option<Setup> {
         let source = match self.value("source")?.trim() {
-            "" => Source::Custom(self.script.to_owned()),
+            "" => Source::Custom(self.script()),
             id if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
             _ => return None,
         };
@@ -351,7 +390,7 @@ impl<'a> SavedText<'a> {
         if position > INPUT_LIMIT {
             return None;
         }
-        let run = script::play(self.script, &OpenOptions::default()).ok()?;
+        let run = script::play(&self.script(), &OpenOptions::default()).ok()?;
         let mut timeline = run.timeline;
         timeline.play_to(position);
         Some(timeline)

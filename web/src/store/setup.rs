@@ -437,7 +437,7 @@ impl Store {
         let is_step = self.pending.as_ref().is_some_and(|it| it.is_path_script);
         let mut setup = Setup {
             uses_script_seed: is_step || text.lines().any(names_seed),
-            source: Source::Custom(text),
+            source: Source::Custom(self.pin_to_saved_version(text)),
             ..self.run.setup.clone()
         };
         match setup.start() {

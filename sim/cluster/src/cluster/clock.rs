@@ -1,9 +1,14 @@
 //! The virtual clock, which finds and runs the scheduled work that is due next.
+use super::settings::check_number;
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent};
 use crate::host::Actor;
-use crate::input::{MessageId, RequestId};
+use crate::input::{InputError, MessageId, RequestId};
 use raft_core::NodeId;
+
+/// The virtual time in ms, almost 9,000 years, that a wait must end before. It keeps the times that
+/// are derived from the clock from overflowing.
+const END_OF_TIME_MS: u64 = 1 << 48;
 
 /// A piece of scheduled work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +52,15 @@ impl Cluster {
             }
         }
         first
+    }
+
+    /// Checks that the clock runs and that no work is due within the next `ms`.
+    pub(super) fn check_wait(&self, ms: u64) -> Result<(), InputError> {
+        if !self.config.clock {
+            return Err(InputError::ClockOff);
+        }
+        let until_ms = self.peek().unwrap_or(END_OF_TIME_MS);
+        check_number("wait", ms, (1, until_ms.saturating_sub(self.now_ms + 1)))
     }
 
     /// Advances the clock to the earliest scheduled work and runs it.

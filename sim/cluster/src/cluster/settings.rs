@@ -61,6 +61,9 @@ impl Cluster {
         let mut changed = config != *self.config;
         self.was_modified |= !config.rules.all_hold();
         *self.config = config;
+        if let Setting::PreVote(_) = setting {
+            self.options.pre_vote_nodes.clear();
+        }
         let restart_ms = self.supervisor_restart_ms();
         for host in &mut self.hosts {
             changed |= host.apply_setting(setting);

@@ -2,6 +2,7 @@
 use super::job::Job;
 use super::{Host, Process, restore_kv};
 use crate::event::{Event, LogEvent};
+use crate::options::SimulatorVersion;
 use crate::wal::SnapshotOrigin;
 use raft_core::{Index, Message, MessageType, Snapshot, SnapshotMetadata, Storage};
 
@@ -131,24 +132,39 @@ impl Host {
     }
 
     /// Discards from raft's storage and the WAL the entries that the snapshot covers, except for
-    /// the last `snapshot_keep`. Entries that raft does not know to be applied are also kept,
-    /// because raft may still read them. Also deletes the snapshot files that a restart no longer
-    /// needs.
+    /// the last `snapshot_keep`. Also deletes the snapshot files that a restart no longer needs.
     pub(super) fn compact(&mut self, events: &mut Vec<Event>) {
-        let keep = self.config.snapshot_keep;
+        if let Some(raw) = self.raw() {
+            let snapshot = raw.storage().snapshot_index();
+            self.compact_to(snapshot.saturating_sub(self.config.snapshot_keep), events);
+            self.snapshots.purge(self.wal.snapshot().index);
+        }
+    }
+
+    /// Discards the entries that the last compaction had to keep, as far as raft now knows that
+    /// they are applied.
+    pub(super) fn finish_compaction(&mut self, events: &mut Vec<Event>) {
+        if let Some(index) = self.process.as_ref().and_then(|it| it.pending_compaction) {
+            self.compact_to(index, events);
+        }
+    }
+
+    /// Discards the entries up to `index`. Raft may still read the entries that it does not know to
+    /// be applied, so those are left to [`finish_compaction`](Self::finish_compaction).
+    fn compact_to(&mut self, index: Index, events: &mut Vec<Event>) {
         let Some(process) = &mut self.process else {
             return;
         };
-        let applied = process.raw.raft().log().applied();
+        let last = index.min(process.raw.raft().log().applied());
+        let is_pending = last < index && self.config.version != SimulatorVersion::V1;
+        process.pending_compaction = is_pending.then_some(index);
         let storage = process.raw.storage_mut();
         let first = storage.log.first();
-        let last = storage.snapshot_index().saturating_sub(keep).min(applied);
         if storage.compact(last) {
             let node = self.id;
             events.push(Event::Log(LogEvent::Compacted { node, first, last }));
         }
         self.wal.compact(last);
-        self.snapshots.purge(self.wal.snapshot().index);
     }
 
     /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.

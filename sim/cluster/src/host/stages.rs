@@ -9,7 +9,7 @@
 //! 6. Send the messages.
 //! 7. Apply the committed entries.
 //! 8. Take a snapshot and compact the log, if a snapshot is due.
-//! 9. Call `Advance`.
+//! 9. Call `Advance`, and compact the entries that raft did not know to be applied until then.
 //!
 //! Where raftexample differs from etcd's server, the host follows the server. It fsyncs the WAL
 //! before it installs a received snapshot, even if only the commit index changed (etcd issue
@@ -18,6 +18,7 @@ use super::Host;
 use super::job::{Job, ReadyOptions, Source};
 use crate::config::STAGE_MS;
 use crate::event::{Event, NodeEvent};
+use crate::options::SimulatorVersion;
 use crate::rule::Rule;
 use crate::view::{HostStage, HostThread};
 use raft_core::{
@@ -126,6 +127,9 @@ impl Host {
             && let Source::Ready(ready) = job.source
         {
             self.with_raft(events, |raw| raw.advance(ready));
+        }
+        if matches!(stage, HostStage::Advance | HostStage::Respond) {
+            self.finish_compaction(events);
         }
         outcome
     }
@@ -260,6 +264,31 @@ impl Host {
                 _ => self.stage_due_ms[index] = None,
             }
         }
+        if self.config.version != SimulatorVersion::V1 && self.is_up() && !self.paused {
+            self.skip_missed_ticks(now_ms);
+        }
+    }
+
+    /// Skips the ticks that the main loop misses while it waits for the disk. In etcd's server and
+    /// in raftexample, one loop both writes the WAL and calls `Tick` (etcd issue 13527). Go's
+    /// ticker buffers one tick, so the last tick during an fsync is not missed.
+    fn skip_missed_ticks(&mut self, now_ms: u64) {
+        let tick_ms = self.config.tick_ms;
+        let job = (self.process.as_ref()).and_then(|it| it.jobs[Actor::Main.index()].front());
+        let stage = job.and_then(Job::next_stage);
+        if stage.is_some_and(|stage| !self.disk_allows(stage)) {
+            self.tick_due_ms = None;
+            return;
+        }
+        // The ticker keeps its phase. A postponed tick is computed again, because an input can end
+        // the fsync early.
+        let in_phase = || now_ms + tick_ms - now_ms.saturating_sub(self.last_tick_ms) % tick_ms;
+        let scheduled_ms = self.tick_due_ms.filter(|_| !self.is_tick_postponed);
+        let due_ms = scheduled_ms.unwrap_or_else(in_phase);
+        let busy_until_ms = self.stage_due_ms[Actor::Main.index()].unwrap_or(0);
+        let missed = busy_until_ms.saturating_sub(due_ms + 1) / tick_ms;
+        self.tick_due_ms = Some(due_ms + missed * tick_ms);
+        self.is_tick_postponed = missed > 0;
     }
 }
 

@@ -60,10 +60,8 @@ impl Network {
             return;
         };
         envelope.held = false;
-        let link = envelope.link();
         if self.clock {
-            let due_ms = self.pick_arrival_ms(link, now_ms);
-            self.reschedule(id, due_ms);
+            self.restart_transfer(id, now_ms);
         }
         let message = self.view(id);
         events.extend(message.map(|message| Event::Network(NetworkEvent::Released { message })));

@@ -6,7 +6,7 @@ use crate::lex::ParseResult;
 use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::rule;
-use cluster::{ClusterConfig, ClusterError, MAX_NODES};
+use cluster::{ClusterConfig, ClusterError, ClusterOptions, MAX_NODES, SimulatorVersion};
 use raft_core::{ConfigError, NodeId};
 
 /// The keywords for `ProbeStrategy`, in the order of its variants.
@@ -88,6 +88,10 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     DUPLICATION,
     REORDER,
     PREVOTE,
+    named("prevote-nodes", ArgType::Nodes, "none").describe(
+        "the nodes that use PreVote although `prevote` is false, until `set prevote=` sets it \
+         on all nodes",
+    ),
     CHECKQUORUM,
     LEASE_READS,
     PROBE,
@@ -127,6 +131,10 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     named("rules-off", ArgType::Rules, "none")
         .describe("rules of raft that do not hold, see [Rules](#rules)"),
     named("clock", ArgType::Switch, "on").describe("without it nothing happens by itself"),
+    named("simulator", ArgType::Number("a version"), "2").describe(
+        "the version of the simulator; 1 replays the runs of the first releases, see \
+         [compatibility](compatibility.md#simulator-versions)",
+    ),
 ];
 
 const SET: &[ArgSpec] = &[
@@ -183,10 +191,19 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     super::config::apply_arguments(&mut config, args.statement);
     config.seed = options.seed.or(args.number("seed")).unwrap_or(config.seed);
     config.probe = options.probe.unwrap_or(config.probe);
-    Ok(Setup {
+    let mut setup = Setup {
         config,
+        options: ClusterOptions::default(),
         extra_nodes,
-    })
+    };
+    setup.options.version = match args.number("simulator") {
+        Some(1) => SimulatorVersion::V1,
+        Some(2) | None => SimulatorVersion::V2,
+        Some(_) => return Err(args.invalid("simulator", "the version 1 or 2")),
+    };
+    // A node that does not exist yet gets the setting when it is added.
+    setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
+    Ok(setup)
 }
 
 /// Sets the voters and learners, and returns the number of nodes that are not members. If the node
@@ -319,6 +336,9 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     let others = SET.iter().map(|arg| arg.name);
     let mut others = others.filter(|name| !["node", "fsync", "tick"].contains(name));
     if node.is_some() && fsync.is_none() && tick.is_none() {
+        if args.has("prevote") {
+            return Err(args.invalid("node", "`cluster prevote-nodes=` for PreVote on one node"));
+        }
         return Err(args.incomplete("fsync= or tick= with node="));
     }
     if let Some(other) = others.find(|name| node.is_some() && args.has(name)) {

@@ -3,8 +3,8 @@ use super::cluster::{CLUSTER, PROBES, saturating_u32, saturating_usize};
 use crate::list::format_list;
 use crate::statement::Statement;
 use crate::value::Value;
-use cluster::ClusterConfig;
 use cluster::rule::Rules;
+use cluster::{ClusterConfig, ClusterOptions, SimulatorVersion};
 use raft_core::ProbeStrategy;
 
 /// A reference to a configuration field, tagged with the type of its argument.
@@ -25,8 +25,8 @@ enum Field<'a> {
     RulesOff(&'a mut Rules),
 }
 
-/// Returns the field that the argument `name` sets, or `None` for the members, the seed and unknown
-/// names.
+/// Returns the field that the argument `name` sets, or `None` for the members, the seed, the
+/// [`ClusterOptions`] and unknown names.
 fn field<'a>(config: &'a mut ClusterConfig, name: &str) -> Option<Field<'a>> {
     use Field::{
         Bool, Fraction, Messages, Millis, Negated, Number, Probe, Range, Retries, RulesOff, Size,
@@ -140,7 +140,7 @@ pub fn reset(config: &mut ClusterConfig, setting: &str) {
 }
 
 /// Formats the `cluster` command with all non-default settings, followed by the `disk` commands.
-pub(crate) fn format_cluster(config: &ClusterConfig) -> String {
+pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -> String {
     let members = if config.learners.is_empty() {
         format!("nodes={}", config.voters.len())
     } else {
@@ -155,6 +155,13 @@ pub(crate) fn format_cluster(config: &ClusterConfig) -> String {
     });
     let settings: String = settings.collect();
     let mut text = format!("cluster {members} seed={}{settings}", config.seed);
+    if !options.pre_vote_nodes.is_empty() {
+        text.push_str(" prevote-nodes=");
+        text.push_str(&format_list(&options.pre_vote_nodes).to_string());
+    }
+    if options.version == SimulatorVersion::V1 {
+        text.push_str(crate::version::V1_ARGUMENT);
+    }
     for disk in &config.disks {
         text.push('\n');
         text.push_str(&disk.text);

@@ -44,8 +44,8 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         compile_run,
     )
     .describe(
-        "lets virtual time pass, for a duration or until a condition holds; the script \
-         fails if `max` passes first",
+        "lets virtual time pass, for exactly this duration or until a condition holds; the \
+         script fails if `max` passes first. No time passes while the clock is off",
     )
     .example("run until leader == 1 max=10s"),
     spec(

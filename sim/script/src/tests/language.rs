@@ -338,7 +338,7 @@ fn manual_steps_are_written_by_stage_and_message_type() {
     assert_eq!(
         text,
         "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstage 1 to=sent\ndeliver from=1 to=3 type=MsgVote\n\
-         stage 3 to=ready-taken\nclock on\nrun 987ms\n"
+         stage 3 to=ready-taken\nclock on\nrun 1s\n"
     );
     assert_eq!(play_ok(&text).timeline.len(), run.timeline.len());
 }

@@ -169,7 +169,7 @@ proptest! {
     #[test]
     fn configurations_survive_printing_and_parsing(seed: u64) {
         let config = any_config(seed);
-        let line = commands::format_cluster(&config);
+        let line = commands::format_cluster(&config, &Default::default());
         let scope = &Scope::default();
         let statement = &Statement::parse(&mut TokenStream::new(&line), scope).expect(&line);
         let parsed = commands::compile_setup(&Args { statement, scope }, &OpenOptions::default());

@@ -79,6 +79,7 @@ impl Store {
     /// Starts a lesson whose files have been loaded. Applies the seed from the URL to a challenge,
     /// and resumes a lesson that was left unfinished unless a start was requested.
     fn on_lesson_loaded(&mut self, mut files: LessonFiles) -> bool {
+        files.script = self.pin_to_saved_version(files.script);
         let seed = self.pending.as_ref().and_then(|pending| pending.seed);
         if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
             let seeded = lesson::with_seed(&files.script, seed);

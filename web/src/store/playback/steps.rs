@@ -71,7 +71,7 @@ impl Store {
         self.run.has_user_moved = true;
         // Step back over a user's input on its own.
         let is_user_input =
-            (self.run.timeline.last_input()).is_some_and(|input| input != Input::Next);
+            (self.run.timeline.last_input()).is_some_and(|input| !input.is_passing_time());
         if is_user_input {
             return self.step_back(Stop::Input);
         }

@@ -233,3 +233,53 @@ fn a_reload_restores_presentation_mode_and_the_open_run() {
     after.reduce(Study::Start(Box::new(lesson())));
     assert!(after.view.presentation.presenting);
 }
+
+/// Returns the text that the first releases saved for `script`. `lesson` has more header lines.
+fn v1_text(lesson: &str, script: &str) -> (String, Timeline) {
+    let timeline = script::open(&script::pin_to_v1(script), &OpenOptions::default());
+    let timeline = timeline.expect("the script runs");
+    let text = format!(
+        "{HEADER}\nsource \nnodes 3\nseed 1\nprobe term-hint\nstart 0\nposition {}\nchanged true\n\
+         {lesson}\n{script}",
+        timeline.position()
+    );
+    (text, timeline)
+}
+
+#[test]
+fn a_run_of_version_1_keeps_its_version_across_reloads() {
+    let script = "cluster checkquorum=true\ncampaign 1\nrun until quiet\nstall-disk 1 on\n\
+                  put 1 x=1\nisolate 1\nrun 3s\n";
+    let (text, expected) = v1_text("", script);
+    let mut store = Store::fresh();
+    assert!(store.resume(&text));
+    for store in [&store, &reloaded(&store)] {
+        assert_eq!(store.position(), expected.position());
+        assert!(store.lab() == expected.lab());
+        let role = store.node(1).map(|node| node.role);
+        assert_ne!(role, Some(raft_core::StateType::Leader));
+    }
+}
+
+#[test]
+fn a_lesson_of_version_1_is_restored_even_if_its_start_has_changed() {
+    let id = "16-timers-that-let-nobody-lead";
+    let script = include_str!("../../../../lessons/16-timers-that-let-nobody-lead/lesson.raft");
+    let english = include_str!("../../../../lessons/16-timers-that-let-nobody-lead/en.md");
+    let former_start = "cluster nodes=3 seed=99\nrun 2s\ncrash 1\n";
+    for (saved, stays_in_lesson) in [(script, true), (former_start, false)] {
+        let (text, expected) = v1_text(&format!("lesson {id}\ncard goal\n"), saved);
+        let mut store = Store::fresh();
+        assert!(store.resume(&text));
+        store.reduce(Study::Start(Box::new(LessonFiles {
+            id: id.to_owned(),
+            kind: Kind::Lesson,
+            script: script.to_owned(),
+            texts: vec![("en".to_owned(), english.to_owned())],
+            is_built_in: true,
+        })));
+        assert_eq!(store.study.lesson.is_some(), stays_in_lesson);
+        assert_eq!(store.position(), expected.position());
+        assert!(store.lab() == expected.lab());
+    }
+}

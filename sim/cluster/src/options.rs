@@ -1,0 +1,31 @@
+//! The options of a cluster that are fixed when it is created: the simulator version and the
+//! settings of single nodes.
+use raft_core::NodeId;
+
+/// The version of the simulator's behavior. A recorded run only replays exactly under the version
+/// that recorded it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SimulatorVersion {
+    /// The behavior of the first releases, kept for their links and saved runs:
+    ///
+    /// - A script's `run` and `expect for=` stop at the last event within their duration.
+    /// - A host keeps ticking while its main loop waits for the disk.
+    /// - Entries that were applied in the same Ready as a snapshot stay until the next snapshot.
+    /// - A snapshot has no transfer time after it is released or the clock is started.
+    V1 = 1,
+    /// The current behavior.
+    #[default]
+    V2 = 2,
+}
+
+/// The options of [`Cluster::with_options`](crate::Cluster::with_options).
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ClusterOptions {
+    /// The version of the simulator's behavior.
+    pub version: SimulatorVersion,
+    /// The nodes that use `PreVote` even if it is off in the configuration, until
+    /// [`Setting::PreVote`](crate::input::Setting::PreVote) sets it on all nodes.
+    pub pre_vote_nodes: Vec<NodeId>,
+}

@@ -1,0 +1,130 @@
+//! Tests that links of version 1 of the simulator replay exactly, and that lessons show what their
+//! cards say.
+use cluster::SimulatorVersion;
+use course::challenge::{Challenge, result_link};
+use course::lesson;
+use course::link::Link;
+use script::{Predicate, pin_to_v1, write};
+use std::fs;
+use std::path::Path;
+
+fn read(path: &str) -> String {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    fs::read_to_string(root.join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+fn reparse(link: &Link) -> Link {
+    Link::parse(&link.encode().expect("the link is short")).expect("the link is valid")
+}
+
+/// Each line has a link that release d1e02c7 wrote, and the position and the state that it
+/// computed. Every run is one that version 2 plays differently.
+#[test]
+fn links_of_version_1_open_in_the_state_that_their_release_computed() {
+    for line in include_str!("v1_links.txt").lines() {
+        let (text, expected) = line.split_once(' ').expect("a link");
+        let (position, condition) = expected.split_once(' ').expect("a position");
+        let condition = Predicate::parse(condition).expect("a condition");
+        let is_expected = |link: &Link| {
+            let timeline = link.open().expect("the link opens").timeline;
+            timeline.position().to_string() == position && condition.holds(timeline.lab(), &[])
+        };
+        let link = Link::parse(text).expect("the link is valid");
+        assert!(
+            link.is_current_engine() && is_expected(&link),
+            "{}",
+            link.script
+        );
+        let saved = write(&link.open().expect("the link opens").timeline);
+        let shared_again = reparse(&Link {
+            script: saved,
+            ..link.clone()
+        });
+        assert!(is_expected(&shared_again), "{}", shared_again.script);
+        let unpinned = reparse(&Link {
+            script: link.script.replace(" simulator=1", ""),
+            ..link
+        });
+        assert!(!is_expected(&unpinned), "{}", unpinned.script);
+    }
+}
+
+/// Results and saved lessons of version 1 start from today's scripts.
+#[test]
+fn every_lesson_runs_and_every_challenge_is_graded_under_both_versions() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    for (directory, file) in [("lessons", "lesson.raft"), ("challenges", "challenge.raft")] {
+        for entry in fs::read_dir(root.join(directory)).expect("the directory exists") {
+            let path = entry.expect("the directory is readable").path();
+            let Ok(script) = fs::read_to_string(path.join(file)) else {
+                continue;
+            };
+            let v1 = lesson::run(&pin_to_v1(&script));
+            let v1 = v1.unwrap_or_else(|errors| panic!("{path:?}: {}", errors[0]));
+            assert_eq!(v1.timeline.lab().version(), SimulatorVersion::V1);
+            if directory == "challenges" {
+                let challenge = Challenge::read("id", &script).expect("the challenge runs");
+                let v2 = lesson::run(&script).expect("the challenge runs");
+                for run in [v1, v2] {
+                    let verdict = challenge.judge(&result_link("id", write(&run.timeline), 0));
+                    let reached = verdict.map(|verdict| verdict.reached.is_some());
+                    assert_eq!(reached, Ok(true), "{path:?}");
+                }
+            }
+        }
+    }
+}
+
+/// Returns the right answer to a question of a lesson if `rule` is switched off just before it.
+fn answer_without(script: &str, question: &str, rule: &str) -> String {
+    let ask = format!("ask {question} ");
+    let changed = script.replace(&ask, &format!("rule {rule} off\n{ask}"));
+    let run = script::play_lenient(&changed).expect("the script parses");
+    let found = run.asks.iter().find(|it| &*it.id == question);
+    let right = found.and_then(|it| it.right.as_ref());
+    right.expect("the question has an answer").to_string()
+}
+
+#[test]
+fn the_late_append_of_the_exam_is_harmless_because_of_its_rule() {
+    let script = read("lessons/exam-wrong/lesson.raft");
+    assert_eq!(
+        answer_without(&script, "late", "truncate-only-on-conflict"),
+        "7"
+    );
+    assert_eq!(answer_without(&script, "late", "persist-vote"), "9");
+}
+
+#[test]
+fn lesson_29_has_the_recorded_logs_and_loses_the_election_because_of_them() {
+    let script = read("lessons/29-look-at-a-real-one/lesson.raft");
+    let recorded = read("released/d1e02c7/scripts/from-wal-split.raft");
+    let is_disk = |line: &&str| line.starts_with("disk ");
+    assert!(
+        script
+            .lines()
+            .filter(is_disk)
+            .eq(recorded.lines().filter(is_disk))
+    );
+    assert_eq!(answer_without(&script, "wins", "up-to-date-vote"), "true");
+    assert_eq!(answer_without(&script, "wins", "persist-vote"), "false");
+}
+
+#[test]
+fn the_exam_goal_needs_a_value_that_is_committed_while_two_nodes_are_down() {
+    let script = read("lessons/exam-heart/lesson.raft");
+    let solution = lesson::run(&script).expect("the exam runs");
+    let start = lesson::without_solution(&script, &solution);
+    let is_reached = |commands: &str| {
+        let mut run = lesson::run(&format!("{start}\n{commands}")).expect("the commands run");
+        run.goals[0].first_reached(&mut run.timeline).is_some()
+    };
+    let new_leader = "crash 1\ncrash 2\nrun until committed(leader) > 10\nrun 1s\n";
+    assert!(!is_reached(new_leader));
+    assert!(is_reached(&format!(
+        "{new_leader}propose leader d=1\nrun 1s"
+    )));
+    assert!(!is_reached(
+        "propose 1 d=1\nrun 1s\ncrash 4\ncrash 5\nrun 1s"
+    ));
+}

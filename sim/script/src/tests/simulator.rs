@@ -1,0 +1,191 @@
+//! Tests the passing of time, waits for the disk, compaction and the simulator's versions.
+use super::*;
+use cluster::event::{Event, NodeEvent};
+use cluster::input::{Input, InputError};
+
+/// A cluster in which n1 is the leader and nothing is left to do.
+fn with_leader(settings: &str, commands: &str) -> String {
+    format!("cluster {settings}\ncampaign 1\nrun until quiet\n{commands}")
+}
+
+fn assert_replays_when_saved(timeline: &Timeline) {
+    let saved = write(timeline);
+    let again = open_ok(&saved);
+    assert_eq!(again.inputs(), timeline.inputs(), "{saved}");
+    assert_eq!(again.lab(), timeline.lab(), "{saved}");
+    assert_eq!(again.names(), timeline.names(), "{saved}");
+}
+
+/// Counts the ticks of n1 after the mark `start`.
+fn count_ticks(source: &str) -> usize {
+    let mut timeline = open_ok(source);
+    timeline.seek(timeline.named("start").expect("the script sets the mark"));
+    let mut ticks = 0;
+    while timeline.position() < timeline.len() && timeline.step() {
+        let tick = Event::Node(NodeEvent::Ticked { node: 1 });
+        ticks += usize::from(timeline.events().contains(&tick));
+    }
+    ticks
+}
+
+#[test]
+fn run_lets_exactly_its_duration_pass() {
+    let timeline = open_ok(
+        "cluster\nrun 10ms\nexpect now == 10ms\nmark early\nrun 7ms\nexpect now == 17ms\n\
+         run 200ms\nexpect now == 217ms\nrepeat 100 run 1ms\nexpect now == 317ms\n\
+         expect up(1) for=3ms\nexpect now == 320ms && at(early,now) == 10ms\n\
+         crash 1\ncrash 2\ncrash 3\nrun 5s\nexpect now == 5320ms\n\
+         restart 1\nstep\nrun 1ms\nclock off\nmark off\nrun 1s\nexpect now == at(off,now)",
+    );
+    assert_replays_when_saved(&timeline);
+    assert_eq!(timeline.inputs().interventions().count(), 5);
+}
+
+#[test]
+fn an_input_after_run_happens_at_the_end_of_the_duration() {
+    play_ok(
+        "cluster delay=20ms fsync=5ms\nrun 10ms\ncampaign 1\n\
+         run until term(2) == 1\nexpect now == 38ms",
+    );
+}
+
+#[test]
+fn a_wait_cannot_skip_scheduled_work_or_overflow_the_clock() {
+    let mut timeline = open_ok("cluster");
+    let due_ms = timeline.lab().peek().expect("a tick is scheduled");
+    for ms in [0, due_ms, u64::MAX] {
+        assert!(timeline.push(Input::wait(ms)).is_err(), "{ms}");
+    }
+    assert_eq!(timeline.push(Input::wait(due_ms - 1)), Ok(()));
+    let stopped = run_without_clock("").push(Input::wait(1));
+    assert_eq!(stopped, Err(InputError::ClockOff));
+    let all_down = open_ok("cluster nodes=1\ncrash 1\nrun 1s");
+    assert!(all_down.lab().check(&Input::wait(u64::MAX)).is_err());
+}
+
+#[test]
+fn a_leader_that_hangs_in_an_fsync_does_not_check_its_quorum() {
+    let timeline = open_ok(&with_leader(
+        "prevote=true checkquorum=true",
+        "stall-disk 1 on\nput 1 x=1\nisolate 1\nrun until leader == 2 || leader == 3 max=5s\n\
+         expect role(1) == leader for=5s\nstall-disk 1 off\nrun until role(1) == follower max=3s",
+    ));
+    assert_replays_when_saved(&timeline);
+}
+
+#[test]
+fn only_a_main_loop_that_waits_for_the_disk_misses_ticks() {
+    let ticks = |settings: &str, commands: &str| {
+        let commands = format!("isolate 1\n{commands}\nmark start\nrun 1s");
+        count_ticks(&with_leader(settings, &commands))
+    };
+    let stall = "stall-disk 1 on\nput 1 x=1\nrun 5ms";
+    assert_eq!(ticks("", stall), 0);
+    assert_eq!(ticks("simulator=1", stall), 10);
+    assert_eq!(ticks("async-writes=true", stall), 10);
+    assert_eq!(ticks("", "stall-disk 1 on"), 10, "nothing is written");
+    assert_eq!(ticks("", &format!("{stall}\nstall-disk 1 off")), 10);
+    assert_eq!(ticks("", "put 1 x=1"), 10, "a short fsync delays no tick");
+    let slow = "set fsync=900ms node=1\nput 1 x=1\nrun until stage(1) == wal-sync";
+    assert_eq!(ticks("", slow), 2, "one is buffered, and one follows");
+    assert_eq!(ticks("", &format!("{slow}\nstage 1")), 10);
+}
+
+#[test]
+fn compaction_keeps_exactly_the_requested_entries() {
+    for (settings, first) in [
+        ("snapshots=3/0", "snapshot(1) + 1"),
+        ("snapshots=3/1", "snapshot(1)"),
+        ("snapshots=3/0 async-writes=true", "snapshot(1) + 1"),
+        ("snapshots=3/0 simulator=1", "2"),
+    ] {
+        let commands = format!(
+            "crash 3\nrepeat 4 propose 1 a{{n}}=1\nrun 2s\n\
+             expect snapshot(1) == 5 && first(1) == {first} && !violated"
+        );
+        play_ok(&with_leader(settings, &commands));
+    }
+}
+
+#[test]
+fn a_snapshot_keeps_its_transfer_time_when_it_is_rescheduled() {
+    for pause in ["hold type=MsgSnap\nrelease all", "clock off\nclock on"] {
+        let commands = format!(
+            "isolate 3\npropose 1 x=1\nrun 1s\nsnapshot 1\nheal\n\
+             run until in-flight(type=MsgSnap) == 1\n{pause}\n\
+             expect in-flight(type=MsgSnap) == 1 for=500ms\nrun until snapshot(3) == 2 max=1s"
+        );
+        play_ok(&with_leader(
+            "snapshot-ms-per-kib=500 election=50",
+            &commands,
+        ));
+    }
+}
+
+#[test]
+fn prevote_can_be_on_for_some_nodes() {
+    let timeline = open_ok(
+        "cluster nodes=3 prevote-nodes=(2,4) clock=off\ncrash 2\nrestart 2\ncampaign 1\ncampaign 2\n\
+         expect role(1) == candidate && role(2) == pre-candidate\n\
+         set prevote=false\ncampaign 2\nexpect role(2) == candidate",
+    );
+    assert_replays_when_saved(&timeline);
+    assert!(first_error("cluster\nset prevote=true node=2").contains("prevote-nodes"));
+}
+
+#[test]
+fn run_until_quiet_reports_what_is_still_active() {
+    for (commands, activity) in [
+        ("crash 1\ncrash 2", "there is no leader"),
+        (
+            "crash 2\ncrash 3\npropose 1 x=1",
+            "n1 has committed 1 of 2 entries",
+        ),
+        (
+            "pause 3\npropose 1 x=1",
+            "n3 has applied 1 of 2 entries and is paused",
+        ),
+        (
+            "add-node",
+            "n4 has applied 0 of 1 entries and is not a member",
+        ),
+        (
+            "propose 1 x=1\nstabilize 1\nduplicate to=2 type=MsgApp\nhold to=2 type=MsgApp last",
+            "MsgApp from n1 to n2 is held",
+        ),
+    ] {
+        let error = first_error(&with_leader(
+            "",
+            &format!("{commands}\nrun until quiet max=1s"),
+        ));
+        assert!(error.ends_with(&format!("({activity})")), "{error}");
+    }
+}
+
+#[test]
+fn expecting_no_violation_does_not_excuse_a_later_one() {
+    let is_reported = |before: &str, after: &str| {
+        let source = format!(
+            "cluster rules-off=quorum-size clock=off\n{before}\npartition (1) (2,3)\n\
+             campaign 1\ncampaign 2\nstabilize\n{after}"
+        );
+        play_ok(&source).unexpected_violation().is_some()
+    };
+    assert!(is_reported("", ""));
+    assert!(is_reported("expect !violated", ""));
+    assert!(is_reported("expect violated == false", ""));
+    assert!(is_reported("", "expect !violated(match-below-next)"));
+    assert!(!is_reported("expect !violated", "expect violated"));
+    assert!(!is_reported("expect !violated\ngoal violated", ""));
+}
+
+#[test]
+fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
+    let pinned = pin_to_v1("# cluster\n  cluster nodes=3\nrun 10ms\nexpect now == 0ms\n");
+    assert!(pinned.starts_with("# cluster\n  cluster simulator=1 nodes=3\n"));
+    assert_eq!(pin_to_v1(&pinned), pinned);
+    assert_replays_when_saved(&open_ok(&pinned));
+    let etcd_script = "add-nodes 1\n----\ncluster\n";
+    assert_eq!(pin_to_v1(etcd_script), etcd_script);
+    assert!(first_error("cluster simulator=3").contains("the version 1 or 2"));
+}
