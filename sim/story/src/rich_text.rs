@@ -46,7 +46,7 @@ pub struct OptionalParts {
 pub enum ValueKind {
     /// Data, such as `x=1`. It is shown unchanged, as code.
     Literal,
-    /// Words that describe an entry without data, such as "the empty entry". They are shown as
+    /// Words that describe an entry without data, such as "the no-op entry". They are shown as
     /// plain text, and capitalized at the start of a sentence.
     Phrase,
 }

@@ -40,7 +40,7 @@ fn rejection_text(follower_term: Option<u64>, hint_term: u64) -> String {
 fn a_rejection_names_both_terms_and_the_hint() {
     assert_eq!(
         rejection_text(Some(3), 3),
-        "n4 rejects n1's append at 8: its entry there has term 3, not 6. It hints at 8 (term 3)."
+        "n4 rejects n1’s MsgApp: its entry 8 has term 3, not 6. The RejectHint is 8, with term 3."
     );
 }
 
@@ -48,7 +48,7 @@ fn a_rejection_names_both_terms_and_the_hint() {
 fn a_rejection_says_when_the_log_is_too_short() {
     assert_eq!(
         rejection_text(None, 0),
-        "n4 rejects n1's append at 8: its log ends before. It hints at 8."
+        "n4 rejects n1’s MsgApp: it has no entry 8. The RejectHint is 8."
     );
 }
 
@@ -60,7 +60,10 @@ fn each_strategy_has_its_own_sentence() {
             ProbeStrategy::LastIndex,
             "the smaller of 8 and hint + 1 = 9",
         ),
-        (ProbeStrategy::TermHint, "with term 3 or less: that is 3"),
+        (
+            ProbeStrategy::TermHint,
+            "with term 3 or less and stops at 3",
+        ),
     ] {
         let text = describe_handled_rejection(strategy).text;
         assert!(

@@ -2,4 +2,5 @@
 
 mod compat;
 mod faults;
+mod protocol;
 mod requests;

@@ -25,7 +25,7 @@ fn transcript(source: &str) -> String {
 
 /// Asserts that the script's transcript contains `expected` in this order, and nothing of `absent`.
 #[track_caller]
-fn assert_narrates(source: &str, expected: &[&str], absent: &[&str]) {
+pub(crate) fn assert_narrates(source: &str, expected: &[&str], absent: &[&str]) {
     let text = transcript(source);
     let mut lines: Vec<&str> = text.lines().collect();
     lines.dedup();
