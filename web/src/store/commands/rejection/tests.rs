@@ -185,7 +185,7 @@ fn the_default_run_plays_one_undisturbed_rejection() {
         n3 rejects the MsgApp: its log ends at 3.
         n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
         n3 rejected the MsgApp, so n2 moves Next back from 6 to 2.
-        n3 drops entries 2–3: n2 sent another entry 2."#]]
+        n3 discards entries 2–3: its entry 2 has term 1, but n2’s has term 2."#]]
     .assert_eq(&store.watch_playback().join("\n"));
 }
 

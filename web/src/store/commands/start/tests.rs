@@ -59,15 +59,15 @@ fn following_the_proposal_ends_when_it_is_applied() {
     let mut store = start_page();
     expect![[r#"
         n1 appends x=1 to its log as entry 7.
-        n1 has x=1 on disk.
+        n1 has persisted x=1.
         n1 sends x=1 to n2.
-        n2 has x=1 in memory.
-        x=1 is committed: it is on 2 of 3 disks.
+        n2 appends x=1 in memory (unstable).
+        x=1 is committed: 2 of 3 voters have persisted it.
         n1 knows that x=1 is committed.
         n1 applies x=1.
         n2 learns that x=1 is committed.
         n2 applies x=1.
-        n1 leads term 4."#]]
+        n3 is behind, and its link to or from n1 is blocked."#]]
     .assert_eq(&watch(&mut store, StartAction::FollowProposal));
     assert!(!store.run.has_user_input);
 }
@@ -81,9 +81,9 @@ fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
         n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2.
         n3 rejected the MsgApp, so n1 moves Next back from 6 to 3.
         n1 sends entries 3–7 to n3.
-        n3 drops entries 3–4: n1 sent another entry 3.
-        n3 has entries 3–7 on disk, and can confirm it.
-        n1 now sends to n3 without waiting for answers."#]]
+        n3 discards entries 3–4: its entry 3 has term 2, but n1’s has term 3.
+        n3 has persisted entries 3–7 and can send its acknowledgement.
+        n1 moves n3’s Progress from Probe to Replicate."#]]
     .assert_eq(&watch(&mut start_page(), StartAction::Reconnect));
 }
 
@@ -92,13 +92,13 @@ fn crashing_the_leader_loses_the_proposal_and_ends_with_an_election() {
     let mut store = start_page();
     expect![[r#"
         n1 crashes and loses x=1.
-        n3 stands for election in term 3.
-        n2 is in a later term already, and does not vote in term 3.
-        n3’s request for a vote does not reach n1.
-        n2 stands for election in term 5.
-        n2’s request for a vote does not reach n1.
+        n3 starts an election for term 3.
+        n2 ignores n3’s MsgVote from term 3: it is already in term 4.
+        n3’s MsgVote does not reach n1.
+        n2 starts an election for term 5.
+        n2’s MsgVote does not reach n1.
         n3 votes for n2 in term 5.
-        n2 leads term 5, with 2 of 3 votes."#]]
+        n2 becomes the leader in term 5, with 2 of 3 votes."#]]
     .assert_eq(&watch(&mut store, StartAction::CrashLeader));
     for node in 1..=3 {
         let log = store.lab().entries(node, 1..=9);
@@ -184,7 +184,7 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
         "cluster nodes=3 clock=off\ndisk 1 1: 1:a=1\ndisk 2 1: 1:a=1\ndisk 3 1:\ncampaign 1\n\
          stabilize 1\ndrop to=3\nstabilize 1 2\ndeliver to=3 type=MsgApp\n",
     );
-    expect!["n3 rejects the MsgApp: its log ends at 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches back for a term of at most 1 and finds term 1 at entry 1, which becomes the RejectHint. n3 also updates its term to 2."].assert_eq(&narration(&store));
+    expect!["n3 rejects the MsgApp: its log ends at 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches back for a term of at most 1 and finds term 1 at entry 1, which becomes the RejectHint."].assert_eq(&narration(&store));
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
     expect![[r#"
         n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | It ignores the RejectHint, because it already knows that the logs match up to 1. Only the Probe state uses the hint, and this Progress was in Replicate.
         n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint, 1, saves nothing here, because the entry just before the rejected one might match.
-        n1 drops a=1: n2 sent another entry 2. | It was not committed. Every answer that a client got still holds. n2 needed no backoff, because the entry before the new ones matched."#]].assert_eq(&explanations.join("\n"));
+        n1 discards a=1: its entry 2 has term 1, but n2’s has term 2. | The entry was not committed, so no acknowledged write is lost. n2 needed no backoff, because the entry before the new ones matched."#]].assert_eq(&explanations.join("\n"));
 }
 
 #[test]
