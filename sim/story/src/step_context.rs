@@ -7,9 +7,7 @@ use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView, NodeView};
-use raft_core::calls::Call;
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
-use std::cell::OnceCell;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use timeline::Timeline;
@@ -58,8 +56,6 @@ pub(crate) struct StepContext<'a> {
     /// The run that led to the step. It is present only if the description is shown to a reader,
     /// which justifies the cost of forecasts and replays.
     timeline: Option<&'a Timeline>,
-    previous_lab: OnceCell<Option<Lab>>,
-    calls: OnceCell<Vec<Call>>,
 }
 
 impl<'a> StepContext<'a> {
@@ -71,8 +67,6 @@ impl<'a> StepContext<'a> {
             cuts: lab.cuts(),
             depth,
             timeline: None,
-            previous_lab: OnceCell::new(),
-            calls: OnceCell::new(),
         }
     }
 
@@ -99,16 +93,6 @@ impl<'a> StepContext<'a> {
             Event::Node(NodeEvent::Raft { event, .. }) => Some(event),
             _ => None,
         })
-    }
-
-    /// Returns the number of granted votes in the step's last vote tally, or `None` if the step has
-    /// no tally. A trace never has one.
-    pub(crate) fn granted_votes(&self) -> Option<usize> {
-        let tallies = self.raft_events().filter_map(|event| match event {
-            RaftEvent::VoteTally { granted, .. } => Some(*granted),
-            _ => None,
-        });
-        tallies.last()
     }
 
     pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {

@@ -280,7 +280,7 @@ fn stepping_by_headline_has_the_same_stops_both_ways() {
     store.reduce(Client::ProposeDraft);
     let headline = |store: &Store| crate::view_model::narration::headline(store);
     let mut stops = vec![(store.position(), headline(&store))];
-    while !stops.iter().any(|(_, text)| text.contains("the client")) {
+    while !stops.iter().any(|(_, text)| text.contains("The client")) {
         store.reduce(Time::Step);
         stops.push((store.position(), headline(&store)));
         assert!(stops.len() < 12, "{stops:#?}");

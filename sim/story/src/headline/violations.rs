@@ -1,9 +1,9 @@
 //! Headline rules for violated invariants: what went wrong and a cause that a replay confirms.
 
+use super::vocabulary;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::format::Depth;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
@@ -183,13 +183,9 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
     let args = typed_args![
         leader = Node(leader.id),
         node = Node(row.follower),
-        matched = row.matched,
-        match_name = match step.depth {
-            Depth::Etcd => "Match",
-            Depth::Paper => "matchIndex",
-        }
+        matched = row.matched
     ];
-    Some(Draft::new(Sentence::Believes, args).reason(Sentence::BelievesWhy))
+    Some(vocabulary::draft(step, Sentence::Believes, args).reason(Sentence::BelievesWhy))
 }
 
 /// Describes a stale read. The report about the response says why the node served it.

@@ -7,8 +7,6 @@ use super::StepContext;
 use cluster::event::Event;
 use cluster::input::{Input, Setting};
 use cluster::rule::Rule;
-use raft_core::calls::Call;
-use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// How far a forecast looks ahead, in election timeouts. A timer runs for up to two of them, so
@@ -76,17 +74,5 @@ impl StepContext<'_> {
             !timeline.origin().rules().holds(rule)
                 || actions.any(|(at, input)| at < timeline.position() && *input == switch_off)
         })
-    }
-
-    /// Returns the state before the step, or `None` if it is not available.
-    pub(crate) fn previous_lab(&self) -> Option<&Lab> {
-        let replay = || self.timeline?.previous_lab();
-        self.previous_lab.get_or_init(replay).as_ref()
-    }
-
-    /// Returns the calls that `raft-core` made in the step, or none if they are not available.
-    pub(crate) fn calls(&self) -> &[Call] {
-        let replay = || self.timeline.map_or_else(Vec::new, Timeline::calls);
-        self.calls.get_or_init(replay)
     }
 }

@@ -327,20 +327,14 @@ fn names_the_actual_cause_of_an_election() {
         for position in 0..=store.run.timeline.len() {
             store.reduce(Time::Seek(position));
             let text = sentences(&store);
-            if text.contains("stands for election") {
+            if text.contains("starts an election") {
                 found.insert(text);
             }
         }
         found.into_iter().collect::<Vec<_>>().join("\n")
     };
-    assert_text(
-        causes("transfer"),
-        expect![""],
-    );
-    assert_text(
-        causes("prevote"),
-        expect![""],
-    );
+    assert_text(causes("transfer"), expect![""]);
+    assert_text(causes("prevote"), expect![""]);
 }
 
 /// Seeks through a recorded run from its start, and stops where `predicate` is true. Returns

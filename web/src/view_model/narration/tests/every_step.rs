@@ -68,8 +68,10 @@ fn expected_headline_word(before: &[NodeView], after: &[NodeView]) -> Option<&'s
     };
     let any = |predicate: &dyn Fn(&NodeView) -> bool| after.iter().any(predicate);
     let committed = |nodes: &[NodeView]| nodes.iter().map(|node| node.log.committed).max();
-    if any(&|node| node.up && leads(before, node.id) != leads(after, node.id)) {
-        Some("lead")
+    if any(&|node| !leads(before, node.id) && leads(after, node.id)) {
+        Some("leader")
+    } else if any(&|node| node.up && leads(before, node.id) && !leads(after, node.id)) {
+        Some("steps down")
     } else if committed(after) > committed(before) {
         Some("committed")
     } else {

@@ -1,6 +1,6 @@
 //! Tests of how the narration responds to the selection and to the Step button.
 use super::*;
-use crate::store::prefs::StopAt;
+use crate::store::prefs::{Motion, StopAt};
 
 #[test]
 fn a_shortcut_that_would_hit_another_node_comes_with_an_instruction_to_select() {
@@ -17,6 +17,7 @@ fn a_shortcut_that_would_hit_another_node_comes_with_an_instruction_to_select() 
 /// Steps to the next headline and finishes the animation. Returns the headlines shown meanwhile.
 fn press_step(store: &mut Store) -> Vec<RichText> {
     store.view.prefs.stop = StopAt::Headline;
+    store.playback.motion = Motion::Full;
     store.reduce(Time::Step);
     let mut shown = Vec::new();
     while store.is_playing() {
