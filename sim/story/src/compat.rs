@@ -94,7 +94,9 @@ impl Locale {
 /// from its text.
 #[deprecated(note = "use `rich_text::render` with a `Key`")]
 pub fn prose(locale: Locale, shown: OptionalParts, key: &str, args: &[(&str, String)]) -> RichText {
-    let phrases = [keys::TOLD_THE_EMPTY, keys::TOLD_THE_CHANGE].map(|key| locale.get(key));
+    let [no_op, change] = [keys::TOLD_THE_EMPTY, keys::TOLD_THE_CHANGE].map(|key| locale.get(key));
+    // Callers can still pass the former English phrase for a no-op entry.
+    let phrases = [no_op, change, "the empty entry".into()];
     let kind_of = |placeholder: &str| match args.iter().find(|(name, _)| *name == placeholder) {
         Some((_, value)) if phrases.iter().any(|phrase| value.contains(&**phrase)) => {
             ValueKind::Phrase

@@ -120,7 +120,11 @@ fn work_text(work: &StageWork) -> String {
             .map(|(first, last)| format!("entries {}", format_range(first, last))),
         work.hard_state.then(|| "HardState".to_string()),
         work.snapshot.map(|index| format!("snapshot {index}")),
-        (work.messages > 0).then(|| format!("{} messages", work.messages)),
+        match work.messages {
+            0 => None,
+            1 => Some("1 message".to_string()),
+            count => Some(format!("{count} messages")),
+        },
     ];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
     if parts.is_empty() {
