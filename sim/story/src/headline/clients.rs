@@ -273,7 +273,7 @@ pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
         RequestWait::Entry => match cluster.request_commit_index(open.id) {
             Some(index) => draft
                 .with_args(typed_args![index])
-                .reason(Sentence::PendingApply),
+                .reason_if(node.log.machine < index, Sentence::PendingApply),
             None => draft.reason_if(is_being_forwarded(step, open.id), Sentence::GaveUpInFlight),
         },
         RequestWait::Applied(index) => draft

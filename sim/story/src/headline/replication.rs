@@ -62,7 +62,9 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     } else {
         Sentence::SendsSeveral
     };
-    let others = Nodes(step.node_ids_where(&|node| appends().any(|(_, to, _)| to == node.id)));
+    // A membership change can add a node that does not exist, so the receivers are not looked up.
+    let others: BTreeSet<_> = cluster::collect_by_insert(appends().map(|(_, to, _)| to));
+    let others = Nodes(Vec::from_iter(others));
     let value = Arg::entry_range(step, from, range);
     let args = typed_args![leader = Node(from), value, others];
     let is_sibling = |event: &Event| append(event).is_some_and(|it| it.0 == from);
