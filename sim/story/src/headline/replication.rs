@@ -11,6 +11,7 @@ use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView};
 use raft_core::{Index, MessageType, NodeId, ProgressState, StateType};
+use std::collections::BTreeSet;
 
 /// Describes a node that takes entries from a `Ready`, writes them to its WAL, or fsyncs them.
 pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Draft> {

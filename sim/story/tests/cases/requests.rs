@@ -149,7 +149,7 @@ fn a_proposal_names_the_stalled_disk_that_leaves_no_quorum() {
         ),
         &[
             "The disk is stalled on n2, so only 1 of 3 voters can persist the entry now.",
-            "The write is entry 2 on n1, n2, and is not committed so far.",
+            "The write is entry 2 on n1, n2, and no node has marked it as committed so far.",
         ],
         &[],
     );
