@@ -108,7 +108,7 @@ fn a_crash_names_what_is_lost() {
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.
             n1 has yet to apply entry 2. | Press → to follow it.
             n2 does not know yet that entry 2 is committed. | Press → to follow it.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n2 can now apply the entry.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
             n2 has yet to apply entry 2. | Press → to follow it.
             All quiet: every running member has every entry. | Press R to restart a node that is down."#]],
     );
@@ -157,7 +157,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
             n1 sends entries 5–11 to n3. | Press → to follow it.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries after 5 have later terms and cannot match, so it skips them too. | Press → to follow the retry.
+            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries from 6 on have later terms and cannot match, so it skips them too. | Press → to follow the retry.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
             n1 sends entries 6–11 to n6. | Press → to follow it.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it."#]],
@@ -186,13 +186,13 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
             n1 knows that the no-op entry of term 2 is committed. | 3 of 5 voters have acknowledged it: n1, n2, n4.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n2 can now apply the entry.
-            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n4 can now apply the entry.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n5 can now apply the entry.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n5 can now apply the entry.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n5 can now apply the entry.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n5 can now apply the entry.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2, so n5 can now apply the entry.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
+            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
             Every link works again. | n3 is the leader in term 1, but n1 is the leader in a later term. If nothing else changes, n3 steps down. | Press → to see the messages that they exchange. Playback is paused: use the play or step button below."#]],
     );
 }
@@ -333,8 +333,13 @@ fn names_the_actual_cause_of_an_election() {
         }
         found.into_iter().collect::<Vec<_>>().join("\n")
     };
-    assert_text(causes("transfer"), expect![""]);
-    assert_text(causes("prevote"), expect![""]);
+    assert_text(causes("transfer"), expect![[r#"
+        n1 starts an election for term 1. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+        n2 starts an election for term 2, because n1 is transferring leadership to it. | After a MsgTimeoutNow, it does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 with MsgVote. | Press → to follow the election."#]]);
+    assert_text(causes("prevote"), expect![[r#"
+        n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+        n1 starts an election for term 5. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+        n3 starts an election for term 2. | The campaign was triggered manually, before its election timer expired. It can reach only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]]);
 }
 
 /// Seeks through a recorded run from its start, and stops where `predicate` is true. Returns

@@ -170,11 +170,11 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         n1 sends MsgApp to n3 with Index 5 and LogTerm 3. | Next is 6, so n1 asks about the entry before it. n3 accepts only if its own entry 5 has term 3.
         n3 rejects the MsgApp: its log ends at 4. | It has no entry at Index 5 to compare with LogTerm 3. It searches back for a term of at most 3 and finds term 2 at entry 4, which becomes the RejectHint.
         n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2. | The RejectHint tells n1 that entry 4, of term 2, is the last one that might match.
-        n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. | The RejectHint is entry 4, of term 2. n1’s entries after 2 have later terms and cannot match, so it skips them too.
+        n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. | The RejectHint is entry 4, of term 2. n1’s entries from 3 on have later terms and cannot match, so it skips them too.
         n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | nextIndex is 6, so n1 asks about the entry before it. n3 accepts only if its own entry 5 has term 3.
         n3 rejects the AppendEntries: its log ends at 4. | It has no entry at prevLogIndex 5 to compare with prevLogTerm 3. It searches back for a term of at most 3 and finds term 2 at entry 4, which becomes the hint.
         n3 responds to the AppendEntries with success = false. | The hint tells n1 that entry 4, of term 2, is the last one that might match.
-        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries after 2 have later terms and cannot match, so it skips them too."#]].assert_eq(&text.join("\n"));
+        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries from 3 on have later terms and cannot match, so it skips them too."#]].assert_eq(&text.join("\n"));
 }
 
 #[test]
@@ -185,6 +185,9 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
          stabilize 1\ndrop to=3\nstabilize 1 2\ndeliver to=3 type=MsgApp\n",
     );
     expect!["n3 rejects the MsgApp: its log ends at 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches back for a term of at most 1 and finds term 1 at entry 1, which becomes the RejectHint."].assert_eq(&narration(&store));
+    let step = store.describe_step();
+    let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
+    assert_eq!(also, [Sentence::Follows]);
 }
 
 #[test]

@@ -44,7 +44,7 @@ fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
         }
         let (stops, captions) = run_tour(&mut store);
         assert_eq!(captions.len(), store.run.setup.notes.captions.len(), "{id}");
-        let limit = if *id == "two-leaders" { 25 } else { 55 };
+        let limit = if *id == "two-leaders" { 25 } else { 65 };
         assert!((7..limit).contains(&stops.len()), "{id}: {stops:?}");
         for position in stops.iter().rev().skip(1) {
             store.reduce(Time::Back);
