@@ -276,9 +276,10 @@ fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
         return draft;
     };
     let working = cluster_state::working_voters(step, leader);
-    let reason = match working.is_quorum {
-        true => Sentence::IsolatedWhy,
-        false => Sentence::IsolatedNoQuorum,
+    let reason = if working.is_quorum {
+        Sentence::IsolatedWhy
+    } else {
+        Sentence::IsolatedNoQuorum
     };
     draft
         .with_args(typed_args![leader = Node(leader.id)])

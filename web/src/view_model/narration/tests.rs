@@ -304,7 +304,7 @@ fn says_that_a_candidate_without_a_reachable_majority_cannot_win() {
     assert_text(
         sentences(&store),
         expect![
-            "n1 stands for election in term 2. | As things are, it cannot win: it reaches 1 of 3, itself included; 2 are needed. | R restarts a node; H heals the network."
+            "n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It can reach only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node, or H to heal the network."
         ],
     );
 }
@@ -333,13 +333,19 @@ fn names_the_actual_cause_of_an_election() {
         }
         found.into_iter().collect::<Vec<_>>().join("\n")
     };
-    assert_text(causes("transfer"), expect![[r#"
+    assert_text(
+        causes("transfer"),
+        expect![[r#"
         n1 starts an election for term 1. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-        n2 starts an election for term 2, because n1 is transferring leadership to it. | After a MsgTimeoutNow, it does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 with MsgVote. | Press → to follow the election."#]]);
-    assert_text(causes("prevote"), expect![[r#"
+        n2 starts an election for term 2, because n1 is transferring leadership to it. | After a MsgTimeoutNow, it does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 with MsgVote. | Press → to follow the election."#]],
+    );
+    assert_text(
+        causes("prevote"),
+        expect![[r#"
         n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
         n1 starts an election for term 5. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-        n3 starts an election for term 2. | The campaign was triggered manually, before its election timer expired. It can reach only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]]);
+        n3 starts an election for term 2. | The campaign was triggered manually, before its election timer expired. It can reach only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
+    );
 }
 
 /// Seeks through a recorded run from its start, and stops where `predicate` is true. Returns
@@ -371,7 +377,7 @@ fn a_safety_violation_names_the_committed_entry() {
     assert_text(
         sentences(&store),
         expect![
-            "n2 leads term 3 without entry 1, which was committed. | It can make the others drop it too. Possible only because “up-to-date-vote” is off. | ← goes back to the moment before."
+            "n2 is the leader in term 3 but lacks entry 1, which was committed. | Leader Completeness requires a leader to have every committed entry. With the rule “up-to-date-vote” on, the same inputs do not violate this invariant. | Press ← to see the step before."
         ],
     );
 }
