@@ -84,7 +84,12 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let Event::Log(LogEvent::Committed { node, from, to }) = event else {
         return None;
     };
-    let (view, entry) = (step.node(*node)?, step.entry_at(*node, *to)?);
+    let view = step.node(*node)?;
+    let Some(entry) = step.entry_at(*node, *to) else {
+        // A crash in the same step can lose the entry. Otherwise a snapshot covers it.
+        let args = typed_args![node = Node(*node), last = to];
+        return (!view.up).then(|| Draft::new(Sentence::CommitIndex, args));
+    };
     let value = Arg::entry(&entry);
     let action = Action::of(step, event);
     let (leader, first) = (Node(*node), from + 1);
