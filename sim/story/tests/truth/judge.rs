@@ -1,56 +1,151 @@
 //! Judges whether a sentence is true by comparing its English arguments with the [`Oracle`].
+//!
+//! Each submodule has a table of checks for one topic. A sentence without a check, or whose check
+//! needs an argument that is missing, is [`Verdict::Unjudged`], which fails the test.
 
-use crate::oracle::{EntryId, Oracle, voters};
-use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
-use cluster::input::{Input, NodeInput};
-use cluster::view::{Durability, MessageView, NodeView, ProgressView};
-use raft_core::{MessageType, NodeId, RaftEvent, StateType};
-use story::Sentence;
-
-/// The arguments of a step's sentences, with everything needed to judge them.
-pub(crate) struct Judge<'a> {
-    pub oracle: &'a Oracle,
-    /// The input that caused the step.
-    pub input: &'a Input,
-    /// The English text of each placeholder.
-    pub args: &'a [(&'static str, String)],
+/// Returns whether the step has an event that matches a pattern.
+macro_rules! happened {
+    ($judge:expr, $group:ident($pattern:pat) $(if $guard:expr)?) => {
+        $judge.oracle.events.iter().any(|event| {
+            matches!(event, cluster::event::Event::$group($pattern) $(if $guard)?)
+        })
+    };
 }
 
-/// A statement about the future, which is checked at the end of the run.
+/// Returns whether a node that the sentence is about logged a line that matches a pattern.
+macro_rules! logged {
+    ($judge:expr, $pattern:pat $(if $guard:expr)?) => {
+        happened!(
+            $judge,
+            Node(cluster::event::NodeEvent::Raft { node, event: $pattern })
+                if $judge.is_subject(*node) $(&& $guard)?
+        )
+    };
+}
+
+mod clients;
+mod cluster_state;
+mod commits;
+pub(crate) mod details;
+mod elections;
+mod faults;
+mod leaders;
+mod membership;
+mod proposals;
+mod reads;
+mod repair;
+mod replication;
+mod snapshots;
+mod violations;
+mod votes;
+
+use crate::oracle::{EntryId, Oracle, voters};
+use cluster::event::{Event, NetworkEvent, NodeEvent};
+use cluster::view::{HostStage, MessageView, NodeView, ProgressView};
+use raft_core::{ConfState, MessageType, NodeId, StateType};
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+use story::Sentence;
+
+/// How far the oracle runs ahead to judge a prediction, in virtual ms. It is longer than any
+/// forecast of the narration.
+const HORIZON_MS: u64 = 60_000;
+
+/// Returns whether a sentence is true.
+type Check = fn(&Judge) -> bool;
+
+/// The checks of one topic, each with the sentences that it judges.
+type Checks = &'static [(&'static [Sentence], Check)];
+
+/// The check for a sentence that asserts nothing about the run: a general statement about Raft, an
+/// instruction that can always be followed, or a phrase inside another sentence.
+const ASSERTS_NOTHING: Check = |_| true;
+
+const TOPICS: [Checks; 14] = [
+    clients::CHECKS,
+    cluster_state::CHECKS,
+    commits::CHECKS,
+    elections::CHECKS,
+    faults::CHECKS,
+    leaders::CHECKS,
+    membership::CHECKS,
+    proposals::CHECKS,
+    reads::CHECKS,
+    repair::CHECKS,
+    replication::CHECKS,
+    snapshots::CHECKS,
+    violations::CHECKS,
+    votes::CHECKS,
+];
+
+/// The checks of each sentence. All of them must hold.
+static CHECKS: LazyLock<BTreeMap<Sentence, Vec<Check>>> = LazyLock::new(|| {
+    let mut checks = BTreeMap::<_, Vec<_>>::new();
+    for (sentences, check) in TOPICS.into_iter().flatten() {
+        for sentence in *sentences {
+            checks.entry(*sentence).or_default().push(*check);
+        }
+    }
+    checks
+});
+
+/// The result of judging a sentence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    True,
+    False,
+    Unjudged,
+}
+
+/// A statement about every possible future, which is checked at the end of the run.
 pub(crate) enum Prediction {
     /// At least one of these entries is never replaced by another committed entry.
     StaysCommitted(Vec<EntryId>),
-    /// No entry with this data is ever committed.
-    NeverCommitted(String),
+    /// Every leader of a later term has one of these entries when it is elected.
+    InLaterLeaders(Vec<EntryId>),
+    /// None of these entries is ever committed.
+    NeverCommitted(Vec<EntryId>),
+    /// No entry of this request is ever committed.
+    NeverApplied(cluster::input::RequestId),
 }
 
 impl Prediction {
     /// Returns whether the prediction holds at the end of the run that `oracle` has followed.
     pub(crate) fn came_true(&self, oracle: &Oracle) -> bool {
-        let committed = |index| oracle.lab.committed_entry(index);
+        let never = |entries: &[EntryId]| !entries.iter().any(|entry| oracle.is_committed(*entry));
         match self {
-            Prediction::StaysCommitted(entries) => {
-                let mut terms = entries
-                    .iter()
-                    .map(|(index, term)| (committed(*index), term));
-                entries.is_empty() || terms.any(|(now, term)| now.is_none_or(|now| now.0 == *term))
-            }
-            Prediction::NeverCommitted(text) => {
-                let mut all = (1..=oracle.lab.committed().unwrap_or(0)).filter_map(committed);
-                all.all(|(_, done)| *done != **text)
-            }
+            Self::StaysCommitted(entries) => entries.iter().any(|(index, term)| {
+                let committed = oracle.lab.committed_entry(*index);
+                committed.is_none_or(|now| now.0 == *term)
+            }),
+            Self::InLaterLeaders(entries) => entries
+                .iter()
+                .any(|entry| oracle.is_in_later_leaders(*entry)),
+            Self::NeverCommitted(entries) => never(entries),
+            Self::NeverApplied(request) => never(&oracle.requests.of(*request)),
         }
     }
 }
 
-/// Parses a node name such as `n1`. Returns 0 for any other text.
-fn parse_node_id(text: &str) -> NodeId {
-    text.trim_start_matches('n').parse().unwrap_or(0)
+/// The arguments of a report's sentences, with everything needed to judge them.
+pub(crate) struct Judge<'a> {
+    oracle: &'a Oracle,
+    /// The English text of each placeholder.
+    args: &'a [(&'static str, String)],
+    /// Whether a check has asked for an argument or a node that does not exist.
+    lacks_argument: Cell<bool>,
+    predictions: RefCell<Vec<Prediction>>,
 }
 
-/// Counts the votes that were granted to `node`, plus `pending` votes that it has yet to count.
-fn granted_votes(node: &NodeView, pending: u64) -> u64 {
-    voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + pending
+/// Returns the numbers in a text such as `n1, n2` or `entries 3–5`.
+fn numbers_in(text: &str) -> Vec<u64> {
+    let parts = text.split(|c: char| !c.is_ascii_digit());
+    parts.filter_map(|part| part.parse().ok()).collect()
+}
+
+fn is_leader(node: &NodeView) -> bool {
+    node.up && node.role == StateType::Leader
 }
 
 /// Returns the `Progress` that `leader` keeps for `follower`.
@@ -58,474 +153,217 @@ fn progress(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
     leader.progress.iter().find(|row| row.follower == follower)
 }
 
-impl Judge<'_> {
-    /// Returns the text of the placeholder `name`, or `""` if it is missing.
-    fn arg(&self, name: &str) -> &str {
-        let found = self.args.iter().find(|(key, _)| *key == name);
-        found.map_or("", |(_, value)| value)
+impl<'a> Judge<'a> {
+    pub(crate) fn new(oracle: &'a Oracle, args: &'a [(&'static str, String)]) -> Self {
+        Judge {
+            oracle,
+            args,
+            lacks_argument: Cell::new(false),
+            predictions: RefCell::default(),
+        }
     }
 
-    /// Returns the number in the placeholder `name`, or `u64::MAX` if it is not a number.
-    fn number(&self, name: &str) -> u64 {
-        self.arg(name).parse().unwrap_or(u64::MAX)
+    pub(crate) fn verdict(&self, sentence: Sentence) -> Verdict {
+        CHECKS
+            .get(&sentence)
+            .map_or(Verdict::Unjudged, |checks| self.run(checks))
     }
 
-    /// Returns the node id in the placeholder `name`, or 0 if it does not name a node.
-    fn id(&self, name: &str) -> NodeId {
-        parse_node_id(self.arg(name))
+    /// Returns the predictions of the sentences that were judged since the last call.
+    pub(crate) fn take_predictions(&self) -> Vec<Prediction> {
+        self.predictions.take()
     }
 
-    /// Returns the node ids that the placeholder `name` lists.
-    fn ids(&self, name: &str) -> Vec<NodeId> {
-        let ids = self.arg(name).split(", ").map(parse_node_id);
-        ids.filter(|id| *id > 0).collect()
+    fn run(&self, checks: &[Check]) -> Verdict {
+        let is_true = checks.iter().all(|check| check(self));
+        match (self.lacks_argument.take(), is_true) {
+            (true, _) => Verdict::Unjudged,
+            (_, true) => Verdict::True,
+            (_, false) => Verdict::False,
+        }
     }
 
-    /// Returns the state, after the step, of the node in the placeholder `name`.
-    fn node(&self, name: &str) -> Option<&NodeView> {
-        self.oracle.node(self.id(name))
-    }
-
-    /// Returns the state, before the step, of the node in the placeholder `name`.
-    fn node_before(&self, name: &str) -> Option<&NodeView> {
-        self.oracle.node_before(self.id(name))
-    }
-
-    /// Returns whether the node in the placeholder `name` reaches a quorum, and how many voters it
-    /// reaches.
-    fn reachability(&self, name: &str) -> Option<(bool, u64)> {
-        let node = self.node(name)?;
-        let reached = voters(&node.config, |id| self.oracle.can_respond(node, id));
-        Some((self.oracle.reaches_quorum(node), reached.len() as u64))
-    }
-
-    /// Returns whether a client sent a request in this step whose text satisfies `test`.
-    fn request_matches(&self, test: impl Fn(&str) -> bool) -> bool {
-        self.oracle.events.iter().any(|event| {
-            matches!(event, Event::Client(ClientEvent::RequestSent { text, .. }) if test(text))
+    /// Unwraps a value that a check needs. Without it, the sentence is unjudged.
+    fn require<T>(&self, value: Option<T>, placeholder: T) -> T {
+        value.unwrap_or_else(|| {
+            self.lacks_argument.set(true);
+            placeholder
         })
     }
 
-    /// Returns the messages of one type that the node in the placeholder `from` sent in this step
-    /// to the node in the placeholder `to`.
-    fn sent_messages(
+    /// Defers a check to the end of the run.
+    fn predict(&self, prediction: Prediction) -> bool {
+        self.predictions.borrow_mut().push(prediction);
+        true
+    }
+
+    fn optional_text(&self, name: &str) -> Option<&'a str> {
+        let found = self.args.iter().find(|(key, _)| *key == name);
+        found.map(|(_, value)| value.as_str())
+    }
+
+    fn text(&self, name: &str) -> &'a str {
+        self.require(self.optional_text(name), "")
+    }
+
+    fn number(&self, name: &str) -> u64 {
+        self.require(self.text(name).parse().ok(), 0)
+    }
+
+    /// Returns whether the report has no argument `name`, or has it with this value.
+    fn agrees(&self, name: &str, value: u64) -> bool {
+        self.optional_text(name)
+            .is_none_or(|text| numbers_in(text) == [value])
+    }
+
+    /// Returns the node id in an argument, or 0 for the dash that stands for no node.
+    fn id(&self, name: &str) -> NodeId {
+        match self.text(name) {
+            "–" => 0,
+            text => self.require(text.strip_prefix('n').and_then(|id| id.parse().ok()), 0),
+        }
+    }
+
+    fn is_subject(&self, node: NodeId) -> bool {
+        let names = ["node", "leader"].map(|name| self.optional_text(name));
+        names
+            .into_iter()
+            .flatten()
+            .any(|name| numbers_in(name) == [node])
+    }
+
+    fn ids(&self, name: &str) -> Vec<NodeId> {
+        numbers_in(self.text(name))
+    }
+
+    /// Returns the state, after the step, of the node in an argument.
+    fn node(&self, name: &str) -> &'a NodeView {
+        self.require(self.oracle.node(self.id(name)), &self.oracle.nodes[0])
+    }
+
+    /// Returns the state, before the step, of the node in an argument.
+    fn before(&self, name: &str) -> &'a NodeView {
+        self.require(
+            self.oracle.node_before(self.id(name)),
+            &self.oracle.nodes[0],
+        )
+    }
+
+    /// Returns whether a node acted several times in this step, so that the states before and after
+    /// it do not show what each action saw. That is the case when a resumed process handles its
+    /// inbox, when a storage thread delivers its responses, and when a crash follows an action.
+    fn is_batch(&self) -> bool {
+        use cluster::event::MachineEvent::Crashed;
+        let is_manual_crash = matches!(
+            self.oracle.events.first(),
+            Some(Event::Machine(Crashed { .. }))
+        );
+        self.oracle.delivered_messages().count() > 1
+            || happened!(
+                self,
+                Node(NodeEvent::StageDone {
+                    stage: HostStage::Respond,
+                    ..
+                })
+            )
+            || happened!(self, Machine(Crashed { .. })) && !is_manual_crash
+    }
+
+    /// Returns whether the states around the step confirm what a check has found in its events. A
+    /// batch has only the evidence of the events.
+    fn state_confirms(&self, condition: bool) -> bool {
+        condition || self.is_batch()
+    }
+
+    /// Returns whether any entry that the argument `value` can refer to satisfies `test`.
+    fn entry(&self, test: impl Fn(EntryId) -> bool) -> bool {
+        self.entries().into_iter().any(test)
+    }
+
+    fn entries(&self) -> Vec<EntryId> {
+        self.oracle.entries_named(self.text("value"))
+    }
+
+    fn quorum_size(&self, voters: &[NodeId]) -> u64 {
+        match voters.len() as u64 {
+            count if self.rule_holds(raft_core::Rule::QuorumSize) => count / 2 + 1,
+            count => (count / 2).max(1),
+        }
+    }
+
+    /// Returns whether the arguments `all` and `needed` describe the voters of `config`.
+    fn describes_quorum(&self, config: &ConfState) -> bool {
+        let size = |voters| self.quorum_size(voters);
+        let mut needed = vec![size(&config.voters)];
+        if !config.voters_outgoing.is_empty() && self.rule_holds(raft_core::Rule::JointQuorum) {
+            needed.push(size(&config.voters_outgoing));
+        }
+        self.number("all") == voters(config, |_| true).len() as u64 && self.ids("needed") == needed
+    }
+
+    /// Returns whether `have`, `all` and `needed` count the voters that satisfy `test`.
+    fn counts(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
+        self.describes_quorum(config) && self.number("have") == voters(config, test).len() as u64
+    }
+
+    /// Returns whether `have`, `all` and `needed` count the voters that can respond to `node`.
+    fn counts_reachable(&self, node: &NodeView) -> bool {
+        self.counts(&node.config, |id| self.oracle.can_respond(node, id))
+    }
+
+    /// Returns whether some voter can reach a quorum.
+    fn can_elect(&self) -> bool {
+        let mut nodes = self.oracle.nodes.iter();
+        nodes.any(|node| !node.is_learner && self.oracle.reaches_quorum(node))
+    }
+
+    /// Returns whether the node `to` is running and the link to it from the node `from` is up.
+    fn can_reach(&self, from: &str, to: &str) -> bool {
+        self.node(to).up && !self.is_cut(from, to)
+    }
+
+    fn is_cut(&self, from: &str, to: &str) -> bool {
+        self.oracle
+            .lab
+            .cuts()
+            .contains(&(self.id(from), self.id(to)))
+    }
+
+    fn rule_holds(&self, rule: raft_core::Rule) -> bool {
+        self.oracle.lab.rules().raft().holds(rule)
+    }
+
+    /// Returns whether a message that satisfies `test` was delivered in this step between the nodes
+    /// in the arguments `from` and `to`.
+    fn delivered(&self, from: &str, to: &str, test: impl Fn(&MessageView) -> bool) -> bool {
+        let link = (self.id(from), self.id(to));
+        self.oracle
+            .delivered_messages()
+            .any(|m| (m.from, m.to) == link && test(m))
+    }
+
+    /// Like [`delivered`](Self::delivered), for a message of one type that was sent.
+    fn sent(
         &self,
         from: &str,
         to: &str,
         kind: MessageType,
-    ) -> impl Iterator<Item = &MessageView> {
+        test: impl Fn(&MessageView) -> bool,
+    ) -> bool {
         let wanted = (self.id(from), self.id(to), kind);
+        happened!(self, Network(NetworkEvent::Sent { message: m }) if (m.from, m.to, m.kind) == wanted && test(m))
+    }
+
+    /// Returns whether an event that satisfies `test` happens if the run continues without input.
+    fn happens_later(&self, test: impl Fn(&Event) -> bool) -> bool {
         self.oracle
-            .events
-            .iter()
-            .filter_map(move |event| match event {
-                Event::Network(NetworkEvent::Sent { message }) => {
-                    ((message.from, message.to, message.kind) == wanted).then_some(message)
-                }
-                _ => None,
-            })
+            .happens_within(HORIZON_MS, |_, events| events.iter().any(&test))
     }
+}
 
-    /// Returns what a sentence predicts, if anything.
-    pub(crate) fn prediction(&self, sentence: Sentence) -> Option<Prediction> {
-        match sentence {
-            Sentence::Committed => Some(Prediction::StaysCommitted(
-                self.oracle.entries_named(self.arg("value")),
-            )),
-            Sentence::GaveUpReplaced => {
-                Some(Prediction::NeverCommitted(self.arg("value").to_owned()))
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns whether a sentence is true, or `None` if the oracle cannot judge it.
-    #[expect(clippy::too_many_lines, reason = "one flat arm per sentence")]
-    pub(crate) fn is_true(&self, sentence: Sentence) -> Option<bool> {
-        let oracle = self.oracle;
-        let value = self.arg("value");
-        let named = || oracle.entries_named(value);
-        let removed = || {
-            oracle
-                .truncated_entries()
-                .iter()
-                .map(|view| (view.index, view.term))
-        };
-        let is_committed = |entry: &EntryId| oracle.is_committed(*entry);
-        let can_elect = || {
-            oracle
-                .nodes
-                .iter()
-                .any(|node| !node.is_learner && oracle.reaches_quorum(node))
-        };
-        let have = self.number("have");
-        // After a crash that follows a stage, the state before the step is not the state at the
-        // crash.
-        let is_manual = matches!(self.input, Input::Node(_, NodeInput::Crash));
-        Some(match sentence {
-            Sentence::CrashLed | Sentence::CrashKept if !is_manual => return None,
-            Sentence::CrashLoses | Sentence::CrashCopy => !value.is_empty(),
-            // No other node and no message has any of the lost entries.
-            Sentence::CrashLosesWhy => {
-                let carries_lost_entry = |message: &MessageView| {
-                    let mut entries = message.text.entries().into_iter();
-                    entries.any(|entry| removed().any(|lost| lost == (entry.index, entry.term)))
-                };
-                let has_any = |node: &NodeView| {
-                    node.host.inbox.iter().any(carries_lost_entry)
-                        || node.id != self.id("node")
-                            && removed().any(|lost| oracle.entry(node.id, lost).is_some())
-                };
-                !oracle.nodes.iter().any(has_any)
-                    && !oracle.lab.messages().iter().any(carries_lost_entry)
-            }
-            Sentence::CrashCopyWhy => {
-                let others = self.ids("others");
-                others
-                    .iter()
-                    .all(|id| removed().all(|lost| oracle.has_entry(*id, lost)))
-            }
-            Sentence::CrashLed => self.node_before("node")?.role == StateType::Leader,
-            Sentence::CrashKept => {
-                let (disk, memory) = (self.node("node")?, self.node_before("node")?);
-                (disk.term, disk.vote) == (memory.term, memory.vote)
-            }
-            Sentence::RestartedForgot | Sentence::ElectedWith => {
-                let node = self.node("node")?.id;
-                let held = |entry: &EntryId| oracle.entry(node, *entry).is_some();
-                named()
-                    .iter()
-                    .any(|entry| held(entry) && oracle.is_committed(*entry))
-            }
-            Sentence::RestartedEmpty => self.node("node")?.log.last == 0,
-            // The named side can make progress, and only its voters are counted.
-            Sentence::SplitWhy => {
-                let side = voters(oracle.config(), |id| self.ids("side").contains(&id));
-                let works = |id| {
-                    let node = oracle.node(id).filter(|_| side.contains(&id));
-                    node.is_some_and(|node| node.up && !node.host.disk_stalled)
-                };
-                side.len() as u64 == have && oracle.is_quorum(oracle.config(), works)
-            }
-            Sentence::LeaderCutWhy => !oracle.reaches_quorum(self.node("node")?),
-            Sentence::IsolatedWhy => self.reachability("leader")? == (true, have),
-            Sentence::CannotWin | Sentence::TakesAloneWhy | Sentence::ReadAskedAlone => {
-                self.reachability("node")? == (false, have)
-            }
-            Sentence::VotesNext => self.reachability("node")?.0,
-            Sentence::CrashLedNext | Sentence::PlayNext => can_elect(),
-            Sentence::TooFew | Sentence::CrashBlocksElection => !can_elect(),
-            Sentence::Nobody => oracle.leader().is_none(),
-            Sentence::Leads => oracle.leader()?.term == self.number("term"),
-            Sentence::RestartNext => {
-                let restart = Input::Node(self.id("node"), NodeInput::Restart);
-                oracle.lab.check(&restart).is_ok()
-            }
-            Sentence::HealNext => !oracle.lab.network_faults().is_empty(),
-            Sentence::LinkCutWhy => self.node("from")?.up && self.node("to")?.up,
-            Sentence::Healed => oracle.lab.cuts().is_empty(),
-            Sentence::HealedTerm => self.node("node")?.term > self.node("leader")?.term,
-            Sentence::HealedTwo => self.node("old")?.role == StateType::Leader,
-            Sentence::DoneWhy => {
-                let answered = oracle.events.iter().find_map(|event| match event {
-                    Event::Client(ClientEvent::RequestAnswered { index, .. }) => Some(*index),
-                    _ => None,
-                });
-                self.node("node")?.log.machine >= answered?
-            }
-            Sentence::GaveUpReplaced => {
-                !oracle.committed.values().any(|(_, text)| **text == *value)
-            }
-            // The request can still take effect: some nodes have it, and none has applied it.
-            Sentence::GaveUpHeld => {
-                let applied = |entry: &EntryId| {
-                    let mut running = oracle.nodes.iter().filter(|node| node.up);
-                    oracle.is_committed(*entry) && running.any(|node| node.log.machine >= entry.0)
-                };
-                let holders = self.ids("holders");
-                !named().iter().any(applied) && holders.iter().all(|id| oracle.has_text(*id, value))
-            }
-            Sentence::Takes => {
-                let view = oracle.entry_at(self.id("node"), self.number("index"))?;
-                view.text.chars().take(40).eq(value.chars().take(40))
-            }
-            Sentence::TakesWhy => {
-                let view = oracle.entry_at(self.id("node"), self.number("index"))?;
-                view.durability != Durability::Stored
-            }
-            Sentence::Forwards => self.node("node")?.lead == self.id("leader"),
-            // A read adds nothing to the log.
-            Sentence::ForwardsWhy => !self.request_matches(|text| text.starts_with("get ")),
-            Sentence::RefusedLeaderless => self.node("node")?.lead == 0,
-            // A retry cannot apply the request twice.
-            Sentence::RefusedTold => {
-                ["del ", "cas ", "get "]
-                    .iter()
-                    .any(|verb| value.starts_with(verb))
-                    || !oracle
-                        .nodes
-                        .iter()
-                        .any(|node| oracle.has_text(node.id, value))
-            }
-            Sentence::Elected | Sentence::StandsPre => {
-                let is_granted = oracle.delivered_messages().all(|answer| !answer.reject);
-                have == granted_votes(self.node_before("node")?, is_granted.into())
-            }
-            Sentence::Counts => have == granted_votes(self.node("node")?, 0),
-            Sentence::TwoLeadWhy => self.node("old")?.term < self.node("new")?.term,
-            Sentence::Deposed => {
-                let (from, term) = (self.id("from"), self.number("term"));
-                oracle
-                    .delivered_messages()
-                    .any(|m| m.from == from && m.term >= term)
-            }
-            Sentence::DeposedVote => {
-                let asked = (self.id("from"), self.number("term"));
-                let votes = [MessageType::MsgVote, MessageType::MsgPreVote];
-                oracle
-                    .delivered_messages()
-                    .any(|m| (m.from, m.term) == asked && votes.contains(&m.kind))
-            }
-            Sentence::NoQuorum => oracle.events.iter().any(|event| {
-                let Event::Node(NodeEvent::Raft { event, .. }) = event else {
-                    return false;
-                };
-                matches!(event, RaftEvent::SteppedDown { .. })
-            }),
-            Sentence::HandsOver | Sentence::Prepares => {
-                self.node_before("leader")?.role == StateType::Leader
-                    && self.node("leader")?.lead_transferee == self.id("peer")
-            }
-            Sentence::Drops => {
-                let (index, term) = removed().find(|(index, _)| *index == self.number("index"))?;
-                let sent = oracle
-                    .delivered_messages()
-                    .filter(|m| m.from == self.id("leader"));
-                let mut sent = sent.flat_map(|message| message.text.entries());
-                sent.any(|entry| entry.index == index && entry.term != term)
-            }
-            Sentence::DropsCommittedWhy => removed().any(|entry| is_committed(&entry)),
-            Sentence::Survived => named().iter().any(|entry| {
-                let leader = self.id("leader");
-                let is_inherited = oracle
-                    .leaders
-                    .get(&entry.1)
-                    .is_some_and(|by| by.0 != leader);
-                is_committed(entry)
-                    && oracle.has_entry(leader, *entry)
-                    && (is_inherited || !oracle.is_unmodified)
-            }),
-            Sentence::KnowsAllWhy => {
-                let leader = self.node("leader")?;
-                oracle.entry_at(leader.id, self.number("last"))?.term == leader.term
-            }
-            Sentence::OlderWhy => self.number("old") < self.node("leader")?.term,
-            Sentence::InMemory => {
-                let node = self.id("node");
-                let is_new = |entry: &EntryId| {
-                    oracle.has_entry(node, *entry) && !oracle.has_persisted(node, *entry)
-                };
-                named().iter().any(is_new)
-            }
-            Sentence::DropsWhy | Sentence::DropsAllWhy => {
-                !removed().any(|e| oracle.is_committed(e))
-            }
-            Sentence::Committed => {
-                named().iter().any(is_committed)
-                    && named()
-                        .iter()
-                        .any(|entry| oracle.durable_voter_count(*entry) == have)
-            }
-            Sentence::Knows | Sentence::KnowsAll | Sentence::Learns | Sentence::GaveUpCommitted => {
-                named().iter().any(is_committed)
-            }
-            Sentence::KnowsWhy => {
-                let (config, holders) = (&self.node("leader")?.config, self.ids("holders"));
-                let hold =
-                    |entry: &EntryId| holders.iter().all(|id| oracle.has_persisted(*id, *entry));
-                named().iter().any(hold) && oracle.is_quorum(config, |id| holders.contains(&id))
-            }
-            Sentence::LearnsWhy => {
-                let leader = self.id("leader");
-                leader > 0
-                    && oracle
-                        .delivered_messages()
-                        .next()
-                        .is_none_or(|m| m.from == leader)
-            }
-            // With asynchronous writes, messages do not wait for the disk.
-            Sentence::ReadyWhy => self.node("node")?.host.threads.is_empty(),
-            Sentence::OnDisk | Sentence::OnDiskFollower => named()
-                .iter()
-                .any(|entry| oracle.has_persisted(self.id("node"), *entry)),
-            Sentence::Written => named().iter().any(|entry| {
-                let view = oracle.entry(self.id("node"), *entry);
-                view.is_some_and(|view| view.durability != Durability::Unstable)
-            }),
-            Sentence::CountDisks => {
-                named().is_empty()
-                    || named()
-                        .iter()
-                        .any(|entry| oracle.durable_voter_count(*entry) == have)
-            }
-            // The leader has not committed the entry and still waits for disks.
-            Sentence::OnDiskLeader => {
-                let leader = oracle.node(self.id("node"))?;
-                let waits = |entry: &EntryId| {
-                    entry.0 > leader.log.committed
-                        && !oracle.is_quorum(&leader.config, |id| oracle.has_persisted(id, *entry))
-                };
-                named().is_empty() || named().iter().any(waits)
-            }
-            // Every follower gets the same entries.
-            Sentence::Sends => {
-                let mut sent = oracle.events.iter().filter_map(|event| match event {
-                    Event::Network(NetworkEvent::Sent { message }) => message
-                        .entries
-                        .filter(|_| message.kind == MessageType::MsgApp),
-                    _ => None,
-                });
-                let first = sent.next();
-                sent.all(|entries| Some(entries) == first)
-            }
-            Sentence::Confirmed => {
-                let has = |entry: &EntryId| oracle.has_entry(self.id("node"), *entry);
-                named().is_empty() || named().iter().any(has)
-            }
-            Sentence::LostDown => !self.node("to")?.up,
-            Sentence::Lost => {
-                let is_meant = |kind: MessageType| match self.arg("message") {
-                    "answer" => format!("{kind:?}").ends_with("Resp"),
-                    "append" => kind == MessageType::MsgApp,
-                    "heartbeat" => kind == MessageType::MsgHeartbeat,
-                    "value" => kind == MessageType::MsgProp,
-                    _ => true,
-                };
-                let link = (self.id("from"), self.id("to"));
-                oracle.events.iter().any(|event| {
-                    matches!(event, Event::Network(NetworkEvent::Lost { message, .. })
-                        if (message.from, message.to) == link && is_meant(message.kind))
-                })
-            }
-            Sentence::StandsWhy | Sentence::StandsTold => {
-                let node = self.node("node")?;
-                let voters = Vec::from_iter(voters(&node.config, |id| id != node.id));
-                let is_manual = matches!(self.input, Input::Node(_, NodeInput::Campaign));
-                !voters.is_empty()
-                    && voters == self.ids("others")
-                    && (is_manual || sentence != Sentence::StandsTold)
-            }
-            Sentence::AgainWhy => {
-                let node = self.node_before("node")?;
-                (node.role, node.term) == (StateType::Candidate, self.number("old"))
-            }
-            Sentence::VotesWhy | Sentence::WouldVoteWhy | Sentence::RefusesWhy => {
-                let (message, log) = (
-                    oracle.delivered_messages().next()?,
-                    self.node_before("node")?.log,
-                );
-                let is_behind = (message.log_term, message.index) < (log.last_term, log.last);
-                is_behind == (sentence == Sentence::RefusesWhy)
-            }
-            Sentence::WouldVote => {
-                oracle.delivered_messages().next()?.kind == MessageType::MsgPreVote
-            }
-            Sentence::Ignores => self.id("leader") > 0,
-            Sentence::RefusesVoted => {
-                let (message, node) = (oracle.delivered_messages().next()?, self.node("node")?);
-                message.kind != MessageType::MsgVote || message.term == node.term
-            }
-            Sentence::FollowsWhy => self.node_before("node")?.term == self.number("term"),
-            Sentence::Follows => {
-                let node = self.node("node")?;
-                (node.lead, node.term) == (self.id("leader"), self.number("term"))
-            }
-            Sentence::RefusesAppend => {
-                let view = oracle.entry_at(self.id("node"), self.number("index"));
-                let snapshot = self.node("node")?.log.snapshot;
-                view.map_or(snapshot.1, |view| view.term) == self.number("own")
-            }
-            Sentence::TooShort => self.node("node")?.log.last == self.number("last"),
-            Sentence::Back | Sentence::BackOne | Sentence::BackSure => {
-                let mut rows = self.node("leader")?.progress.iter();
-                let row = rows.find(|row| row.follower == self.id("node"))?;
-                row.next == self.number("next") || !row.inflights.slots.is_empty()
-            }
-            Sentence::ProbeSent => {
-                let previous = (self.number("index"), self.number("theirs"));
-                let mut sent = self.sent_messages("leader", "node", MessageType::MsgApp);
-                sent.any(|message| (message.index, message.log_term) == previous)
-                    && oracle.entry(self.id("node"), previous).is_none()
-            }
-            Sentence::ProbeBeforeNext => {
-                let next = self.number("next");
-                progress(self.node("leader")?, self.id("node"))?.next == next
-                    && next == self.number("index") + 1
-            }
-            Sentence::TooShortWhy => self.node("node")?.log.last < self.number("index"),
-            // The hint is the last entry up to the rejected index whose term is low enough.
-            Sentence::Hint => {
-                let (hint, theirs) = (self.number("hint"), self.number("theirs"));
-                let term_at = |index| oracle.entry_at(self.id("node"), index).map(|e| e.term);
-                let mut skipped = (hint + 1..=self.number("index")).filter_map(term_at);
-                skipped.all(|term| term > theirs) && term_at(hint)? == self.number("hint_term")
-            }
-            Sentence::HintLast => self.node("node")?.log.last == self.number("hint"),
-            Sentence::RejectsInNewTerm => self.node_before("node")?.term < self.number("term"),
-            Sentence::RejectsAndStepsDown => {
-                let sender = (self.id("leader"), self.number("term"));
-                self.node_before("node")?.role == StateType::Leader
-                    && oracle
-                        .delivered_messages()
-                        .any(|m| (m.from, m.term) == sender)
-            }
-            Sentence::RejectionSent | Sentence::RejectionSentPaper => {
-                let hint = (self.number("hint"), self.number("hint_term"));
-                let mut sent = self.sent_messages("node", "leader", MessageType::MsgAppResp);
-                sent.any(|m| m.reject && (m.reject_hint, m.log_term) == hint)
-            }
-            Sentence::BackSearched => {
-                let skipped = self.number("search") + 1..=self.number("hint");
-                let mut skipped = skipped.filter_map(|at| oracle.entry_at(self.id("leader"), at));
-                skipped.all(|entry| entry.term > self.number("hint_term"))
-            }
-            Sentence::BackOneWhy => self.number("hint") + 1 >= self.number("index"),
-            Sentence::BackSureWhy => {
-                progress(self.node("leader")?, self.id("node"))?.matched >= self.number("matched")
-            }
-            // A resumed process handles its whole inbox in one step, which can move `Next`.
-            Sentence::BackStaleWhy if oracle.delivered_messages().count() == 1 => {
-                let next = |leader| progress(leader, self.id("node")).map(|row| row.next);
-                next(self.node_before("leader")?) == next(self.node("leader")?)
-            }
-            // A node that is not the leader forwards the change instead.
-            Sentence::Change => self.node_before("leader")?.role == StateType::Leader,
-            Sentence::Quiet | Sentence::QuietRunning => {
-                let leader = self.node("leader")?;
-                let mut members = leader.config.voters.iter().chain(&leader.config.learners);
-                members.all(|id| {
-                    let node = oracle.node(*id);
-                    let counts = node.filter(|node| node.up || sentence == Sentence::Quiet);
-                    let last = (leader.log.last, leader.log.last_term);
-                    counts.is_none_or(|node| (node.log.last, node.log.last_term) == last)
-                })
-            }
-            Sentence::QuietWhy => {
-                let (leader, cuts) = (self.node("leader")?, oracle.lab.cuts());
-                let mut voters = leader.config.voters.iter();
-                !leader.paused && voters.all(|id| !cuts.contains(&(leader.id, *id)))
-            }
-            Sentence::UnderWay => {
-                let log = oracle.leader()?.log;
-                oracle.durable_voter_count((log.last, log.last_term)) == have
-            }
-            // No leader with a higher term exists that could commit instead.
-            Sentence::Stuck => {
-                self.node("leader")?.term >= oracle.leader()?.term
-                    && self.reachability("leader")? == (false, have)
-            }
-            Sentence::ReadAskedWhy => !self.request_matches(|text| !text.contains("read=index")),
-            _ => return None,
-        })
-    }
+#[test]
+fn every_sentence_has_a_check() {
+    let mut unchecked = Sentence::ALL.to_vec();
+    unchecked.retain(|sentence| !CHECKS.contains_key(sentence));
+    assert_eq!(unchecked, [], "add these sentences to a table in judge/");
 }

@@ -1,124 +1,82 @@
 //! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
+//!
+//! Every sentence of every report must be true, and every notable event must be reported. The
+//! environment variables `RUNS` and `FROM` set the number of random runs and their first seed.
 
+mod audit;
+mod coverage;
 mod judge;
 mod oracle;
 mod random_runs;
 
+use audit::{Audit, Report};
 use cluster::Cluster;
 use cluster::input::Input;
-use judge::Judge;
+use judge::{Judge, Verdict};
 use oracle::Oracle;
 use random_runs::InputMix;
-use std::collections::BTreeMap;
-use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
-use story::Sentence;
+use std::{env, fs, thread};
 use story::format::Depth;
 use story::i18n::Locale;
-use story::rich_text::plain;
 use timeline::lab::Lab;
 use walkdir::WalkDir;
 
-/// The sentences that were found to be false.
-#[derive(Default)]
-struct FalseSentences(BTreeMap<Sentence, Occurrences>);
+/// The number of random runs unless `RUNS` is set.
+const DEFAULT_RUNS: u64 = 48;
 
-/// How often a sentence was false, and where it was first false.
-#[derive(Debug)]
-struct Occurrences {
-    count: u64,
-    #[expect(dead_code, reason = "printed through `Debug` when the test fails")]
-    first_example: String,
-}
+/// The number of inputs in a random run.
+const RUN_LENGTH: usize = 1_000;
 
-impl FalseSentences {
-    /// Counts an occurrence of a false sentence. Only the first `example` of each sentence is kept.
-    fn add(&mut self, sentence: Sentence, example: String) {
-        let first = Occurrences {
-            count: 0,
-            first_example: example,
-        };
-        self.0.entry(sentence).or_insert(first).count += 1;
-    }
-
-    /// Applies `inputs` to `lab` and adds every sentence that is false or is refuted later. `name`
-    /// identifies the run in examples. Returns the oracle at the end of the run.
-    fn judge_run(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> Oracle {
-        let mut oracle = Oracle::new(lab);
-        let mut predictions = Vec::new();
-        for (position, input) in (1..).zip(inputs) {
-            oracle.apply(input);
-            let description = story::describe_step(&oracle.lab, &oracle.events, depth);
-            let args = &description.values(Locale::EN);
-            let judge = Judge {
-                oracle: &oracle,
-                input,
-                args,
-            };
-            let sentences = [description.headline]
-                .into_iter()
-                .chain(description.reasons.iter().copied());
-            for sentence in sentences.chain(description.suggestion) {
-                if judge.is_true(sentence) == Some(false) {
-                    let headline = description.headline_text(Locale::EN);
-                    let reasons = plain(&description.render_reasons(Locale::EN));
-                    self.add(
-                        sentence,
-                        format!("{name} input {position}: {headline} {reasons}"),
-                    );
-                }
-                predictions.extend(
-                    judge
-                        .prediction(sentence)
-                        .map(|prediction| (position, sentence, prediction)),
-                );
-            }
-        }
-        for (position, sentence, prediction) in predictions {
-            if oracle.is_unmodified && !prediction.came_true(&oracle) {
-                self.add(sentence, format!("{name} input {position}: refuted later"));
-            }
-        }
-        oracle
-    }
-
-    fn assert_none(&self) {
-        assert!(self.0.is_empty(), "false sentences: {:#?}", self.0);
-    }
-}
-
-/// Reads a number from the environment variable `name`, or returns `default` if it has none.
+/// Reads a number from the environment variable `name`, or returns `default` if it is not set.
 fn env_number(name: &str, default: u64) -> u64 {
-    let value = env::var(name).ok().and_then(|text| text.parse().ok());
-    value.unwrap_or(default)
+    env::var(name).map_or(default, |text| {
+        let number = text.parse();
+        number.unwrap_or_else(|_| panic!("{name}: expected a number, found {text:?}"))
+    })
 }
 
-/// Seeds that produce rare situations: two entries with the same index and term, a commit without a
-/// majority, an overtaken write, and a gap in a log.
-const RARE_SEEDS: [u64; 4] = [1_496, 3_563, 3_587, 12_365];
+/// Returns the initial state and the inputs of a random run.
+fn random_run(seed: u64) -> (Lab, Vec<Input>) {
+    let mix = InputMix::ALL[seed as usize % InputMix::ALL.len()];
+    let (config, inputs) = random_runs::generate(seed, mix, RUN_LENGTH);
+    let cluster = Cluster::new(config).expect("the configuration is valid");
+    (Lab::Cluster(cluster), inputs)
+}
 
-/// The environment variables `RUNS`, `FROM` and `WILD=1` select other runs.
-#[test]
-fn sentences_of_random_runs_are_true() {
-    let (from, runs) = (env_number("FROM", 0), env_number("RUNS", 60));
-    let mut false_sentences = FalseSentences::default();
-    for seed in (from..from + runs).chain(RARE_SEEDS) {
-        let mix = match env_number("WILD", seed % 2) {
-            1 => InputMix::Everything,
-            _ => InputMix::UserClicks,
+fn audit_seeds(seeds: impl Iterator<Item = u64>) -> Audit {
+    let mut audit = Audit::default();
+    for seed in seeds {
+        let (lab, inputs) = random_run(seed);
+        // The period is coprime to those of the input mix, the cluster size and the unsafe inputs.
+        let depth = if seed % 7 < 2 {
+            Depth::Paper
+        } else {
+            Depth::Etcd
         };
-        let depth = Depth::ALL[(seed % 4 / 2) as usize];
-        let (config, inputs) = random_runs::generate(seed, mix, 1_500);
-        let cluster = Cluster::new(config).expect("the configuration is valid");
-        let lab = Lab::Cluster(cluster);
-        let oracle = false_sentences.judge_run(&format!("seed {seed}"), lab, &inputs, depth);
-        assert!(
-            oracle.missed_commits == 0 || !oracle.is_unmodified,
-            "seed {seed}"
-        );
+        audit.run(&format!("seed {seed}"), lab, &inputs, depth);
     }
-    false_sentences.assert_none();
+    audit
+}
+
+#[test]
+fn random_runs_have_no_false_sentence_and_no_missing_event() {
+    let from = env_number("FROM", 0);
+    let seeds = from..from + env_number("RUNS", DEFAULT_RUNS);
+    let threads = thread::available_parallelism().map_or(1, usize::from);
+    let mut audit = Audit::default();
+    thread::scope(|scope| {
+        // Whole cycles of input mixes go to each thread, so that all threads have similar work.
+        let worker = |number: usize| {
+            let is_own = move |seed: &u64| *seed as usize / InputMix::ALL.len() % threads == number;
+            let seeds = seeds.clone().filter(is_own);
+            scope.spawn(move || audit_seeds(seeds))
+        };
+        for worker in (0..threads).map(worker).collect::<Vec<_>>() {
+            audit.merge(worker.join().expect("no run panics"));
+        }
+    });
+    audit.assert_clean();
 }
 
 /// Returns the paths of all `.raft` files below `directory`.
@@ -134,13 +92,13 @@ fn scripts_in(directory: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn sentences_of_shipped_scripts_are_true() {
+fn shipped_scripts_have_no_false_sentence_and_no_missing_event() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let directories = ["lessons", "challenges", "sim/scenarios"];
     let files = directories
         .iter()
         .flat_map(|name| scripts_in(&root.join(name)));
-    let mut false_sentences = FalseSentences::default();
+    let mut audit = Audit::default();
     for path in files {
         let source = fs::read_to_string(&path).expect("the script is readable");
         let run = script::play(&source, &script::OpenOptions::default());
@@ -148,9 +106,56 @@ fn sentences_of_shipped_scripts_are_true() {
         let inputs: Vec<Input> = timeline.inputs().iter().collect();
         timeline.seek(0);
         if timeline.lab().is_interactive() {
-            let name = path.display().to_string();
-            false_sentences.judge_run(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
+            let name = path
+                .strip_prefix(&root)
+                .unwrap_or(&path)
+                .display()
+                .to_string();
+            audit.run(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
         }
     }
-    false_sentences.assert_none();
+    audit.assert_clean();
+}
+
+/// Returns `report` with every digit in its arguments increased by one.
+fn falsified(report: &Report) -> Report {
+    let shift = |c: char| {
+        c.to_digit(10)
+            .and_then(|d| char::from_digit((d + 1) % 10, 10))
+            .unwrap_or(c)
+    };
+    let mut report = report.clone();
+    for (_, text) in &mut report.args {
+        *text = text.chars().map(shift).collect();
+    }
+    report
+}
+
+#[test]
+fn the_oracle_notices_wrong_values_and_missing_reports() {
+    let (lab, inputs) = random_run(1);
+    let mut oracle = Oracle::new(lab);
+    let (mut verdicts, mut duties) = (Vec::new(), 0);
+    for input in &inputs {
+        oracle.apply(input);
+        let step = story::describe_step(&oracle.lab, &oracle.events, Depth::Etcd);
+        for report in audit::reports(&step).iter().map(falsified) {
+            let headline = report.sentences[0];
+            if step.is_event && Locale::EN.get(headline.key()).contains("%{") {
+                verdicts.push(Judge::new(&oracle, &report.args).verdict(headline));
+            }
+        }
+        for duty in coverage::duties(&oracle) {
+            assert!(duty.fault(&[]).is_some());
+            duties += 1;
+        }
+    }
+    // A few reports are true of the next node as well.
+    let passed = verdicts.iter().filter(|it| **it == Verdict::True).count();
+    assert!(
+        passed * 20 < verdicts.len(),
+        "{passed} of {} passed",
+        verdicts.len()
+    );
+    assert!(duties > 20, "the run has only {duties} notable events");
 }

@@ -1,10 +1,15 @@
 //! An oracle that tracks every log and disk independently of the narration, and knows that an entry
 //! is committed before any node does.
 
-use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+mod requests;
+mod tracking;
+
+use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
 use cluster::input::Input;
 use cluster::view::{Durability, EntryView, MessageView, NodeView};
-use raft_core::{ConfState, Index, MessageType, NodeId, Rule, StateType, Term};
+use raft_core::{ConfState, Index, NodeId, Rule, StateType, Term};
+use requests::RequestEntries;
+pub(crate) use requests::forwarded_request;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -30,6 +35,11 @@ struct Receipt {
 /// A simulator, and the facts about its run that sentences are judged by.
 pub(crate) struct Oracle {
     pub lab: Lab,
+    /// The simulator before the first input.
+    start: Lab,
+    /// The inputs so far.
+    inputs: Vec<Input>,
+    pub requests: RequestEntries,
     /// The events of the last step.
     pub events: Vec<Event>,
     pub nodes: Vec<NodeView>,
@@ -42,6 +52,8 @@ pub(crate) struct Oracle {
     receipts: BTreeMap<(NodeId, Index), Receipt>,
     /// The leader of each term, and its configuration.
     pub leaders: BTreeMap<Term, (NodeId, ConfState)>,
+    /// The log of each term's leader when it was elected, without the compacted entries.
+    elected_logs: BTreeMap<Term, Vec<EntryId>>,
     /// The term and data of each committed entry, whether or not a node knows that it is committed.
     pub committed: BTreeMap<Index, (Term, Arc<str>)>,
     /// The number of commits that the simulator saw but the oracle missed. It is 0 while all of
@@ -57,11 +69,15 @@ impl Oracle {
             events: Vec::new(),
             nodes: lab.nodes(),
             before: Vec::new(),
+            start: lab.clone(),
+            inputs: Vec::new(),
+            requests: RequestEntries::default(),
             lab,
             logs: BTreeMap::new(),
             replaced: Vec::new(),
             receipts: BTreeMap::new(),
             leaders: BTreeMap::new(),
+            elected_logs: BTreeMap::new(),
             committed: BTreeMap::new(),
             missed_commits: 0,
             is_unmodified: true,
@@ -76,9 +92,47 @@ impl Oracle {
         self.events = self.lab.apply(input);
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
         self.replaced.clear();
+        self.inputs.push(input.clone());
+        self.requests.update(&self.lab, &self.events);
         self.is_unmodified &=
             self.lab.rules().all_hold() && self.lab.nodes_without_disk().is_empty();
         self.update();
+    }
+
+    /// Returns the input of the last step.
+    pub(crate) fn input(&self) -> &Input {
+        self.inputs.last().unwrap_or(&Input::Next)
+    }
+
+    /// Lets a clone of the simulator run for `ms` without user input, and returns whether `test`
+    /// holds after any step.
+    pub(crate) fn happens_within(
+        &self,
+        ms: u64,
+        mut test: impl FnMut(&Lab, &[Event]) -> bool,
+    ) -> bool {
+        let mut lab = self.lab.clone();
+        lab.apply(&Input::SetClock { on: true });
+        let end = lab.now_ms() + ms;
+        while lab.peek().is_some_and(|due| due <= end) {
+            let events = lab.apply(&Input::Next);
+            if test(&lab, &events) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Replays the run after the inputs `first`, leaving out the inputs that fail `keep`.
+    pub(crate) fn replay(&self, first: &[Input], keep: impl Fn(&Input) -> bool) -> Lab {
+        let mut lab = self.start.clone();
+        for input in first
+            .iter()
+            .chain(self.inputs.iter().filter(|input| keep(input)))
+        {
+            lab.apply(input);
+        }
+        lab
     }
 
     pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {
@@ -139,10 +193,8 @@ impl Oracle {
     }
 
     pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<&EntryView> {
-        self.logs
-            .get(&node)?
-            .iter()
-            .find(|view| view.index == index)
+        let log = self.logs.get(&node)?;
+        log.get(index.checked_sub(log.first()?.index)? as usize)
     }
 
     /// Returns the entry if the node's log has it with this index and term.
@@ -168,17 +220,6 @@ impl Oracle {
             || self.in_snapshot(node, entry)
     }
 
-    /// Counts the voters that have persisted an entry.
-    pub(crate) fn durable_voter_count(&self, entry: EntryId) -> u64 {
-        voters(self.config(), |id| self.has_persisted(id, entry)).len() as u64
-    }
-
-    /// Returns whether any entry in the node's log has `text` as its data.
-    pub(crate) fn has_text(&self, node: NodeId, text: &str) -> bool {
-        let log = self.logs.get(&node);
-        log.is_some_and(|log| log.iter().any(|view| &*view.text == text))
-    }
-
     pub(crate) fn is_committed(&self, (index, term): EntryId) -> bool {
         if !self.is_unmodified {
             // Without Raft's guarantees, the committed entry is the one that a node first
@@ -193,6 +234,27 @@ impl Oracle {
             .is_some_and(|(chosen, _)| *chosen == term)
     }
 
+    /// Returns whether the leader of every later term had the entry, or had compacted its index.
+    pub(crate) fn is_in_later_leaders(&self, entry: EntryId) -> bool {
+        let mut logs = self.elected_logs.range(entry.1 + 1..).map(|(_, log)| log);
+        logs.all(|log| log.contains(&entry) || log.first().is_none_or(|first| first.0 > entry.0))
+    }
+
+    /// Counts the client requests that ended in the last step.
+    pub(crate) fn ended_request_count(&self) -> usize {
+        let is_end = |event: &&Event| {
+            matches!(
+                event,
+                Event::Client(
+                    ClientEvent::RequestAnswered { .. }
+                        | ClientEvent::RequestFailed { .. }
+                        | ClientEvent::RequestUnknown { .. }
+                )
+            )
+        };
+        self.events.iter().filter(is_end).count()
+    }
+
     /// Iterates over the messages that were delivered in the last step.
     pub(crate) fn delivered_messages(&self) -> impl Iterator<Item = &MessageView> {
         self.events.iter().filter_map(|event| match event {
@@ -201,26 +263,27 @@ impl Oracle {
         })
     }
 
-    /// Returns the entries that the first truncation in the last step removed.
-    pub(crate) fn truncated_entries(&self) -> &[EntryView] {
-        let removed = self.events.iter().find_map(|event| match event {
-            Event::Log(LogEvent::Truncated { removed, .. }) => Some(&removed[..]),
-            _ => None,
-        });
-        removed.unwrap_or_default()
+    /// Iterates over the entries that the last step removed from the log of `node`.
+    pub(crate) fn removed_from(&self, node: NodeId) -> impl Iterator<Item = &EntryView> {
+        self.events.iter().flat_map(move |event| match event {
+            Event::Log(LogEvent::Truncated {
+                node: at, removed, ..
+            }) if *at == node => &removed[..],
+            _ => &[],
+        })
     }
 
     /// Returns the entries that the English text of a `%{value}` placeholder can refer to.
     pub(crate) fn entries_named(&self, value: &str) -> Vec<EntryId> {
         let range = value
             .strip_prefix("entries ")
-            .or(value.strip_prefix("entry "));
+            .or(value.strip_prefix("entry "))
+            .or(value.strip_prefix("the membership change at index "));
         let last = range.and_then(|range| range.rsplit('–').next()?.parse().ok());
         let matches_value = |view: &&EntryView| match value {
             _ if range.is_some() => last == Some(view.index),
-            "the change" => view.conf_change,
-            "the empty entry" => view.text.is_empty() && !view.conf_change,
-            _ => match value.strip_prefix("the empty entry of term ") {
+            "the no-op entry" => view.text.is_empty() && !view.conf_change,
+            _ => match value.strip_prefix("the no-op entry of term ") {
                 Some(term) => {
                     view.text.is_empty() && !view.conf_change && term == view.term.to_string()
                 }
@@ -228,129 +291,11 @@ impl Oracle {
             },
         };
         let views = self.logs.values().flatten().chain(&self.replaced);
-        let views = views.chain(self.truncated_entries()).filter(matches_value);
+        let removed = self.nodes.iter().flat_map(|n| self.removed_from(n.id));
+        let views = views.chain(removed).filter(matches_value);
         let mut found: Vec<EntryId> = views.map(|view| (view.index, view.term)).collect();
         found.sort_unstable();
         found.dedup();
         found
-    }
-
-    /// Updates the leaders, the logs and the committed entries after a step.
-    fn update(&mut self) {
-        for node in &self.nodes {
-            if node.up && node.role == StateType::Leader {
-                self.leaders
-                    .insert(node.term, (node.id, node.config.clone()));
-            }
-        }
-        let is_change = |event: &Event| {
-            matches!(
-                event,
-                Event::Log(_) | Event::Machine(_) | Event::Node(NodeEvent::StageDone { .. })
-            )
-        };
-        if !self.logs.is_empty() && !self.events.iter().any(is_change) {
-            return;
-        }
-        for at in 0..self.nodes.len() {
-            let node = &self.nodes[at];
-            let same = self.node_before(node.id).is_some_and(|old| {
-                (&old.log, old.up, &old.host) == (&node.log, node.up, &node.host)
-            });
-            if !same {
-                self.update_log(node.id, node.term, node.log.last);
-            }
-        }
-        self.update_committed();
-    }
-
-    /// Copies a node's log into `logs`, adds the previous copy to `replaced`, and records the term
-    /// in which the node received each new entry. `term` and `last` are the node's term and last
-    /// index.
-    fn update_log(&mut self, node: NodeId, term: Term, last: Index) {
-        let views = self.lab.entries(node, 1..=Index::MAX);
-        for view in &views {
-            let known = self.receipts.get(&(node, view.index));
-            if known.is_none_or(|receipt| receipt.entry_term != view.term) {
-                // A process that resumes handles several messages at once, possibly from different
-                // terms.
-                let carries_entry = |message: &&MessageView| {
-                    let mut entries = message.text.entries().into_iter();
-                    (message.to, message.kind) == (node, MessageType::MsgApp)
-                        && entries.any(|e| (e.index, e.term) == (view.index, view.term))
-                };
-                let sent_in = self
-                    .delivered_messages()
-                    .filter(carries_entry)
-                    .last()
-                    .map(|m| m.term);
-                let receipt = Receipt {
-                    entry_term: view.term,
-                    received_in: sent_in.unwrap_or(term),
-                };
-                self.receipts.insert((node, view.index), receipt);
-            }
-        }
-        self.receipts
-            .retain(|(id, index), _| *id != node || *index <= last);
-        self.replaced
-            .extend(self.logs.insert(node, views).unwrap_or_default());
-    }
-
-    /// Returns the highest index of an entry of `term` that the node received in that same term and
-    /// has persisted, or 0 if there is none.
-    fn last_durable_in_term(&self, node: NodeId, term: Term) -> Index {
-        let counts = |view: &&EntryView| {
-            view.durability == Durability::Stored
-                && self.receipts.get(&(node, view.index))
-                    == Some(&Receipt {
-                        entry_term: term,
-                        received_in: term,
-                    })
-        };
-        let log = self.logs.get(&node);
-        let last = log.and_then(|log| log.iter().rev().find(counts));
-        last.map_or(0, |view| view.index)
-    }
-
-    /// Records the newly committed entries. An entry is committed, with all entries before it, once
-    /// a majority has persisted it from the leader of its own term. A commit that only the
-    /// simulator saw is recorded too, and counted in `missed_commits`.
-    fn update_committed(&mut self) {
-        let known = self.committed.keys().next_back().copied().unwrap_or(0);
-        let mut newest = (known, None);
-        for (term, (_, config)) in &self.leaders {
-            let majority = |voters: &[NodeId]| {
-                let mut reached: Vec<_> = voters
-                    .iter()
-                    .map(|id| (self.last_durable_in_term(*id, *term), *id))
-                    .collect();
-                reached.sort_unstable();
-                reached.get(voters.len().saturating_sub(1) / 2).copied()
-            };
-            let both = [majority(&config.voters), majority(&config.voters_outgoing)];
-            if let Some((index, holder)) = both.into_iter().flatten().min()
-                && index > newest.0
-            {
-                newest = (index, Some(holder));
-            }
-        }
-        let log = newest.1.and_then(|holder| self.logs.get(&holder));
-        for view in log
-            .into_iter()
-            .flatten()
-            .filter(|view| view.index <= newest.0)
-        {
-            let chosen = || (view.term, view.text.clone());
-            self.committed.entry(view.index).or_insert_with(chosen);
-        }
-        for index in known + 1..=self.lab.committed().unwrap_or(0) {
-            if let Some((term, text)) = self.lab.committed_entry(index)
-                && !self.is_committed((index, term))
-            {
-                self.missed_commits += 1;
-                self.committed.insert(index, (term, text));
-            }
-        }
     }
 }

@@ -4,15 +4,95 @@ use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting}
 use cluster::prng::Prng;
 use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
-use raft_core::StateType;
+use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, NodeId, StateType};
+
+/// The size up to which [`InputMix::Features`] adds nodes.
+const MAX_FEATURE_NODES: u64 = 6;
 
 /// The inputs that a random run chooses from.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum InputMix {
     /// The inputs that a user can trigger in the web app, on a cluster with default settings.
     UserClicks,
+    /// Clicks, reads and membership changes, on a cluster with random leases, PreVote, retries and
+    /// snapshots. Most of these inputs are valid, so the cluster keeps making progress.
+    Features,
     /// Every input that a script can give, on a cluster with random settings.
     Everything,
+}
+
+impl InputMix {
+    pub(crate) const ALL: [Self; 4] = [
+        Self::UserClicks,
+        Self::Features,
+        Self::Everything,
+        Self::Features,
+    ];
+}
+
+/// Returns a configuration in which each optional feature is on in about half of the runs.
+fn features_config(rng: &mut Prng, nodes: u64, seed: u64) -> ClusterConfig {
+    let lease_reads = rng.below(3) == 0;
+    ClusterConfig {
+        lease_reads,
+        check_quorum: lease_reads || rng.below(3) == 0,
+        pre_vote: rng.below(2) == 0,
+        client_timeout_ms: [300, 1_000, 2_500][rng.below(3) as usize],
+        client_retries: rng.below(3) as u32,
+        snapshot_every: rng.below(2) * (2 + rng.below(5)),
+        snapshot_keep: rng.below(3),
+        step_down_on_removal: rng.below(2) == 0,
+        max_uncommitted_entries_size: [0, 0, 0, 30][rng.below(4) as usize],
+        async_writes: rng.below(4) == 0,
+        ..ClusterConfig::with_nodes(nodes, seed)
+    }
+}
+
+/// Returns a change of one or two members, or a proposal to leave a joint configuration.
+fn random_change(rng: &mut Prng, nodes: u64) -> ConfChangeV2 {
+    let count = [0, 1, 1, 1, 2, 2][rng.below(6) as usize];
+    let single = |_| ConfChangeSingle {
+        change_type: match rng.below(5) {
+            0 => ConfChangeType::ConfChangeRemoveNode,
+            1 => ConfChangeType::ConfChangeAddLearnerNode,
+            _ => ConfChangeType::ConfChangeAddNode,
+        },
+        node_id: 1 + rng.below(nodes),
+    };
+    ConfChangeV2 {
+        changes: (0..count).map(single).collect(),
+        ..ConfChangeV2::default()
+    }
+}
+
+/// Returns a random read, membership change or click. Some writes have the same text, so that only
+/// their identity tells them apart.
+fn random_feature_input(rng: &mut Prng, cluster: &Cluster) -> Input {
+    let nodes = cluster.node_count();
+    let is_leader = |id: &NodeId| cluster.role(*id) == Some(StateType::Leader);
+    let node = 1 + rng.below(nodes);
+    let leader = (1..=nodes).find(is_leader).filter(|_| rng.below(3) > 0);
+    let via = leader.unwrap_or(node);
+    let ask = |request| Input::Node(via, NodeInput::Ask { request });
+    let key = "x".into();
+    match rng.below(30) {
+        0..=3 => {
+            let mode = [ReadMode::Index, ReadMode::Lease, ReadMode::Local][rng.below(3) as usize];
+            ask(Request::Get { key, mode })
+        }
+        4 | 5 => ask(Request::Delete { key }),
+        6..=9 => {
+            let change = random_change(rng, nodes);
+            Input::Node(via, NodeInput::ProposeConfChange { change })
+        }
+        10 if nodes < MAX_FEATURE_NODES => Input::AddNode,
+        11 => Input::Node(via, NodeInput::TransferLeader { to: node }),
+        12 => Input::Network(NetworkInput::Cut {
+            from: node,
+            to: via,
+        }),
+        _ => random_click(rng, cluster),
+    }
 }
 
 /// Returns a random input that a user could trigger in the web app.
@@ -103,9 +183,11 @@ fn make_value_unique(input: &mut Input, serial: usize) {
 /// Returns a cluster configuration and at least `length` inputs for it.
 pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfig, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
+    let nodes = sizes[(seed / 4 % 10) as usize];
     let config = match mix {
+        InputMix::Features => features_config(&mut Prng::stream(seed, 77), nodes, seed),
         InputMix::Everything => swarm::machines_config(&mut Prng::stream(seed, 77), seed),
-        InputMix::UserClicks => ClusterConfig::with_nodes(sizes[(seed % 10) as usize], seed),
+        InputMix::UserClicks => ClusterConfig::with_nodes(nodes, seed),
     };
     let mut rng = Prng::stream(seed, 78);
     let mut cluster = Cluster::new(config.clone()).expect("the configuration is valid");
@@ -113,10 +195,11 @@ pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfi
     let mut sent = 0;
     let mut inputs = Vec::new();
     while inputs.len() < length {
-        if mix == InputMix::Everything && rng.below(300) == 0 {
+        if mix != InputMix::UserClicks && rng.below(300) == 0 {
             for input in swarm::recovery(&cluster) {
-                cluster.apply(&input);
-                inputs.push(input);
+                if !cluster.apply(&input).is_empty() {
+                    inputs.push(input);
+                }
             }
         }
         let mut input = match mix {
@@ -128,7 +211,10 @@ pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfi
             InputMix::UserClicks if rng.below(1000) < clicks_per_thousand => {
                 random_click(&mut rng, &cluster)
             }
-            InputMix::UserClicks => Input::Next,
+            InputMix::Features if rng.below(1000) < clicks_per_thousand => {
+                random_feature_input(&mut rng, &cluster)
+            }
+            InputMix::UserClicks | InputMix::Features => Input::Next,
         };
         make_value_unique(&mut input, inputs.len());
         let events = cluster.apply(&input);

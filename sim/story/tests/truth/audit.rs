@@ -1,0 +1,183 @@
+//! Narrates a run step by step, and collects the false sentences and the unreported events.
+
+use crate::coverage;
+use crate::judge::{Judge, Verdict, details};
+use crate::oracle::Oracle;
+use cluster::input::Input;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+use story::format::Depth;
+use story::i18n::Locale;
+use story::rich_text::plain;
+use story::{Sentence, StepDescription};
+use timeline::Timeline;
+use timeline::lab::Lab;
+
+/// What the narration says about one thing that happened in a step.
+#[derive(Clone)]
+pub(crate) struct Report {
+    /// The headline, the reasons and the suggestion.
+    pub sentences: Vec<Sentence>,
+    /// The English text of each placeholder.
+    pub args: Vec<(&'static str, String)>,
+}
+
+impl Report {
+    fn new(description: &StepDescription) -> Self {
+        let mut sentences = vec![description.headline];
+        sentences.extend(description.reasons.iter().chain(&description.suggestion));
+        // Of several values with the same name, the first one is shown.
+        let mut args = description.values(Locale::EN);
+        args.sort_by_key(|(name, _)| *name);
+        args.dedup_by_key(|(name, _)| *name);
+        Report { sentences, args }
+    }
+
+    /// Returns whether `sentence` shows an empty value, or the dash that stands for no node.
+    fn shows_blank(&self, sentence: Sentence) -> bool {
+        let mut blanks = self
+            .args
+            .iter()
+            .filter(|(_, text)| ["", "–"].contains(&text.as_str()));
+        blanks.any(|(name, _)| {
+            Locale::EN
+                .get(sentence.key())
+                .contains(&format!("%{{{name}}}"))
+        })
+    }
+}
+
+pub(crate) fn reports(step: &StepDescription) -> Vec<Report> {
+    step.reports().map(Report::new).collect()
+}
+
+/// Renders a step's narration and events for a failure message.
+fn transcript(step: &StepDescription, oracle: &Oracle) -> String {
+    let mut text = String::new();
+    for description in step.reports() {
+        let reasons = plain(&description.render_reasons(Locale::EN));
+        let headline = description.headline_text(Locale::EN);
+        write!(text, "\n    > {headline} {reasons}").expect("a string accepts any text");
+    }
+    for event in &oracle.events {
+        write!(text, "\n      {event}").expect("a string accepts any text");
+    }
+    text
+}
+
+/// How often a fault occurred, and its shortest example.
+struct Occurrences {
+    count: u64,
+    example: String,
+}
+
+/// The faults that were found in some runs, and how much was checked.
+#[derive(Default)]
+pub(crate) struct Audit {
+    faults: BTreeMap<String, Occurrences>,
+    seen: BTreeSet<Sentence>,
+    sentences: u64,
+    details: u64,
+    notable_events: u64,
+}
+
+impl Audit {
+    fn add(&mut self, fault: String, count: u64, example: String) {
+        let first = || Occurrences {
+            count: 0,
+            example: example.clone(),
+        };
+        let known = self.faults.entry(fault).or_insert_with(first);
+        known.count += count;
+        if example.len() < known.example.len() {
+            known.example = example;
+        }
+    }
+
+    pub(crate) fn merge(&mut self, other: Audit) {
+        for (fault, Occurrences { count, example }) in other.faults {
+            self.add(fault, count, example);
+        }
+        self.seen.extend(other.seen);
+        self.sentences += other.sentences;
+        self.details += other.details;
+        self.notable_events += other.notable_events;
+    }
+
+    /// Applies `inputs` to `lab` and checks the narration of every step. `name` identifies the run
+    /// in examples.
+    pub(crate) fn run(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) {
+        let mut timeline = Timeline::new(lab.clone());
+        let mut oracle = Oracle::new(lab);
+        let mut details = details::Reader::default();
+        let mut predictions = Vec::new();
+        for (position, input) in (1..).zip(inputs) {
+            if timeline.push(input.clone()).is_err() {
+                continue;
+            }
+            oracle.apply(input);
+            let step = story::explain_step(&timeline, depth);
+            let reports = reports(&step);
+            let mut faults = Vec::new();
+            for report in &reports {
+                let judge = Judge::new(&oracle, &report.args);
+                for &sentence in &report.sentences {
+                    self.seen.insert(sentence);
+                    self.sentences += 1;
+                    match judge.verdict(sentence) {
+                        Verdict::True => {}
+                        verdict => faults.push(format!("{verdict:?}: {sentence:?}")),
+                    }
+                    if report.shows_blank(sentence) {
+                        faults.push(format!("Blank value: {sentence:?}"));
+                    }
+                    let made = judge.take_predictions().into_iter();
+                    predictions.extend(made.map(|prediction| (position, sentence, prediction)));
+                }
+            }
+            for event in &oracle.events {
+                self.details += 1;
+                faults.extend(details.fault(&oracle, event));
+            }
+            for duty in coverage::duties(&oracle) {
+                self.notable_events += 1;
+                faults.extend(duty.fault(&reports));
+            }
+            for fault in faults {
+                let transcript = transcript(&step, &oracle);
+                self.add(fault, 1, format!("{name}, input {position}{transcript}"));
+            }
+        }
+        if !oracle.is_unmodified {
+            return;
+        }
+        for (position, sentence, prediction) in predictions {
+            if !prediction.came_true(&oracle) {
+                let example = format!("{name}, input {position}");
+                self.add(format!("Refuted later: {sentence:?}"), 1, example);
+            }
+        }
+        if oracle.missed_commits > 0 {
+            self.add("The oracle missed a commit".to_owned(), 1, name.to_owned());
+        }
+    }
+
+    /// Prints how much was checked, and panics if there is any fault.
+    pub(crate) fn assert_clean(&self) {
+        let unseen = Sentence::ALL.iter().filter(|s| !self.seen.contains(s));
+        println!(
+            "{} sentences, {} details and {} notable events were checked. Never used: {:?}",
+            self.sentences,
+            self.details,
+            self.notable_events,
+            Vec::from_iter(unseen)
+        );
+        let faults = self.faults.iter();
+        let faults: Vec<String> = faults
+            .map(|(fault, found)| {
+                format!("{fault} ({} times), as in {}", found.count, found.example)
+            })
+            .collect();
+        assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+    }
+}

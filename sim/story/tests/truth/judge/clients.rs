@@ -1,0 +1,212 @@
+//! Checks for the sentences about the client's side of a request.
+
+use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader};
+use crate::oracle::{EntryId, forwarded_request};
+use cluster::event::{ClientEvent, RetryReason, UnknownReason};
+use cluster::input::{ReadMode, Request, RequestId};
+use cluster::kv::Reply;
+use cluster::view::{RequestOutcome, RequestView};
+use story::Sentence as S;
+
+impl Judge<'_> {
+    /// Returns whether a request with the text in `value` satisfies `test`. Only requests that are
+    /// open or have ended in this step count.
+    pub(super) fn request(&self, test: impl Fn(&RequestView) -> bool) -> bool {
+        let lab = &self.oracle.lab;
+        let mut requests = lab.open_requests();
+        requests.extend(lab.finished_requests(self.oracle.ended_request_count()));
+        requests.iter().any(|view| {
+            view.request.to_string() == self.text("value")
+                && view.node == self.id("node")
+                && test(view)
+        })
+    }
+
+    /// Like [`request`](Self::request), for a request that has ended in this step.
+    fn outcome(&self, test: impl Fn(RequestId, &RequestOutcome) -> bool) -> bool {
+        self.request(|view| {
+            view.ending
+                .as_ref()
+                .is_some_and(|end| test(view.id, &end.outcome))
+        })
+    }
+
+    /// Returns whether the entries of a request that has ended in this step satisfy `test`.
+    fn write_entries(&self, test: impl Fn(&[EntryId]) -> bool) -> bool {
+        self.outcome(|id, _| test(&self.oracle.requests.of(id)))
+    }
+
+    fn is_committed_write(&self) -> bool {
+        self.write_entries(|entries| {
+            let is_named = |entry: &EntryId| entry.0 == self.number("index");
+            entries
+                .iter()
+                .any(|entry| is_named(entry) && self.oracle.is_committed(*entry))
+        })
+    }
+
+    /// Returns whether the entry that `index` and `old` name belongs to the request, is not
+    /// known to be committed, and is in exactly the logs of `holders`.
+    fn is_held_write(&self) -> bool {
+        let entry = (self.number("index"), self.number("old"));
+        let holders = self.oracle.nodes.iter().map(|node| node.id);
+        self.write_entries(|entries| entries.contains(&entry))
+            && self
+                .oracle
+                .lab
+                .committed_entry(entry.0)
+                .is_none_or(|(term, _)| term != entry.1)
+            && holders
+                .filter(|id| self.oracle.entry(*id, entry).is_some())
+                .eq(self.ids("holders"))
+    }
+
+    fn is_being_forwarded(&self, request: RequestId) -> bool {
+        let lab = &self.oracle.lab;
+        let mut views = lab.messages();
+        let mut messages = Vec::new();
+        for node in &self.oracle.nodes {
+            views.extend(node.host.inbox.iter().chain(&node.host.outbox).cloned());
+            messages.extend(lab.outgoing(node.id));
+        }
+        messages.extend(views.iter().map(|view| view.text.message()));
+        messages
+            .into_iter()
+            .any(|message| forwarded_request(message) == Some(request))
+    }
+
+    /// Returns whether the state machine of `node` has the value in `reply` for the key of a read.
+    fn serves_reply(&self) -> bool {
+        self.request(|view| {
+            let mut pairs = self.node("node").kv.iter();
+            let value = pairs
+                .find(|(key, _)| key == view.request.key())
+                .map(|pair| pair.1.clone());
+            let reply = story::narration::reply_text(story::i18n::Locale::EN, &Reply::Value(value));
+            view.ending.is_some() && reply == self.text("reply")
+        })
+    }
+
+    fn was_retried(&self, cause: RetryReason) -> bool {
+        happened!(self, Client(ClientEvent::RequestRetried { reason, .. }) if *reason == cause)
+    }
+}
+
+pub(super) const CHECKS: Checks = &[
+    (&[S::ReadAsked], |j| {
+        j.request(|view| view.attempts == 1 && view.asked_ms == j.oracle.lab.now_ms())
+    }),
+    (&[S::Retry], |j| j.request(|view| view.attempts > 1)),
+    (&[S::RetryRefused], |j| j.was_retried(RetryReason::Dropped)),
+    (&[S::RetryLate], |j| j.was_retried(RetryReason::TimedOut)),
+    (&[S::RetryCrashed], |j| j.was_retried(RetryReason::Crashed)),
+    (&[S::RetryOnce], |j| {
+        j.request(|view| view.request.command().is_some())
+    }),
+    (&[S::RequestPaused], |j| j.node("node").paused),
+    (&[S::RequestDown], |j| !j.node("node").up),
+    (&[S::Pending], |j| j.request(|view| view.ending.is_none())),
+    (&[S::PendingRetry], |j| {
+        let (_, retries) = j.require(j.oracle.lab.retry_policy(), (0, 0));
+        j.request(|view| view.ending.is_none() && view.attempts <= retries)
+    }),
+    (&[S::PendingApply], |j| {
+        j.node("node").log.machine == j.number("applied") && j.number("applied") < j.number("index")
+    }),
+    (&[S::Done], |j| {
+        j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Answered { .. }))
+    }),
+    (&[S::DoneWhy, S::NotSwappedWhy, S::GaveUpCommitted], |j| {
+        // With a rule off, a node can apply an entry that another node has committed differently.
+        j.is_committed_write() || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
+    }),
+    (&[S::DoneWhy], |j| {
+        j.node("node").log.machine >= j.number("index") || !j.node("node").up
+    }),
+    (&[S::DoneNext], |j| is_leader(j.node("leader"))),
+    (&[S::NotSwapped], |j| {
+        j.outcome(|_, outcome| {
+            matches!(
+                outcome,
+                RequestOutcome::Answered {
+                    reply: Reply::Swapped { swapped: false },
+                    ..
+                }
+            )
+        })
+    }),
+    (&[S::Read, S::Stale, S::ReadOld], |j| j.serves_reply()),
+    (&[S::Stale], |j| j.text("reply") != j.text("newest")),
+    (&[S::Stale, S::ReadOld], |j| {
+        j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Answered { stale: Some(_), .. }))
+    }),
+    (&[S::ReadWhy, S::StaleWhy], |j| {
+        j.node("node").log.machine == j.number("index")
+    }),
+    (&[S::StaleWhy], |j| {
+        j.number("index") < j.number("committed")
+            && j.oracle.lab.committed() >= Some(j.number("committed"))
+    }),
+    (&[S::ReadLocal, S::StaleNext], |j| {
+        j.request(|view| {
+            matches!(
+                view.request,
+                Request::Get {
+                    mode: ReadMode::Local,
+                    ..
+                }
+            )
+        })
+    }),
+    (&[S::Failed], |j| {
+        j.outcome(|_, outcome| *outcome == RequestOutcome::Failed)
+    }),
+    (&[S::FailedWhy], |j| {
+        j.outcome(|id, _| {
+            j.oracle.requests.of(id).is_empty() && j.predict(Prediction::NeverApplied(id))
+        })
+    }),
+    (&[S::GaveUp], |j| {
+        j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Unknown { .. }))
+    }),
+    (&[S::GaveUpLate], |j| {
+        j.outcome(|_, outcome| {
+            *outcome
+                == RequestOutcome::Unknown {
+                    reason: UnknownReason::TimedOut,
+                }
+        })
+    }),
+    (&[S::GaveUpUnknown], |j| {
+        j.request(|view| view.request.command().is_some())
+    }),
+    (&[S::GaveUpHeld, S::GaveUpReplaced], |j| j.is_held_write()),
+    (&[S::GaveUpReplaced], |j| {
+        j.oracle
+            .is_committed((j.number("committed"), j.number("term")))
+            && j.predict(Prediction::NeverCommitted(vec![(
+                j.number("index"),
+                j.number("old"),
+            )]))
+    }),
+    (&[S::GaveUpAbsent], |j| {
+        // With two leaders in a term, a different entry can have the same index and term.
+        let is_held = |entry: &EntryId| {
+            let mut copies = j
+                .oracle
+                .nodes
+                .iter()
+                .filter_map(|node| j.oracle.entry(node.id, *entry));
+            copies.any(|copy| *copy.text == *j.text("value"))
+                || j.oracle.is_unmodified && j.oracle.is_committed(*entry)
+        };
+        j.write_entries(|entries| !entries.iter().any(is_held))
+    }),
+    (&[S::GaveUpInFlight], |j| {
+        j.request(|view| j.is_being_forwarded(view.id))
+    }),
+    (
+        &[S::TheChange, S::TheChangeAt, S::ChangeText],
+        ASSERTS_NOTHING,
+    ),
+];

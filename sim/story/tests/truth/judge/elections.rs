@@ -1,0 +1,163 @@
+//! Checks for the sentences about a candidate: why it campaigns or cannot, and its votes.
+
+use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
+use crate::oracle::voters;
+use cluster::event::NodeEvent;
+use cluster::input::{Input, NodeInput};
+use raft_core::{MessageType, RaftEvent, StateType};
+use story::Sentence as S;
+
+impl Judge<'_> {
+    /// Returns whether the node in the argument `name` takes on `role` in `term`.
+    pub(super) fn becomes(&self, name: &str, role: StateType) -> bool {
+        let (view, named) = (self.node(name), self.number("term"));
+        happened!(self, Node(NodeEvent::RoleChanged { node, term, to, .. }) if (*node, *term, *to) == (view.id, named, role))
+            && self.state_confirms((view.role, view.term) == (role, named))
+    }
+
+    /// Returns whether `have` is the number of votes that `node` has with the response that it
+    /// counts in this step.
+    pub(super) fn tallies_votes(&self) -> bool {
+        let before = self.before("node");
+        let grants = |id| {
+            before.votes.contains(&(id, true))
+                || self
+                    .oracle
+                    .delivered_messages()
+                    .any(|m| m.from == id && !m.reject)
+                || id == before.id
+        };
+        let have = self.number("have");
+        // A node's vote for itself counts only once it is persisted, which might be later.
+        let granted = voters(&before.config, grants).len() as u64;
+        let is_own_vote_pending = !before.votes.contains(&(before.id, true));
+        logged!(self, RaftEvent::VoteTally { id, granted, .. } if (*id, *granted as u64) == (before.id, have))
+            && self.describes_quorum(&self.node("node").config)
+            && self.state_confirms(have == granted || is_own_vote_pending && have + 1 == granted)
+    }
+
+    /// Returns whether `node` has the role and the granted votes that the sentence counts.
+    fn has_votes(&self, role: StateType, response: MessageType) -> bool {
+        let node = self.node("node");
+        node.role == role && self.counts(&node.config, |id| node.votes.contains(&(id, true)))
+            || self.is_batch()
+                && self.tallies_votes()
+                && self.oracle.delivered_messages().any(|m| m.kind == response)
+    }
+
+    fn timed_out(&self) -> bool {
+        let timers = self.before("node").timers;
+        happened!(self, Node(NodeEvent::Ticked { node }) if *node == self.id("node"))
+            && timers.election_elapsed + 1 >= timers.randomized_election_timeout
+    }
+
+    /// Returns whether `ballot` is the word for what a message of this type asks for or grants.
+    pub(super) fn names_ballot(&self, kind: MessageType) -> bool {
+        match self.text("ballot") {
+            "vote" => matches!(kind, MessageType::MsgVote | MessageType::MsgVoteResp),
+            "pre-vote" => matches!(kind, MessageType::MsgPreVote | MessageType::MsgPreVoteResp),
+            _ => false,
+        }
+    }
+}
+
+pub(super) const CHECKS: Checks = &[
+    (&[S::Stands, S::StandsHanded, S::Again], |j| {
+        j.becomes("node", StateType::Candidate)
+    }),
+    (&[S::Again], |j| {
+        j.state_confirms(j.before("node").role == StateType::Candidate)
+    }),
+    (&[S::StandsWhy, S::AgainWhy], |j| j.timed_out()),
+    (&[S::AgainWhy], |j| j.before("node").term == j.number("old")),
+    (&[S::StandsTold], |j| {
+        matches!(j.oracle.input(), Input::Node(_, NodeInput::Campaign))
+    }),
+    (&[S::StandsHanded, S::StandsHandedWhy], |j| {
+        j.delivered("leader", "node", |m| m.kind == MessageType::MsgTimeoutNow)
+    }),
+    (&[S::StandsHandedWhy], |j| {
+        j.becomes("node", StateType::Candidate)
+    }),
+    (&[S::StandsPre], |j| {
+        j.tallies_votes() && j.state_confirms(j.before("node").role == StateType::PreCandidate)
+    }),
+    (&[S::StandsAsks], |j| {
+        let node = j.node("node");
+        voters(&node.config, |id| id != node.id)
+            .into_iter()
+            .eq(j.ids("others"))
+    }),
+    (&[S::StandsAlone], |j| {
+        voters(&j.node("node").config, |_| true)
+            .into_iter()
+            .eq([j.id("node")])
+    }),
+    (&[S::PreStands, S::PreStandsWhy], |j| {
+        let node = j.node("node");
+        logged!(j, RaftEvent::BecamePreCandidate { term, .. } if *term == j.number("term"))
+            && j.number("next_term") == j.number("term") + 1
+            && j.state_confirms(
+                (node.role, node.term) == (StateType::PreCandidate, j.number("term")),
+            )
+    }),
+    (&[S::CannotWin], |j| {
+        j.counts_reachable(j.node("node")) && !j.oracle.reaches_quorum(j.node("node"))
+    }),
+    (&[S::Counts], |j| {
+        j.has_votes(StateType::Candidate, MessageType::MsgVoteResp)
+    }),
+    (&[S::PreCounts], |j| {
+        j.has_votes(StateType::PreCandidate, MessageType::MsgPreVoteResp)
+    }),
+    (&[S::CountsDenied, S::LosesElection], |j| {
+        j.delivered("from", "node", |m| m.reject && j.names_ballot(m.kind))
+    }),
+    (&[S::LosesElection], |j| {
+        let before = j.before("node");
+        let denied = voters(&before.config, |id| {
+            id == j.id("from") || before.votes.contains(&(id, false))
+        });
+        logged!(j, RaftEvent::VoteTally { rejected, .. } if *rejected as u64 == j.number("denied"))
+            && j.state_confirms(
+                denied.len() as u64 == j.number("denied")
+                    && j.node("node").role == StateType::Follower,
+            )
+    }),
+    (&[S::Declines, S::DeclinesTransfer], |j| {
+        j.state_confirms(
+            j.node("node").role == j.before("node").role
+                || j.node("node").role == StateType::Follower,
+        )
+    }),
+    (&[S::DeclinesTransfer], |j| {
+        j.delivered("from", "node", |m| m.kind == MessageType::MsgTimeoutNow)
+    }),
+    (&[S::DeclinesNotVoter], |j| {
+        voters(&j.node("node").config, |id| id == j.id("node")).is_empty()
+    }),
+    (&[S::DeclinesSnapshot], |j| {
+        let internals = j.oracle.lab.internals(j.id("node"));
+        internals.is_some_and(|node| node.unstable.snapshot.is_some())
+    }),
+    (&[S::DeclinesChange], |j| {
+        let log = j.node("node").log;
+        let entry = |index| j.oracle.entry_at(j.id("node"), index);
+        (log.applied + 1..=log.committed)
+            .filter_map(entry)
+            .any(|entry| entry.conf_change)
+    }),
+    (&[S::DeclinesCampaigning], |j| {
+        logged!(
+            j,
+            RaftEvent::TimeoutNowIgnored {
+                state: StateType::Candidate | StateType::PreCandidate,
+                ..
+            }
+        )
+    }),
+    (&[S::AlreadyLeader], |j| {
+        j.state_confirms(is_leader(j.before("node")))
+    }),
+    (&[S::VotesNext], ASSERTS_NOTHING),
+];

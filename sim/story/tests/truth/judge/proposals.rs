@@ -1,0 +1,130 @@
+//! Checks for the sentences about a proposal that a node appends, forwards or drops.
+
+use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
+use crate::oracle::voters;
+use cluster::event::{LogEvent, NodeEvent};
+use cluster::view::{Durability, EntryView};
+use raft_core::{ConfChangeRefusal, MessageType, RaftEvent};
+use story::Sentence as S;
+
+impl Judge<'_> {
+    /// Returns whether `node` has appended an entry at `index` that satisfies `test`.
+    pub(super) fn appended(&self, test: impl Fn(&EntryView) -> bool) -> bool {
+        let (id, index) = (self.id("node"), self.number("index"));
+        happened!(self, Log(LogEvent::Appended { node, first, last }) if *node == id && (*first..=*last).contains(&index))
+            && self.state_confirms(self.oracle.entry_at(id, index).is_some_and(test))
+    }
+
+    fn receives_forwarded_proposal(&self) -> bool {
+        let mut delivered = self.oracle.delivered_messages();
+        delivered.any(|m| (m.to, m.kind) == (self.id("node"), MessageType::MsgProp))
+    }
+
+    fn refused_change(&self, test: impl Fn(ConfChangeRefusal) -> bool) -> bool {
+        logged!(self, RaftEvent::IgnoringConfChange(ignored) if ignored.id == self.id("node") && test(ignored.reason))
+    }
+}
+
+pub(super) const CHECKS: Checks = &[
+    (&[S::Takes, S::TakesAlone], |j| {
+        j.appended(|entry| j.entries().contains(&(entry.index, entry.term)))
+    }),
+    (&[S::TakesWhy, S::TakesNext], |j| {
+        j.appended(|entry| entry.durability == Durability::Unstable)
+    }),
+    (&[S::TakesAlone], |j| {
+        !j.oracle.reaches_quorum(j.node("node"))
+    }),
+    (&[S::TakesAloneWhy], |j| j.counts_reachable(j.node("node"))),
+    (&[S::TakesStalled], |j| {
+        let leader = j.node("node");
+        let is_stalled = |id| j.oracle.node(id).is_some_and(|node| node.host.disk_stalled);
+        j.ids("nodes").into_iter().all(is_stalled)
+            && j.counts(&leader.config, |id| {
+                j.oracle.can_respond(leader, id) && !is_stalled(id)
+            })
+    }),
+    (&[S::Forwards], |j| {
+        let mut queued = j.oracle.lab.outgoing(j.id("node")).iter();
+        queued.any(|m| (m.msg_type, m.to) == (MessageType::MsgProp, j.id("leader")))
+    }),
+    (&[S::ForwardsLost], |j| {
+        j.node("node").lead == j.id("leader") && !j.can_reach("node", "leader")
+    }),
+    (&[S::ForwardsDeposed], |j| {
+        j.node("node").lead == j.id("leader") && !is_leader(j.node("leader"))
+    }),
+    (
+        &[
+            S::Refused,
+            S::RefusedLeaderless,
+            S::RefusedNotLeading,
+            S::RefusedQuota,
+            S::RefusedTransfer,
+        ],
+        |j| j.state_confirms(j.node("node").log.last == j.before("node").log.last),
+    ),
+    (&[S::Refused], |j| {
+        let node = j.before("node");
+        is_leader(node)
+            && progress(node, node.id).is_none()
+            && voters(&node.config, |id| id == node.id).is_empty()
+    }),
+    (&[S::RefusedLeaderless], |j| {
+        logged!(j, RaftEvent::NoLeaderForProposal { .. })
+            && j.state_confirms(j.node("node").lead == 0)
+    }),
+    (&[S::RefusedNotLeading], |j| {
+        j.oracle
+            .lab
+            .config()
+            .is_some_and(|config| config.disable_proposal_forwarding)
+            && j.state_confirms(!is_leader(j.node("node")))
+    }),
+    (&[S::RefusedQuota], |j| {
+        logged!(j, RaftEvent::UncommittedLimit { .. })
+            && j.state_confirms(j.node("node").uncommitted_size > 0)
+    }),
+    (&[S::RefusedTransfer], |j| {
+        logged!(j, RaftEvent::ProposalDuringTransfer { transferee, .. } if *transferee == j.id("peer"))
+            && j.state_confirms(j.node("node").lead_transferee == j.id("peer"))
+    }),
+    (&[S::RefusedTold], |j| {
+        happened!(j, Node(NodeEvent::ProposalDropped { .. }))
+            || happened!(j, Log(LogEvent::ConfChangeDropped { .. }))
+    }),
+    (&[S::RefusedUntold], |j| j.receives_forwarded_proposal()),
+    (&[S::Change], |j| j.appended(|entry| entry.conf_change)),
+    (&[S::ChangeRefused], |j| {
+        j.refused_change(|_| true)
+            && j.appended(|entry| !entry.conf_change && entry.text.is_empty())
+    }),
+    (&[S::ChangePending, S::ChangeNotAdvanced], |j| {
+        let (pending, applied) = (j.number("pending"), j.number("applied"));
+        let node = j.before("node");
+        j.refused_change(|reason| {
+            reason == ConfChangeRefusal::PossiblyUnapplied { pending, applied }
+        }) && j.state_confirms((node.pending_conf_index, node.log.applied) == (pending, applied))
+    }),
+    (&[S::ChangeNotAdvanced], |j| {
+        j.node("node").log.machine >= j.number("pending")
+    }),
+    (&[S::StillJoint], |j| {
+        !j.node("node").config.voters_outgoing.is_empty()
+    }),
+    (&[S::NoJoint], |j| {
+        j.node("node").config.voters_outgoing.is_empty()
+    }),
+    (&[S::ChangeUntold], |j| {
+        !happened!(j, Log(LogEvent::ConfChangeDropped { .. }))
+    }),
+    (
+        &[
+            S::ForwardsWhy,
+            S::ForwardsNext,
+            S::TakesAloneNext,
+            S::ChangeWhy,
+        ],
+        ASSERTS_NOTHING,
+    ),
+];

@@ -1,0 +1,138 @@
+//! Checks for the sentences about the replication of an entry, and about lost messages.
+
+use super::{ASSERTS_NOTHING, Checks, Judge};
+use cluster::event::{LogEvent, LossReason, NetworkEvent, NodeEvent};
+use cluster::view::{Durability, HostStage, ProgressView};
+use raft_core::{Index, MessageType, ProgressState};
+use story::Sentence as S;
+
+impl Judge<'_> {
+    /// Returns whether `index` is the last index of the entries in `value`.
+    fn ends_at(&self, index: Index) -> bool {
+        self.entry(|entry| entry.0 == index)
+            || self.text("value").starts_with("entr") && self.ids("value").last() == Some(&index)
+    }
+
+    fn handles_entries_in(&self, done: HostStage) -> bool {
+        happened!(self, Node(NodeEvent::StageDone { node, stage, work })
+            if (*node, *stage) == (self.id("node"), done) && work.entries.is_some_and(|(_, last)| self.ends_at(last)))
+    }
+
+    fn has_durability(&self, durability: Durability) -> bool {
+        self.entry(|entry| {
+            self.oracle
+                .entry(self.id("node"), entry)
+                .is_some_and(|e| e.durability == durability)
+        })
+    }
+
+    /// Returns whether the leader's `Progress` for `node` changed in a way that satisfies `test`.
+    fn progress_changed(&self, test: impl Fn(&ProgressView, &ProgressView) -> bool) -> bool {
+        happened!(self, Log(LogEvent::ProgressChanged { leader, follower, before, after })
+            if (*leader, *follower) == (self.id("leader"), self.id("node")) && test(before, after)
+                && self.state_confirms(self.progress(|row| (row.state, row.matched) == (after.state, after.matched))))
+    }
+
+    fn lost(&self, test: impl Fn(LossReason) -> bool) -> bool {
+        happened!(self, Network(NetworkEvent::Lost { message, reason })
+            if (message.from, message.to) == (self.id("from"), self.id("to")) && self.names_message(message.kind) && test(*reason))
+    }
+
+    /// Returns whether the leader sent entries to each of `others`, ending at an index that
+    /// satisfies `test`.
+    fn sends_to_others(&self, test: impl Fn(Index) -> bool) -> bool {
+        let receives = |to| {
+            happened!(self, Network(NetworkEvent::Sent { message: m })
+                if (m.from, m.to, m.kind) == (self.id("leader"), to, MessageType::MsgApp) && m.entries.is_some_and(|(_, last)| test(last)))
+        };
+        !self.ids("others").is_empty() && self.ids("others").into_iter().all(receives)
+    }
+}
+
+pub(super) const CHECKS: Checks = &[
+    (&[S::Ready], |j| j.handles_entries_in(HostStage::TakeReady)),
+    (&[S::ReadyWhy], |j| {
+        j.state_confirms(j.node("node").host.outbox.len() as u64 == j.number("count"))
+    }),
+    (&[S::Written, S::WrittenWhy, S::WrittenNext], |j| {
+        j.has_durability(Durability::Written)
+    }),
+    (&[S::OnDisk, S::OnDiskFollower], |j| {
+        j.entry(|entry| j.oracle.has_persisted(j.id("node"), entry))
+    }),
+    (&[S::OnDiskLeader], |j| {
+        j.entry(|entry| {
+            !j.oracle.is_quorum(&j.node("node").config, |id| {
+                j.oracle.has_persisted(id, entry)
+            })
+        })
+    }),
+    (&[S::CountDisks], |j| {
+        j.entry(|entry| j.counts(j.oracle.config(), |id| j.oracle.has_persisted(id, entry)))
+    }),
+    (&[S::InMemory], |j| j.has_durability(Durability::Unstable)),
+    (&[S::Sends], |j| j.sends_to_others(|last| j.ends_at(last))),
+    (&[S::SendsSeveral], |j| j.sends_to_others(|_| true)),
+    (&[S::Confirmed], |j| {
+        j.progress_changed(|before, after| {
+            before.matched < after.matched && j.ends_at(after.matched)
+        }) && j.entry(|entry| j.oracle.has_entry(j.id("node"), entry))
+    }),
+    (&[S::ConfirmedWhy], |j| {
+        j.entry(|entry| j.counts_acknowledgements(entry.0))
+    }),
+    (&[S::Replicates, S::ReplicatesWhy], |j| {
+        j.progress_changed(|before, after| {
+            (before.state, after.state, after.matched)
+                == (
+                    ProgressState::Probe,
+                    ProgressState::Replicate,
+                    j.number("matched"),
+                )
+        })
+    }),
+    (&[S::Window], |j| {
+        j.progress_changed(|_, after| {
+            after.inflights.full && after.inflights.slots.len() as u64 == j.number("count")
+        })
+    }),
+    (
+        &[S::Unreachable],
+        |j| happened!(j, Node(NodeEvent::UnreachableReported { node, peer }) if (*node, *peer) == (j.id("leader"), j.id("node"))),
+    ),
+    (&[S::UnreachableWhy], |j| {
+        j.progress_changed(|_, after| {
+            (after.state, after.next) == (ProgressState::Probe, j.number("next"))
+        })
+    }),
+    (&[S::Lost], |j| j.lost(|_| true)),
+    (&[S::LostCut], |j| {
+        j.lost(|reason| reason == LossReason::Cut) && j.is_cut("from", "to")
+    }),
+    (&[S::LostDown], |j| {
+        j.oracle.node(j.id("to")).is_none_or(|node| !node.up)
+    }),
+    (&[S::LostQueue], |j| {
+        j.lost(|reason| reason == LossReason::QueueFull) && j.node("to").paused
+    }),
+    (&[S::LostDropped], |j| {
+        j.lost(|reason| reason == LossReason::Dropped)
+    }),
+    (&[S::LostNetwork], |j| {
+        j.lost(|reason| reason == LossReason::Chance)
+    }),
+    (
+        &[
+            S::InMemoryWhy,
+            S::MessageAnswer,
+            S::MessageHeartbeat,
+            S::MessageOrder,
+            S::MessageRead,
+            S::MessageValue,
+            S::TheEmpty,
+            S::TheEmptyOf,
+            S::WindowWhy,
+        ],
+        ASSERTS_NOTHING,
+    ),
+];

@@ -1,0 +1,107 @@
+//! Checks for the sentences about snapshots and compaction.
+
+use super::{Checks, Judge, progress};
+use cluster::event::{LogEvent, NodeEvent};
+use cluster::view::ProgressView;
+use raft_core::{MessageType, ProgressState, RaftEvent, Snapshot};
+use story::Sentence as S;
+
+impl Judge<'_> {
+    pub(super) fn snapshot_reported(&self, sender: &str, receiver: &str, outcome: bool) -> bool {
+        let named = (self.id(sender), self.id(receiver), outcome);
+        happened!(self, Node(NodeEvent::SnapshotReported { node, peer, arrived }) if (*node, *peer, *arrived) == named)
+    }
+
+    /// Returns whether the leader's `Progress` for `node` satisfies `test` after the step.
+    pub(super) fn progress(&self, test: impl Fn(&ProgressView) -> bool) -> bool {
+        progress(self.node("leader"), self.id("node")).is_some_and(test)
+    }
+
+    /// Returns whether `node` received a snapshot at `index` that satisfies `test`.
+    fn received_snapshot(&self, test: impl Fn(&Snapshot) -> bool) -> bool {
+        let received = self
+            .oracle
+            .delivered_messages()
+            .filter(|m| m.to == self.id("node"));
+        let mut snapshots = received.filter_map(|m| m.text.message().snapshot.as_ref());
+        snapshots.any(|snapshot| snapshot.id().index == self.number("index") && test(snapshot))
+    }
+}
+
+pub(super) const CHECKS: Checks = &[
+    (&[S::Snapshot], |j| {
+        j.node("node")
+            .host
+            .snapshots
+            .iter()
+            .any(|file| file.index == j.number("index"))
+    }),
+    (&[S::Compacted], |j| {
+        let bounds = j.ids("entries");
+        j.state_confirms(bounds.first() == Some(&j.before("node").log.first))
+            && happened!(j, Log(LogEvent::Compacted { node, last, .. }) if *node == j.id("node") && bounds.last() == Some(last))
+            && bounds.last() < Some(&j.node("node").log.first)
+    }),
+    (&[S::NeedsSnapshot], |j| {
+        logged!(j, RaftEvent::SentSnapshot { to, .. } if *to == j.id("node"))
+            && j.state_confirms(j.progress(|row| row.state == ProgressState::Snapshot))
+    }),
+    (&[S::NeedsSnapshotWhy], |j| {
+        j.number("next") < j.number("first") && j.node("leader").log.first == j.number("first")
+    }),
+    (
+        &[S::SnapshotWithheld],
+        |j| logged!(j, RaftEvent::SnapshotToInactive { to } if *to == j.id("node")),
+    ),
+    (&[S::SnapshotWithheldWhy], |j| {
+        j.state_confirms(
+            j.progress(|row| !row.recent_active && row.next < j.node("leader").log.first),
+        )
+    }),
+    (&[S::SnapshotSent], |j| {
+        j.sent("leader", "node", MessageType::MsgSnap, |_| true)
+    }),
+    (&[S::SnapshotLost], |j| {
+        j.snapshot_reported("leader", "node", false)
+    }),
+    (&[S::SnapshotLostWhy], |j| {
+        j.state_confirms(j.progress(|row| row.state == ProgressState::Probe && row.paused))
+    }),
+    (&[S::SnapshotRestored], |j| {
+        j.received_snapshot(|_| true)
+            && j.state_confirms(j.node("node").log.first == j.number("index") + 1)
+    }),
+    (&[S::SnapshotRestoredWhy], |j| {
+        j.received_snapshot(|snapshot| {
+            let last = (snapshot.id().index, snapshot.id().term);
+            j.state_confirms(
+                j.oracle
+                    .removed_from(j.id("node"))
+                    .all(|entry| (entry.index, entry.term) != last),
+            )
+        })
+    }),
+    (&[S::SnapshotIgnored], |j| {
+        j.received_snapshot(|_| true)
+            && j.state_confirms(j.node("node").log.first == j.before("node").log.first)
+    }),
+    (&[S::SnapshotMatches], |j| {
+        j.received_snapshot(|snapshot| {
+            j.oracle
+                .entry(j.id("node"), (snapshot.id().index, snapshot.id().term))
+                .is_some()
+        }) && j.state_confirms(j.node("node").log.committed == j.number("index"))
+    }),
+    (&[S::SnapshotOutdated], |j| {
+        j.number("committed") >= j.number("index")
+            && j.state_confirms(j.before("node").log.committed == j.number("committed"))
+    }),
+    (
+        &[S::SnapshotForeign],
+        |j| logged!(j, RaftEvent::NotInConfState { id, .. } if *id == j.id("node")),
+    ),
+    (&[S::Installed, S::InstalledWhy], |j| {
+        happened!(j, Log(LogEvent::SnapshotInstalled { node, index, .. }) if (*node, *index) == (j.id("node"), j.number("index")))
+            && j.state_confirms(j.node("node").log.machine == j.number("index"))
+    }),
+];

@@ -1,0 +1,126 @@
+//! Checks for the sentences about violated invariants and their causes.
+
+use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
+use cluster::event::{Event, LabEvent};
+use cluster::input::{Input, NodeInput, Setting};
+use cluster::rule::Rule;
+use cluster::view::RequestOutcome;
+use raft_core::{Index, Term};
+use story::Sentence as S;
+use timeline::lab::Lab;
+
+impl Judge<'_> {
+    /// Returns whether `replay` avoids an invariant that this step has violated.
+    fn is_avoided_in(&self, replay: &Lab) -> bool {
+        self.oracle.events.iter().any(|event| {
+            matches!(event, Event::Lab(LabEvent::Violated { violation })
+                if replay.violations().iter().all(|other| other.invariant != violation.invariant))
+        })
+    }
+
+    /// Returns whether a committed entry that `value` names satisfies `test`. It might be in no log.
+    fn committed_value(&self, test: impl Fn(Index, Term) -> bool) -> bool {
+        let (lab, value) = (&self.oracle.lab, self.text("value"));
+        (1..=lab.committed().unwrap_or(0)).any(|index| {
+            lab.committed_entry(index).is_some_and(|(term, text)| {
+                (*text == *value || value == format!("entry {index}")) && test(index, term)
+            })
+        })
+    }
+}
+
+pub(super) const CHECKS: Checks = &[
+    (&[S::Broken, S::QuietBroken], |j| {
+        j.oracle.lab.violations().iter().any(|violation| {
+            let key = story::invariant_key(violation.invariant);
+            key.map_or(violation.invariant.into(), |key| {
+                story::i18n::Locale::EN.get(key)
+            }) == j.text("rule")
+        })
+    }),
+    (&[S::BrokenCause], |j| {
+        Rule::ALL
+            .into_iter()
+            .filter(|rule| rule.name() == j.text("cause"))
+            .any(|rule| {
+                let switch = |on| Input::Set(Setting::Rule { rule, on });
+                j.is_avoided_in(
+                    &j.oracle
+                        .replay(&[switch(true)], |input| *input != switch(false)),
+                )
+            })
+    }),
+    (&[S::BrokenDisk], |j| {
+        let loss = Input::Node(j.id("cause"), NodeInput::LoseDisk);
+        j.is_avoided_in(&j.oracle.replay(&[], |input| *input != loss))
+    }),
+    (&[S::LostCommit, S::LostPromise], |j| {
+        j.committed_value(|index, term| {
+            let other = j.oracle.entry_at(j.id("node"), index);
+            other.is_some_and(|other| other.term != term || *other.text != *j.text("value"))
+        })
+    }),
+    (&[S::LostPromise], |j| {
+        j.oracle
+            .lab
+            .finished_requests(usize::MAX)
+            .into_iter()
+            .any(|view| {
+                view.request.to_string() == j.text("value")
+                    && view
+                        .ending
+                        .is_some_and(|end| matches!(end.outcome, RequestOutcome::Answered { .. }))
+            })
+    }),
+    (&[S::SameTerm], |j| {
+        let leads = |name| is_leader(j.node(name)) && j.node(name).term == j.number("term");
+        j.id("a") != j.id("b") && leads("a") && leads("b")
+    }),
+    (&[S::TooFewDisks], |j| {
+        j.committed_value(|index, term| {
+            j.counts(j.oracle.config(), |id| {
+                j.oracle.has_persisted(id, (index, term))
+            })
+        })
+    }),
+    (&[S::LeadsWithout], |j| {
+        let node = j.node("node");
+        is_leader(node)
+            && node.term == j.number("term")
+            && j.committed_value(|index, term| !j.oracle.has_entry(node.id, (index, term)))
+    }),
+    (&[S::SamePlace], |j| {
+        let at = |name, index| {
+            j.oracle
+                .entry_at(j.id(name), index)
+                .map(|e| (e.term, &e.text))
+        };
+        let index = j.number("index");
+        at("a", index)
+            .zip(at("b", index))
+            .is_some_and(|(a, b)| a.0 == b.0)
+            && (1..=index).any(|index| {
+                at("a", index)
+                    .zip(at("b", index))
+                    .is_some_and(|(a, b)| a != b)
+            })
+    }),
+    (&[S::Believes], |j| {
+        let entry = j.oracle.entry_at(j.id("leader"), j.number("matched"));
+        j.progress(|row| row.matched == j.number("matched"))
+            && entry
+                .is_some_and(|entry| !j.oracle.has_entry(j.id("node"), (entry.index, entry.term)))
+    }),
+    (
+        &[
+            S::BelievesWhy,
+            S::BrokenNext,
+            S::LeadsWithoutWhy,
+            S::QuietBrokenNext,
+            S::SamePlaceWhy,
+            S::SameTermWhy,
+            S::TooFewDisksWhy,
+        ],
+        ASSERTS_NOTHING,
+    ),
+];

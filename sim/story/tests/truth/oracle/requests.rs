@@ -1,0 +1,53 @@
+//! Follows each client request into the logs, so that requests with the same text stay apart.
+
+use super::EntryId;
+use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
+use cluster::input::RequestId;
+use cluster::kv::Command;
+use raft_core::{Message, MessageType};
+use timeline::lab::Lab;
+
+/// Returns the request that a message forwards, if it is a `MsgProp` with a client's write.
+pub(crate) fn forwarded_request(message: &Message) -> Option<RequestId> {
+    let entry = message
+        .entries
+        .first()
+        .filter(|_| message.msg_type == MessageType::MsgProp)?;
+    Command::decode(entry.data.as_slice()).map(|(tag, _)| RequestId(tag.sequence))
+}
+
+/// The entries that leaders have appended for client requests.
+#[derive(Default)]
+pub(crate) struct RequestEntries(Vec<(RequestId, EntryId)>);
+
+impl RequestEntries {
+    /// Returns the entries of all attempts of a request.
+    pub(crate) fn of(&self, request: RequestId) -> Vec<EntryId> {
+        let own = self.0.iter().filter(|(id, _)| *id == request);
+        own.map(|(_, entry)| *entry).collect()
+    }
+
+    /// Records the requests that were appended in a step.
+    pub(super) fn update(&mut self, lab: &Lab, events: &[Event]) {
+        let mut handled = None;
+        for event in events {
+            match event {
+                Event::Client(
+                    ClientEvent::RequestSent { request, .. }
+                    | ClientEvent::RequestRetried { request, .. },
+                ) => handled = Some(*request),
+                Event::Network(NetworkEvent::Delivered { message }) => {
+                    handled = forwarded_request(message.text.message());
+                }
+                Event::Log(LogEvent::Appended { node, last, .. }) => {
+                    if let Some(request) = handled.take()
+                        && let Some(entry) = lab.entries(*node, *last..=*last).pop()
+                    {
+                        self.0.push((request, (entry.index, entry.term)));
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+//! Keeps the oracle's copies of the logs up to date, and derives from them what is committed.
+
+use super::{Oracle, Receipt};
+use cluster::event::{Event, NodeEvent};
+use cluster::view::{Durability, EntryView, MessageView};
+use raft_core::{Index, MessageType, NodeId, StateType, Term};
+
+impl Oracle {
+    /// Updates the leaders, the logs and the committed entries after a step.
+    pub(super) fn update(&mut self) {
+        for node in &self.nodes {
+            if node.up && node.role == StateType::Leader {
+                self.leaders
+                    .insert(node.term, (node.id, node.config.clone()));
+                self.elected_logs.entry(node.term).or_insert_with(|| {
+                    let log = self.lab.entries(node.id, 1..=Index::MAX);
+                    log.iter().map(|entry| (entry.index, entry.term)).collect()
+                });
+            }
+        }
+        let is_change = |event: &Event| {
+            matches!(
+                event,
+                Event::Log(_) | Event::Machine(_) | Event::Node(NodeEvent::StageDone { .. })
+            )
+        };
+        if !self.logs.is_empty() && !self.events.iter().any(is_change) {
+            return;
+        }
+        for at in 0..self.nodes.len() {
+            let node = &self.nodes[at];
+            let same = self.node_before(node.id).is_some_and(|old| {
+                (&old.log, old.up, &old.host) == (&node.log, node.up, &node.host)
+            });
+            if !same {
+                self.update_log(node.id, node.term, node.log.last);
+            }
+        }
+        self.update_committed();
+    }
+
+    /// Copies a node's log into `logs`, adds the previous copy to `replaced`, and records the term
+    /// in which the node received each new entry. `term` and `last` are the node's term and last
+    /// index.
+    fn update_log(&mut self, node: NodeId, term: Term, last: Index) {
+        let views = self.lab.entries(node, 1..=Index::MAX);
+        for view in &views {
+            let known = self.receipts.get(&(node, view.index));
+            if known.is_none_or(|receipt| receipt.entry_term != view.term) {
+                // A process that resumes handles several messages at once, possibly from different
+                // terms.
+                let carries_entry = |message: &&MessageView| {
+                    let mut entries = message.text.entries().into_iter();
+                    (message.to, message.kind) == (node, MessageType::MsgApp)
+                        && entries.any(|e| (e.index, e.term) == (view.index, view.term))
+                };
+                let sent_in = self
+                    .delivered_messages()
+                    .filter(carries_entry)
+                    .last()
+                    .map(|m| m.term);
+                let receipt = Receipt {
+                    entry_term: view.term,
+                    received_in: sent_in.unwrap_or(term),
+                };
+                self.receipts.insert((node, view.index), receipt);
+            }
+        }
+        self.receipts
+            .retain(|(id, index), _| *id != node || *index <= last);
+        self.replaced
+            .extend(self.logs.insert(node, views).unwrap_or_default());
+    }
+
+    /// Returns the highest index of an entry of `term` that the node received in that same term and
+    /// has persisted, or 0 if there is none.
+    fn last_durable_in_term(&self, node: NodeId, term: Term) -> Index {
+        let counts = |view: &&EntryView| {
+            view.durability == Durability::Stored
+                && self.receipts.get(&(node, view.index))
+                    == Some(&Receipt {
+                        entry_term: term,
+                        received_in: term,
+                    })
+        };
+        let log = self.logs.get(&node);
+        let last = log.and_then(|log| log.iter().rev().find(counts));
+        last.map_or(0, |view| view.index)
+    }
+
+    /// Records the newly committed entries. An entry is committed, with all entries before it, once
+    /// a majority has persisted it from the leader of its own term. A commit that only the
+    /// simulator saw is recorded too, and counted in `missed_commits`.
+    fn update_committed(&mut self) {
+        let known = self.committed.keys().next_back().copied().unwrap_or(0);
+        let mut newest = (known, None);
+        for (term, (_, config)) in &self.leaders {
+            let majority = |voters: &[NodeId]| {
+                let mut reached: Vec<_> = voters
+                    .iter()
+                    .map(|id| (self.last_durable_in_term(*id, *term), *id))
+                    .collect();
+                reached.sort_unstable();
+                reached.get(voters.len().saturating_sub(1) / 2).copied()
+            };
+            let both = [majority(&config.voters), majority(&config.voters_outgoing)];
+            if let Some((index, holder)) = both.into_iter().flatten().min()
+                && index > newest.0
+            {
+                newest = (index, Some(holder));
+            }
+        }
+        let log = newest.1.and_then(|holder| self.logs.get(&holder));
+        for view in log
+            .into_iter()
+            .flatten()
+            .filter(|view| view.index <= newest.0)
+        {
+            let chosen = || (view.term, view.text.clone());
+            self.committed.entry(view.index).or_insert_with(chosen);
+        }
+        for index in known + 1..=self.lab.committed().unwrap_or(0) {
+            if let Some((term, text)) = self.lab.committed_entry(index)
+                && !self.is_committed((index, term))
+            {
+                // Disks that a script provides hold commits from before the run.
+                let has_disks = self
+                    .lab
+                    .config()
+                    .is_some_and(|config| !config.disks.is_empty());
+                self.missed_commits += u64::from(!has_disks);
+                self.committed.insert(index, (term, text));
+            }
+        }
+    }
+}
