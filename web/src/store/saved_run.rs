@@ -204,7 +204,7 @@ impl Store {
         true
     }
 
-    /// Returns a fetched script, pinned to the simulator version of the saved run that it continues.
+    /// Pins a fetched script to the simulator version of the saved run that it continues.
     pub(super) fn pin_to_saved_version(&self, script: String) -> String {
         match self.pending.as_ref().map(|pending| pending.version) {
             Some(SimulatorVersion::V1) => script::pin_to_v1(&script),
