@@ -43,7 +43,7 @@ fn blocked(node: &NodeView) -> Option<Draft> {
     })
 }
 
-/// Adds the election timer that expires first among the voters that hear no leader, if there is one.
+/// Adds the election timer that expires first among the voters that hear no leader, if any.
 fn with_election_timer(step: &StepContext, draft: Draft) -> Draft {
     let Some(node) = first_to_time_out(step.lab, &step.nodes) else {
         return draft;
