@@ -36,6 +36,16 @@ pub(crate) const APP: &str = "app";
 /// parallel.
 const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.js';\n";
 
+/// Compiler options that make a module compress better. The first three turn off optimizations that
+/// keep values in extra locals, which the browser's compiler redoes anyway. The last one keeps
+/// stack frames small, so that the same short offsets recur.
+const SIZE_OPTIONS: [&str; 4] = [
+    "-Cllvm-args=--disable-machine-licm",
+    "-Cllvm-args=--disable-machine-cse",
+    "-Cllvm-args=--disable-lsr",
+    "-Cllvm-args=--inline-max-stacksize=128",
+];
+
 /// A cargo profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Profile {
@@ -73,6 +83,15 @@ pub(crate) fn ensure_target() -> Result<()> {
     })
 }
 
+/// Returns the [`SIZE_OPTIONS`] that this compiler accepts. LLVM does not keep its options stable.
+fn supported_size_options() -> impl Iterator<Item = &'static str> {
+    SIZE_OPTIONS.into_iter().filter(|option| {
+        let mut probe = Command::new("rustc");
+        probe.args([option, "--print=cfg", "--target", TARGET]);
+        probe.output().is_ok_and(|probe| probe.status.success())
+    })
+}
+
 /// Compiles a package to WebAssembly and returns the path of the module.
 pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
     let (name, dir) = match profile {
@@ -81,8 +100,10 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
     };
     let mut build = cargo();
     build.args([
-        "build",
+        "rustc",
         "--package",
+        module,
+        "--bin",
         module,
         "--target",
         TARGET,
@@ -96,6 +117,10 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
             flags += &format!("\x1f--remap-path-prefix={}=", dir.display());
         }
         build.env("CARGO_ENCODED_RUSTFLAGS", flags);
+        // The logs module is not part of a first visit, and its speed matters more.
+        if module == MODULE {
+            build.arg("--").args(supported_size_options());
+        }
     }
     run(&mut build)?;
     let file = target_dir().join(TARGET).join(dir).join(module);
