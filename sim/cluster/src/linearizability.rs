@@ -24,7 +24,8 @@ use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use linearization::Linearization;
-use std::collections::{BTreeMap, BTreeSet};
+use litemap::LiteMap;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The maximum number of linearizations that are examined for one reply.
@@ -37,7 +38,7 @@ pub(crate) type Value = Option<Arc<str>>;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Search {
     /// The requests that are waiting for a reply or might still take effect, by request id.
-    open: BTreeMap<u64, OpenOperation>,
+    open: LiteMap<u64, OpenOperation>,
     /// The linearizations that fit the history so far. The set is empty only while the search is
     /// suspended because it exceeded its bound.
     candidates: BTreeSet<Linearization>,
@@ -69,7 +70,7 @@ impl Search {
     /// Creates the search for a key that has the given value and no requests.
     pub(crate) fn new(value: Value) -> Self {
         Self {
-            open: BTreeMap::new(),
+            open: LiteMap::new(),
             candidates: collect_by_insert([Linearization::new(value)]),
         }
     }

@@ -18,6 +18,7 @@ use crate::prng::Prng;
 use crate::units::RATE_SCALE;
 use crate::view::MessageView;
 use links::Links;
+use litemap::LiteMap;
 use raft_core::{Message, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -66,7 +67,7 @@ pub(crate) struct Network {
     arrivals: BTreeSet<(u64, MessageId)>,
     /// The latest arrival scheduled on each link, in ms. Later messages do not arrive before it
     /// unless the link reorders.
-    link_busy_ms: BTreeMap<(NodeId, NodeId), u64>,
+    link_busy_ms: LiteMap<(NodeId, NodeId), u64>,
     /// The number of messages sent so far, including duplicates, which is also the last id in use.
     sent: u64,
     /// The time that a snapshot transfer adds to the link's delay, in ms per KiB, rounded up to
@@ -89,7 +90,7 @@ impl Network {
             clock,
             in_flight: BTreeMap::new(),
             arrivals: BTreeSet::new(),
-            link_busy_ms: BTreeMap::new(),
+            link_busy_ms: LiteMap::new(),
             sent: 0,
             snapshot_ms_per_kib,
             version,

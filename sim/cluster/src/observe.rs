@@ -19,8 +19,8 @@ pub use views::{
 pub use crate::compat::{cell_view, cells, heartbeat_answer, text_of, text_of_bytes, visible};
 
 use crate::view::ProgressView;
+use litemap::LiteMap;
 use raft_core::{Index, Message, MessageType, NodeId, RawNode, StateType, Storage, Term};
-use std::collections::BTreeMap;
 
 /// Remembers the last seen state of a raft node, in order to derive events from its changes.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +30,7 @@ pub struct Observer {
     progress: Vec<ProgressView>,
     /// The number of rejections from each follower in the current term as leader, excluding stale
     /// ones.
-    rejections: BTreeMap<NodeId, u64>,
+    rejections: LiteMap<NodeId, u64>,
     /// The target of the leadership transfer that the last action aborted, if it aborted one.
     pub(crate) aborted_transferee: Option<NodeId>,
 }
@@ -54,7 +54,7 @@ impl Observer {
         let mut observer = Self {
             last_state: ObservedState::from_raw_node(raw),
             progress: Vec::new(),
-            rejections: BTreeMap::new(),
+            rejections: LiteMap::new(),
             aborted_transferee: None,
         };
         observer.update_progress(raw, &mut Vec::new());

@@ -4,7 +4,6 @@
 //! bounds the duration of a seek. The copies share most of their memory.
 use crate::lab::Lab;
 use cluster::event::Event;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The initial number of steps between two checkpoints. Replaying them takes a few milliseconds in
@@ -20,7 +19,8 @@ const MAX_CHECKPOINTS: usize = 512;
 /// The checkpoints of a run. There is always a checkpoint at position 0.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
-    by_position: BTreeMap<usize, Arc<Lab>>,
+    /// The positions and their states, in ascending order.
+    by_position: Vec<(usize, Arc<Lab>)>,
     /// The number of steps between new checkpoints.
     gap: usize,
 }
@@ -29,7 +29,7 @@ impl Checkpoints {
     /// Creates the checkpoints of a run that starts with `origin`.
     pub(crate) fn new(origin: Lab) -> Self {
         Self {
-            by_position: cluster::collect_by_insert([(0, Arc::new(origin))]),
+            by_position: vec![(0, Arc::new(origin))],
             gap: INITIAL_GAP,
         }
     }
@@ -41,24 +41,24 @@ impl Checkpoints {
 
     /// Returns the position and the state of the latest checkpoint at or before `position`.
     pub(crate) fn nearest(&self, position: usize) -> (usize, &Lab) {
-        let nearest = self.by_position.range(..=position).next_back();
-        let (at, lab) = nearest.expect("there is always a checkpoint at 0");
+        let (at, lab) = &self.by_position[self.count_up_to(position) - 1];
         (*at, lab)
     }
 
     /// Saves `lab` as the checkpoint at `position` if the last checkpoint is at least `gap` steps
     /// back, or if the step had at least [`MANY_EVENTS`] `events`. If that exceeds
-    /// [`MAX_CHECKPOINTS`], drops every other checkpoint and doubles the gap.
+    /// [`MAX_CHECKPOINTS`], drops every other checkpoint and doubles the gap. `position` must be
+    /// the end of the run.
     pub(crate) fn save_if_due(&mut self, position: usize, events: &[Event], lab: &Lab) {
         let (last, _) = self.nearest(position);
         if position - last < self.gap && events.len() < MANY_EVENTS {
             return;
         }
-        self.by_position.insert(position, Arc::new(lab.clone()));
+        self.by_position.push((position, Arc::new(lab.clone())));
         if self.by_position.len() > MAX_CHECKPOINTS {
             self.gap *= 2;
             let mut index = 0;
-            self.by_position.retain(|_, _| {
+            self.by_position.retain(|_| {
                 index += 1;
                 index % 2 == 1
             });
@@ -67,7 +67,12 @@ impl Checkpoints {
 
     /// Removes the checkpoints after `position`.
     pub(crate) fn truncate(&mut self, position: usize) {
-        self.by_position.split_off(&(position + 1));
+        self.by_position.truncate(self.count_up_to(position));
+    }
+
+    /// Returns the number of checkpoints at or before `position`.
+    fn count_up_to(&self, position: usize) -> usize {
+        self.by_position.partition_point(|(at, _)| *at <= position)
     }
 }
 

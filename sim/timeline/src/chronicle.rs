@@ -8,6 +8,7 @@ use cluster::input::MessageId;
 use cluster::log_tail::truncate;
 use cluster::view::MessageView;
 use imbl::Vector;
+use litemap::LiteMap;
 use raft_core::{Index, MessageType, NodeId, ProgressState, StateType, Term};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -114,7 +115,7 @@ impl<'a> Flights<'a> {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chronicle {
     /// The spans of each node, oldest first. No list is empty.
-    spans: BTreeMap<NodeId, Vec<Span>>,
+    spans: LiteMap<NodeId, Vec<Span>>,
     /// All messages, in the order in which they were sent.
     flights: Vector<Flight>,
     /// The index in `flights` of each message that is still in flight.
@@ -228,10 +229,10 @@ impl Chronicle {
     pub(super) fn truncate(&mut self, position: usize) {
         self.requests.truncate(position);
         self.backoffs.truncate(self.backoffs_until(position).len());
-        self.spans.retain(|_, spans| {
+        for (_, spans) in &mut self.spans {
             spans.retain(|span| span.from <= position);
-            !spans.is_empty()
-        });
+        }
+        self.spans.retain(|_, spans| !spans.is_empty());
         let kept = partition_point(&self.flights, |flight| flight.sent <= position);
         truncate(&mut self.flights, kept);
         self.in_flight.retain(|_, index| *index < kept);

@@ -14,6 +14,7 @@ use crate::i18n::Locale;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
+use litemap::LiteMap;
 use script::{self, AnswerKind, Datum, Goal, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -44,7 +45,7 @@ pub(crate) struct Lesson {
     /// The view that the front matter chooses.
     view: Option<View>,
     /// The parsed texts by language tag.
-    texts: BTreeMap<String, Rc<Text>>,
+    texts: LiteMap<String, Rc<Text>>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
     pub custom_files: Option<Rc<LessonFiles>>,
     /// The language tag of the last translation that was requested. It is cleared once the current

@@ -4,6 +4,7 @@
 //! correctly on the first try, and how many inputs it took to reach the goal.
 
 use course::legacy_names;
+use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The first line of the stored text, which names the format and its version.
@@ -54,7 +55,7 @@ impl LessonRecord {
 /// The progress in all lessons and challenges, by ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonProgress {
-    records: BTreeMap<String, LessonRecord>,
+    records: LiteMap<String, LessonRecord>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     unknown_lines: BTreeSet<String>,
 }

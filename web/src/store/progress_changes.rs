@@ -1,8 +1,8 @@
 //! Tracks why a leader's Progress for a follower changed state, as inferred from the events.
 use crate::i18n::{Key, keys};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use litemap::LiteMap;
 use raft_core::{MessageType, ProgressState, StateType};
-use std::collections::BTreeMap;
 
 /// One change of a follower's Progress state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,13 +17,13 @@ pub(crate) struct ProgressChange {
 
 /// The state changes for each `(leader, follower)` pair, ordered by position.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct ProgressChanges(BTreeMap<(u64, u64), Vec<ProgressChange>>);
+pub(crate) struct ProgressChanges(LiteMap<(u64, u64), Vec<ProgressChange>>);
 
 impl ProgressChanges {
     /// Records the changes in the step that led to `position`. Discards changes from that position
     /// on, because a rewind or a new branch has made them invalid.
     pub(crate) fn record(&mut self, position: usize, events: &[Event]) {
-        for changes in self.0.values_mut() {
+        for (_, changes) in &mut self.0 {
             changes.retain(|change| change.position < position);
         }
         for event in events {

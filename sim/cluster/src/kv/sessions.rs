@@ -6,8 +6,8 @@
 //! might have been applied before. It gets no reply, so the client's request times out.
 use super::{Index, Tag};
 use crate::observe::escape_control_chars;
+use litemap::LiteMap;
 use serde::Serialize;
-use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
@@ -53,10 +53,10 @@ impl fmt::Display for Reply {
 
 /// The session of each client, by client id. Clones share a session until one of them changes it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Sessions(BTreeMap<u64, Arc<Replies>>);
+pub(super) struct Sessions(LiteMap<u64, Arc<Replies>>);
 
 /// The entry index and the reply of each applied command, by sequence number.
-type Replies = BTreeMap<u64, (Index, Reply)>;
+type Replies = LiteMap<u64, (Index, Reply)>;
 
 impl Sessions {
     /// Returns the entry index and the reply of a request, if it was applied and is still in the
@@ -79,11 +79,7 @@ impl Sessions {
         let replies = Arc::make_mut(self.0.entry(tag.client).or_default());
         replies.insert(tag.sequence, (index, reply));
         let highest = replies.keys().next_back().copied().unwrap_or(0);
-        while let Some(oldest) = replies.first_entry()
-            && oldest.key().saturating_add(WINDOW) <= highest
-        {
-            oldest.remove();
-        }
+        replies.retain(|sequence, _| sequence.saturating_add(WINDOW) > highest);
     }
 
     /// Returns all replies, sorted by client and sequence number.

@@ -3,7 +3,8 @@ use super::{Decision, OpenOperation, Value};
 use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
-use std::collections::{BTreeMap, BTreeSet};
+use litemap::LiteMap;
+use std::collections::BTreeSet;
 
 /// The state that one possible order of the requests leads to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -11,17 +12,17 @@ pub(super) struct Linearization {
     /// The current value of the key.
     value: Value,
     /// The open writes that have taken effect, with their replies.
-    applied: BTreeMap<u64, Reply>,
+    applied: LiteMap<u64, Reply>,
     /// For each open read, the values that the key has had since the read was called.
-    readable: BTreeMap<u64, BTreeSet<Value>>,
+    readable: LiteMap<u64, BTreeSet<Value>>,
 }
 
 impl Linearization {
     pub(super) fn new(value: Value) -> Self {
         Self {
             value,
-            applied: BTreeMap::new(),
-            readable: BTreeMap::new(),
+            applied: LiteMap::new(),
+            readable: LiteMap::new(),
         }
     }
 
@@ -37,7 +38,7 @@ impl Linearization {
     /// Sets the value of the key, which every open read may then return.
     pub(super) fn set(&mut self, value: &Value) {
         self.value = value.clone();
-        for readable in self.readable.values_mut() {
+        for (_, readable) in &mut self.readable {
             if !readable.contains(value) {
                 readable.insert(value.clone());
             }
@@ -124,7 +125,7 @@ impl Linearization {
     pub(super) fn subsumes(
         &self,
         other: &Self,
-        open: &BTreeMap<u64, OpenOperation>,
+        open: &LiteMap<u64, OpenOperation>,
         answered: Option<(u64, &Reply)>,
     ) -> bool {
         let outcome_unknown = |id: &u64| open.get(id).is_some_and(|open| open.outcome_unknown);

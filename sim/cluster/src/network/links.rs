@@ -2,8 +2,9 @@
 //! duplicates messages.
 use crate::input::LinkSettings;
 use crate::view::{LinkView, NetworkFault};
+use litemap::LiteMap;
 use raft_core::NodeId;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A directed link as `(from, to)`.
 type Link = (NodeId, NodeId);
@@ -41,7 +42,7 @@ pub(crate) struct Links {
     /// The configuration of links without an override.
     common: LinkConfig,
     /// The links whose configuration differs from `common`.
-    overrides: BTreeMap<Link, LinkConfig>,
+    overrides: LiteMap<Link, LinkConfig>,
     cuts: BTreeSet<Link>,
     held: BTreeSet<Link>,
 }
@@ -51,7 +52,7 @@ impl Links {
         Self {
             initial,
             common: initial,
-            overrides: BTreeMap::new(),
+            overrides: LiteMap::new(),
             cuts: BTreeSet::new(),
             held: BTreeSet::new(),
         }
@@ -132,9 +133,9 @@ impl Links {
             }
             None => {
                 self.common = self.common.with_settings(settings);
-                self.overrides
-                    .values_mut()
-                    .for_each(|config| *config = config.with_settings(settings));
+                for (_, config) in &mut self.overrides {
+                    *config = config.with_settings(settings);
+                }
             }
         }
         let common = self.common;

@@ -8,15 +8,15 @@ use cluster::event::{
     TruncateReason,
 };
 use cluster::view::{EntryText, EntryView, MessageView};
+use litemap::LiteMap;
 use raft_core::{
     ConfState, Entry, EntryId, Index, MessageType, NodeId, RaftEvent, StateType, Term,
 };
-use std::collections::BTreeMap;
 
 /// The nodes and the messages in flight after some number of records.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct State {
-    pub(super) nodes: BTreeMap<NodeId, Node>,
+    pub(super) nodes: LiteMap<NodeId, Node>,
     pub(super) in_flight: InFlightMessages,
     pub(super) now_ms: u64,
 }
@@ -69,11 +69,12 @@ pub(super) struct RecordError {
 impl State {
     /// Creates the state before the first record from the trace's header.
     pub(super) fn at_start(nodes: &[NodeAtStart], config: &ConfState) -> Self {
-        let node = |start: &NodeAtStart| (start.node, Node::at_start(start, config.clone()));
-        Self {
-            nodes: nodes.iter().map(node).collect(),
-            ..Self::default()
+        let mut state = Self::default();
+        for start in nodes {
+            let node = Node::at_start(start, config.clone());
+            state.nodes.insert(start.node, node);
         }
+        state
     }
 
     /// Applies a record and appends the resulting events to `events`. Fails with an explanation if

@@ -15,6 +15,7 @@ use crate::store::setup::{Setup, Source};
 use course::challenge::{self, count_actions};
 use course::legacy_names;
 use course::lesson::{self, Kind, LEAVES_OUT};
+use litemap::LiteMap;
 use script::{self, AnswerKind, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -251,7 +252,7 @@ impl Store {
     /// Parses the files, replaces the run and shows the first card. Returns the first problem
     /// with the files as an error, before anything has changed.
     fn try_start_lesson(&mut self, files: &LessonFiles) -> Result<(), String> {
-        let mut texts = BTreeMap::new();
+        let mut texts = LiteMap::new_vec();
         for (tag, source) in &files.texts {
             let text = lesson::read(&format!("{tag}.md"), source);
             let text = text.map_err(|problems| problems[0].to_string())?;
