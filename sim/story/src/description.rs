@@ -115,9 +115,9 @@ impl StepDescription {
         Self { also, ..self }
     }
 
-    /// Returns whether two reports have the same headline and arguments.
+    /// Returns whether two reports have the same headline, reasons and arguments.
     pub(crate) fn repeats(&self, other: &Self) -> bool {
-        self.headline == other.headline && self.args == other.args
+        self.headline == other.headline && self.reasons == other.reasons && self.args == other.args
     }
 
     /// Makes this report also stand for the events of `repetition`.

@@ -1,6 +1,7 @@
 //! Headline rules for the replication of an entry, from the leader's memory to the followers'
 //! disks.
 
+use super::action::Action;
 use super::vocabulary::message_name;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
@@ -146,8 +147,9 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
             Some(Draft::new(Sentence::Replicates, args).reason(Sentence::ReplicatesWhy))
         }
         (ProgressState::Replicate, ProgressState::Probe)
-            if step.any_event(|event| {
-                matches!(event, Event::Node(NodeEvent::UnreachableReported { .. }))
+            if Action::of(step, event).events.iter().any(|event| {
+                matches!(event, Event::Node(NodeEvent::UnreachableReported { peer, .. })
+                    if peer == follower)
             }) =>
         {
             Some(Draft::new(Sentence::Unreachable, args).reason(Sentence::UnreachableWhy))

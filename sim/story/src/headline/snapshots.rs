@@ -64,7 +64,12 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
         }
         RaftEvent::SnapshotToInactive { to } => {
             let args = typed_args![leader = Node(node), node = Node(*to)];
-            Draft::new(Sentence::SnapshotWithheld, args).reason(Sentence::SnapshotWithheldWhy)
+            // raft also falls back to a snapshot if `Next` is beyond the end of its log.
+            let leader = step.node(node)?;
+            let mut rows = leader.progress.iter();
+            let is_compacted = rows.any(|row| row.follower == *to && row.next < leader.log.first);
+            Draft::new(Sentence::SnapshotWithheld, args)
+                .reason_if(is_compacted, Sentence::SnapshotWithheldWhy)
         }
         RaftEvent::RestoredSnapshot { snapshot, .. } => {
             let args = typed_args![node = Node(node), index = snapshot.index];
