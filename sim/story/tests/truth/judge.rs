@@ -351,7 +351,8 @@ impl<'a> Judge<'a> {
         test: impl Fn(&MessageView) -> bool,
     ) -> bool {
         let wanted = (self.id(from), self.id(to), kind);
-        happened!(self, Network(NetworkEvent::Sent { message: m }) if (m.from, m.to, m.kind) == wanted && test(m))
+        happened!(self, Network(NetworkEvent::Sent { message: m })
+            if (m.from, m.to, m.kind) == wanted && test(m))
     }
 
     /// Returns whether an event that satisfies `test` happens if the run continues without input.

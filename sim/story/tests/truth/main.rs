@@ -28,6 +28,21 @@ const DEFAULT_RUNS: u64 = 48;
 /// The number of inputs in a random run.
 const RUN_LENGTH: usize = 1_000;
 
+/// Runs with situations that few runs have.
+const RARE_SEEDS: [(u64, &str); 8] = [
+    (
+        224,
+        "a node applies another entry at the index of a request",
+    ),
+    (430, "entries go to a member that does not exist"),
+    (728, "a node panics right after it commits"),
+    (807, "a leader without a quorum has a committed entry"),
+    (1_883, "Next is beyond the end of the leader's log"),
+    (2_026, "one follower rejects while another is unreachable"),
+    (2_102, "two entries have the same index and term"),
+    (5_114, "two reads in one step take different branches"),
+];
+
 /// Reads a number from the environment variable `name`, or returns `default` if it is not set.
 fn env_number(name: &str, default: u64) -> u64 {
     env::var(name).map_or(default, |text| {
@@ -77,6 +92,11 @@ fn random_runs_have_no_false_sentence_and_no_missing_event() {
         }
     });
     audit.assert_clean();
+}
+
+#[test]
+fn rare_runs_have_no_false_sentence_and_no_missing_event() {
+    audit_seeds(RARE_SEEDS.into_iter().map(|(seed, _)| seed)).assert_clean();
 }
 
 /// Returns the paths of all `.raft` files below `directory`.

@@ -95,7 +95,8 @@ pub(super) const CHECKS: Checks = &[
     (&[S::Applies], |j| {
         let value = j.text("value");
         happened!(j, Log(LogEvent::Applied { node, index, text })
-            if *node == j.id("node") && (text.to_string() == value || value.ends_with(&format!("–{index}"))))
+            if *node == j.id("node") && (text.to_string() == value
+                || value.ends_with(&format!("–{index}"))))
     }),
     (&[S::AppliesWhy, S::CommittedNext], ASSERTS_NOTHING),
 ];

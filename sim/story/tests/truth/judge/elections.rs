@@ -11,7 +11,8 @@ impl Judge<'_> {
     /// Returns whether the node in the argument `name` takes on `role` in `term`.
     pub(super) fn becomes(&self, name: &str, role: StateType) -> bool {
         let (view, named) = (self.node(name), self.number("term"));
-        happened!(self, Node(NodeEvent::RoleChanged { node, term, to, .. }) if (*node, *term, *to) == (view.id, named, role))
+        happened!(self, Node(NodeEvent::RoleChanged { node, term, to, .. })
+            if (*node, *term, *to) == (view.id, named, role))
             && self.state_confirms((view.role, view.term) == (role, named))
     }
 
@@ -31,7 +32,8 @@ impl Judge<'_> {
         // A node's vote for itself counts only once it is persisted, which might be later.
         let granted = voters(&before.config, grants).len() as u64;
         let is_own_vote_pending = !before.votes.contains(&(before.id, true));
-        logged!(self, RaftEvent::VoteTally { id, granted, .. } if (*id, *granted as u64) == (before.id, have))
+        logged!(self, RaftEvent::VoteTally { id, granted, .. }
+            if (*id, *granted as u64) == (before.id, have))
             && self.describes_quorum(&self.node("node").config)
             && self.state_confirms(have == granted || is_own_vote_pending && have + 1 == granted)
     }

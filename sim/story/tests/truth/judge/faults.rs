@@ -23,7 +23,8 @@ impl Judge<'_> {
         let before = self.before("node");
         !self.node("node").up
             && happened!(self, Machine(MachineEvent::Crashed { node, was, .. })
-                if *node == before.id && test(was) && self.state_confirms((was.role, was.term) == (before.role, before.term)))
+                if *node == before.id && test(was)
+                    && self.state_confirms((was.role, was.term) == (before.role, before.term)))
     }
 
     fn lost_entries(&self) -> Vec<EntryId> {
@@ -179,10 +180,10 @@ pub(super) const CHECKS: Checks = &[
     (&[S::ResumedWhy], |j| {
         j.before("node").host.inbox.len() as u64 == j.number("count")
     }),
-    (
-        &[S::Split],
-        |j| matches!(j.oracle.input(), Input::Network(NetworkInput::Partition { groups }) if groups.concat() == j.ids("groups")),
-    ),
+    (&[S::Split], |j| {
+        matches!(j.oracle.input(), Input::Network(NetworkInput::Partition { groups })
+            if groups.concat() == j.ids("groups"))
+    }),
     (&[S::SplitWhy], |j| {
         let helps = |id| j.ids("side").contains(&id) && j.works(id);
         j.counts(j.oracle.config(), helps) && j.oracle.is_quorum(j.oracle.config(), helps)
@@ -232,13 +233,16 @@ pub(super) const CHECKS: Checks = &[
         is_leader(leader) && node.term == j.number("term") && node.term > leader.term
     }),
     (&[S::HealedStepsDown], |j| {
-        j.happens_later(|event| matches!(role_change(event), Some((id, StateType::Leader, _)) if id == j.id("old")))
+        j.happens_later(|event| {
+            matches!(role_change(event), Some((id, StateType::Leader, _))
+            if id == j.id("old"))
+        })
     }),
     (&[S::RuleOff, S::RuleOffWhy], |j| j.is_rule_off("rule")),
-    (
-        &[S::Set],
-        |j| matches!(j.oracle.input(), Input::Set(setting) if story::setting_text(Locale::EN, setting) == j.text("setting")),
-    ),
+    (&[S::Set], |j| {
+        matches!(j.oracle.input(), Input::Set(setting)
+            if story::setting_text(Locale::EN, setting) == j.text("setting"))
+    }),
     // The text is the description of an event, which is judged with the other details.
     (&[S::Plain], |j| {
         j.oracle.events.iter().any(|event| {

@@ -9,7 +9,8 @@ use story::Sentence as S;
 
 impl Judge<'_> {
     fn steps_down(&self, name: &str) -> bool {
-        happened!(self, Node(NodeEvent::RoleChanged { node, from: StateType::Leader, .. }) if *node == self.id(name))
+        happened!(self, Node(NodeEvent::RoleChanged { node, from: StateType::Leader, .. })
+            if *node == self.id(name))
             && self.state_confirms(!is_leader(self.node(name)))
     }
 
@@ -66,7 +67,8 @@ pub(super) const CHECKS: Checks = &[
         j.describes_quorum(&leader.config) && !j.oracle.is_quorum(&leader.config, is_active)
     }),
     (&[S::HandsOver, S::Prepares, S::TransferDrops], |j| {
-        logged!(j, RaftEvent::TransferStarted { to, .. } | RaftEvent::TimeoutNowAfterAppend { to, .. } if *to == j.id("peer"))
+        logged!(j, RaftEvent::TransferStarted { to, .. }
+            | RaftEvent::TimeoutNowAfterAppend { to, .. } if *to == j.id("peer"))
             && j.state_confirms(j.node("leader").lead_transferee == j.id("peer"))
     }),
     (&[S::HandsOver], |j| {

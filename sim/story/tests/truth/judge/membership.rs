@@ -10,7 +10,8 @@ impl Judge<'_> {
     /// Returns whether the change at `index` gave `node` a configuration that satisfies `test`.
     fn new_config(&self, test: impl Fn(&ConfState) -> bool) -> bool {
         let named = (self.id("node"), self.number("index"));
-        happened!(self, Log(LogEvent::ConfChanged { node, index, config }) if (*node, *index) == named && test(config))
+        happened!(self, Log(LogEvent::ConfChanged { node, index, config })
+            if (*node, *index) == named && test(config))
     }
 
     /// Returns whether the arguments list `expected` and give its quorum size.

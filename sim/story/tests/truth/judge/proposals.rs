@@ -11,7 +11,8 @@ impl Judge<'_> {
     /// Returns whether `node` has appended an entry at `index` that satisfies `test`.
     pub(super) fn appended(&self, test: impl Fn(&EntryView) -> bool) -> bool {
         let (id, index) = (self.id("node"), self.number("index"));
-        happened!(self, Log(LogEvent::Appended { node, first, last }) if *node == id && (*first..=*last).contains(&index))
+        happened!(self, Log(LogEvent::Appended { node, first, last })
+            if *node == id && (*first..=*last).contains(&index))
             && self.state_confirms(self.oracle.entry_at(id, index).is_some_and(test))
     }
 
@@ -21,7 +22,8 @@ impl Judge<'_> {
     }
 
     fn refused_change(&self, test: impl Fn(ConfChangeRefusal) -> bool) -> bool {
-        logged!(self, RaftEvent::IgnoringConfChange(ignored) if ignored.id == self.id("node") && test(ignored.reason))
+        logged!(self, RaftEvent::IgnoringConfChange(ignored)
+            if ignored.id == self.id("node") && test(ignored.reason))
     }
 }
 
@@ -86,7 +88,8 @@ pub(super) const CHECKS: Checks = &[
             && j.state_confirms(j.node("node").uncommitted_size > 0)
     }),
     (&[S::RefusedTransfer], |j| {
-        logged!(j, RaftEvent::ProposalDuringTransfer { transferee, .. } if *transferee == j.id("peer"))
+        logged!(j, RaftEvent::ProposalDuringTransfer { transferee, .. }
+            if *transferee == j.id("peer"))
             && j.state_confirms(j.node("node").lead_transferee == j.id("peer"))
     }),
     (&[S::RefusedTold], |j| {

@@ -144,7 +144,8 @@ pub(super) const CHECKS: Checks = &[
             j.delivered("node", "leader", |m| {
                 m.reject && (m.index, m.reject_hint) == (j.number("index"), j.number("hint"))
             }) && j.progress_before(|row| row.next == next.0)
-                && happened!(j, Log(LogEvent::RejectHandled { next_before, next_after, .. }) if (*next_before, *next_after) == next)
+                && happened!(j, Log(LogEvent::RejectHandled { next_before, next_after, .. })
+                    if (*next_before, *next_after) == next)
         },
     ),
     (&[S::Back, S::BackOne, S::BackSure], |j| {

@@ -15,7 +15,8 @@ impl Judge<'_> {
 
     fn handles_entries_in(&self, done: HostStage) -> bool {
         happened!(self, Node(NodeEvent::StageDone { node, stage, work })
-            if (*node, *stage) == (self.id("node"), done) && work.entries.is_some_and(|(_, last)| self.ends_at(last)))
+            if (*node, *stage) == (self.id("node"), done)
+                && work.entries.is_some_and(|(_, last)| self.ends_at(last)))
     }
 
     fn has_durability(&self, durability: Durability) -> bool {
@@ -30,12 +31,14 @@ impl Judge<'_> {
     fn progress_changed(&self, test: impl Fn(&ProgressView, &ProgressView) -> bool) -> bool {
         happened!(self, Log(LogEvent::ProgressChanged { leader, follower, before, after })
             if (*leader, *follower) == (self.id("leader"), self.id("node")) && test(before, after)
-                && self.state_confirms(self.progress(|row| (row.state, row.matched) == (after.state, after.matched))))
+                && self.state_confirms(self.progress(|row| row.state == after.state))
+                && self.state_confirms(self.progress(|row| row.matched == after.matched)))
     }
 
     fn lost(&self, test: impl Fn(LossReason) -> bool) -> bool {
         happened!(self, Network(NetworkEvent::Lost { message, reason })
-            if (message.from, message.to) == (self.id("from"), self.id("to")) && self.names_message(message.kind) && test(*reason))
+            if (message.from, message.to) == (self.id("from"), self.id("to"))
+                && self.names_message(message.kind) && test(*reason))
     }
 
     /// Returns whether the leader sent entries to each of `others`, ending at an index that
@@ -43,7 +46,8 @@ impl Judge<'_> {
     fn sends_to_others(&self, test: impl Fn(Index) -> bool) -> bool {
         let receives = |to| {
             happened!(self, Network(NetworkEvent::Sent { message: m })
-                if (m.from, m.to, m.kind) == (self.id("leader"), to, MessageType::MsgApp) && m.entries.is_some_and(|(_, last)| test(last)))
+                if (m.from, m.to, m.kind) == (self.id("leader"), to, MessageType::MsgApp)
+                    && m.entries.is_some_and(|(_, last)| test(last)))
         };
         !self.ids("others").is_empty() && self.ids("others").into_iter().all(receives)
     }
@@ -96,10 +100,10 @@ pub(super) const CHECKS: Checks = &[
             after.inflights.full && after.inflights.slots.len() as u64 == j.number("count")
         })
     }),
-    (
-        &[S::Unreachable],
-        |j| happened!(j, Node(NodeEvent::UnreachableReported { node, peer }) if (*node, *peer) == (j.id("leader"), j.id("node"))),
-    ),
+    (&[S::Unreachable], |j| {
+        happened!(j, Node(NodeEvent::UnreachableReported { node, peer })
+            if (*node, *peer) == (j.id("leader"), j.id("node")))
+    }),
     (&[S::UnreachableWhy], |j| {
         j.progress_changed(|_, after| {
             (after.state, after.next) == (ProgressState::Probe, j.number("next"))

@@ -9,7 +9,8 @@ use story::Sentence as S;
 impl Judge<'_> {
     pub(super) fn snapshot_reported(&self, sender: &str, receiver: &str, outcome: bool) -> bool {
         let named = (self.id(sender), self.id(receiver), outcome);
-        happened!(self, Node(NodeEvent::SnapshotReported { node, peer, arrived }) if (*node, *peer, *arrived) == named)
+        happened!(self, Node(NodeEvent::SnapshotReported { node, peer, arrived })
+            if (*node, *peer, *arrived) == named)
     }
 
     /// Returns whether the leader's `Progress` for `node` satisfies `test` after the step.
@@ -39,7 +40,8 @@ pub(super) const CHECKS: Checks = &[
     (&[S::Compacted], |j| {
         let bounds = j.ids("entries");
         j.state_confirms(bounds.first() == Some(&j.before("node").log.first))
-            && happened!(j, Log(LogEvent::Compacted { node, last, .. }) if *node == j.id("node") && bounds.last() == Some(last))
+            && happened!(j, Log(LogEvent::Compacted { node, last, .. })
+                if *node == j.id("node") && bounds.last() == Some(last))
             && bounds.last() < Some(&j.node("node").log.first)
     }),
     (&[S::NeedsSnapshot], |j| {
@@ -101,7 +103,8 @@ pub(super) const CHECKS: Checks = &[
         |j| logged!(j, RaftEvent::NotInConfState { id, .. } if *id == j.id("node")),
     ),
     (&[S::Installed, S::InstalledWhy], |j| {
-        happened!(j, Log(LogEvent::SnapshotInstalled { node, index, .. }) if (*node, *index) == (j.id("node"), j.number("index")))
+        happened!(j, Log(LogEvent::SnapshotInstalled { node, index, .. })
+            if (*node, *index) == (j.id("node"), j.number("index")))
             && j.state_confirms(j.node("node").log.machine == j.number("index"))
     }),
 ];

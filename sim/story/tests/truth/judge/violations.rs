@@ -18,7 +18,7 @@ impl Judge<'_> {
         })
     }
 
-    /// Returns whether a committed entry that `value` names satisfies `test`. It might be in no log.
+    /// Returns whether the committed entry in `value`, which might be in no log, satisfies `test`.
     fn committed_value(&self, test: impl Fn(Index, Term) -> bool) -> bool {
         let (lab, value) = (&self.oracle.lab, self.text("value"));
         (1..=lab.committed().unwrap_or(0)).any(|index| {

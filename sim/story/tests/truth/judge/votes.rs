@@ -48,7 +48,8 @@ impl Judge<'_> {
                 && self
                     .state_confirms((own.index, own.term) == (voter.log.last, voter.log.last_term))
         };
-        logged!(self, line @ (RaftEvent::CastVote(request) | RaftEvent::RejectedVote(request) | RaftEvent::LeaseNotExpired { request, .. })
+        logged!(self, line @ (RaftEvent::CastVote(request) | RaftEvent::RejectedVote(request)
+            | RaftEvent::LeaseNotExpired { request, .. })
             if is_confirmed(request) && test(line, request))
     }
 
@@ -155,9 +156,10 @@ pub(super) const CHECKS: Checks = &[
         &[S::Ignores, S::IgnoresLeads, S::Refuses, S::IgnoresWhy],
         |j| {
             j.decided(|line, request| {
-            matches!(line, RaftEvent::LeaseNotExpired { remaining, .. } if *remaining == j.number("remaining"))
-                && j.names_message(request.msg_type)
-        })
+                matches!(line, RaftEvent::LeaseNotExpired { remaining, .. }
+                if *remaining == j.number("remaining"))
+                    && j.names_message(request.msg_type)
+            })
         },
     ),
     (&[S::Ignores], |j| {
@@ -185,7 +187,8 @@ pub(super) const CHECKS: Checks = &[
     (&[S::NewTerm], |j| {
         let change = (j.id("node"), j.number("old"), j.number("term"));
         j.learns_term("node", "from", |m| j.names_message(m.kind))
-            && happened!(j, Node(NodeEvent::TermChanged { node, from, to }) if (*node, *from, *to) == change)
+            && happened!(j, Node(NodeEvent::TermChanged { node, from, to })
+                if (*node, *from, *to) == change)
     }),
     (&[S::FollowsWhy], |j| {
         use raft_core::StateType::{Candidate, PreCandidate};

@@ -32,7 +32,7 @@ impl Oracle {
             let same = self.node_before(node.id).is_some_and(|old| {
                 (&old.log, old.up, &old.host) == (&node.log, node.up, &node.host)
             });
-            if !same {
+            if !same || self.removed_from(node.id).next().is_some() {
                 self.update_log(node.id, node.term, node.log.last);
             }
         }

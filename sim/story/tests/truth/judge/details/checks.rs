@@ -13,10 +13,10 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (&[k::EVENT_TICKED], |j| {
         j.node("node").up && !j.node("node").paused
     }),
-    (
-        &[k::EVENT_RAFT],
-        |j| happened!(j, Node(NodeEvent::Raft { node, event }) if *node == j.id("node") && event.to_string() == j.text("line")),
-    ),
+    (&[k::EVENT_RAFT], |j| {
+        happened!(j, Node(NodeEvent::Raft { node, event })
+            if *node == j.id("node") && event.to_string() == j.text("line"))
+    }),
     (&[k::EVENT_BECOMES_LEADER], |j| {
         j.has_role(StateType::Leader)
     }),
@@ -86,7 +86,7 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     // Logs.
     (&[k::EVENT_APPENDED], |j| {
         let entry = |index| j.oracle.entry_at(j.id("node"), index);
-        // With a rule off, a node can replace an entry by an equal one, which is on its disk already.
+        // With a rule off, a node can replace an entry by an equal one that is on its disk.
         let is_new = |e: &cluster::view::EntryView| {
             e.durability == Durability::Unstable || !j.oracle.is_unmodified
         };
@@ -198,8 +198,10 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (
         &[k::MACHINE_CHANGE_PROPOSED, k::MACHINE_CHANGE_DROPPED],
         |j| {
-            matches!(j.oracle.input(), Input::Node(node, NodeInput::ProposeConfChange { .. }) if *node == j.id("node"))
-                || happened!(j, Log(LogEvent::ConfChangeDropped { node, .. }) if *node == j.id("node"))
+            matches!(j.oracle.input(), Input::Node(node, NodeInput::ProposeConfChange { .. })
+                if *node == j.id("node"))
+                || happened!(j, Log(LogEvent::ConfChangeDropped { node, .. })
+                    if *node == j.id("node"))
         },
     ),
     (
@@ -237,7 +239,8 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
         j.node("node").log.machine == j.number("index")
     }),
     (&[k::MACHINE_COMPACTED], |j| {
-        happened!(j, Log(LogEvent::Compacted { node, first, last }) if *node == j.id("node") && j.indexes() == (*first..=*last))
+        happened!(j, Log(LogEvent::Compacted { node, first, last })
+            if *node == j.id("node") && j.indexes() == (*first..=*last))
             && j.node("node").log.first > *j.indexes().end()
     }),
     (&[k::MACHINE_SNAPSHOT_ARRIVED], |j| {
@@ -246,10 +249,10 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (&[k::MACHINE_SNAPSHOT_FAILED], |j| {
         j.snapshot_reported("node", "peer", false)
     }),
-    (
-        &[k::MACHINE_UNREACHABLE],
-        |j| happened!(j, Node(NodeEvent::UnreachableReported { node, peer }) if (*node, *peer) == (j.id("node"), j.id("peer"))),
-    ),
+    (&[k::MACHINE_UNREACHABLE], |j| {
+        happened!(j, Node(NodeEvent::UnreachableReported { node, peer })
+            if (*node, *peer) == (j.id("node"), j.id("peer")))
+    }),
     // Messages and links.
     (
         &[k::EVENT_SENT],
@@ -276,10 +279,10 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (&[k::EVENT_RELEASED], |j| {
         j.is_in_flight(|message| !message.held)
     }),
-    (
-        &[k::EVENT_DELAYED],
-        |j| happened!(j, Network(NetworkEvent::Delayed { message, ms }) if j.names(message) && *ms == j.number("ms")),
-    ),
+    (&[k::EVENT_DELAYED], |j| {
+        happened!(j, Network(NetworkEvent::Delayed { message, ms })
+            if j.names(message) && *ms == j.number("ms"))
+    }),
     (&[k::EVENT_DUPLICATED, k::EVENT_DUPLICATED_CHANCE], |j| {
         j.is_in_flight(|_| true)
     }),
@@ -291,19 +294,19 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
         let named = j.optional_text("from").map(|_| (j.id("from"), j.id("to")));
         happened!(j, Network(NetworkEvent::LinkSet { link, .. }) if *link == named)
     }),
-    (
-        &[k::EVENT_PARTITIONED],
-        |j| matches!(j.oracle.input(), Input::Network(NetworkInput::Partition { groups }) if groups.concat() == j.ids("groups")),
-    ),
+    (&[k::EVENT_PARTITIONED], |j| {
+        matches!(j.oracle.input(), Input::Network(NetworkInput::Partition { groups })
+            if groups.concat() == j.ids("groups"))
+    }),
     (&[k::EVENT_ISOLATED], |j| {
         j.node("node").isolated || j.oracle.nodes.len() == 1
     }),
     (&[k::EVENT_HEALED], |j| j.oracle.lab.cuts().is_empty()),
     // Clients.
-    (
-        &[k::EVENT_PROPOSED],
-        |j| happened!(j, Node(NodeEvent::Proposed { node, data }) if *node == j.id("node") && **data == *j.text("data")),
-    ),
+    (&[k::EVENT_PROPOSED], |j| {
+        happened!(j, Node(NodeEvent::Proposed { node, data })
+            if *node == j.id("node") && **data == *j.text("data"))
+    }),
     (&[k::EVENT_PROPOSAL_DROPPED], |j| {
         j.node("node").log.last == j.before("node").log.last
     }),
@@ -320,8 +323,11 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
         j.retried_because(RetryReason::Crashed)
     }),
     (&[k::EVENT_REQUEST_ANSWERED, k::EVENT_REQUEST_STALE], |j| {
-        j.request_ended(|outcome| matches!(outcome, RequestOutcome::Answered { index, stale, .. }
-            if *index == j.number("index") && stale.is_some() == j.optional_text("newest").is_some()))
+        j.request_ended(|outcome| {
+            matches!(outcome, RequestOutcome::Answered { index, stale, .. }
+            if *index == j.number("index")
+                && stale.is_some() == j.optional_text("newest").is_some())
+        })
     }),
     (&[k::EVENT_REQUEST_FAILED], |j| {
         j.request_ended(|outcome| *outcome == RequestOutcome::Failed)
@@ -352,7 +358,8 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     // Processes and disks.
     (&[k::EVENT_CRASHED, k::EVENT_CRASHED_OUTBOX], |j| {
         !j.node("node").up
-            && happened!(j, Machine(MachineEvent::Crashed { outbox_lost, .. }) if j.agrees("count", *outbox_lost as u64))
+            && happened!(j, Machine(MachineEvent::Crashed { outbox_lost, .. })
+                if j.agrees("count", *outbox_lost as u64))
     }),
     (&[k::MACHINE_PANICKED], |j| {
         j.node("node").host.panic.as_deref() == Some(j.text("reason"))
@@ -400,8 +407,8 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (&[k::EVENT_CLOCK_OFF], |j| {
         *j.oracle.input() == Input::SetClock { on: false }
     }),
-    (
-        &[k::EVENT_VIOLATED],
-        |j| happened!(j, Lab(LabEvent::Violated { violation }) if violation.evidence == j.text("evidence")),
-    ),
+    (&[k::EVENT_VIOLATED], |j| {
+        happened!(j, Lab(LabEvent::Violated { violation })
+            if violation.evidence == j.text("evidence"))
+    }),
 ];

@@ -51,7 +51,8 @@ impl Judge<'_> {
     }
 
     pub(super) fn lost_by(&self, cause: LossReason) -> bool {
-        happened!(self, Network(NetworkEvent::Lost { message, reason }) if self.names(message) && *reason == cause)
+        happened!(self, Network(NetworkEvent::Lost { message, reason })
+            if self.names(message) && *reason == cause)
     }
 
     /// Applies `test` to the leader's `Progress` for the follower before and after the step.
@@ -83,14 +84,15 @@ impl Judge<'_> {
 
     pub(super) fn retried_because(&self, cause: RetryReason) -> bool {
         self.request_record(|record| record.attempts > 1)
-            && happened!(self, Client(ClientEvent::RequestRetried { reason, .. }) if *reason == cause)
+            && happened!(self, Client(ClientEvent::RequestRetried { reason, .. })
+                if *reason == cause)
     }
 
     pub(super) fn input_is(&self, input: NodeInput) -> bool {
         *self.oracle.input() == Input::Node(self.id("node"), input)
     }
 
-    /// Returns whether the leader received a rejection of the named index, and had the named `Next`.
+    /// Returns whether the leader had the named `Next` and received the named rejection.
     pub(super) fn handled_rejection(&self) -> bool {
         let is_named = |m: &MessageView| {
             m.reject
