@@ -107,7 +107,7 @@ pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let args = typed_args![leader = Node(leader.id), value];
     let draft = Draft::new(Sentence::Stuck, args)
         .with_count(step.reachable_voters(leader))
-        .reason(Sentence::StuckWhy)
+        .reason_if(leader.log.committed < leader.log.last, Sentence::StuckWhy)
         .suggest(Sentence::StuckNext)
         .suggest(Sentence::PlayNext);
     (!leader.paused).then(|| with_election_timer(step, draft))
