@@ -4,7 +4,8 @@ use super::EntryId;
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
 use cluster::input::RequestId;
 use cluster::kv::Command;
-use raft_core::{Message, MessageType};
+use cluster::view::EntryView;
+use raft_core::{Index, Message, MessageType};
 use timeline::lab::Lab;
 
 /// Returns the request that a message forwards, if it is a `MsgProp` with a client's write.
@@ -14,6 +15,17 @@ pub(crate) fn forwarded_request(message: &Message) -> Option<RequestId> {
         .first()
         .filter(|_| message.msg_type == MessageType::MsgProp)?;
     Command::decode(entry.data.as_slice()).map(|(tag, _)| RequestId(tag.sequence))
+}
+
+/// Returns the first entry at `index` that `events` remove. A leader that resumes can append an
+/// entry and lose it in the same step.
+fn removed_entry(events: &[Event], index: Index) -> Option<EntryView> {
+    events.iter().find_map(|event| match event {
+        Event::Log(LogEvent::Truncated { removed, .. }) => {
+            removed.iter().find(|entry| entry.index == index).cloned()
+        }
+        _ => None,
+    })
 }
 
 /// The entries that leaders have appended for client requests.
@@ -30,7 +42,7 @@ impl RequestEntries {
     /// Records the requests that were appended in a step.
     pub(super) fn update(&mut self, lab: &Lab, events: &[Event]) {
         let mut handled = None;
-        for event in events {
+        for (at, event) in events.iter().enumerate() {
             match event {
                 Event::Client(
                     ClientEvent::RequestSent { request, .. }
@@ -41,7 +53,8 @@ impl RequestEntries {
                 }
                 Event::Log(LogEvent::Appended { node, last, .. }) => {
                     if let Some(request) = handled.take()
-                        && let Some(entry) = lab.entries(*node, *last..=*last).pop()
+                        && let Some(entry) = removed_entry(&events[at..], *last)
+                            .or_else(|| lab.entries(*node, *last..=*last).pop())
                     {
                         self.0.push((request, (entry.index, entry.term)));
                     }
