@@ -106,13 +106,29 @@ pub(crate) fn render_template(
             _ => ("‹", "›"),
         };
         let inner = marked.strip_prefix(open).unwrap_or_default();
-        let (inner, after) = inner.split_once(close).unwrap_or((inner, ""));
+        let (inner, mut after) = inner.split_once(close).unwrap_or((inner, ""));
         let mut filled = locale.fill_text(inner, args);
         match open {
             "**" => segments.push(Segment::Strong(filled)),
             "`" if placeholder_name(inner).map(kind_of) == Some(ValueKind::Phrase) => {
                 if segments.is_empty() {
                     capitalize(&mut filled);
+                }
+                // Chinese puts spaces around code, but not between two Chinese words.
+                let is_wide = |c: char| !c.is_ascii();
+                if let Some(Segment::Plain(text)) = segments.last_mut()
+                    && text
+                        .strip_suffix(' ')
+                        .is_some_and(|it| it.ends_with(is_wide))
+                    && filled.starts_with(is_wide)
+                {
+                    text.pop();
+                }
+                if let Some(next) = after.strip_prefix(' ')
+                    && next.starts_with(is_wide)
+                    && filled.ends_with(is_wide)
+                {
+                    after = next;
                 }
                 push_plain(&mut segments, filled);
             }
@@ -180,6 +196,24 @@ mod tests {
         assert_eq!(
             plain(&segments),
             "n1 appends **x**=[1] to its log as entry 2."
+        );
+    }
+
+    #[test]
+    fn a_chinese_phrase_has_no_spaces_next_to_chinese_words() {
+        let text = |template, value: &str, kind| {
+            let (parts, args) = (OptionalParts::default(), args![value = value]);
+            plain(&render_template(Locale::EN, parts, template, args, &|_| {
+                kind
+            }))
+        };
+        let sends = "把 `%{value}` 发给 n2";
+        assert_eq!(text(sends, "空条目", ValueKind::Phrase), "把空条目发给 n2");
+        assert_eq!(text(sends, "条目 2", ValueKind::Phrase), "把条目 2 发给 n2");
+        assert_eq!(text(sends, "值", ValueKind::Literal), "把 值 发给 n2");
+        assert_eq!(
+            text("n1 `%{value}`", "空条目", ValueKind::Phrase),
+            "n1 空条目"
         );
     }
 

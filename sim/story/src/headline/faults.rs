@@ -1,7 +1,8 @@
 //! Headline rules for what the user does to the cluster: crashes, restarts, disk and network
 //! faults, and changes to settings and rules.
 
-use super::cluster_state;
+use super::action::Action;
+use super::{cluster_state, votes};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -16,13 +17,18 @@ use raft_core::{Index, NodeId, StateType};
 
 /// Describes a node that crashes, panics, restarts, pauses or resumes, or whose disk fails.
 pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Machine(event) = event else {
+    let Event::Machine(fault) = event else {
         return None;
     };
     let node_draft =
         |node: &NodeId, headline| Draft::new(headline, typed_args![node = Node(*node)]);
-    Some(match event {
-        MachineEvent::Panicked { node, reason } => node_draft(node, Sentence::Panicked)
+    Some(match fault {
+        // The call that panics can first update the term, but that update is lost with the process.
+        MachineEvent::Panicked { node, reason } => Action::of(step, event)
+            .cover(
+                node_draft(node, Sentence::Panicked),
+                votes::is_term_or_role_change,
+            )
             .with_args(typed_args![reason])
             .reason(Sentence::PanickedWhy)
             .suggest(Sentence::RestartNext),

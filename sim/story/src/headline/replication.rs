@@ -48,26 +48,31 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
 pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let append = |event: &Event| match event {
         Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgApp => {
-            Some((message.from, message.to, message.entries?))
+            Some((message.from, message.to, message.entries?, message.term))
         }
         _ => None,
     };
-    let (from, _, range) = append(event)?;
+    let (from, _, range, term) = append(event)?;
     let appends = || {
         step.events
             .iter()
             .filter_map(append)
             .filter(|it| it.0 == from)
     };
-    let headline = if appends().all(|(.., other)| other == range) {
+    let headline = if appends().all(|it| it.2 == range) {
         Sentence::Sends
     } else {
         Sentence::SendsSeveral
     };
     // A membership change can add a node that does not exist, so the receivers are not looked up.
-    let others: BTreeSet<_> = cluster::collect_by_insert(appends().map(|(_, to, _)| to));
+    let others: BTreeSet<_> = cluster::collect_by_insert(appends().map(|it| it.1));
     let others = Nodes(Vec::from_iter(others));
-    let value = Arg::entry_range(step, from, range);
+    // While the message waited for an fsync, a later leader might have replaced its entries.
+    let value = if step.node(from).is_some_and(|node| node.term > term) {
+        Arg::Indexes(range.0, range.1)
+    } else {
+        Arg::entry_range(step, from, range)
+    };
     let args = typed_args![leader = Node(from), value, others];
     let is_sibling = |event: &Event| append(event).is_some_and(|it| it.0 == from);
     let draft = Draft::new(headline, args).covering(step, &is_sibling);

@@ -34,8 +34,9 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
     let term = action.message_to(request.id)?.term;
     let leader = action.known_leader(request.id);
     let draft = match decision {
-        RaftEvent::CastVote(_) => action.cover(granted(request, term), |event| {
-            is_term_change(event) || matches!(event, Event::Node(NodeEvent::VoteCast { .. }))
+        RaftEvent::CastVote(_) => action.cover(granted(action, request, term), |event| {
+            is_term_or_role_change(event)
+                || matches!(event, Event::Node(NodeEvent::VoteCast { .. }))
         }),
         RaftEvent::LeaseNotExpired { remaining, .. } => {
             let headline = match leader {
@@ -74,7 +75,7 @@ fn has_voted(request: &VoteRequest, term: Term) -> bool {
     request.term == term && ![0, request.from].contains(&request.vote)
 }
 
-fn granted(request: &VoteRequest, term: Term) -> Draft {
+fn granted(action: Action, request: &VoteRequest, term: Term) -> Draft {
     let is_pre_vote = request.msg_type == MessageType::MsgPreVote;
     let headline = match () {
         () if is_pre_vote => Sentence::WouldVote,
@@ -87,6 +88,7 @@ fn granted(request: &VoteRequest, term: Term) -> Draft {
         Sentence::VotesWhy
     };
     Draft::new(headline, &[])
+        .reason_if(was_campaigning(action), Sentence::FollowsWhy)
         .reason(comparison)
         .reason_if(has_voted(request, term), Sentence::VotesTwiceWhy)
         .reason_if(is_pre_vote, Sentence::WouldVoteWhy)
@@ -178,14 +180,27 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
         old,
         term
     ];
-    let was_campaigning = matches!(
+    let draft = Draft::new(headline, args).reason_if(was_campaigning(action), Sentence::FollowsWhy);
+    Some(action.cover(draft, is_term_or_role_change))
+}
+
+fn was_campaigning(action: Action) -> bool {
+    matches!(
         action.role_change(),
         Some((StateType::Candidate | StateType::PreCandidate, _))
-    );
-    let draft = Draft::new(headline, args).reason_if(was_campaigning, Sentence::FollowsWhy);
-    Some(action.cover(draft, |event| {
-        is_term_change(event) || matches!(event, Event::Node(NodeEvent::RoleChanged { .. }))
-    }))
+    )
+}
+
+/// Returns whether `event` changes a node's term or makes it a follower.
+pub(super) fn is_term_or_role_change(event: &Event) -> bool {
+    is_term_change(event)
+        || matches!(
+            event,
+            Event::Node(NodeEvent::RoleChanged {
+                to: StateType::Follower,
+                ..
+            })
+        )
 }
 
 /// Returns whether a node recognizes the sender of such a message as the leader.

@@ -27,6 +27,44 @@ fn a_search_that_ends_before_the_hint_says_so() {
 }
 
 #[test]
+fn a_delayed_append_is_not_named_after_the_entry_that_replaced_it() {
+    assert_narrates(
+        "cluster nodes=3 seed=8837 checkquorum=true
+        campaign 1
+        run 500ms
+        stall-disk 1 on
+        propose 1 x=1
+        run 3s
+        stall-disk 1 off
+        run 100ms",
+        &["n1 discards x=1", "n1 sends entry 2 to n2, n3."],
+        &["n1 sends the no-op entry of term"],
+    );
+}
+
+#[test]
+fn a_candidate_that_grants_a_vote_gets_one_report() {
+    assert_narrates(
+        "cluster nodes=3 clock=off
+        campaign 2
+        campaign 1
+        campaign 1
+        stabilize",
+        &["n2 votes for n1 in term 2. It abandons its own campaign."],
+        &["n2 updates its term"],
+    );
+}
+
+#[test]
+fn a_node_does_not_follow_a_leader_after_it_panics() {
+    assert_narrates(
+        &format!("{ELECTED}\ncrash 3\nlose-disk 3\nrestart 3\ntick 1\nstabilize"),
+        &["n3 panics and exits"],
+        &["n3 follows"],
+    );
+}
+
+#[test]
 fn pre_votes_are_not_called_votes() {
     assert_narrates(
         "cluster nodes=5 prevote=true clock=off\npartition (1,2) (3,4,5)\ncampaign 1\nstabilize",

@@ -112,7 +112,21 @@ pub(crate) fn duties(oracle: &Oracle) -> Vec<Duty> {
     let is_restart =
         |event: &Event| matches!(event, Event::Machine(MachineEvent::Restarted { .. }));
     let restarts = oracle.events.iter().any(is_restart);
+    let panics = |id: &NodeId| {
+        oracle.events.iter().any(|event| {
+            matches!(event, Event::Machine(MachineEvent::Panicked { node, .. }) if node == id)
+        })
+    };
     let duty = |event: &Event| match event {
+        // A term update in a call that panics is lost with the process.
+        Event::Node(
+            NodeEvent::TermChanged { node, .. }
+            | NodeEvent::RoleChanged {
+                node,
+                to: StateType::Follower,
+                ..
+            },
+        ) if panics(node) => None,
         Event::Node(_) | Event::Log(_) if restarts => None,
         Event::Node(NodeEvent::Raft { node, event }) => decision_duty(*node, event),
         Event::Node(event) => node_duty(event),
@@ -208,7 +222,7 @@ fn node_duty(event: &NodeEvent) -> Option<Duty> {
                 (StateType::Leader, _) => {
                     &[Deposed, DeposedAnswer, DeposedVote, NoQuorum, StopsLeading]
                 }
-                _ => &[Follows, LosesElection, NewTerm],
+                _ => &[Follows, FollowsWhy, LosesElection, NewTerm],
             },
         ),
         NodeEvent::TermChanged { node, to, .. } => Duty::about(node, TERM_UPDATED).and(to),

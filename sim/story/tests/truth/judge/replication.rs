@@ -75,7 +75,13 @@ pub(super) const CHECKS: Checks = &[
         j.entry(|entry| j.counts(j.oracle.config(), |id| j.oracle.has_persisted(id, entry)))
     }),
     (&[S::InMemory], |j| j.has_durability(Durability::Unstable)),
-    (&[S::Sends], |j| j.sends_to_others(|last| j.ends_at(last))),
+    (&[S::Sends], |j| {
+        // A message cannot contain an entry from a later term than its own.
+        let is_possible = j.text("value").starts_with("entr")
+            || happened!(j, Network(NetworkEvent::Sent { message: m })
+                if m.from == j.id("leader") && j.entry(|entry| entry.1 <= m.term));
+        is_possible && j.sends_to_others(|last| j.ends_at(last))
+    }),
     (&[S::SendsSeveral], |j| j.sends_to_others(|_| true)),
     (&[S::Confirmed], |j| {
         j.progress_changed(|before, after| {
