@@ -415,6 +415,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::StaleTermResponds
         | Sentence::StaleWhy
         | Sentence::Stalled
+        | Sentence::StalledBlocks
         | Sentence::StalledWhy
         | Sentence::Stands
         | Sentence::StandsAlone
@@ -431,6 +432,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::TakesAlone
         | Sentence::TakesAloneNext
         | Sentence::TakesAloneWhy
+        | Sentence::TakesDuplicate
         | Sentence::TakesNext
         | Sentence::TakesStalled
         | Sentence::TheChange

@@ -5,6 +5,7 @@ use super::reads;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::election_wait::waits_for_disk;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::Cluster;
@@ -94,6 +95,10 @@ pub(super) fn request_ended(step: &StepContext, event: &Event) -> Option<Draft> 
                 UnknownReason::Crashed => Sentence::RequestDown,
                 UnknownReason::TimedOut => Sentence::GaveUpLate,
             });
+            let view = step.node(*node)?;
+            let draft = draft
+                .reason_if(view.paused, Sentence::RequestPaused)
+                .reason_if(waits_for_disk(view), Sentence::WaitsDisk);
             if is_read(&request) {
                 return Some(draft);
             }

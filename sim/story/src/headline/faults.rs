@@ -47,7 +47,12 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             restart_draft(step, step.node(*node)?, *commit).covering(step, &is_recovery)
         }
         MachineEvent::DiskStalled { node, on: true } => {
-            node_draft(node, Sentence::Stalled).reason(Sentence::StalledWhy)
+            let is_synchronous = step
+                .node(*node)
+                .is_some_and(|view| view.up && view.host.threads.is_empty());
+            node_draft(node, Sentence::Stalled)
+                .reason(Sentence::StalledWhy)
+                .reason_if(is_synchronous, Sentence::StalledBlocks)
         }
         MachineEvent::ProcessPaused { node } => node_draft(node, Sentence::Paused)
             .reason(Sentence::PausedWhy)

@@ -8,11 +8,15 @@ use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::input::RequestId;
 use cluster::observe::payload_text;
 use cluster::view::NodeView;
 use raft_core::{
     ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, RaftEvent, StateType,
 };
+
+/// How far back to look for an earlier copy of a request. The limit keeps each step cheap.
+const DUPLICATE_SEARCH_ENTRIES: Index = 64;
 
 /// Describes a proposal that reaches a node, from its own host or forwarded by another node.
 pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -56,7 +60,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     if let Some(index) = appended_index(action) {
         let draft = draft.with_args(typed_args![index]);
         return Some(if is_change {
-            change_appended(action, draft, view)
+            change_appended(step, action, draft, view)
         } else {
             value_appended(step, draft, view, index)
         });
@@ -105,19 +109,48 @@ fn appended_index(action: Action) -> Option<Index> {
     })
 }
 
-/// Describes a leader that appends a value, and any lack of voters that could persist it.
+/// Describes a leader that appends a value, which can be a second copy of a request.
 fn value_appended(step: &StepContext, draft: Draft, leader: &NodeView, index: Index) -> Draft {
-    let draft = draft.with_args(typed_args![value = Arg::entry_at(step, leader.id, index)]);
+    let draft = draft
+        .with_headline(Sentence::Takes)
+        .with_args(typed_args![value = Arg::entry_at(step, leader.id, index)]);
+    let draft = with_outlook(step, draft, leader, Sentence::TakesWhy);
+    match earlier_copy(step, leader, index) {
+        Some(earlier) => draft
+            .with_args(typed_args![earlier])
+            .reason(Sentence::TakesDuplicate),
+        None => draft,
+    }
+}
+
+/// Returns the index of a recent entry that holds the same request as the entry at `index`.
+///
+/// Any node that applies the later entry has applied the earlier one (Log Matching), so its client
+/// sessions make it skip the later one.
+fn earlier_copy(step: &StepContext, leader: &NodeView, index: Index) -> Option<Index> {
+    let cluster = step.lab.cluster()?;
+    let request_at = |at| cluster.entry(leader.id, at).and_then(RequestId::of_write);
+    let request = request_at(index)?;
+    (index.saturating_sub(DUPLICATE_SEARCH_ENTRIES)..index)
+        .find(|at| request_at(*at) == Some(request))
+}
+
+/// Adds any lack of voters that could persist a new entry, or else the `usual` reason.
+fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Sentence) -> Draft {
     let is_reachable = |node: &NodeView| {
         !node.paused && step.can_receive(node, leader.id) && step.can_receive(leader, node.id)
     };
     let working = step.node_ids_where(&|node| is_reachable(node) && !node.host.disk_stalled);
     let working = step.count_voters(leader, &working);
     let reachable = step.count_voters(leader, &step.node_ids_where(&is_reachable));
-    let draft = draft.with_headline(Sentence::Takes);
     if !reachable.is_quorum {
+        // A membership change keeps its own headline.
+        let headline = match draft.headline {
+            Sentence::Takes => Sentence::TakesAlone,
+            other => other,
+        };
         draft
-            .with_headline(Sentence::TakesAlone)
+            .with_headline(headline)
             .with_count(reachable)
             .reason(Sentence::TakesAloneWhy)
             .suggest(Sentence::TakesAloneNext)
@@ -126,14 +159,16 @@ fn value_appended(step: &StepContext, draft: Draft, leader: &NodeView, index: In
         let draft = draft.with_args(typed_args![nodes]).with_count(working);
         draft.reason(Sentence::TakesStalled)
     } else {
-        draft
-            .reason(Sentence::TakesWhy)
-            .suggest_step(Sentence::TakesNext)
+        let draft = draft.reason(usual);
+        match draft.headline {
+            Sentence::Takes => draft.suggest_step(Sentence::TakesNext),
+            _ => draft,
+        }
     }
 }
 
 /// Describes a leader that appends a membership change, or a no-op entry in its place.
-fn change_appended(action: Action, draft: Draft, leader: &NodeView) -> Draft {
+fn change_appended(step: &StepContext, action: Action, draft: Draft, leader: &NodeView) -> Draft {
     let refusal = action
         .events
         .iter()
@@ -143,9 +178,8 @@ fn change_appended(action: Action, draft: Draft, leader: &NodeView) -> Draft {
             _ => None,
         });
     let Some(refusal) = refusal else {
-        return draft
-            .with_headline(Sentence::Change)
-            .reason(Sentence::ChangeWhy);
+        let draft = draft.with_headline(Sentence::Change);
+        return with_outlook(step, draft, leader, Sentence::ChangeWhy);
     };
     let draft = draft.with_headline(Sentence::ChangeRefused);
     let draft = match refusal {

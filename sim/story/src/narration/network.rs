@@ -119,7 +119,7 @@ fn loss_key(reason: LossReason) -> Key {
 /// Lists the link settings that are set, separated by commas.
 fn format_link_settings(locale: Locale, settings: &LinkSettings) -> String {
     let share = |key, share: u16| locale.format(key, args![share]);
-    let delay = |(low, high): (u64, u64)| locale.format(keys::EVENT_PART_DELAY, args![low, high]);
+    let delay = |ms| locale.format(keys::EVENT_PART_DELAY, args![ms = crate::format::range(ms)]);
     let order = |reorders| {
         if reorders {
             locale.get(keys::EVENT_PART_REORDERS).into_owned()

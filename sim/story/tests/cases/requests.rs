@@ -77,7 +77,7 @@ fn a_write_is_not_confused_with_an_earlier_one_of_the_same_text() {
             put 2 x=1
             run until unknown(3)"
         ),
-        &["gives up on x=1. It has received no response. The write is not in any log."],
+        &["gives up on x=1. No attempt has returned a result. The write is not in any log."],
         &["The write is committed"],
     );
 }
@@ -258,7 +258,7 @@ fn dropped_changes_auto_leave_and_learners_are_reported() {
             "and appends a no-op as entry 3 instead. Only one change can be pending. Entry 2",
             "Its configuration is now joint",
             "n1 appends entry 4 to leave the joint configuration.",
-            "now has the voters n1, n2, n4",
+            "Voters in its new configuration: n1, n2, n4",
             "Learners, which do not vote: n5.",
         ],
         &[],
@@ -298,6 +298,55 @@ fn automatic_compaction_is_reported() {
             "n1 takes a snapshot of its state machine",
             "n1 compacts its log",
         ],
+        &[],
+    );
+}
+
+#[test]
+fn a_second_copy_of_a_request_is_told_apart_from_a_request_with_the_same_text() {
+    let duplicate = "Entry 2 already holds the same request, so the state machine skips this copy.";
+    let start = format!("cluster nodes=3 client-retries=1\n{ELECTED}\nput 2 x=1");
+    let retried = format!("{start}\nrun until committed(1) == 2\ncrash 2\nrun 1s");
+    assert_narrates(&retried, &["as entry 3", duplicate], &[]);
+    let repeated = format!("{start}\nput 2 x=1\nrun 1s");
+    assert_narrates(&repeated, &["as entry 3"], &["already holds"]);
+}
+
+#[test]
+fn a_membership_change_without_a_quorum_says_so() {
+    assert_narrates(
+        &format!("cluster nodes=2\n{ELECTED}\ncrash 2\npropose-conf-change 1 r2"),
+        &["“remove n2” as entry 2. It can reach 1 of 2 voters and needs 2."],
+        &[],
+    );
+}
+
+#[test]
+fn a_client_that_gives_up_names_the_fault_of_its_node() {
+    for (fault, reason) in [
+        ("pause 1", "n1 is paused"),
+        ("stall-disk 1 on", "n1 is waiting for its stalled disk."),
+    ] {
+        assert_narrates(
+            &format!("cluster nodes=3\n{ELECTED}\n{fault}\nput 1 x=1\nrun until unknown(1)"),
+            &[&format!("No attempt has returned a result. {reason}")],
+            &[],
+        );
+    }
+}
+
+#[test]
+fn a_stalled_disk_blocks_messages_only_with_synchronous_writes() {
+    let script = |is_async| format!("cluster nodes=3 async-writes={is_async}\nstall-disk 1 on");
+    assert_narrates(&script(false), &["sends no messages"], &[]);
+    assert_narrates(&script(true), &["disk stalls"], &["sends no messages"]);
+}
+
+#[test]
+fn a_missing_key_and_a_fixed_delay_are_named_plainly() {
+    assert_narrates(
+        "cluster nodes=3\nlink 1->2 delay=400ms\nget 1 x read=local",
+        &["delay 400 ms", "A client reads “not found” from n1."],
         &[],
     );
 }

@@ -170,6 +170,10 @@ pub(super) const CHECKS: Checks = &[
     (&[S::Stalled, S::StalledWhy], |j| {
         j.node("node").host.disk_stalled
     }),
+    (&[S::StalledBlocks], |j| {
+        let node = j.node("node");
+        node.up && node.host.disk_stalled && node.host.threads.is_empty()
+    }),
     (&[S::Paused, S::PausedWhy], |j| j.node("node").paused),
     (&[S::PausedLeads, S::LeaderCut, S::LeaderCutNext], |j| {
         is_leader(j.node("node"))

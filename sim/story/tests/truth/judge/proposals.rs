@@ -37,6 +37,19 @@ pub(super) const CHECKS: Checks = &[
     (&[S::TakesAlone], |j| {
         !j.oracle.reaches_quorum(j.node("node"))
     }),
+    (&[S::TakesDuplicate], |j| {
+        let request_at = |name| {
+            let entry = j
+                .oracle
+                .lab
+                .cluster()?
+                .entry(j.id("node"), j.number(name))?;
+            cluster::input::RequestId::of_write(entry)
+        };
+        j.number("earlier") < j.number("index")
+            && request_at("index").is_some()
+            && request_at("earlier") == request_at("index")
+    }),
     (&[S::TakesAloneWhy], |j| j.counts_reachable(j.node("node"))),
     (&[S::TakesStalled], |j| {
         let leader = j.node("node");
