@@ -162,7 +162,10 @@ impl Layout<'_> {
 
     /// Returns the text of the app's only ARIA live region.
     fn live_region_text(&self) -> String {
-        let headline = plain(&self.narration.headline);
+        let mut headline = plain(&self.narration.headline);
+        if let Some(others) = &self.narration.other_headlines {
+            headline = format!("{headline} {others}");
+        }
         match &self.card {
             Some(card) => lesson::announcement(self.store, card, headline),
             None => headline,

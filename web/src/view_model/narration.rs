@@ -16,6 +16,8 @@ pub(crate) struct NarrationVm {
     pub explanation: RichText,
     /// The step's other reports, each with its reasons, most important first.
     pub also: Vec<RichText>,
+    /// The headlines of those reports, for places that have no room for reasons.
+    pub other_headlines: Option<String>,
     /// A suggestion for what to try next.
     pub next: RichText,
     /// Whether the suggestion is to step forward.
@@ -69,8 +71,10 @@ pub(crate) fn narration(store: &Store) -> NarrationVm {
         None => description.render_reasons(locale),
     };
     let also = description.also().iter();
+    let other_headlines = also.clone().map(|report| report.headline_text(locale));
     NarrationVm {
         headline: render(description.headline),
+        other_headlines: other_headlines.reduce(|all, next| format!("{all} {next}")),
         also: also.map(|report| report.render_report(locale)).collect(),
         explanation,
         next,

@@ -50,7 +50,9 @@ impl Layout<'_> {
                 narration::caption(&self.narration, explanation, Some(back), self.dispatch)
             }
             None => {
-                narration::caption(&self.narration, script::caption(store), None, self.dispatch)
+                let others = || self.narration.other_headlines.clone();
+                let explanation = script::caption(store).or_else(others);
+                narration::caption(&self.narration, explanation, None, self.dispatch)
             }
         }
     }

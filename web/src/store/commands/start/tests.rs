@@ -188,6 +188,8 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
     let step = store.describe_step();
     let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
     assert_eq!(also, [Sentence::Follows]);
+    let vm = crate::view_model::narration::narration(&store);
+    expect![""].assert_eq(&vm.other_headlines.unwrap_or_default());
 }
 
 #[test]
