@@ -145,18 +145,7 @@ pub(crate) fn render_template(
 }
 
 /// Appends `text` as a plain segment unless it is empty.
-///
-/// Chinese texts put spaces around a value, which suits code. If the value is a Chinese phrase,
-/// this removes them.
-fn push_plain(segments: &mut RichText, mut text: String) {
-    let is_han = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);
-    if let Some(Segment::Plain(previous)) = segments.last_mut()
-        && previous.trim_end_matches(' ').ends_with(is_han)
-        && text.trim_start_matches(' ').starts_with(is_han)
-    {
-        previous.truncate(previous.trim_end_matches(' ').len());
-        text = text.trim_start_matches(' ').to_owned();
-    }
+fn push_plain(segments: &mut RichText, text: String) {
     if !text.is_empty() {
         segments.push(Segment::Plain(text));
     }
@@ -243,18 +232,5 @@ mod tests {
             first_segment(ValueKind::Phrase),
             Segment::Plain("The change".to_owned())
         );
-    }
-
-    #[test]
-    fn chinese_has_spaces_around_code_but_not_around_a_phrase() {
-        let text = |kind| {
-            let (parts, args) = (OptionalParts::default(), args![value = "空条目"]);
-            let template = "已将 `%{value}` 持久化";
-            plain(&render_template(Locale::ZH, parts, template, args, &|_| {
-                kind
-            }))
-        };
-        assert_eq!(text(ValueKind::Phrase), "已将空条目持久化");
-        assert_eq!(text(ValueKind::Literal), "已将 空条目 持久化");
     }
 }
