@@ -189,7 +189,7 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
     let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
     assert_eq!(also, [Sentence::Follows]);
     let vm = crate::view_model::narration::narration(&store);
-    expect![""].assert_eq(&vm.other_headlines.unwrap_or_default());
+    expect!["n3 follows n1 in term 2."].assert_eq(&vm.other_headlines.unwrap_or_default());
 }
 
 #[test]
