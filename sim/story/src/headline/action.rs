@@ -20,7 +20,7 @@ pub(super) struct Action<'a> {
 
 impl<'a> Action<'a> {
     /// Returns the action that caused `event`, which must be one of the step's events.
-    pub(super) fn of(step: &'a StepContext<'a>, event: &Event) -> Self {
+    pub(super) fn containing(step: &'a StepContext<'a>, event: &Event) -> Self {
         let (mut start, mut end, mut is_found) = (0, step.events.len(), false);
         for (at, other) in step.events.iter().enumerate() {
             if starts_action(other) && is_found {

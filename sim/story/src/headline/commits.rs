@@ -91,7 +91,7 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
         return (!view.up).then(|| Draft::new(Sentence::CommitIndex, args));
     };
     let value = Arg::entry(&entry);
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let (leader, first) = (Node(*node), from + 1);
     let args = typed_args![node = Node(*node), leader, value, first, last = to];
     let draft = |headline| vocabulary::draft(step, headline, args);

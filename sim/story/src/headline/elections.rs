@@ -27,7 +27,7 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
         }) => (id, term, true),
         _ => return None,
     };
-    let (view, action) = (step.node(node)?, Action::of(step, event));
+    let (view, action) = (step.node(node)?, Action::containing(step, event));
     let is_transfer = action.has_logged(|it| matches!(it, RaftEvent::TimeoutNowReceived { .. }));
     let is_retry = matches!(action.role_change(), Some((StateType::Candidate, _)));
     let (headline, request) = match () {
@@ -100,7 +100,7 @@ pub(super) fn campaign_declined(step: &StepContext, event: &Event) -> Option<Dra
         RaftEvent::Unpromotable { id } => (id, Sentence::DeclinesNotVoter),
         _ => return None,
     };
-    let (headline, from) = match Action::of(step, event).message_to(node) {
+    let (headline, from) = match Action::containing(step, event).message_to(node) {
         Some(message) if message.kind == MessageType::MsgTimeoutNow => {
             (Sentence::DeclinesTransfer, message.from)
         }
@@ -137,7 +137,7 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
         MessageType::MsgPreVoteResp => Sentence::PreCounts,
         _ => return None,
     };
-    let (view, action) = (step.node(message.to)?, Action::of(step, event));
+    let (view, action) = (step.node(message.to)?, Action::containing(step, event));
     let Some((granted, denied)) = action.tally() else {
         // A trace has no tally.
         let is_campaigning = matches!(view.role, StateType::Candidate | StateType::PreCandidate);

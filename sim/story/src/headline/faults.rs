@@ -24,7 +24,7 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
         |node: &NodeId, headline| Draft::new(headline, typed_args![node = Node(*node)]);
     Some(match fault {
         // The call that panics can first update the term, but that update is lost with the process.
-        MachineEvent::Panicked { node, reason } => Action::of(step, event)
+        MachineEvent::Panicked { node, reason } => Action::containing(step, event)
             .cover(
                 node_draft(node, Sentence::Panicked),
                 votes::is_term_or_role_change,

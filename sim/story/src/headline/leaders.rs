@@ -22,7 +22,7 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
     else {
         return None;
     };
-    let (view, action) = (step.node(node)?, Action::of(step, event));
+    let (view, action) = (step.node(node)?, Action::containing(step, event));
     let args = typed_args![node = Node(node), term];
     let Some((granted, _)) = action.tally() else {
         // A trace does not record how many votes the node counted.
@@ -80,7 +80,7 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
     else {
         return None;
     };
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let args = typed_args![node = Node(node)];
     if action.has_logged(|it| matches!(it, RaftEvent::SteppedDown { .. })) {
         let draft = Draft::new(Sentence::NoQuorum, args).reason(Sentence::NoQuorumWhy);
@@ -115,7 +115,7 @@ pub(super) fn transfer_advanced(step: &StepContext, event: &Event) -> Option<Dra
     else {
         return None;
     };
-    let (headline, reason) = if Action::of(step, event).has_logged(is_sent) {
+    let (headline, reason) = if Action::containing(step, event).has_logged(is_sent) {
         (Sentence::HandsOver, Sentence::HandsOverWhy)
     } else {
         (Sentence::Prepares, Sentence::PreparesWhy)
@@ -141,7 +141,7 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
         }
         _ => return None,
     };
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let leader = action.known_leader(node);
     let args = typed_args![
         node = Node(node),

@@ -50,7 +50,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let view = step.node(node)?;
     let is_change = matches!(value, Arg::Change(_));
     let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let draft = action.cover(Draft::new(Sentence::Forwards, args), |other| {
         matches!(
             other,

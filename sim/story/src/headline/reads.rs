@@ -27,7 +27,7 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
     match message.kind {
         MessageType::MsgReadIndex => {
             let draft = draft(Sentence::ReadArrives);
-            let action = Action::of(step, event);
+            let action = Action::containing(step, event);
             Some(
                 if action.has_logged(|line| matches!(line, RaftEvent::NoLeaderForRead { .. })) {
                     draft.reason(Sentence::ReadLeaderless)

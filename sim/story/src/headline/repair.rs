@@ -155,7 +155,7 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
 /// Returns the last index of a follower's log right after `event`. Later messages of the same step
 /// can have changed the log since.
 fn last_index_after(step: &StepContext, event: &Event, follower: NodeId) -> Option<Index> {
-    let mut later = Action::of(step, event).later.iter();
+    let mut later = Action::containing(step, event).later.iter();
     let before_change = later.find_map(|event| match event {
         Event::Log(LogEvent::Truncated { node, removed, .. }) if *node == follower => {
             Some(removed.last()?.index)

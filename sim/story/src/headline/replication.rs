@@ -152,7 +152,7 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
             Some(Draft::new(Sentence::Replicates, args).reason(Sentence::ReplicatesWhy))
         }
         (ProgressState::Replicate, ProgressState::Probe)
-            if Action::of(step, event).events.iter().any(|event| {
+            if Action::containing(step, event).events.iter().any(|event| {
                 matches!(event, Event::Node(NodeEvent::UnreachableReported { peer, .. })
                     if peer == follower)
             }) =>

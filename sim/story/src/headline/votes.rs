@@ -30,7 +30,7 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let term = action.message_to(request.id)?.term;
     let leader = action.known_leader(request.id);
     let draft = match decision {
@@ -129,7 +129,7 @@ pub(super) fn stale_request_ignored(step: &StepContext, event: &Event) -> Option
     if !matches!(message.kind, MsgApp | MsgSnap | MsgTimeoutNow | MsgVote) {
         return None;
     }
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let current = action.term_before(message.to)?;
     // A trace can come from an implementation that handles such a message differently.
     if message.term >= current || step.lab.recording().is_some() {
@@ -158,7 +158,7 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
     else {
         return None;
     };
-    let action = Action::of(step, event);
+    let action = Action::containing(step, event);
     let old = action.term_before(*node)?;
     let (headline, from, kind) = match action.message_to(*node) {
         Some(message) if is_from_leader(message.kind) => {

@@ -123,7 +123,7 @@ impl Prediction {
                 .iter()
                 .any(|entry| oracle.is_in_later_leaders(*entry)),
             Self::NeverCommitted(entries) => never(entries),
-            Self::NeverApplied(request) => never(&oracle.requests.of(*request)),
+            Self::NeverApplied(request) => never(&oracle.requests.for_request(*request)),
         }
     }
 }

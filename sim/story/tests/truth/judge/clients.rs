@@ -33,7 +33,7 @@ impl Judge<'_> {
 
     /// Returns whether the entries of a request that has ended in this step satisfy `test`.
     fn write_entries(&self, test: impl Fn(&[EntryId]) -> bool) -> bool {
-        self.outcome(|id, _| test(&self.oracle.requests.of(id)))
+        self.outcome(|id, _| test(&self.oracle.requests.for_request(id)))
     }
 
     fn is_committed_write(&self) -> bool {
@@ -163,7 +163,7 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[S::FailedWhy], |j| {
         j.outcome(|id, _| {
-            j.oracle.requests.of(id).is_empty() && j.predict(Prediction::NeverApplied(id))
+            j.oracle.requests.for_request(id).is_empty() && j.predict(Prediction::NeverApplied(id))
         })
     }),
     (&[S::GaveUp], |j| {

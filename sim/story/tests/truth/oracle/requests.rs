@@ -34,7 +34,7 @@ pub(crate) struct RequestEntries(Vec<(RequestId, EntryId)>);
 
 impl RequestEntries {
     /// Returns the entries of all attempts of a request.
-    pub(crate) fn of(&self, request: RequestId) -> Vec<EntryId> {
+    pub(crate) fn for_request(&self, request: RequestId) -> Vec<EntryId> {
         let own = self.0.iter().filter(|(id, _)| *id == request);
         own.map(|(_, entry)| *entry).collect()
     }

@@ -333,7 +333,7 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
         j.request_ended(|outcome| *outcome == RequestOutcome::Failed)
             && j.oracle
                 .requests
-                .of(RequestId(j.number("request")))
+                .for_request(RequestId(j.number("request")))
                 .is_empty()
     }),
     (&[k::EVENT_REQUEST_UNKNOWN_TIMEOUT], |j| {
