@@ -51,6 +51,8 @@ mod tests {
         text.split("%{")
             .skip(1)
             .filter_map(|rest| rest.split_once('}'))
+            // Plural forms differ between languages.
+            .filter(|(name, _)| !name.contains('|'))
             .map(|(name, _)| name.to_owned())
             .collect()
     }

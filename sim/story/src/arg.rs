@@ -87,14 +87,14 @@ impl Arg {
         !entry.text.is_empty() && !entry.conf_change
     }
 
-    /// Returns `Phrase` for a membership change or a single entry without client data, which
+    /// Returns `Phrase` for a membership change, several entries or one without client data, which
     /// [`text`](Self::text) describes in words, and `Literal` for any other value.
     pub(crate) fn kind(&self) -> ValueKind {
         match self {
-            Arg::Entries(entries) if matches!(&entries[..], [entry] if !Arg::has_client_data(entry)) => {
+            Arg::Entries(entries) if !matches!(&entries[..], [entry] if Arg::has_client_data(entry)) => {
                 ValueKind::Phrase
             }
-            Arg::Change(_) => ValueKind::Phrase,
+            Arg::Change(_) | Arg::Indexes(..) => ValueKind::Phrase,
             _ => ValueKind::Literal,
         }
     }

@@ -100,7 +100,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::VotesNext => &[ReachesQuorum("node")],
         Sentence::CannotWin | Sentence::ReadAskedAlone => &[Not(&ReachesQuorum("node"))],
         Sentence::LeaderCutWhy => &[Not(&ReachesQuorum("node"))],
-        Sentence::Stuck => &[Not(&ReachesQuorum("leader"))],
+        Sentence::Stuck | Sentence::ResponsesBlocked => &[Not(&ReachesQuorum("leader"))],
         Sentence::CommittedNext => &[ReachesQuorum("leader")],
         Sentence::TwoLead => &[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold],
         Sentence::LeaderCut | Sentence::PausedLeads => &[IsLeader("node")],
@@ -212,6 +212,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::CrashForgot
         | Sentence::CrashKept
         | Sentence::CrashLed
+        | Sentence::CrashLedAlone
         | Sentence::CrashLedNext
         | Sentence::CrashOtherLeader
         | Sentence::CrashSafe
@@ -279,6 +280,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::LeadsWithout
         | Sentence::LeadsWithoutWhy
         | Sentence::Learners
+        | Sentence::JointShort
         | Sentence::LearnsWhy
         | Sentence::LinkCut
         | Sentence::LinkWhole

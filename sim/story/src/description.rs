@@ -34,6 +34,25 @@ const ROUTINE_HEADLINES: [Sentence; 12] = [
     Sentence::Lost,
 ];
 
+/// The sentences that compare a count of voters with the quorum. In a joint configuration, the
+/// total does not show which half is short, so [`Sentence::JointShort`] follows them.
+const COUNTS_AGAINST_QUORUM: [Sentence; 14] = [
+    Sentence::CannotWin,
+    Sentence::ConfirmedWhy,
+    Sentence::CountDisks,
+    Sentence::Counts,
+    Sentence::DisksStalledWhy,
+    Sentence::IsolatedNoQuorum,
+    Sentence::PendingRound,
+    Sentence::PreCounts,
+    Sentence::ReadAskedAlone,
+    Sentence::Stuck,
+    Sentence::TakesAloneWhy,
+    Sentence::TakesStalled,
+    Sentence::TooFew,
+    Sentence::UnderWayWhy,
+];
+
 /// What a headline is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HeadlineSubject {
@@ -83,8 +102,15 @@ impl StepDescription {
         let args = &draft.args;
         let holds = |sentence: &Sentence| ClaimChecker { step, args }.all_claims_hold(*sentence);
         let headline = Some(draft.headline).filter(holds)?;
-        let reasons = draft.reasons.into_iter();
-        let reasons = reasons.filter_map(|alternatives| alternatives.into_iter().find(holds));
+        let chosen = draft.reasons.into_iter();
+        let chosen = chosen.filter_map(|alternatives| alternatives.into_iter().find(holds));
+        let mut reasons: Vec<_> = chosen.collect();
+        let mut sentences = std::iter::once(&headline).chain(&reasons);
+        if args.iter().any(|(name, _)| *name == "short")
+            && let Some(at) = sentences.position(|it| COUNTS_AGAINST_QUORUM.contains(it))
+        {
+            reasons.insert(at, Sentence::JointShort);
+        }
         // In a trace or an etcd test script, the user can only move in time. That is also all that
         // the suggestion after a violation proposes.
         let can_act = step.lab.is_interactive() || draft.is_violation;
@@ -97,7 +123,7 @@ impl StepDescription {
         }
         Some(Self {
             headline,
-            reasons: reasons.collect(),
+            reasons,
             suggestion: suggestion.map(|suggestion| suggestion.sentence),
             suggests_step: suggestion.is_some_and(|suggestion| suggestion.steps_forward),
             is_violation: draft.is_violation,
@@ -166,7 +192,14 @@ impl StepDescription {
             let arg = self.args.iter().find(|(name, _)| *name == placeholder);
             arg.map_or(ValueKind::Literal, |(_, arg)| arg.kind())
         };
-        rich_text::render_template(locale, parts, template, &self.values(locale), &kind_of)
+        let values = self.values(locale);
+        let mut template = template.to_owned();
+        for ((name, arg), (_, text)) in self.args.iter().zip(&values) {
+            if matches!(arg, Arg::Localized(_) | Arg::QuorumSize { .. }) {
+                template = rich_text::close_up(&template, name, text);
+            }
+        }
+        rich_text::render_template(locale, parts, &template, &values, &kind_of)
     }
 
     /// Renders all reasons in a language, one after the other.

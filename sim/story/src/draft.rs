@@ -1,7 +1,7 @@
 //! The candidate sentences for a step, before their claims are checked.
 
 use crate::arg::{Arg, IntoArg, typed_args};
-use crate::keys::Sentence;
+use crate::keys::{self, Sentence};
 use crate::step_context::{StepContext, VoterCount};
 use cluster::event::Event;
 
@@ -112,12 +112,29 @@ impl Draft {
     }
 
     /// Adds the arguments `have` (the counted voters), `all` (all voters) and `needed` (the quorum
-    /// size).
+    /// size). If a half of a joint configuration is short, also adds those of
+    /// [`Sentence::JointShort`].
     pub(crate) fn with_count(self, count: VoterCount) -> Self {
         let needed = Arg::QuorumSize {
             incoming: count.needed,
             outgoing: count.needed_outgoing,
         };
-        self.with_args(typed_args![have = count.have, all = count.all, needed])
+        let draft = self.with_args(typed_args![have = count.have, all = count.all, needed]);
+        let Some([new, old]) = count.halves else {
+            return draft;
+        };
+        let short = match (new.is_quorum, old.is_quorum) {
+            (true, true) => return draft,
+            (false, true) => keys::WORD_NEW_VOTERS,
+            (true, false) => keys::WORD_OLD_VOTERS,
+            (false, false) => keys::WORD_BOTH_HALVES,
+        };
+        draft.with_args(typed_args![
+            short = Arg::Localized(short),
+            have_new = new.have,
+            have_old = old.have,
+            new_half = Arg::Nodes(new.voters),
+            old_half = Arg::Nodes(old.voters)
+        ])
     }
 }

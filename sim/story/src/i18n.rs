@@ -151,14 +151,22 @@ impl Locale {
 
     /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
     /// placeholders. A placeholder without a value panics in debug builds and is removed otherwise.
+    ///
+    /// `%{name|one|other}` becomes `one` if the value is 1, and `other` for any other value.
     pub fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
         let mut parts = text.split("%{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             let (name, rest) = part.split_once('}').unwrap_or((part, ""));
+            let (name, forms) = name.split_once('|').unwrap_or((name, ""));
             let value = args.iter().find(|(key, _)| *key == name);
             debug_assert!(value.is_some(), "no value for {name} in {text:?}");
-            filled += value.map_or("", |(_, value)| value);
+            let value = value.map_or("", |(_, value)| value);
+            filled += match forms.split_once('|') {
+                Some((one, _)) if value == "1" => one,
+                Some((_, other)) => other,
+                None => value,
+            };
             filled += rest;
         }
         filled

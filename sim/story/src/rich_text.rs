@@ -116,8 +116,9 @@ pub(crate) fn render_template(
                 }
                 // Chinese puts spaces around code, but not between two Chinese words.
                 let is_wide = |c: char| !c.is_ascii();
+                let so_far = plain(&segments);
                 if let Some(Segment::Plain(text)) = segments.last_mut()
-                    && text
+                    && so_far
                         .strip_suffix(' ')
                         .is_some_and(|it| it.ends_with(is_wide))
                     && filled.starts_with(is_wide)
@@ -142,6 +143,24 @@ pub(crate) fn render_template(
     }
     push_plain(&mut segments, locale.fill_text(rest, args));
     segments
+}
+
+/// Removes the spaces between Chinese words and the placeholder `name`, if its value `phrase` is
+/// Chinese at that end. Templates have these spaces because the value can also be a Latin name.
+pub(crate) fn close_up(template: &str, name: &str, phrase: &str) -> String {
+    // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
+    let is_chinese = |c: char| c >= '\u{2e80}';
+    let placeholder = format!("%{{{name}}}");
+    let Some((mut before, mut after)) = template.split_once(&placeholder) else {
+        return template.to_owned();
+    };
+    if phrase.starts_with(is_chinese) && before.trim_end().ends_with(is_chinese) {
+        before = before.trim_end();
+    }
+    if phrase.ends_with(is_chinese) && after.trim_start().starts_with(is_chinese) {
+        after = after.trim_start();
+    }
+    format!("{before}{placeholder}{}", close_up(after, name, phrase))
 }
 
 /// Appends `text` as a plain segment unless it is empty.

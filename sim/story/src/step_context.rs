@@ -25,7 +25,7 @@ pub fn running_nodes_by_term(
 }
 
 /// The number of voters in some set of nodes, compared with the quorum.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(crate) struct VoterCount {
     /// The number of voters in the set.
     pub have: usize,
@@ -36,6 +36,17 @@ pub(crate) struct VoterCount {
     /// The quorum size of the outgoing voters, in a joint configuration.
     pub needed_outgoing: Option<usize>,
     /// Whether the set is a quorum. In a joint configuration, it must be one in both halves.
+    pub is_quorum: bool,
+    /// The incoming and the outgoing half, in a joint configuration.
+    pub halves: Option<[Half; 2]>,
+}
+
+/// One half of a joint configuration.
+#[derive(Clone)]
+pub(crate) struct Half {
+    pub voters: Vec<NodeId>,
+    /// The number of these voters in the counted set.
+    pub have: usize,
     pub is_quorum: bool,
 }
 
@@ -132,8 +143,12 @@ impl<'a> StepContext<'a> {
 
     /// Counts the voters among `nodes`, according to the configuration of `observer`.
     pub(crate) fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
-        let has_quorum = |voters: &[NodeId]| {
-            voters.iter().filter(|id| nodes.contains(id)).count() >= self.quorum_size(voters)
+        let have = |voters: &[NodeId]| voters.iter().filter(|id| nodes.contains(id)).count();
+        let has_quorum = |voters: &[NodeId]| have(voters) >= self.quorum_size(voters);
+        let half = |voters: &[NodeId]| Half {
+            voters: voters.to_vec(),
+            have: have(voters),
+            is_quorum: has_quorum(voters),
         };
         let (all, new, old) = (
             voters(observer),
@@ -147,6 +162,7 @@ impl<'a> StepContext<'a> {
             needed: self.quorum_size(new),
             needed_outgoing: is_joint.then(|| self.quorum_size(old)),
             is_quorum: has_quorum(new) && (!is_joint || has_quorum(old)),
+            halves: is_joint.then(|| [half(new), half(old)]),
         }
     }
 
@@ -161,6 +177,13 @@ impl<'a> StepContext<'a> {
             !other.paused && self.can_receive(other, node.id) && self.can_receive(node, other.id)
         };
         self.count_voters(node, &self.node_ids_where(&responds))
+    }
+
+    /// Returns whether a quorum receives the messages of `node`, whether or not it can respond.
+    pub(crate) fn is_heard_by_quorum(&self, node: &NodeView) -> bool {
+        let hears = |other: &NodeView| !other.paused && self.can_receive(other, node.id);
+        self.count_voters(node, &self.node_ids_where(&hears))
+            .is_quorum
     }
 
     /// Returns the entry at `index` in a node's log.

@@ -107,6 +107,7 @@ pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let args = typed_args![leader = Node(leader.id), value];
     let draft = Draft::new(Sentence::Stuck, args)
         .with_count(step.reachable_voters(leader))
+        .reason_if(step.is_heard_by_quorum(leader), Sentence::ResponsesBlocked)
         .reason_if(leader.log.committed < leader.log.last, Sentence::StuckWhy)
         .suggest(Sentence::StuckNext)
         .suggest(Sentence::PlayNext);
@@ -189,9 +190,9 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
         &step.node_ids_where(&|node| node.up),
     );
     let down = step.nodes.iter().find(|node| !node.up)?;
-    let draft = Draft::new(Sentence::TooFew, typed_args![node = Node(down.id)]).with_count(running);
     (!running.is_quorum).then(|| {
-        draft
+        Draft::new(Sentence::TooFew, typed_args![node = Node(down.id)])
+            .with_count(running)
             .reason(Sentence::TooFewWhy)
             .suggest(Sentence::RestartNext)
     })

@@ -8,10 +8,10 @@ use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NodeEvent};
-use cluster::view::{HostStage, NodeView};
+use cluster::view::{EntryView, HostStage, NodeView};
 use raft_core::{MessageType, StateType};
 
-/// Describes the fsync that makes an entry durable on a quorum, before the leader knows it.
+/// Describes the fsync that makes entries durable on a quorum, before the leader knows it.
 ///
 /// The reason promises that every later leader has the entry. This is the paper's Leader
 /// Completeness property: each later leader needs the vote of a node that persisted the entry in
@@ -25,18 +25,25 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     else {
         return None;
     };
-    let entry = step.entry_at(*node, work.entries?.1)?;
+    let (first, last) = work.entries?;
+    let entry = step.entry_at(*node, last)?;
     let leader = *step.leaders().first()?;
-    let mut holders = step.durable_holders(&entry);
-    let count = step.count_voters(leader, &holders);
-    holders.retain(|id| id != node);
-    let is_new = count.is_quorum && !step.count_voters(leader, &holders).is_quorum;
-    if leader.log.committed >= entry.index || !is_new {
+    let count = step.count_voters(leader, &step.durable_holders(&entry));
+    let is_new = |entry: &EntryView| {
+        let mut others = step.durable_holders(entry);
+        others.retain(|id| id != node);
+        leader.log.committed < entry.index && !step.count_voters(leader, &others).is_quorum
+    };
+    if !count.is_quorum || !is_new(&entry) {
         return None;
     }
-    let (value, old, term) = (Arg::entry(&entry), entry.term, leader.term);
-    let args = typed_args![value, leader = Node(leader.id), old, term];
-    let draft = |headline| Draft::new(headline, args).with_count(count);
+    let (old, term) = (entry.term, leader.term);
+    // Only entries of the leader's term are committed by counting their replicas.
+    let mut entries = step.lab.entries(*node, first..=last);
+    entries.retain(|it| it.index == last || it.term >= term && is_new(it));
+    let (entry_count, value) = (entries.len(), Arg::Entries(entries));
+    let args = typed_args![value, entry_count, leader = Node(leader.id), old, term];
+    let draft = |headline| Draft::new(headline, args).with_count(count.clone());
     if old >= term {
         let draft =
             with_joint_reason(draft(Sentence::Committed), leader).reason(Sentence::CommittedWhy);
@@ -90,10 +97,19 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
         let args = typed_args![node = Node(*node), last = to];
         return (!view.up).then(|| Draft::new(Sentence::CommitIndex, args));
     };
-    let value = Arg::entry(&entry);
     let action = Action::containing(step, event);
     let (leader, first) = (Node(*node), from + 1);
-    let args = typed_args![node = Node(*node), leader, value, first, last = to];
+    // The entries before the node's snapshot are no longer in its log.
+    let entries = step.lab.entries(*node, first..=*to);
+    let (entry_count, value) = (entries.len(), Arg::Entries(entries));
+    let args = typed_args![
+        node = Node(*node),
+        leader,
+        value,
+        entry_count,
+        first,
+        last = to
+    ];
     let draft = |headline| vocabulary::draft(step, headline, args);
     let is_from_leader = |kind| matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat);
     let draft = match action.message_to(*node) {
@@ -109,17 +125,21 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
             .term_at(*node, first)
             .is_some_and(|old| old < entry.term) =>
         {
-            draft(Sentence::KnowsAll).reason(Sentence::KnowsAllWhy)
+            // The reason is about the last entry alone.
+            draft(Sentence::KnowsAll)
+                .with_args(typed_args![value = Arg::entry(&entry)])
+                .reason(Sentence::KnowsAllWhy)
         }
         _ => {
             let mut holders = replication::acknowledgers(view, *to);
             let count = step.count_voters(view, &holders);
+            let is_quorum = count.is_quorum;
             holders.retain(|id| voters(view).contains(id));
             let draft = draft(Sentence::Knows)
                 .with_args(typed_args![holders = Nodes(holders)])
                 .with_count(count)
                 .reason(Sentence::KnowsWhy);
-            if count.is_quorum {
+            if is_quorum {
                 with_joint_reason(draft, view)
             } else {
                 draft

@@ -112,8 +112,13 @@ pub(super) fn campaign_declined(step: &StepContext, event: &Event) -> Option<Dra
 
 /// Compares `have` votes with the quorum of `node`'s configuration.
 pub(super) fn count_of(step: &StepContext, node: &NodeView, have: usize) -> VoterCount {
-    let count = step.count_voters(node, &[]);
-    VoterCount { have, ..count }
+    let votes = step.node_ids_where(&|voter| node.votes.contains(&(voter.id, true)));
+    let mut count = step.count_voters(node, &votes);
+    // After a change of role, the node no longer records who voted.
+    if count.have != have {
+        (count.have, count.halves) = (have, None);
+    }
+    count
 }
 
 /// Describes how many votes a candidate, or how many pre-votes a pre-candidate, has so far.

@@ -183,6 +183,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     let Some(lost) = lost else {
         let draft = draft(Sentence::CrashSafe);
         return match before_crash.role {
+            StateType::Leader if step.nodes.len() == 1 => draft.reason(Sentence::CrashLedAlone),
             StateType::Leader => with_succession(step, node.id, draft.reason(Sentence::CrashLed)),
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
                 draft.reason(Sentence::CrashKept)

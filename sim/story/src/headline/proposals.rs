@@ -153,6 +153,7 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Sent
             .with_headline(headline)
             .with_count(reachable)
             .reason(Sentence::TakesAloneWhy)
+            .reason_if(step.is_heard_by_quorum(leader), Sentence::ResponsesBlocked)
             .suggest(Sentence::TakesAloneNext)
     } else if !working.is_quorum {
         let nodes = Nodes(step.node_ids_where(&|node| node.up && node.host.disk_stalled));

@@ -130,8 +130,10 @@ fn commit_not_durable(step: &StepContext) -> Option<Draft> {
         conf_change: false,
     };
     let disks = step.count_voters(step.best_informed_node()?, &step.durable_holders(&entry));
-    let draft = Draft::new(Sentence::TooFewDisks, typed_args![value]).with_count(disks);
-    (2 * disks.have <= disks.all).then(|| draft.reason(Sentence::TooFewDisksWhy))
+    (2 * disks.have <= disks.all).then(|| {
+        let draft = Draft::new(Sentence::TooFewDisks, typed_args![value]).with_count(disks);
+        draft.reason(Sentence::TooFewDisksWhy)
+    })
 }
 
 /// Describes a leader whose log lacks a committed entry.

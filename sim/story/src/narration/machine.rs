@@ -1,9 +1,9 @@
 //! Describes events of a node's process and disk, such as crashes, pauses and restarts.
 use super::EventDescription;
-use crate::format::stage as stage_name;
 use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use cluster::event::MachineEvent;
+use cluster::view::HostStage;
 
 /// Describes a process or disk event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription {
@@ -43,7 +43,11 @@ pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription
             } else {
                 keys::MACHINE_CRASH_DISARMED
             };
-            build(91, key, node_args![node; stage = stage_name(*stage)])
+            build(
+                91,
+                key,
+                node_args![node; stage = locale.get(stage_action(*stage))],
+            )
         }
         MachineEvent::ProcessPaused { node } => build(94, keys::MACHINE_PAUSED, node_args![node]),
         MachineEvent::ProcessResumed { node, waiting } => {
@@ -58,5 +62,25 @@ pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription
             }
         }
         MachineEvent::NodeAdded { node } => build(92, keys::MACHINE_NODE_ADDED, node_args![node]),
+    }
+}
+
+/// Returns the phrase for what a host does in a stage. Short labels such as "WAL" are ambiguous.
+fn stage_action(stage: HostStage) -> Key {
+    match stage {
+        HostStage::TakeReady => keys::MACHINE_STAGE_TAKE_READY,
+        HostStage::SnapSave => keys::MACHINE_STAGE_SNAP_SAVE,
+        HostStage::SnapMark => keys::MACHINE_STAGE_SNAP_MARK,
+        HostStage::WalSave => keys::MACHINE_STAGE_WAL_SAVE,
+        HostStage::WalSync => keys::MACHINE_STAGE_WAL_SYNC,
+        HostStage::SnapInstall => keys::MACHINE_STAGE_SNAP_INSTALL,
+        HostStage::StorageAppend => keys::MACHINE_STAGE_STORAGE_APPEND,
+        HostStage::Send => keys::MACHINE_STAGE_SEND,
+        HostStage::Apply => keys::MACHINE_STAGE_APPLY,
+        HostStage::SnapTake => keys::MACHINE_STAGE_SNAP_TAKE,
+        HostStage::SnapRecord => keys::MACHINE_STAGE_SNAP_RECORD,
+        HostStage::Compact => keys::MACHINE_STAGE_COMPACT,
+        HostStage::Respond => keys::MACHINE_STAGE_RESPOND,
+        HostStage::Advance => keys::MACHINE_STAGE_ADVANCE,
     }
 }

@@ -96,7 +96,7 @@ fn a_replay_confirms_a_lost_disk_as_the_cause() {
 fn a_voter_with_a_stalled_disk_does_not_count_towards_a_quorum() {
     assert_eq!(
         text(&explain_after("stall-disk 2 on\nisolate 3")),
-        "n3 is isolated. The leader, n1, has no quorum: only 1 of 3 voters are reachable and \
+        "n3 is isolated. The leader, n1, has no quorum: only 1 of 3 voters is reachable and \
          working."
     );
     assert_eq!(explain_after("isolate 3").reasons, [Sentence::IsolatedWhy]);
@@ -113,7 +113,7 @@ fn an_election_is_predicted_only_if_a_forecast_shows_it() {
     let replaced = explain_after("isolate 1\nrun until count(leaders) == 2\nrun 500ms\ncrash 1");
     assert_eq!(replaced.reasons, [CrashLed, CrashOtherLeader]);
     let alone = play("cluster nodes=1\ncampaign 1\nrun until quiet\ncrash 1");
-    assert_eq!(explain(&alone).reasons, [CrashLed]);
+    assert_eq!(explain(&alone).reasons, [Sentence::CrashLedAlone]);
     assert_eq!(explain(&alone).suggestion, Some(Sentence::RestartNext));
 }
 

@@ -4,3 +4,4 @@ mod compat;
 mod faults;
 mod protocol;
 mod requests;
+mod wording;

@@ -8,15 +8,15 @@ use story::rich_text::plain;
 const ELECTED: &str = "campaign 1\nrun until quiet";
 
 /// Runs a script and returns every report of every step, one per line, with its reasons.
-fn transcript(source: &str) -> String {
+pub(crate) fn transcript(source: &str, locale: Locale, depth: Depth) -> String {
     let mut timeline = script::open(source, &Default::default()).expect("the script runs");
     let mut text = String::new();
     for position in 1..=timeline.len() {
         timeline.seek(position);
-        let description = story::describe_step(timeline.lab(), timeline.events(), Depth::Etcd);
+        let description = story::describe_step(timeline.lab(), timeline.events(), depth);
         for report in description.reports() {
-            let reasons = plain(&report.render_reasons(Locale::EN));
-            text += &format!("{} {reasons}\n", report.headline_text(Locale::EN));
+            let reasons = plain(&report.render_reasons(locale));
+            text += &format!("{} {reasons}\n", report.headline_text(locale));
         }
     }
     assert!(!text.contains("%{"), "a placeholder has no value:\n{text}");
@@ -26,7 +26,7 @@ fn transcript(source: &str) -> String {
 /// Asserts that the script's transcript contains `expected` in this order, and nothing of `absent`.
 #[track_caller]
 pub(crate) fn assert_narrates(source: &str, expected: &[&str], absent: &[&str]) {
-    let text = transcript(source);
+    let text = transcript(source, Locale::EN, Depth::Etcd);
     let mut lines: Vec<&str> = text.lines().collect();
     lines.dedup();
     let shown = lines.join("\n");
@@ -179,14 +179,19 @@ fn a_read_on_a_follower_is_narrated_from_request_to_response() {
         &[
             "n2 asks n1 for a read index (MsgReadIndex).",
             "n1 records its commit index, 1, as the read index, and starts a heartbeat round",
-            "So far 1 of 3 voters have confirmed n1’s leadership; it needs 2.",
+            "So far 1 of 3 voters has confirmed n1’s leadership; it needs 2.",
             "A quorum confirms n1’s leadership for a read.",
             "n2 receives the read index 1 from n1.",
             "n2 serves get x read=index from its state machine",
         ],
         &[],
     );
-    assert_eq!(transcript(&source).matches("A quorum confirms").count(), 1);
+    assert_eq!(
+        transcript(&source, Locale::EN, Depth::Etcd)
+            .matches("A quorum confirms")
+            .count(),
+        1
+    );
 }
 
 #[test]
@@ -316,7 +321,7 @@ fn a_second_copy_of_a_request_is_told_apart_from_a_request_with_the_same_text() 
 fn a_membership_change_without_a_quorum_says_so() {
     assert_narrates(
         &format!("cluster nodes=2\n{ELECTED}\ncrash 2\npropose-conf-change 1 r2"),
-        &["“remove n2” as entry 2. It can reach 1 of 2 voters and needs 2."],
+        &["“remove n2” as entry 2. It can exchange messages with 1 of 2 voters and needs 2."],
         &[],
     );
 }

@@ -303,7 +303,17 @@ impl<'a> Judge<'a> {
 
     /// Returns whether `have`, `all` and `needed` count the voters that satisfy `test`.
     fn counts(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
-        self.describes_quorum(config) && self.number("have") == voters(config, test).len() as u64
+        let have = |half: &[NodeId]| half.iter().filter(|id| test(**id)).count() as u64;
+        let is_half = |name, half: &[NodeId]| {
+            self.optional_text(name)
+                .is_none_or(|ids| numbers_in(ids) == half)
+        };
+        self.describes_quorum(config)
+            && self.number("have") == voters(config, &test).len() as u64
+            && self.agrees("have_new", have(&config.voters))
+            && self.agrees("have_old", have(&config.voters_outgoing))
+            && is_half("new_half", &config.voters)
+            && is_half("old_half", &config.voters_outgoing)
     }
 
     /// Returns whether `have`, `all` and `needed` count the voters that can respond to `node`.

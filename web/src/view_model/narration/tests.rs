@@ -180,7 +180,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
     assert_text(
         lines.join("\n"),
         expect![[r#"
-            n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot reach a quorum. | Press P to propose a value to it.
+            n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot exchange messages with a quorum. | Press P to propose a value to it.
             n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3, n4, n5 with MsgVote. | Press → to follow the election.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
@@ -304,7 +304,7 @@ fn says_that_a_candidate_without_a_reachable_majority_cannot_win() {
     assert_text(
         sentences(&store),
         expect![
-            "n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It can reach only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node, or H to heal the network."
+            "n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node, or H to heal the network."
         ],
     );
 }
@@ -344,7 +344,7 @@ fn names_the_actual_cause_of_an_election() {
         expect![[r#"
         n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
         n1 starts an election for term 5. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-        n3 starts an election for term 2. | The campaign was triggered manually, before its election timer expired. It can reach only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
+        n3 starts an election for term 2. | The campaign was triggered manually, before its election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
     );
 }
 
@@ -385,7 +385,7 @@ fn a_safety_violation_names_the_committed_entry() {
 #[test]
 fn warns_about_a_proposal_that_cannot_be_committed() {
     for (is_leader, expected) in [
-        (true, "cannot reach a quorum"),
+        (true, "cannot exchange messages with a quorum"),
         (false, "but cannot reach it"),
     ] {
         let mut store = store(&[]);

@@ -38,6 +38,31 @@ pub(super) const CHECKS: Checks = &[
                 && j.predict(Prediction::StaysCommitted(j.entries()))
         },
     ),
+    (&[S::Committed, S::Knows, S::Learns], |j| {
+        let is_range = j.text("value").starts_with("entries ");
+        match j.ids("value")[..] {
+            [first, last] if is_range => j.number("entry_count") == last - first + 1,
+            _ => j.number("entry_count") == 1,
+        }
+    }),
+    (&[S::Knows, S::Learns], |j| {
+        let first = j.number("first").max(j.node("node").log.first);
+        j.number("entry_count") == j.number("last") + 1 - first
+    }),
+    // `Judge::counts` checks the halves and their counts with the sentence that this one follows.
+    (&[S::JointShort], |j| {
+        let is_short = |have, half| j.number(have) < j.quorum_size(&j.ids(half));
+        let short = match (
+            is_short("have_new", "new_half"),
+            is_short("have_old", "old_half"),
+        ) {
+            (true, true) => "both halves",
+            (true, false) => "the new voters",
+            (false, true) => "the old voters",
+            (false, false) => return false,
+        };
+        j.rule_holds(Rule::JointQuorum) && j.text("short") == short
+    }),
     (&[S::CommittedWhy], |j| {
         j.entry(|entry| j.node("leader").log.committed < entry.0)
             && j.predict(Prediction::InLaterLeaders(j.entries()))

@@ -122,7 +122,8 @@ pub(super) const CHECKS: Checks = &[
         j.keeps_term_and_vote() && j.node("node").log.last == j.number("last")
     }),
     (&[S::CrashForgot], |j| !j.keeps_term_and_vote()),
-    (&[S::CrashLed], |j| {
+    (&[S::CrashLed], |j| j.oracle.nodes.len() > 1),
+    (&[S::CrashLed, S::CrashLedAlone], |j| {
         j.crashed(|was| (was.role, was.term) == (StateType::Leader, j.number("term")))
     }),
     (&[S::CrashOtherLeader], |j| {

@@ -51,6 +51,17 @@ pub(super) const CHECKS: Checks = &[
             && request_at("earlier") == request_at("index")
     }),
     (&[S::TakesAloneWhy], |j| j.counts_reachable(j.node("node"))),
+    (&[S::ResponsesBlocked], |j| {
+        let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
+        let hears = |id| {
+            let is_running = j
+                .oracle
+                .node(id)
+                .is_some_and(|node| node.up && !node.paused);
+            is_running && !cuts.contains(&(leader.id, id))
+        };
+        j.oracle.is_quorum(&leader.config, hears) && !j.oracle.reaches_quorum(leader)
+    }),
     (&[S::TakesStalled], |j| {
         let leader = j.node("node");
         let is_stalled = |id| j.oracle.node(id).is_some_and(|node| node.host.disk_stalled);

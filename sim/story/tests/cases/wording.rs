@@ -1,0 +1,115 @@
+//! Tests that counts, quorums and batches are worded correctly in both languages.
+
+use crate::requests::{assert_narrates, transcript};
+use story::Sentence;
+use story::format::Depth;
+use story::i18n::Locale;
+
+const ELECTED: &str = "campaign 1\nrun until quiet";
+
+#[test]
+fn a_leader_whose_responses_are_cut_still_reaches_a_quorum() {
+    let script = |cuts| format!("cluster nodes=3\n{ELECTED}\n{cuts}\nput 1 x=1\nrun 200ms");
+    let (alone, heard) = (
+        "cannot exchange messages with a quorum.",
+        "still reach a quorum",
+    );
+    assert_narrates(
+        &script("cut 2->1\ncut 3->1"),
+        &[alone, heard, "x=1 is committed"],
+        &["cannot reach", "can reach"],
+    );
+    assert_narrates(
+        &script("cut 1->2\ncut 1->3"),
+        &[alone],
+        &[heard, "x=1 is committed"],
+    );
+}
+
+#[test]
+fn a_count_in_a_joint_configuration_names_the_half_that_is_short() {
+    let joint = format!(
+        "cluster nodes=3\n{ELECTED}\nadd-node\nadd-node\npropose-conf-change 1 v4 v5 r2 r3 transition=explicit\nrun until quiet"
+    );
+    for (crashed, expected) in [
+        (
+            "crash 4\ncrash 5",
+            "1 of the new voters (n1, n4, n5) and 3 of the old (n1, n2, n3), so the new voters",
+        ),
+        (
+            "crash 2\ncrash 3",
+            "3 of the new voters (n1, n4, n5) and 1 of the old (n1, n2, n3), so the old voters",
+        ),
+    ] {
+        let script = format!("{joint}\n{crashed}\npropose 1 x=1");
+        assert_narrates(&script, &["appends x=1", "3 of 5 voters", expected], &[]);
+        let chinese = transcript(&script, Locale::ZH, Depth::Etcd);
+        assert!(
+            chinese.contains("需要新投票者中的 2 个和旧投票者中的 2 个。"),
+            "{chinese}"
+        );
+    }
+}
+
+#[test]
+fn a_batch_commit_names_all_of_its_entries() {
+    assert_narrates(
+        &format!(
+            "cluster nodes=3\n{ELECTED}
+            isolate 1\npropose 1 x=1\npropose 1 x=2\npropose 1 x=3\nrun 50ms\nheal\nrun until quiet"
+        ),
+        &[
+            "Entries 2–4 are committed: 2 of 3 voters have persisted them.",
+            "n1 knows that entries 2–4 are committed. 2 of 3 voters have acknowledged them",
+            "learns that entries 2–4 are committed.",
+        ],
+        &["x=3 is committed"],
+    );
+}
+
+/// With the rule `quorum-size` off, a quorum is not a majority.
+#[test]
+fn chinese_says_majority_only_where_english_does() {
+    for sentence in Sentence::ALL {
+        let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| it.get(sentence.key()));
+        assert!(
+            !chinese.contains("多数") || english.contains("majorit"),
+            "{chinese}"
+        );
+    }
+}
+
+#[test]
+fn a_cluster_of_one_node_is_described_in_the_singular() {
+    assert_narrates(
+        &format!("cluster nodes=1\n{ELECTED}\npropose 1 x=1\nrun until quiet\ncrash 1"),
+        &[
+            "with 1 of 1 vote.",
+            "1 of 1 voter has",
+            "It was the leader in term 1.",
+        ],
+        &["1 voters", "other nodes"],
+    );
+}
+
+#[test]
+fn an_armed_crash_says_what_the_stage_does() {
+    assert_narrates(
+        "cluster nodes=3\ncrash 2 at=snap-saved",
+        &["n2 is set to crash right after it next writes a received snapshot to a file."],
+        &[],
+    );
+}
+
+#[test]
+fn a_chinese_phrase_has_no_spaces_around_it() {
+    let script = &format!(
+        "cluster nodes=3\n{ELECTED}\npropose 1 x=1\nrun until committed(1) == 2
+        isolate 1\nrun 50ms\nheal\nrun 300ms"
+    );
+    let paper = transcript(script, Locale::ZH, Depth::Paper);
+    assert!(paper.contains("n1 的心跳中 leaderCommit"), "{paper}");
+    assert!(paper.contains("开始持久化空条目"), "{paper}");
+    let etcd = transcript(script, Locale::ZH, Depth::Etcd);
+    assert!(etcd.contains("n1 的 MsgHeartbeat 中 Commit"), "{etcd}");
+}
