@@ -29,7 +29,8 @@ fn a_leader_whose_responses_are_cut_still_reaches_a_quorum() {
 #[test]
 fn a_count_in_a_joint_configuration_names_the_half_that_is_short() {
     let joint = format!(
-        "cluster nodes=3\n{ELECTED}\nadd-node\nadd-node\npropose-conf-change 1 v4 v5 r2 r3 transition=explicit\nrun until quiet"
+        "cluster nodes=3\n{ELECTED}\nadd-node\nadd-node
+        propose-conf-change 1 v4 v5 r2 r3 transition=explicit\nrun until quiet"
     );
     for (crashed, expected) in [
         (
