@@ -229,6 +229,19 @@ impl Cluster {
         host.aborted_transferee()
     }
 
+    /// Returns whether `node` learned of a leader from `message` after it had forgotten its leader.
+    /// This has no event, because etcd logs nothing for it.
+    pub fn relearned_leader_from(&self, node: NodeId, message: MessageId) -> bool {
+        self.existing_host(node)
+            .is_ok_and(|host| host.relearned_leader_from(message))
+    }
+
+    /// Returns the index of the snapshot that `node` lost in its last crash, because it had
+    /// restored the snapshot but not persisted it.
+    pub fn snapshot_lost_in_crash(&self, node: NodeId) -> Option<Index> {
+        self.existing_host(node).ok()?.snapshot_lost_in_crash
+    }
+
     /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
     /// skipped.
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {

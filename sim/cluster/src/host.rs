@@ -24,6 +24,7 @@ pub(crate) use stages::Actor;
 use crate::config::HostConfig;
 use crate::disk::Disk;
 use crate::event::{Event, MachineEvent, NodeEvent};
+use crate::input::MessageId;
 use crate::kv::{Kv, Reply, Tag};
 use crate::observe::Observer;
 use crate::prng::Prng;
@@ -56,6 +57,8 @@ pub(crate) struct Host {
     pub(crate) restart_due_ms: Option<u64>,
     /// The commit index at the last crash, if there was one. Only views use it.
     committed_at_crash: Option<Index>,
+    /// The index of the restored snapshot that the last crash lost, if any. Only views use it.
+    pub(crate) snapshot_lost_in_crash: Option<Index>,
     paused: bool,
     disk_stalled: bool,
     /// The stage after which an armed crash happens.
@@ -96,6 +99,16 @@ struct Process {
     pending_compaction: Option<Index>,
     /// The data that the process read from the disk, if it started after a crash.
     replayed: Option<ReplayView>,
+    leader_memory: LeaderMemory,
+}
+
+/// What has become of the last `ForgetLeader` call. Only views use it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum LeaderMemory {
+    Unaffected,
+    Forgotten,
+    /// The node knows a leader again, because this message came from it.
+    RelearnedFrom(MessageId),
 }
 
 impl Process {
@@ -130,6 +143,7 @@ impl Host {
             panic: None,
             restart_due_ms: None,
             committed_at_crash: None,
+            snapshot_lost_in_crash: None,
             paused: false,
             disk_stalled: false,
             crash_after: None,
@@ -220,6 +234,7 @@ impl Host {
             jobs: Default::default(),
             pending_compaction: None,
             replayed: self.next_replay(),
+            leader_memory: LeaderMemory::Unaffected,
         });
         raft_events
     }

@@ -157,7 +157,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::ProbeSent | Sentence::ProbeWhy | Sentence::DropsWithoutBackoff => {
             &[RuleEnabled(Raft(LogMatchingCheck))]
         }
-        Sentence::ReadyWhy => &[RuleEnabled(PersistBeforeSend)],
+        Sentence::ReadyWhy | Sentence::RejectionWaits => &[RuleEnabled(PersistBeforeSend)],
         Sentence::RestartedWhy => &[RuleEnabled(PersistVote)],
         Sentence::AppliesWhy | Sentence::ReplicatesWhy => &[GuaranteesHold],
 
@@ -216,6 +216,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::CrashLedNext
         | Sentence::CrashOtherLeader
         | Sentence::CrashSafe
+        | Sentence::CrashSnapshot
         | Sentence::Declines
         | Sentence::DeclinesCampaigning
         | Sentence::DeclinesChange
@@ -244,6 +245,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Failed
         | Sentence::FailedWhy
         | Sentence::Follows
+        | Sentence::FollowsAfterForgetting
         | Sentence::FollowsWhy
         | Sentence::Forward
         | Sentence::Forwards
@@ -286,6 +288,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::LinkWhole
         | Sentence::LosesElection
         | Sentence::Lost
+        | Sentence::LostApplied
         | Sentence::LostCommit
         | Sentence::LostCut
         | Sentence::LostDropped
@@ -334,16 +337,20 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::ReadArrives
         | Sentence::ReadAsked
         | Sentence::ReadAskedWhy
+        | Sentence::ReadAwaitsRound
         | Sentence::ReadConfirmed
         | Sentence::ReadConfirmedWhy
         | Sentence::ReadDeferred
+        | Sentence::ReadDiscarded
         | Sentence::ReadForwarded
         | Sentence::ReadIndexArrives
+        | Sentence::ReadInterrupted
         | Sentence::ReadLeaderless
         | Sentence::ReadLease
         | Sentence::ReadLocal
         | Sentence::ReadNotVoter
         | Sentence::ReadOld
+        | Sentence::ReadReturned
         | Sentence::ReadSoleVoter
         | Sentence::ReadTooEarly
         | Sentence::ReadUnchecked
@@ -441,6 +448,8 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::TheChangeAt
         | Sentence::TheEmpty
         | Sentence::TheEmptyOf
+        | Sentence::TicksStopped
+        | Sentence::TicksStoppedLeads
         | Sentence::TooFewDisks
         | Sentence::TooFewDisksWhy
         | Sentence::TooFewWhy

@@ -151,7 +151,7 @@ impl StepDescription {
         self.covered.extend(&repetition.covered);
     }
 
-    /// Returns the step's other reports, most important first. Their own lists are empty.
+    /// Returns the step's other reports, in the order of their events. Their own lists are empty.
     pub fn also(&self) -> &[StepDescription] {
         &self.also
     }

@@ -1,6 +1,6 @@
 //! Detects when the cluster is only waiting for an election timeout.
 
-use cluster::view::{HostStage, NodeView, TimersView};
+use cluster::view::{HostStage, HostThread, NodeView, TimersView};
 use raft_core::{MessageType, StateType};
 use timeline::lab::Lab;
 
@@ -37,14 +37,25 @@ pub(crate) fn waits_for_disk(node: &NodeView) -> bool {
     node.up && host.disk_stalled && stages.any(uses_disk)
 }
 
+/// Returns whether a node gets no ticks because the loop that delivers them waits for a stalled
+/// disk. That requires synchronous writes.
+pub(crate) fn ticks_wait_for_disk(node: &NodeView) -> bool {
+    waits_for_disk(node) && node.host.threads.is_empty()
+}
+
+/// Returns whether a node's responses to appends are queued behind a write to a stalled disk.
+pub(crate) fn responses_wait_for_disk(node: &NodeView) -> bool {
+    let mut threads = node.host.threads.iter();
+    let append = threads.find(|it| it.thread == HostThread::Append);
+    let stage = append.map_or(node.host.stage, |thread| thread.stage);
+    node.host.disk_stalled && stage.is_some_and(HostStage::uses_disk)
+}
+
 /// Returns the running voter whose election timer expires first among those that do not hear from a
 /// leader.
 pub(crate) fn first_to_time_out<'a>(lab: &Lab, nodes: &'a [NodeView]) -> Option<&'a NodeView> {
     let cuts = lab.cuts();
-    let is_running = |node: &&NodeView| {
-        // With synchronous writes, the loop that waits for the disk also delivers the ticks.
-        node.up && !node.paused && !(waits_for_disk(node) && node.host.threads.is_empty())
-    };
+    let is_running = |node: &&NodeView| node.up && !node.paused && !ticks_wait_for_disk(node);
     let hears_leader = |node: &NodeView| {
         let mut leaders = nodes.iter().filter(is_running);
         leaders.any(|leader| {

@@ -20,11 +20,12 @@ mod violations;
 mod vocabulary;
 mod votes;
 
+use self::action::Action;
 use crate::description::{HeadlineSubject, StepDescription};
 use crate::draft::Draft;
 use crate::format::Depth;
 use crate::step_context::StepContext;
-use cluster::event::Event;
+use cluster::event::{Event, LogEvent, NetworkEvent};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -62,6 +63,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     snapshots::snapshot_event,
     membership::membership_change,
     votes::term_or_leader_learned,
+    votes::leader_relearned,
     repair::next_lowered,
     repair::rejection_sent,
     repair::probe_sent,
@@ -123,11 +125,13 @@ fn describe(step: &StepContext) -> StepDescription {
     description.expect("the last state rule always applies")
 }
 
-/// Returns the reports about a step's events, most important first. A minor stage of replication
-/// is reported only if nothing else is.
+/// Returns the reports about a step's events: the most important one, and then the others in the
+/// order of their events, so that causes precede their effects. A minor stage of replication is
+/// reported only if nothing else is.
 fn event_reports(step: &StepContext) -> Vec<StepDescription> {
     let has_two_leaders = step.leaders().len() > 1;
-    let (mut reports, mut minor) = (Vec::new(), None);
+    let mut reports: Vec<(usize, StepDescription)> = Vec::new();
+    let mut minor = None;
     let mut is_covered = vec![false; step.events.len()];
     for (rank, rule) in HEADLINE_RULES.iter().chain(REPLICATION_RULES).enumerate() {
         for (at, event) in step.events.iter().enumerate() {
@@ -150,15 +154,35 @@ fn event_reports(step: &StepContext) -> Vec<StepDescription> {
             }
             if notable.is_none() {
                 minor = minor.or(Some(report));
-            } else if let Some(same) = reports.iter_mut().find(|it| report.repeats(it)) {
+            } else if let Some((_, same)) = reports.iter_mut().find(|(_, it)| report.repeats(it)) {
                 same.absorb(&report);
             } else {
-                reports.push(report);
+                reports.push((causal_rank(step, at), report));
             }
         }
     }
-    if reports.is_empty() {
-        reports.extend(minor);
+    let Some((_, others)) = reports.split_first_mut() else {
+        return Vec::from_iter(minor);
+    };
+    cluster::insertion_sort_by_key(others, |(rank, _)| *rank);
+    reports.into_iter().map(|(_, report)| report).collect()
+}
+
+/// Returns a key that orders the event at position `at` by when it happened.
+///
+/// A call's state changes are listed after the lines that raft logged in it. But raft handles the
+/// term of a message, and then a rejection in it, before it decides anything else.
+fn causal_rank(step: &StepContext, at: usize) -> usize {
+    let event = &step.events[at];
+    let action = Action::containing(step, event);
+    let start = step.events.len() - action.later.len() - action.events.len();
+    let is_delivery = matches!(
+        action.events,
+        [Event::Network(NetworkEvent::Delivered { .. }), ..]
+    );
+    match event {
+        _ if is_delivery && votes::is_term_or_role_change(event) => 2 * start,
+        Event::Log(LogEvent::RejectHandled { .. }) if is_delivery => 2 * start + 1,
+        _ => 2 * at + 1,
     }
-    reports
 }

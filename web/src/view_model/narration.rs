@@ -14,7 +14,7 @@ use ::story::rich_text::{RichText, Segment};
 pub(crate) struct NarrationVm {
     pub headline: RichText,
     pub explanation: RichText,
-    /// The step's other reports, each with its reasons, most important first.
+    /// The step's other reports, each with its reasons, in the order of their events.
     pub also: Vec<RichText>,
     /// The headlines of those reports, for places that have no room for reasons.
     pub other_headlines: Option<String>,

@@ -1,7 +1,7 @@
 //! Forwards ticks, messages, proposals, transport reports and settings to a host's raft.
-use super::Host;
+use super::{Host, LeaderMemory};
 use crate::event::{Event, LogEvent, NodeEvent};
-use crate::input::Setting;
+use crate::input::{MessageId, Setting};
 use crate::observe::heartbeat_responder;
 use crate::storage::HostStorage;
 use crate::transport_report::TransportReport;
@@ -94,7 +94,40 @@ impl Host {
 
     pub(crate) fn forget_leader(&mut self, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::ForgetAsked { node: self.id }));
+        let knew_leader = self.lead() != NONE;
         self.with_raft(events, |raw| raw.forget_leader());
+        if knew_leader
+            && self.lead() == NONE
+            && let Some(process) = &mut self.process
+        {
+            process.leader_memory = LeaderMemory::Forgotten;
+        }
+    }
+
+    fn lead(&self) -> NodeId {
+        self.raw().map_or(NONE, |raw| raw.raft().lead())
+    }
+
+    /// Passes the message `id` to raft, and records whether it replaces a forgotten leader.
+    pub(super) fn step_delivered(&mut self, raw: Message, id: MessageId, events: &mut Vec<Event>) {
+        let (from, lead_before) = (raw.from, self.lead());
+        self.step(raw, events);
+        let lead = self.lead();
+        if let Some(process) = &mut self.process
+            && process.leader_memory == LeaderMemory::Forgotten
+        {
+            process.leader_memory = match (lead_before, lead) {
+                (NONE, NONE) => LeaderMemory::Forgotten,
+                (NONE, lead) if lead == from => LeaderMemory::RelearnedFrom(id),
+                _ => LeaderMemory::Unaffected,
+            };
+        }
+    }
+
+    /// Returns whether the node learned of a leader from the message `id` after `ForgetLeader`.
+    pub(crate) fn relearned_leader_from(&self, id: MessageId) -> bool {
+        let process = self.process.as_ref();
+        process.is_some_and(|process| process.leader_memory == LeaderMemory::RelearnedFrom(id))
     }
 
     /// Reports to raft that a peer is unreachable (`ReportUnreachable`).

@@ -45,11 +45,13 @@ impl Host {
             vote: raft.vote(),
             commit: raft.log().committed(),
         };
+        let restored = raft.log().unstable().snapshot().map(|it| it.metadata.index);
         let unsynced = self.unsynced_entries();
         let tail = self.random_surviving_tail();
         self.wal.crash(tail);
         self.process = None;
         self.committed_at_crash = Some(was.commit);
+        self.snapshot_lost_in_crash = restored.filter(|index| *index > self.wal.snapshot().index);
         (self.paused, self.crash_after) = (false, None);
         self.reports.clear();
         self.tick_due_ms = None;
@@ -143,8 +145,9 @@ impl Host {
     /// inbox is full.
     pub(crate) fn receive(&mut self, raw: Message, message: MessageView, events: &mut Vec<Event>) {
         if !self.paused {
+            let id = message.id;
             events.push(Event::Network(NetworkEvent::Delivered { message }));
-            self.step(raw, events);
+            self.step_delivered(raw, id, events);
         } else if self.inbox.len() < INBOX_CAPACITY {
             self.inbox.push((raw, message.clone()));
             events.push(Event::Network(NetworkEvent::Queued { message }));

@@ -5,7 +5,7 @@ use super::elections;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::election_wait::{first_to_time_out, waits_for_disk};
+use crate::election_wait::{first_to_time_out, ticks_wait_for_disk, waits_for_disk};
 use crate::keys::Sentence;
 use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
 use cluster::view::NodeView;
@@ -37,10 +37,20 @@ fn blocked(node: &NodeView) -> Option<Draft> {
         return Some(Draft::new(Sentence::WaitsPaused, args).reason(Sentence::PausedWhy));
     }
     waits_for_disk(node).then(|| {
-        Draft::new(Sentence::WaitsDisk, args)
-            .reason(Sentence::StalledWhy)
-            .suggest(Sentence::DisksStalledNext)
+        let draft = Draft::new(Sentence::WaitsDisk, args).reason(Sentence::StalledWhy);
+        with_stopped_ticks(draft, node).suggest(Sentence::DisksStalledNext)
     })
+}
+
+/// Adds that a node gets no ticks, if it hangs in a synchronous write.
+pub(super) fn with_stopped_ticks(draft: Draft, node: &NodeView) -> Draft {
+    if !ticks_wait_for_disk(node) {
+        return draft;
+    }
+    draft
+        .with_args(typed_args![blocked = Node(node.id)])
+        .reason(Sentence::TicksStopped)
+        .reason_if(node.role == StateType::Leader, Sentence::TicksStoppedLeads)
 }
 
 /// Adds the election timer that expires first among the voters that hear no leader, if any.
@@ -111,7 +121,7 @@ pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
         .reason_if(leader.log.committed < leader.log.last, Sentence::StuckWhy)
         .suggest(Sentence::StuckNext)
         .suggest(Sentence::PlayNext);
-    (!leader.paused).then(|| with_election_timer(step, draft))
+    (!leader.paused).then(|| with_election_timer(step, with_stopped_ticks(draft, leader)))
 }
 
 /// Describes a cluster with a leader: idle, replicating an entry, or waiting for a node. If the

@@ -180,8 +180,16 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             )
         })
     };
+    let cluster = step.lab.cluster();
+    let snapshot = cluster.and_then(|cluster| cluster.snapshot_lost_in_crash(node.id));
+    let with_lost_snapshot = |draft: Draft| match snapshot {
+        Some(snapshot) => draft
+            .with_args(typed_args![snapshot])
+            .reason(Sentence::CrashSnapshot),
+        None => draft,
+    };
     let Some(lost) = lost else {
-        let draft = draft(Sentence::CrashSafe);
+        let draft = with_lost_snapshot(draft(Sentence::CrashSafe));
         return match before_crash.role {
             StateType::Leader if step.nodes.len() == 1 => draft.reason(Sentence::CrashLedAlone),
             StateType::Leader => with_succession(step, node.id, draft.reason(Sentence::CrashLed)),
@@ -196,13 +204,15 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             .all(|entry| step.durability_on(other, entry).is_some())
     };
     let others = Nodes(step.node_ids_where(&has_all));
-    draft(Sentence::CrashLoses)
+    let only_copy = draft(Sentence::CrashLoses)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
-        .reason(Sentence::CrashLosesWhy)
+        .reason(Sentence::CrashLosesWhy);
+    let one_copy = with_lost_snapshot(only_copy)
         .reason(Sentence::CrashBlocksElection)
         .suggest(Sentence::RestartNext)
         .fall_back_to(Sentence::CrashCopy)
-        .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly])
+        .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly]);
+    with_lost_snapshot(one_copy)
 }
 
 /// Adds what follows the crash of the leader `crashed`: another node is the leader already, or a

@@ -2,7 +2,7 @@
 //! leadership transfers.
 
 use super::action::{Action, is_term_change, logged};
-use super::{commits, elections, vocabulary, votes};
+use super::{cluster_state, commits, elections, vocabulary, votes};
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -61,6 +61,7 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
         old_term = old.term
     ];
     let draft = Draft::new(Sentence::TwoLead, args).reason(Sentence::TwoLeadWhy);
+    let draft = cluster_state::with_stopped_ticks(draft, old);
     let draft = draft.suggest(if old.log.last > old.log.committed {
         Sentence::HealNext
     } else {

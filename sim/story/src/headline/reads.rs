@@ -7,9 +7,9 @@ use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::event::{Event, NetworkEvent};
+use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::{Internals, MessageView, NodeView};
-use raft_core::{MessageType, NodeId, RaftEvent, ReadOnlyOption, Rule, StateType};
+use raft_core::{Message, MessageType, NodeId, RaftEvent, ReadOnlyOption, Rule, StateType};
 
 /// Describes the arrival of a forwarded read, of the heartbeat response that confirms a read, or of
 /// a read index.
@@ -34,7 +34,7 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
                 } else if action.later.is_empty() {
                     with_branch(step, draft, node)
                 } else {
-                    draft
+                    with_outcome(step, draft, message.text.message(), action)
                 },
             )
         }
@@ -52,6 +52,42 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
             Some(draft.with_args(typed_args![holders = Nodes(holders)]))
         }
         _ => None,
+    }
+}
+
+/// Adds what has become of `read` by the end of a step in which its receiver handles further
+/// messages. The read is recognized by its context, which is in its only entry.
+fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action) -> Draft {
+    let Some((node, internals)) = step.node(read.to).zip(step.lab.internals(read.to)) else {
+        return draft;
+    };
+    let is_same = |other: &Message| other.entries == read.entries;
+    if let Some(sent) = step.lab.outgoing(node.id).iter().find(|it| is_same(it)) {
+        let draft = draft.with_args(typed_args![leader = Node(sent.to), index = sent.index]);
+        return draft.reason(match sent.msg_type {
+            MessageType::MsgReadIndex => Sentence::ReadForwarded,
+            _ => Sentence::ReadReturned,
+        });
+    }
+    let mut deferred = internals.pending_read_index_messages.iter();
+    let is_deferred = deferred.any(|it| it.from == read.from);
+    let steps_down = action.later.iter().any(|event| {
+        matches!(event, Event::Node(NodeEvent::RoleChanged { node: id, from: StateType::Leader, .. })
+            if *id == node.id)
+    });
+    let draft = draft.with_args(typed_args![leader = Node(node.id)]);
+    match node.role {
+        // raft's `reset` clears the reads that await a heartbeat round, but not the deferred ones.
+        _ if steps_down => draft
+            .reason(Sentence::ReadInterrupted)
+            .reason_if(!is_deferred, Sentence::ReadDiscarded),
+        StateType::Leader if is_deferred => draft.reason(Sentence::ReadDeferred),
+        StateType::Leader => {
+            let mut unconfirmed = internals.read_only.unconfirmed.iter();
+            let is_waiting = unconfirmed.any(|(from, _)| *from == read.from);
+            draft.reason_if(is_waiting, Sentence::ReadAwaitsRound)
+        }
+        _ => draft,
     }
 }
 

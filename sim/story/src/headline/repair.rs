@@ -9,12 +9,13 @@ use super::vocabulary::draft;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::election_wait::responses_wait_for_disk;
 use crate::format::Depth;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
 use cluster::view::{MessageView, ProgressView};
-use raft_core::{Index, MessageType, NodeId, ProbeStrategy, ProgressState};
+use raft_core::{Index, MessageType, NodeId, ProbeStrategy, ProgressState, Rule};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
 pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -69,7 +70,7 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Network(NetworkEvent::Sent { message }) = event else {
         return None;
     };
-    if message.kind != MessageType::MsgApp || !is_headed_for_rejection(step, message) {
+    if !is_probe(step, message) {
         return None;
     }
     let next = message.index + 1;
@@ -87,6 +88,13 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
             .reason(Sentence::ProbeWhy)
             .suggest_step(Sentence::Forward),
     )
+}
+
+/// Returns whether [`probe_sent`] reports `message`.
+pub(super) fn is_probe(step: &StepContext, message: &MessageView) -> bool {
+    message.kind == MessageType::MsgApp
+        && step.is_rule_enabled(Rule::LogMatchingCheck)
+        && is_headed_for_rejection(step, message)
 }
 
 /// Returns whether the receiver of a `MsgApp` will reject it, unless something intervenes.
@@ -142,12 +150,14 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
         Some(_) => (Sentence::RefusesAppend, Sentence::RefusesAppendWhy),
         None => (Sentence::TooShort, Sentence::TooShortWhy),
     };
+    let is_held_back = step.node(*follower).is_some_and(responses_wait_for_disk);
     let hints_last_index = *hint_term == 0 && *hint > 0 && *hint == last;
     Some(
         draft(step, headline, args)
             .reason(reason)
             .reason_if(*hint_term > 0, Sentence::Hint)
             .reason_if(hints_last_index, Sentence::HintLast)
+            .reason_if(is_held_back, Sentence::RejectionWaits)
             .suggest_step(Sentence::Forward),
     )
 }

@@ -2,6 +2,7 @@
 //! disks.
 
 use super::action::Action;
+use super::repair;
 use super::vocabulary::message_name;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
@@ -44,10 +45,12 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
     })
 }
 
-/// Describes a leader that sends entries to followers.
+/// Describes a leader that sends entries to followers. A probe has its own report.
 pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let append = |event: &Event| match event {
-        Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgApp => {
+        Event::Network(NetworkEvent::Sent { message })
+            if message.kind == MessageType::MsgApp && !repair::is_probe(step, message) =>
+        {
             Some((message.from, message.to, message.entries?, message.term))
         }
         _ => None,

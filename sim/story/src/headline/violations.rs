@@ -73,19 +73,28 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
         let same = other.term == term && other.text == text;
         (!same).then_some((node, index, text))
     };
-    let (node, index, text) = step.find_event(|event| match event {
+    let committed = step.find_event(|event| match event {
         Event::Log(LogEvent::Committed { node, from, to }) => {
             (from + 1..=*to).find_map(|index| differs(*node, index))
         }
+        _ => None,
+    });
+    let applied = step.find_event(|event| match event {
         Event::Log(LogEvent::Applied { node, index, .. }) => differs(*node, *index),
         _ => None,
-    })?;
+    });
+    let is_only_applied = committed.is_none();
+    let (node, index, text) = committed.or(applied)?;
     let value = value_or_index(&text, index);
     let args = typed_args![
         node = Node(node),
         value,
         other = Arg::entry_at(step, node, index)
     ];
+    // The loss itself was reported when the node committed the other entry.
+    if is_only_applied {
+        return Some(Draft::new(Sentence::LostApplied, args));
+    }
     let was_answered = step
         .lab
         .finished_requests(usize::MAX)

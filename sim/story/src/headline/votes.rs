@@ -184,6 +184,27 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
     Some(action.cover(draft, is_term_or_role_change))
 }
 
+/// Describes a node that follows a leader again after `ForgetLeader`. If its term or role changes
+/// too, [`term_or_leader_learned`] reports that.
+pub(super) fn leader_relearned(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Delivered { message }) = event else {
+        return None;
+    };
+    let cluster = step.lab.cluster()?;
+    if !cluster.relearned_leader_from(message.to, message.id) {
+        return None;
+    }
+    let mut events = Action::containing(step, event).events.iter();
+    let args = typed_args![
+        node = Node(message.to),
+        leader = Node(message.from),
+        message = message_name(step, message.kind),
+        term = message.term
+    ];
+    (!events.any(is_term_or_role_change))
+        .then(|| Draft::new(Sentence::Follows, args).reason(Sentence::FollowsAfterForgetting))
+}
+
 fn was_campaigning(action: Action) -> bool {
     matches!(
         action.role_change(),

@@ -2,6 +2,7 @@
 
 mod compat;
 mod faults;
+mod outcomes;
 mod protocol;
 mod requests;
 mod wording;

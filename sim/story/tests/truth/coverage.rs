@@ -45,6 +45,7 @@ const VIOLATIONS: &[Sentence] = &[
     Believes,
     Broken,
     LeadsWithout,
+    LostApplied,
     LostCommit,
     LostPromise,
     ReadOld,

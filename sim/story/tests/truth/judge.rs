@@ -52,6 +52,9 @@ use story::Sentence;
 /// forecast of the narration.
 const HORIZON_MS: u64 = 60_000;
 
+/// How far the oracle runs ahead to confirm that something is blocked, in virtual ms.
+const BLOCKED_HORIZON_MS: u64 = 500;
+
 /// Returns whether a sentence is true.
 type Check = fn(&Judge) -> bool;
 
@@ -363,6 +366,12 @@ impl<'a> Judge<'a> {
         let wanted = (self.id(from), self.id(to), kind);
         happened!(self, Network(NetworkEvent::Sent { message: m })
             if (m.from, m.to, m.kind) == wanted && test(m))
+    }
+
+    /// Like [`happens_later`](Self::happens_later), within [`BLOCKED_HORIZON_MS`].
+    fn happens_soon(&self, test: impl Fn(&Event) -> bool) -> bool {
+        self.oracle
+            .happens_within(BLOCKED_HORIZON_MS, |_, events| events.iter().any(&test))
     }
 
     /// Returns whether an event that satisfies `test` happens if the run continues without input.

@@ -99,6 +99,11 @@ impl Oracle {
         self.update();
     }
 
+    /// Returns whether `input` is among the inputs so far.
+    pub(crate) fn has_applied(&self, input: &Input) -> bool {
+        self.inputs.contains(input)
+    }
+
     /// Returns the input of the last step.
     pub(crate) fn input(&self) -> &Input {
         self.inputs.last().unwrap_or(&Input::Next)

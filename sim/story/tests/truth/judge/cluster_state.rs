@@ -2,6 +2,7 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::voters;
+use cluster::event::{Event, NodeEvent};
 use cluster::view::{HostStage, NodeView};
 use story::Sentence as S;
 
@@ -89,6 +90,14 @@ pub(super) const CHECKS: Checks = &[
         let stages = host.threads.iter().filter_map(|thread| thread.stage);
         host.disk_stalled && stages.chain(host.stage).any(HostStage::uses_disk)
     }),
+    (&[S::TicksStopped, S::TicksStoppedLeads], |j| {
+        let NodeView { id, up, host, .. } = j.node("blocked");
+        *up && host.disk_stalled
+            && !j.happens_soon(
+                |event| matches!(event, Event::Node(NodeEvent::Ticked { node }) if node == id),
+            )
+    }),
+    (&[S::TicksStoppedLeads], |j| is_leader(j.node("blocked"))),
     (&[S::WaitsTimer], |j| {
         let NodeView {
             timers, up, paused, ..

@@ -121,6 +121,12 @@ pub(super) const CHECKS: Checks = &[
     (&[S::CrashKept], |j| {
         j.keeps_term_and_vote() && j.node("node").log.last == j.number("last")
     }),
+    (&[S::CrashSnapshot], |j| {
+        let index = j.number("snapshot");
+        j.crashed(|was| was.commit >= index)
+            && j.state_confirms(j.before("node").log.snapshot.0 == index)
+            && j.node("node").log.snapshot.0 < index
+    }),
     (&[S::CrashForgot], |j| !j.keeps_term_and_vote()),
     (&[S::CrashLed], |j| j.oracle.nodes.len() > 1),
     (&[S::CrashLed, S::CrashLedAlone], |j| {

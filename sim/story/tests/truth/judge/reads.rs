@@ -52,6 +52,28 @@ pub(super) const CHECKS: Checks = &[
             (m.kind, m.index) == (MessageType::MsgReadIndexResp, j.number("index"))
         })
     }),
+    (&[S::ReadReturned], |j| {
+        let response = (
+            MessageType::MsgReadIndexResp,
+            j.id("from"),
+            j.number("index"),
+        );
+        let mut queued = j.oracle.lab.outgoing(j.id("node")).iter();
+        queued.any(|m| (m.msg_type, m.to, m.index) == response)
+    }),
+    (&[S::ReadAwaitsRound], |j| {
+        is_leader(j.node("node"))
+            && j.internals("node", |it| {
+                let mut reads = it.read_only.unconfirmed.iter();
+                reads.any(|read| read.0 == j.id("from"))
+            })
+    }),
+    (&[S::ReadInterrupted, S::ReadDiscarded], |j| {
+        is_leader(j.before("node")) && !is_leader(j.node("node"))
+    }),
+    (&[S::ReadDiscarded], |j| {
+        j.internals("node", |it| it.read_only.unconfirmed.is_empty())
+    }),
     (&[S::ReadLeaderless], |j| {
         j.state_confirms(j.node("node").lead == 0)
     }),

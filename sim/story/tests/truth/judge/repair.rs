@@ -1,7 +1,7 @@
 //! Checks for the sentences about rejected appends, the leader's search and conflicting entries.
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
-use cluster::event::LogEvent;
+use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::view::{MessageView, ProgressView};
 use raft_core::{Index, MessageType, ProbeStrategy, ProgressState, Term};
 use story::Sentence as S;
@@ -115,6 +115,13 @@ pub(super) const CHECKS: Checks = &[
                 skipped.all(|term| term > theirs)
                     && j.follower_term("node", hint) == Some(j.number("hint_term")),
             )
+    }),
+    (&[S::RejectionWaits], |j| {
+        j.node("node").host.disk_stalled
+            && !j.happens_soon(|event| {
+                matches!(event, Event::Network(NetworkEvent::Sent { message: m })
+                    if (m.from, m.kind, m.reject) == (j.id("node"), MessageType::MsgAppResp, true))
+            })
     }),
     (&[S::HintLast], |j| j.number("last") == j.number("hint")),
     (

@@ -1,7 +1,7 @@
 //! Checks for the sentences about violated invariants and their causes.
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
-use cluster::event::{Event, LabEvent};
+use cluster::event::{Event, LabEvent, LogEvent};
 use cluster::input::{Input, NodeInput, Setting};
 use cluster::rule::Rule;
 use cluster::view::RequestOutcome;
@@ -54,7 +54,11 @@ pub(super) const CHECKS: Checks = &[
         let loss = Input::Node(j.id("cause"), NodeInput::LoseDisk);
         j.is_avoided_in(&j.oracle.replay(&[], |input| *input != loss))
     }),
-    (&[S::LostCommit, S::LostPromise], |j| {
+    (&[S::LostApplied], |j| {
+        happened!(j, Log(LogEvent::Applied { node, index, .. })
+            if *node == j.id("node") && j.committed_value(|at, _| at == *index))
+    }),
+    (&[S::LostApplied, S::LostCommit, S::LostPromise], |j| {
         j.committed_value(|index, term| {
             let other = j.oracle.entry_at(j.id("node"), index);
             other.is_some_and(|other| other.term != term || *other.text != *j.text("value"))

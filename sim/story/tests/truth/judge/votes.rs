@@ -2,6 +2,7 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use cluster::event::NodeEvent;
+use cluster::input::{Input, NodeInput};
 use cluster::view::MessageView;
 use raft_core::{MessageType, RaftEvent, Rule, Term, VoteRequest};
 use story::Sentence as S;
@@ -183,6 +184,12 @@ pub(super) const CHECKS: Checks = &[
     (&[S::Follows], |j| {
         j.learns_term("node", "leader", is_from_leader)
             && j.state_confirms(j.node("node").lead == j.id("leader"))
+    }),
+    (&[S::FollowsAfterForgetting], |j| {
+        let forget = Input::Node(j.id("node"), NodeInput::ForgetLeader);
+        j.oracle.has_applied(&forget)
+            && j.before("node").lead == 0
+            && j.delivered("leader", "node", |m| j.names_message(m.kind))
     }),
     (&[S::NewTerm], |j| {
         let change = (j.id("node"), j.number("old"), j.number("term"));
