@@ -150,7 +150,7 @@ async fn a_challenge_is_solved_by_keyboard_then_links_are_checked_and_progress_i
     let app = App::open(Size::DESKTOP, "?").await?;
     open_challenge(&app, "01-two-leaders").await?;
     app.keys("Escape 2 x").await?;
-    app.until(|view| view.text("inputs").starts_with("Inputs so far: 1;"))
+    app.until(|view| view.text("inputs").starts_with("Inputs so far: 1."))
         .await?;
     app.keys_until("]", |view| view.has("goal-reached")).await?;
     app.expect_accessible().await?;
@@ -206,7 +206,7 @@ async fn lessons_open_by_name_by_url_and_from_files() -> Result {
         ("en.md", &file("en.md")),
     ])
     .await?;
-    app.until(|view| view.text("card-title") == "A calm cluster")
+    app.until(|view| view.text("card-title") == "A healthy cluster")
         .await?;
     // Lesson authors open their directory through this file input.
     app.keys("e").await?;

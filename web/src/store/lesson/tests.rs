@@ -434,10 +434,10 @@ fn the_goal_card_labels_the_first_hint_and_the_solution() {
         card.and_then(|card| card.goal)
             .expect("the goal card is shown")
     };
-    assert_eq!(goal(&store).hint_label.as_deref(), Some("A hint"));
+    assert_eq!(goal(&store).hint_label.as_deref(), Some("Hint"));
     store.reduce(Study::ShowSolution);
     let done = goal(&store).done.expect("the solution reaches the goal");
-    assert_eq!(done.heading, "This is one way to do it.");
+    assert_eq!(done.heading, "This is one possible solution.");
 }
 
 #[test]
