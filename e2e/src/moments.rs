@@ -117,7 +117,7 @@ pub const ALL: [Moment; 20] = [
         name: "joint-consensus",
         query: "scenario=membership",
         step: "[",
-        condition: "/majorities|两个多数派/.test(document.querySelector('[data-name=headline]')?.textContent)",
+        condition: "/(index|索引) 5.*(is committed|已提交)/.test(document.querySelector('[data-name=headline]')?.textContent)",
         ..OPENING
     },
     Moment {
