@@ -25,11 +25,11 @@ async fn dropped_files_are_combined_or_the_opened_one_is_named() -> Result {
     ])
     .await?;
     let view = app
-        .until(|view| view.text_contains("name", "An election"))
+        .until(|view| view.text_contains("name", "Leader election"))
         .await?;
     assert_eq!(view.notices.len(), 0);
     app.page.driver().refresh().await?;
-    app.until(|view| view.text_contains("name", "An election"))
+    app.until(|view| view.text_contains("name", "Leader election"))
         .await?;
 
     app.drop_files(&[("n1.jsonl", TRACE), ("n2.jsonl", OTHER)])

@@ -37,7 +37,7 @@ async fn a_clicker_steps_through_lessons() -> Result {
     app.until(shows_card(3)).await?;
     app.keys_until("PageDown", shows_card(10)).await?;
     app.keys("PageDown").await?;
-    app.until(|view| view.text_contains("name", "An election") && shows_card(1)(view))
+    app.until(|view| view.text_contains("name", "Leader election") && shows_card(1)(view))
         .await?;
     app.keys("PageUp").await?;
     app.until(shows_card(10)).await?;

@@ -190,7 +190,7 @@ async fn lessons_open_by_name_by_url_and_from_files() -> Result {
     app.until(|view| view.text_contains("name", "A split vote"))
         .await?;
     app.visit("?locale=zh&src=lessons/02-an-election/").await?;
-    app.until(|view| view.text_contains("name", "一次选举"))
+    app.until(|view| view.text_contains("name", "领导者选举"))
         .await?;
     app.visit("?src=lessons/04-the-life-of-an-entry/lesson.raft")
         .await?;
