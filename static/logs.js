@@ -140,7 +140,7 @@ export const show = (container, files) => {
     const alert = document.createElement('p');
     alert.className = 'boot';
     alert.setAttribute('role', 'alert');
-    alert.textContent = `Raftglass: ${message ?? 'the reader of logs could not start'}`;
+    alert.textContent = `Raftglass: ${message ?? 'the log reader could not start'}`;
     container.replaceChildren(alert);
   });
   if (files) read(files);

@@ -49,7 +49,7 @@ impl Page {
         } else if self.progress.lines > 0 && self.listed_events.is_empty() {
             self.format(
                 templates::NO_ETCD_LINES,
-                Args::new().text("lines", self.progress.lines),
+                Args::new().count("lines", self.progress.lines),
             )
         } else {
             String::new()

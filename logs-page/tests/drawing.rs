@@ -77,8 +77,8 @@ fn shows_the_worst_finding_with_its_lines() {
         "16:54:15.8–16:54:17.5 UTC, 1.7 s without a leader",
         "data-copy=\"etcd: m1 did nothing for 4.1 s.\nWhen: 2026-12-18, 16:54:15.8",
         "\nWhat to do: Give it more CPU",
-        "leads term 3",
-        "silent for 4.1 s",
+        "leader, term 3",
+        "unresponsive for 4.1 s",
         "a &lt;line&gt; of etcd's",
         "all members stopped",
         "href=\"./?lesson=14-",
@@ -115,7 +115,7 @@ fn a_click_on_a_gap_opens_its_finding() {
 fn labels_a_leader_without_followers_as_stale() {
     let mut page = page(&Path::new(RECORDINGS).join("partition-5-old"));
     page.act("event", 20.0, 0.0);
-    assert!(page.draw().contains("\">thinks it leads</text>"));
+    assert!(page.draw().contains("\">stale leader</text>"));
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn reports_files_without_lines_of_etcd() {
     reader.close();
     let mut page = Page::new("zh-CN", |_| 0);
     page.show_analysis(reader.analysis(), reader.progress());
-    assert!(page.draw().contains("2 行中没有 etcd 成员的记录"));
+    assert!(page.draw().contains("2 行中没有找到 etcd 的日志"));
 }
 
 /// Reads two files that each hold half of a compressed log, and returns the markup.
