@@ -7,9 +7,9 @@ document.querySelector('.raftglass-frame script[type=module]')?.addEventListener
   const isAlone = window.origin === 'null';
   reason.setAttribute('role', 'alert');
   reason.textContent = isChinese
-    ? `${isAlone ? '此框架没有自己的来源（sandbox），浏览器不允许其中的网页加载程序和保存内容。' : '无法加载 Raftglass 的程序。'}请在新标签页中打开：`
-    : `${isAlone ? 'This frame has no origin of its own (sandbox): the browser lets its page neither load a program nor keep anything. '
-      : 'The program of Raftglass could not be loaded. '}Open it in a tab: `;
+    ? `${isAlone ? '此 iframe 的 sandbox 属性缺少 allow-same-origin，浏览器因此禁止 Raftglass 加载脚本和保存数据。' : '无法加载 Raftglass。'}请在新标签页中打开：`
+    : `${isAlone ? 'This iframe is sandboxed without allow-same-origin, so Raftglass cannot load its scripts or store data. '
+      : 'Raftglass could not be loaded. '}Open it in a new tab: `;
   const way = document.createElement('a');
   way.href = `index.html${location.search}${location.hash}`;
   way.target = '_blank';

@@ -69,7 +69,7 @@ const start = async () => {
   let timer;
   const restartTimer = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => stalled.abort(new Error('the connection stands still')), TIMEOUT);
+    timer = setTimeout(() => stalled.abort(new Error('the download stalled')), TIMEOUT);
   };
   restartTimer();
   const [{ default: init, mount, needs, learn, length }, response] = await Promise.all([
@@ -119,24 +119,24 @@ export const keepKeys = (place) => {
 
 const MESSAGES = {
   file: [
-    'A page that is opened from a file may not load its parts. Open it from a web server, or use the single-file version (raftglass.html).',
-    '从文件打开的网页不能加载其组成部分。请通过网页服务器打开，或使用单文件版本（raftglass.html）。',
+    'The browser cannot load Raftglass from a file:// URL. Open it from a web server, or use the single-file version (raftglass.html).',
+    '浏览器无法从 file:// URL 加载 Raftglass。请通过 Web 服务器打开，或使用单文件版本（raftglass.html）。',
   ],
   wasm: [
-    'This browser has no WebAssembly, or it is switched off. Raftglass needs it.',
-    '此浏览器不支持 WebAssembly，或已将其关闭。Raftglass 需要它。',
+    'Raftglass needs WebAssembly, which is unsupported or disabled in this browser.',
+    'Raftglass 需要 WebAssembly，但此浏览器不支持或已禁用它。',
   ],
   policy: [
-    "The page's Content-Security-Policy does not let Raftglass run. It needs script-src with 'self' and 'wasm-unsafe-eval', and connect-src and style-src with 'self'.",
+    "The page's Content-Security-Policy blocks Raftglass. Allow 'self' and 'wasm-unsafe-eval' in script-src, and 'self' in connect-src and style-src.",
     "网页的 Content-Security-Policy 不允许 Raftglass 运行。script-src 需要 'self' 和 'wasm-unsafe-eval'，connect-src 和 style-src 需要 'self'。",
   ],
   missing: [
-    'The server does not have this file: {file}. Copy the whole folder of Raftglass to it.',
-    '服务器上没有此文件：{file}。请把 Raftglass 的整个文件夹复制到服务器。',
+    'The server does not have this file: {file}. Copy the whole Raftglass directory to the server.',
+    '服务器上没有此文件：{file}。请把 Raftglass 的整个目录复制到服务器。',
   ],
   type: [
-    'The server calls this file {type}: {file}. Scripts have to be text/javascript.',
-    '服务器把此文件标为 {type}：{file}。脚本应为 text/javascript。',
+    'The server sends {file} with the content type {type}. Configure it to send scripts as text/javascript.',
+    '服务器返回的 {file} 的内容类型是 {type}。请把脚本的内容类型配置为 text/javascript。',
   ],
   other: ['Raftglass could not start: {message}', 'Raftglass 无法启动：{message}'],
 };

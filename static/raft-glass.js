@@ -37,7 +37,7 @@ const isOnDark = (element) => {
 };
 
 const failure = (code, message) => ({ ok: false, error: { code, message } });
-const GONE = failure('gone', 'the element was taken out of the page');
+const GONE = failure('gone', 'the element was removed from the page');
 /** Errors after which the run that was asked for is shown. */
 const STILL_SHOWN = ['option-wrong', 'link-of-another-engine'];
 
@@ -115,7 +115,7 @@ export class RaftGlass extends HTMLElement {
   /** The interface, version 1. */
   glass(version) {
     if (version !== 1) {
-      const unsupported = async () => failure('version-unknown', `version ${version}: there is version 1`);
+      const unsupported = async () => failure('version-unknown', `version ${version} is not supported: expected version 1`);
       return Object.freeze({ version, ready: unsupported(), load: unsupported, ...Object.fromEntries(CALLS.map((name) => [name, unsupported])) });
     }
     const ready = () => this.#ready.promise;
@@ -266,7 +266,7 @@ export class RaftGlass extends HTMLElement {
       const way = document.createElement('a');
       way.href = `${home}?${new URLSearchParams(options)}${link}`;
       way.target = '_blank';
-      way.textContent = this.#chinese() ? '在新标签页中打开' : 'Open it in a tab';
+      way.textContent = this.#chinese() ? '在新标签页中打开' : 'Open in a new tab';
       line.append(way);
     }
     this.#stage()?.replaceChildren(line);
@@ -351,7 +351,7 @@ export class RaftGlass extends HTMLElement {
   async #show(options) {
     if (typeof options !== 'object' || options === null) return failure('argument-wrong', 'load: expected an object of options');
     const unknown = Object.keys(options).find((name) => !NAMES.includes(name));
-    if (unknown !== undefined) return failure('argument-wrong', `load: ${unknown.slice(0, 40)}: known are ${NAMES.join(', ')}`);
+    if (unknown !== undefined) return failure('argument-wrong', `load: unknown option ${unknown.slice(0, 40)}: expected one of ${NAMES.join(', ')}`);
     const load = this.#load += 1;
     this.#problem = undefined;
     for (const name of RUN_ATTRIBUTES) if (!(name in options)) this.removeAttribute(name);
@@ -364,7 +364,7 @@ export class RaftGlass extends HTMLElement {
     else this.#start();
     // Calls wait for the new run.
     const { ok, error } = await Promise.race([this.#call('state'), this.#gone.promise]);
-    if (load !== this.#load) return failure('replaced', 'load: another run was asked for meanwhile');
+    if (load !== this.#load) return failure('replaced', 'load: a later call requested a different run');
     return ok && !this.#problem ? { ok, value: null } : { ok: false, error: error ?? this.#problem };
   }
 }

@@ -29,6 +29,6 @@ addEventListener('click', (event) => {
   if (!link) return;
   event.preventDefault();
   link.textContent = chinese
-    ? '此单文件版本不能读取日志。请从网页服务器打开 Raftglass，或运行：raftglass logs FILE…'
-    : 'This single file cannot read logs. Open Raftglass from a web server, or run: raftglass logs FILE…';
+    ? '单文件版本无法读取日志。请通过 Web 服务器打开 Raftglass，或运行：raftglass logs FILE…'
+    : 'The single-file version cannot read logs. Open Raftglass from a web server, or run: raftglass logs FILE…';
 });

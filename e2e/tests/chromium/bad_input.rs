@@ -31,7 +31,7 @@ async fn a_dropped_image_is_rejected() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     app.drop_files(&[("a.png", "\u{89}PNG\0\0\0\rIHDR")])
         .await?;
-    let view = app.wait_for_notice("is no plain text").await?;
+    let view = app.wait_for_notice("is not a plain text").await?;
     assert!(!view.has("script-dialog"));
     app.finish().await
 }

@@ -184,7 +184,7 @@ async fn an_element_that_cannot_start_shows_the_error_below_its_poster() -> Resu
     .await?;
     let text = page.text("[role=alert]").await?;
     assert!(
-        text.contains("no origin of its own") && text.ends_with("index.html?lesson=07"),
+        text.contains("allow-same-origin") && text.ends_with("index.html?lesson=07"),
         "{text}"
     );
     page.close().await

@@ -35,7 +35,7 @@ async fn dropped_files_are_combined_or_the_opened_one_is_named() -> Result {
     app.drop_files(&[("n1.jsonl", TRACE), ("n2.jsonl", OTHER)])
         .await?;
     let view = app.until(|view| view.has("trace")).await?;
-    assert!(view.lanes.len() == 2 && !view.has_notice("Read:"));
+    assert!(view.lanes.len() == 2 && !view.has_notice("Opened "));
     app.page.driver().refresh().await?;
     app.until(|view| view.has("trace")).await?;
 
@@ -45,18 +45,20 @@ async fn dropped_files_are_combined_or_the_opened_one_is_named() -> Result {
         ("run.jsonl", TRACE),
     ];
     app.drop_files(&mixed).await?;
-    let view = app.until(|view| view.has_notice("Read: run.jsonl")).await?;
+    let view = app
+        .until(|view| view.has_notice("Opened run.jsonl"))
+        .await?;
     assert_eq!(view.lanes.len(), 1);
 
     app.drop_files(&[("a.raft", SCRIPT), ("b.raft", SCRIPT)])
         .await?;
-    let view = app.until(|view| view.has_notice("Read: a.raft")).await?;
+    let view = app.until(|view| view.has_notice("Opened a.raft")).await?;
     assert!(view.has("script-dialog"));
 
     app.drop_files(&[("mine.zip", "PK\u{3}\u{4}\0mine/lesson.raft")])
         .await?;
-    app.until(|view| view.has_notice("unpack it")).await?;
+    app.until(|view| view.has_notice("Extract it")).await?;
     app.drop_files(&[(".DS_Store", "")]).await?;
-    app.wait_for_notice("There is no file").await?;
+    app.wait_for_notice("None of these files").await?;
     app.finish().await
 }

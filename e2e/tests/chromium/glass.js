@@ -10,8 +10,8 @@ const lanes = [...root.querySelectorAll('.lane')].map((lane, at) => ({
   role: text(lane.querySelector('.lane__role')),
   selected: lane.classList.contains('is-selected'),
   entries: [...lane.querySelectorAll('.cell')].map((cell) => [text(cell.querySelector('.cell__text')), inkOf(cell)]),
-  committed: number(rows[at], 'committed to'),
-  applied: number(rows[at], 'applied to'),
+  committed: number(rows[at], 'committed up to'),
+  applied: number(rows[at], 'applied up to'),
 }));
 const named = [...root.querySelectorAll('[data-name]')].filter((part) => part.checkVisibility());
 return {

@@ -76,7 +76,7 @@ async fn runs_survive_a_reload_and_a_new_run_can_be_undone() -> Result {
         .until("sessionStorage.getItem('raftglass.here.1')")
         .await?;
     app.visit("?").await?;
-    let again = app.wait_for_notice("goes on where you left it").await?;
+    let again = app.wait_for_notice("restored where you left off").await?;
     assert_eq!(again.position(), before);
     app.click("menu").await?;
     app.click("fresh").await?;

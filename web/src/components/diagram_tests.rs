@@ -59,7 +59,7 @@ async fn every_lane_is_an_option_with_a_complete_text() {
         1,
         "the Tab key stops once"
     );
-    assert_eq!(count(&markup, "Its log goes from 1 to"), 7);
+    assert_eq!(count(&markup, "Its log covers indexes 1 to"), 7);
     assert_eq!(
         count(&markup, "<tr"),
         8,

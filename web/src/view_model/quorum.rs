@@ -324,7 +324,7 @@ mod tests {
 
     #[test]
     fn an_older_entry_on_a_majority_waits_for_a_newer_one() {
-        let text = "of an older term";
+        let text = "from an earlier term";
         let shown = play_until("figure-8", |meter| meter.status.contains(text));
         assert!(shown.meters.iter().any(|meter| !meter.reached));
     }

@@ -244,7 +244,7 @@ mod tests {
         store.reduce(Client::SendRequest);
         let read = &requests(&store).list[0];
         assert_eq!(read.status, Status::Stale);
-        assert!(read.outcome.starts_with("Stale answer"), "{read:?}");
+        assert!(read.outcome.starts_with("Stale read"), "{read:?}");
     }
 
     #[test]

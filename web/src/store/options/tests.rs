@@ -67,7 +67,7 @@ fn a_legacy_lesson_number_shows_a_notice() {
     let notice = &store.view.notices.list()[0];
     assert_eq!(
         Locale::EN.format(notice.key, &notice.args),
-        "lesson=11 opens what is now lesson 14. For today's lesson 11 write lesson=11-snapshots-and-compaction."
+        "The lessons were renumbered: lesson=11 opens what is now lesson 14. To open the current lesson 11, use lesson=11-snapshots-and-compaction."
     );
     for clear in [
         "08",

@@ -322,7 +322,8 @@ pub(super) fn link_path(layout: &Layout) -> String {
 fn loss_key(reason: LossReason) -> Key {
     match reason {
         LossReason::Cut => keys::PICTURE_LOST_CUT,
-        LossReason::Down | LossReason::QueueFull => keys::PICTURE_LOST_DOWN,
+        LossReason::Down => keys::PICTURE_LOST_DOWN,
+        LossReason::QueueFull => keys::PICTURE_LOST_QUEUE_FULL,
         LossReason::Dropped => keys::PICTURE_LOST_DROPPED,
         LossReason::Chance => keys::PICTURE_LOST_CHANCE,
         LossReason::Unrecorded => keys::PICTURE_LOST_UNTOLD,

@@ -97,18 +97,18 @@ fn an_idle_cluster_has_one_committed_and_applied_entry_everywhere() {
             n1 Follower term 1 | 1:no-op
                n2’s Progress for n1 | Replicate | Match 1 | Next 2 | Inflights 0/8
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
             n2 Leader term 1 | 1:no-op
-               Ready | nothing to do
+               Ready | idle
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
             n3 Follower term 1 | 1:no-op
                n2’s Progress for n3 | Replicate | Match 1 | Next 2 | Inflights 0/8
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
         "#]],
     );
 }
@@ -121,18 +121,18 @@ fn a_proposal_is_unstable_at_the_leader_and_highlighted() {
             n1 Follower term 1 | 1:no-op
                n2’s Progress for n1 | Replicate | Match 1 | Next 2 → 3* | Inflights 1/8*
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
             n2 Leader term 1 | 1:no-op 1:x=1?*
                Ready | persist entry 2 | send 2 MsgApp
                committed 1 | applied 1 | Storage 1 | unstable, offset 2*
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
             n3 Follower term 1 | 1:no-op
                n2’s Progress for n3 | Replicate | Match 1 | Next 2 → 3* | Inflights 1/8*
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
         "#]],
     );
 }
@@ -145,19 +145,19 @@ fn a_crash_shows_the_lost_unstable_tail() {
         &run,
         expect![[r#"
             n1 Follower term 1 | 1:no-op
-               Ready | nothing to do
+               Ready | idle
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
             n2 Down term 1 | 1:no-op
                committed 0 (on disk) | applied 0 | Storage 1 | unstable: none*
-               committed to 1, which this node does not know yet
+               committed up to 1, but this node does not know it yet
                gone 1:x=1
             n3 Follower term 1 | 1:no-op
-               Ready | nothing to do
+               Ready | idle
                committed 1 | applied 1 | Storage 1 | unstable: none
-               committed to 1
-               applied to 1
+               committed up to 1
+               applied up to 1
         "#]],
     );
 }
@@ -172,8 +172,8 @@ fn overwritten_entries_are_shown_as_replaced() {
     expect![[r#"
         Probe · paused | 0 | 4 | 0/8
         Storage 1–11 | unstable 4–11* | committed 3 → 9* | applied 3 | stale in Storage
-        committed to 9
-        applied to 3
+        committed up to 9
+        applied up to 3
         gone 2: 2: 2: 3: 3: 3: 3: 3:, replaced"#]]
     .assert_eq(&annotations(&vm.lanes[6]).join("\n"));
 }
@@ -331,8 +331,10 @@ fn every_lane_has_a_text_in_every_language() {
     }
     context.locale = Locale::EN;
     let vm = from_context(&context, SIZE);
-    expect!["n3: Follower, term 8. Its log goes from 1 to 4. Committed to 4, applied to 4."]
-        .assert_eq(&vm.lanes[2].summary);
+    expect![
+        "n3: Follower, term 8. Its log covers indexes 1 to 4. Committed up to 4, applied up to 4."
+    ]
+    .assert_eq(&vm.lanes[2].summary);
 }
 
 #[test]
@@ -390,7 +392,7 @@ fn the_applied_bar_grows_when_an_entry_is_applied() {
     let vm = from_context(&diagram_context(&run), SIZE);
     let annotations = annotations(&vm.lanes[node as usize - 1]);
     assert!(
-        annotations.contains(&"applied to 2".to_owned()),
+        annotations.contains(&"applied up to 2".to_owned()),
         "{annotations:?}"
     );
 }

@@ -406,7 +406,7 @@ fn a_membership_change_is_rejected_while_another_is_pending() {
     let mut store = store(&[]);
     store.reduce(Input::AddNode);
     let machine = store.node(4).expect("it was added");
-    assert_eq!(labels::role(Locale::EN, &machine), "No member");
+    assert_eq!(labels::role(Locale::EN, &machine), "Non-member");
     for change in ["v4", "r1"] {
         store.reduce(Command::ChangeMembership(change.to_owned()));
     }

@@ -219,7 +219,7 @@ fn storage_threads_have_their_own_stages_and_queues() {
             ("host.appendThread.queue", "[MsgStorageAppend]"),
             ("host.appendThread.WalSave", "*just ran"),
             ("host.appendThread.WalSync", "next"),
-            ("host.applyThread", "nothing to do"),
+            ("host.applyThread", "idle"),
         ],
     );
     assert!(rows.iter().all(|row| row.path != "host.Advance"));

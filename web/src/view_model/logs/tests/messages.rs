@@ -95,7 +95,7 @@ fn a_message_lost_on_a_cut_link_is_crossed_out_with_the_reason() {
     assert!(!lost.is_empty());
     assert!(
         lost.iter()
-            .all(|item| item.title.contains("lost at the cut")),
+            .all(|item| item.title.contains("because the link is cut")),
         "{lost:?}"
     );
 }
