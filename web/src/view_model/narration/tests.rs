@@ -120,7 +120,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
     assert_text(
         narrate_steps(&mut store, 45),
         expect![[r#"
-            The no-op entry of term 8 is on 0 of 7 disks. | As the leader of term 8, n1 has to find out where each of the other logs differs from its own. | Press → to follow it.
+            The no-op entry of term 8 is on 0 of 7 disks. | As the leader in term 8, n1 must find where each follower's log diverges from its own. | Press → to follow it.
             n1 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 6. | Press → to follow it.
             n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n1 now.
             n1 has persisted the no-op entry of term 8. | This copy survives a crash, but a commit needs copies on a majority. | Press → to follow it.
@@ -211,7 +211,7 @@ fn a_caption_belongs_to_its_own_events() {
     let output = crate::view_model::script::output(&store).expect("a scenario is played");
     assert_eq!(
         output.caption,
-        "A local read asks nobody: n1 answers at once from its own data."
+        "A local read contacts no other node: n1 responds immediately from its own state machine."
     );
 }
 
