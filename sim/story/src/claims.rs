@@ -367,6 +367,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::Refuses
         | Sentence::RefusesAppend
         | Sentence::RefusesAppendWhy
+        | Sentence::RefusesEmpty
         | Sentence::RefusesLeader
         | Sentence::RefusesSelf
         | Sentence::RefusesShort

@@ -112,6 +112,8 @@ fn denied(step: &StepContext, request: &VoteRequest, term: Term, has_leader: boo
         draft(headline).reason(Sentence::RefusesVotedWhy)
     } else if follows || !is_behind(request) || !step.is_rule_enabled(Rule::UpToDateVote) {
         draft(Sentence::RefusesLeader)
+    } else if request.candidate_last.index == 0 {
+        draft(Sentence::RefusesEmpty).reason(Sentence::RefusesWhy)
     } else if request.last.term == request.candidate_last.term {
         draft(Sentence::RefusesShort).reason(Sentence::RefusesWhy)
     } else {

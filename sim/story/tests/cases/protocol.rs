@@ -188,6 +188,23 @@ fn a_denied_vote_names_the_values_that_were_compared() {
 }
 
 #[test]
+fn a_candidate_with_an_empty_log_has_no_last_term_to_report() {
+    assert_narrates(
+        "cluster nodes=3 clock=off
+        isolate 3
+        campaign 1
+        stabilize
+        campaign 3
+        stabilize
+        heal
+        campaign 3
+        stabilize",
+        &["n2 denies n3 its vote: n3’s log is empty, but its own ends at 1."],
+        &["log ends in term 0"],
+    );
+}
+
+#[test]
 fn a_follower_that_has_not_voted_denies_a_vote_because_it_has_a_leader() {
     assert_narrates(
         "cluster nodes=5 clock=off

@@ -22,6 +22,7 @@ const PROPOSAL_DROPPED: &[Sentence] = &[
 /// The headlines for a denied vote. Each of them includes the reason.
 const VOTE_DENIED: &[Sentence] = &[
     OldTerm,
+    RefusesEmpty,
     RefusesLeader,
     RefusesSelf,
     RefusesShort,

@@ -144,12 +144,15 @@ pub(super) const CHECKS: Checks = &[
         j.denied(|request| request.term == j.number("term"))
             && j.state_confirms(voter.lead != 0 && voter.term == j.number("term"))
     }),
-    (&[S::RefusesTerm, S::RefusesShort], |j| {
+    (&[S::RefusesEmpty, S::RefusesTerm, S::RefusesShort], |j| {
         j.denied(|request| j.can_vote(request))
             && j.candidate_is_behind()
             && j.rule_holds(Rule::UpToDateVote)
     }),
-    (&[S::RefusesTerm], |j| j.number("theirs") < j.number("own")),
+    (&[S::RefusesEmpty], |j| j.number("their_index") == 0),
+    (&[S::RefusesTerm], |j| {
+        (1..j.number("own")).contains(&j.number("theirs"))
+    }),
     (&[S::RefusesShort], |j| {
         j.number("theirs") == j.number("own")
     }),
