@@ -45,6 +45,11 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             </p>
             <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.progress_text.clone()}>
                 <h2 ref={heading} tabindex="-1" class="big-title" data-name="card-title">{ vm.title.clone() }</h2>
+                // The score comes first because the summary of an exam can be long.
+                if let Some(exam) = &vm.exam {
+                    <p data-name="exam"><strong>{ exam.count.clone() }</strong></p>
+                    <ul>{ for exam.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
+                }
                 if explanation.is_some() {
                     <div class="note">{ blocks(&blocks_kept_after_answer(&vm.body)) }</div>
                 } else {
@@ -58,10 +63,6 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 }
                 if let Some(goal) = &vm.goal {
                     { self::goal(goal, props) }
-                }
-                if let Some(exam) = &vm.exam {
-                    <p data-name="exam"><strong>{ exam.count.clone() }</strong></p>
-                    <ul>{ for exam.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
                 }
                 if !vm.left_out.is_empty() || vm.sources.is_some() {
                     <details class="left-out">

@@ -33,7 +33,7 @@ pub(crate) fn header(store: &Store) -> HeaderVm {
     HeaderVm {
         title: title(store),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
-            (Some(_), _) if position.is_some() => position.unwrap_or_default(),
+            _ if position.is_some() => position.unwrap_or_default(),
             (Some(number), Some(course::lesson::Kind::Lesson)) => {
                 store.fill(keys::HEADER_LESSON, args![number])
             }
