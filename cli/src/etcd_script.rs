@@ -21,7 +21,7 @@ pub(crate) fn check(file: &Path, source: &str) -> Result<String, CliError> {
         return Err(CliError::Failed(format_errors(file, &errors)));
     }
     compare(file, source, ProbeStrategy::default())?;
-    Ok("prints what it records".to_string())
+    Ok("the output matches the recorded output".to_string())
 }
 
 /// Runs a script of any kind. A scenario passes if it runs to its end without an unexpected
@@ -41,7 +41,7 @@ pub(crate) fn compare(file: &Path, source: &str, probe: ProbeStrategy) -> Result
     }
     let directives = datadriven::parse(source, Form::Strict).map_err(invalid)?;
     if directives.is_empty() {
-        let reason = "there is no command in this file";
+        let reason = "the file contains no commands";
         return Err(invalid(ScriptError::new(1, reason)));
     }
     let suite = match kind_of(&directives) {

@@ -51,7 +51,10 @@ pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Pat
         }
     }
     if files.is_empty() {
-        let reason = format!("no *.{} file in this folder", extensions.join(" or *."));
+        let reason = format!(
+            "no *.{} files found in this directory",
+            extensions.join(" or *.")
+        );
         return Err(PathError::new(path, reason));
     }
     Ok(files)
@@ -76,7 +79,7 @@ pub(crate) fn read(path: &Path) -> Result<String, PathError> {
     if size > MAX_BYTES {
         let (size, limit) = (size >> 20, MAX_BYTES >> 20);
         return Err(fail(format!(
-            "the file has {size} MB; at most {limit} MB are read"
+            "the file is {size} MB, but the limit is {limit} MB"
         )));
     }
     match fs::read(path) {
@@ -96,7 +99,7 @@ pub(crate) fn create_dir(path: &Path) -> Result<(), PathError> {
         path: path.to_path_buf(),
         reason: match error.kind() {
             io::ErrorKind::AlreadyExists | io::ErrorKind::NotADirectory => {
-                "expected a folder, found a file".to_string()
+                "expected a directory, found a file".to_string()
             }
             _ => error.to_string(),
         },
@@ -117,7 +120,7 @@ pub(crate) fn write_output(out: Option<&Path>, text: &str) -> Result<(), CliErro
     }
     match io::stdout().lock().write_all(text.as_bytes()) {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-            Err(CliError::Usage(format!("it cannot be printed: {error}")))
+            Err(CliError::Usage(format!("cannot write to stdout: {error}")))
         }
         _ => Ok(()),
     }

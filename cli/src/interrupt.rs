@@ -15,11 +15,11 @@ pub(crate) fn install_handler() {
         }
         // The terminal has printed ^C after the progress bar.
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };
-        eprintln!("{begin}interrupted: the runs under way are finished; once more to end at once");
+        eprintln!("{begin}interrupted: finishing the current runs; press Ctrl-C again to exit now");
     };
     // Without a handler, an interrupt only loses the summary line: scripts are already written.
     if ctrlc::set_handler(handler).is_err() {
-        eprintln!("interrupts are not handled: one ends the program at once");
+        eprintln!("cannot install the interrupt handler; Ctrl-C will exit immediately");
     }
 }
 

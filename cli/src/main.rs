@@ -36,7 +36,7 @@ use error::CliError;
 use outcome::{EXIT_CODES, Outcome};
 use std::process::ExitCode;
 
-/// A laboratory for the raft of etcd.
+/// A simulator and visualizer for etcd's Raft library.
 #[derive(Debug, Parser)]
 #[command(name = "raftglass", version, after_help = EXIT_CODES)]
 struct Cli {
@@ -46,39 +46,46 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run scripts of etcd's test-suite and compare what they print.
+    /// Run etcd test scripts and compare their output with the recorded output.
     Conformance(conformance::Options),
-    /// Run scenarios of our own, lessons, links, or traces, to their end: they have to be readable,
-    /// what they expect has to hold, and the goals of a link have to be met. A folder with
-    /// `lesson.raft` or `challenge.raft` is looked at with its texts. A trace of somebody's raft
-    /// (docs/your-raft.md) must not break an invariant.
+    /// Validate scenarios, lessons, links and traces by running them to the end.
+    ///
+    /// A script passes if it parses, its expectations hold and no invariant is violated
+    /// unexpectedly. A link must also meet its goals. For a directory with `lesson.raft` or
+    /// `challenge.raft`, `check` also validates the text. A trace from another Raft implementation
+    /// (docs/your-raft.md) must not violate an invariant.
     Check(check::Options),
-    /// Print the link of a script.
+    /// Print a shareable link that opens a script in the web app.
     Link(link::Options),
-    /// Play a script and print what happens.
+    /// Run a script and print its events.
     Run(run::Options),
-    /// Tell a run in sentences, as the page does.
+    /// Print the narration of a run, as the web app shows it.
+    #[command(visible_alias = "narrate")]
     Tell(tell::Options),
     /// Print the tree of etcd functions that each step of a script calls.
     Calls(calls::Options),
-    /// Serve the page on this machine, without a network.
+    /// Serve the web app on localhost. No internet connection is needed.
     Serve(serve::Options),
-    /// Play random runs under all invariants. The last line counts seeds, events and violations.
+    /// Fuzz the simulator with random runs and check every invariant.
+    ///
+    /// The last line of output reports the number of seeds, events and violations.
+    #[command(visible_alias = "fuzz")]
     Swarm(swarm::Options),
-    /// Search random runs until a condition holds, and write the shortest script found.
+    /// Search for a random run in which a condition holds, and write the shortest script found.
     Find(find::Options),
-    /// Play a script and write what happened as a log for ShiViz or as JSON lines.
+    /// Run a script and export its trace as a ShiViz log or as JSON Lines.
     Trace(trace::Options),
-    /// Draw one moment of a script as an SVG, for a page to show before the program is there.
+    /// Render one step of a script as an SVG, which an embed can show while it loads.
     Poster(poster::Options),
-    /// Read the logs of an etcd cluster: who led when, where nobody did, and why.
+    /// Analyze the logs of an etcd cluster to find when and why it had no leader.
     Logs(logs::Options),
-    /// Compare the logs of an etcd cluster from the data folders of its members: where they differ,
-    /// and what will be lost.
+    /// Compare the Raft logs in the data directories of etcd members.
+    ///
+    /// The report shows where the logs diverge and which entries will be lost.
     Wal(wal::Options),
-    /// Lay scenarios out in the canonical form.
+    /// Format scenario files.
     Fmt(fmt::Options),
-    /// Print the reference of the script language, as in docs/script-language.md.
+    /// Print the script language reference (docs/script-language.md).
     Reference,
 }
 

@@ -4,10 +4,10 @@ use std::process::ExitCode;
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
 Exit codes:
-    0  all is well
-    1  something failed: a check, an expectation, an invariant; or nothing was found
-    2  the command was not understood, or what it names cannot be read or written
-  130  interrupted, and nothing had failed until then";
+    0  success
+    1  a check, an expectation or an invariant failed, or a search found nothing
+    2  the arguments are invalid, or a file cannot be read or written
+  130  interrupted before anything failed";
 
 /// How a command ended. The discriminant is its exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 /// The time between two progress lines when stderr is not a terminal.
 const INTERVAL: Duration = Duration::from_secs(5);
 
-const TEMPLATE: &str = "{elapsed_precise} {wide_bar} {pos}/{len} seeds, {msg}, left {eta}";
+const TEMPLATE: &str = "{elapsed_precise} {wide_bar} {pos}/{len} seeds, {msg}, {eta} left";
 
 /// The progress display of a search over a range of seeds.
 pub(crate) struct Progress {

@@ -78,18 +78,24 @@ pub(crate) fn describe_violation(found: &Violation) -> String {
     format!("{} is violated: {}", found.invariant, found.evidence)
 }
 
+/// Formats a count with a noun that has a regular plural, such as `1 step` or `2 steps`.
+pub(crate) fn counted(count: usize, noun: &str) -> String {
+    let ending = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{ending}")
+}
+
 /// Summarizes a run: its steps, time, marks, expectations, questions and goals.
 pub(crate) fn summary(run: &Run) -> String {
     let (steps, ms) = (run.timeline.len(), run.timeline.lab().now_ms());
-    let mut text = format!("{steps} steps, {ms} ms");
-    for (count, what) in [
-        (run.timeline.names().len(), "marks"),
-        (run.expectations.len(), "expectations"),
-        (run.asks.len(), "questions"),
-        (run.goals.len(), "goals"),
+    let mut text = format!("{}, {ms} ms", counted(steps, "step"));
+    for (count, noun) in [
+        (run.timeline.names().len(), "mark"),
+        (run.expectations.len(), "expectation"),
+        (run.asks.len(), "question"),
+        (run.goals.len(), "goal"),
     ] {
         if count > 0 {
-            text.push_str(&format!(", {count} {what}"));
+            text.push_str(&format!(", {}", counted(count, noun)));
         }
     }
     text
@@ -123,7 +129,7 @@ pub(crate) fn resolve_position(
         } else {
             format!("the marks are {}", marks.join(", "))
         };
-        let expected = format!("expected a mark or a position from 0 to {end}");
+        let expected = format!("expected a mark or a step number from 0 to {end}");
         PathError::new(
             file,
             format!("{option}: {expected}, found `{text}`; {marks}"),

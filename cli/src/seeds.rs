@@ -8,11 +8,10 @@ use std::time::{Duration, Instant};
 
 #[derive(Debug, Args)]
 pub(crate) struct Limits {
-    /// Stop after so many minutes, which may be a fraction such as 0.5; runs under way are
-    /// finished.
+    /// Stop starting new runs after this many minutes. Fractions such as 0.5 are allowed.
     #[arg(long, value_parser = parse_minutes, value_name = "N")]
     minutes: Option<Duration>,
-    /// How many runs are made at once; without it as many as there are cores.
+    /// The number of runs to execute in parallel. The default is the number of CPU cores.
     #[arg(long, value_name = "N")]
     jobs: Option<NonZeroUsize>,
 }
@@ -32,7 +31,7 @@ impl Limits {
 
 /// Parses a non-empty range of seeds, `A..B`.
 pub(crate) fn parse_seeds(text: &str) -> Result<Range<u64>, String> {
-    let expected = || "expected two numbers such as 0..1000, the smaller first".to_string();
+    let expected = || "expected a range such as 0..1000, with the smaller number first".to_string();
     let (from, to) = text.split_once("..").ok_or_else(expected)?;
     let range = from.parse().ok().zip(to.parse().ok());
     range

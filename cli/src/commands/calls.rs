@@ -20,7 +20,7 @@ use timeline::lab::Lab;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A scenario, the name of a built-in scenario, or an etcd interaction script.
+    /// A scenario file, the name of a built-in scenario, or an etcd interaction test.
     file: PathBuf,
     /// Print only the step that leads to this mark or position.
     #[arg(long, value_name = "MARK|N")]
@@ -28,8 +28,7 @@ pub(crate) struct Options {
     /// Print only the calls on this node.
     #[arg(long, value_name = "ID", value_parser = parse_node)]
     node: Option<NodeId>,
-    /// The output format. The default is `etcd` for an interaction script and `text` for a
-    /// scenario.
+    /// The output format. The default is `etcd` for an interaction test and `text` for a scenario.
     #[arg(long, value_enum)]
     format: Option<Format>,
 }
@@ -65,7 +64,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let mut timeline = run.timeline;
     if timeline.lab().recording().is_some() {
         let reason = "a trace has no calls, because it was recorded by another program; \
-            pass a scenario or an etcd interaction script";
+            pass a scenario or an etcd interaction test";
         return Err(PathError::new(file, reason).into());
     }
     let mut format = Format::Text;

@@ -15,19 +15,22 @@ use trace::recording::{Finding, Recording};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// Scripts of any kind, traces, folders that are searched for `*.raft`, `*.txt` and `*.jsonl`,
-    /// or links: `#r1.…`, alone or behind an address.
+    /// Scripts, traces, directories or links to check. Directories are searched for `*.raft`,
+    /// `*.txt` and `*.jsonl`. A link is a full URL or just its `#r1.…` fragment.
     #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
     paths: Vec<PathBuf>,
-    /// A file of results of challenges, one in a line: a name, if any, and the link. Each is
-    /// replayed and judged.
-    #[arg(long, value_name = "FILE", conflicts_with = "paths")]
+    /// Replay and grade a file of challenge results. Each line has an optional name and a link.
+    #[arg(
+        long,
+        visible_alias = "submissions",
+        value_name = "FILE",
+        conflicts_with = "paths"
+    )]
     links: Option<PathBuf>,
-    /// A folder of challenges of your own that results may be of, beside those that come with the
-    /// program.
+    /// A directory of custom challenges to grade against, in addition to the built-in ones.
     #[arg(long, value_name = "DIR", requires = "links")]
     challenges: Vec<PathBuf>,
-    /// Print the table of results as comma-separated values.
+    /// Print the grades as CSV.
     #[arg(long, requires = "links")]
     csv: bool,
 }
@@ -130,7 +133,7 @@ fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
     }
     let mut summary = format!("a trace of {} steps", recording.steps());
     if recording.has_likely_typos() {
-        summary.push_str(", not all of it checked: see the warnings");
+        summary.push_str(", only partly checked (see the warnings)");
     }
     if findings.is_empty() && !recording.has_likely_typos() {
         Ok(summary)

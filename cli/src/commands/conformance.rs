@@ -8,17 +8,17 @@ use clap::Args;
 use raft_core::ProbeStrategy;
 use std::path::{Path, PathBuf};
 
-/// What is run, and how.
+/// The scripts to run and how to run them.
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// Script files of any kind, or folders that are searched for `*.txt` and `*.raft`. Whether a
-    /// file tests whole nodes, quorums or changes of a configuration is seen from its commands.
+    /// Script files, or directories to search for `*.txt` and `*.raft`. The test type (interaction,
+    /// quorum or confchange) is detected from the commands in each file.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
-    /// How leaders look for the last matching entry: decrement, last-index or term-hint.
+    /// How a leader searches for the last matching entry: decrement, last-index or term-hint.
     #[arg(long, default_value = "term-hint")]
     probe: ProbeStrategy,
-    /// Write what scripts print now into the files instead of comparing.
+    /// Overwrite the recorded output with the actual output instead of comparing them.
     #[arg(long)]
     rewrite: bool,
 }

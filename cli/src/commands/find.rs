@@ -6,6 +6,7 @@ use crate::interrupt;
 use crate::outcome::Outcome;
 use crate::panics::{self, catch_with_location};
 use crate::progress::Progress;
+use crate::script::counted;
 use crate::seeds::{Limits, parse_seeds};
 use clap::Args;
 use cluster::MAX_NODES;
@@ -27,27 +28,28 @@ const MAX_SHRUNK: usize = 4;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The condition, in the words of docs/script-language.md, such as "count(leaders) == 2".
+    /// The condition to search for, such as "count(leaders) == 2". See docs/script-language.md for
+    /// the syntax.
     #[arg(value_parser = parse_condition, value_name = "PREDICATE")]
     condition: Predicate,
-    /// The seeds, the last one excluded. Odd ones are played by hand, even ones with the clock
-    /// running.
+    /// The range of seeds to try, excluding B. Odd seeds run with the virtual clock off, even seeds
+    /// with it on.
     #[arg(long, value_parser = parse_seeds, value_name = "A..B", default_value = "0..10000")]
     seeds: Range<u64>,
     #[command(flatten)]
     limits: Limits,
-    /// How many nodes there are; without it as many as the condition names, at least three, and
-    /// fewer where fewer do.
+    /// The number of nodes. By default, the search uses the highest node id in the condition (at
+    /// least 3), then removes nodes that the result does not need.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_NODES as u64))]
     nodes: Option<u64>,
-    /// Take a rule away.
-    #[arg(long, value_name = "NAME")]
+    /// Disable one of Raft's rules. docs/script-language.md lists their names.
+    #[arg(long, visible_alias = "disable-rule", value_name = "NAME")]
     rule_off: Option<Rule>,
-    /// Nothing fails: no crash, no partition, no loss; elections, proposals, snapshots and changes
-    /// of the membership remain.
+    /// Do not inject crashes, partitions or message loss. Elections, proposals, snapshots and
+    /// membership changes still happen.
     #[arg(long)]
     no_faults: bool,
-    /// The file that the script is written to; without it it is printed.
+    /// Write the script to this file instead of stdout.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -60,7 +62,7 @@ fn parse_condition(text: &str) -> Result<Predicate, String> {
         format!("{error}\n  {shown}\n  {indent}^")
     })?;
     if condition.refers_to_marks() {
-        Err("`at` and `reached` need a script with marks; a search has none".to_string())
+        Err("`at` and `reached` cannot be used here, because a random run has no marks".to_string())
     } else {
         Ok(condition)
     }
@@ -94,8 +96,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         };
     };
     let steps = match found.inputs.len() {
-        0 => "it holds at the beginning, before the first step".to_string(),
-        steps => format!("{steps} steps"),
+        0 => "the condition already holds before the first step".to_string(),
+        steps => counted(steps, "step"),
     };
     eprintln!("found with seed {}: {steps} ({counts})", found.seed);
     write_script(options, &search, &found)
@@ -106,7 +108,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
 fn write_script(options: &Options, search: &Search, found: &Found) -> Result<Outcome, CliError> {
     let script = search.script(found);
     if !search.replays(&script) {
-        eprintln!("the script does not replay; this is a defect of raftglass");
+        eprintln!("the script does not reproduce the run; this is a bug in raftglass");
         print!("{script}");
         return Ok(Outcome::Failed);
     }
@@ -143,7 +145,7 @@ fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Sear
         let runs = map_in_parallel(jobs, (from..to).collect(), &|seed: &u64| {
             let result = (!is_over()).then(|| catch_with_location(|| search.try_seed(*seed)));
             if let Some(Err(message)) = &result {
-                progress.message(&format!("seed {seed}: the laboratory panicked: {message}"));
+                progress.message(&format!("seed {seed}: the simulator panicked: {message}"));
             }
             result
         });

@@ -8,10 +8,10 @@ use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// Scenario files, or folders that are searched for `*.raft`.
+    /// Scenario files, or directories to search for `*.raft`.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
-    /// Change nothing; fail when something would change.
+    /// Fail if a file needs formatting, without modifying it.
     #[arg(long)]
     check: bool,
 }
@@ -45,10 +45,10 @@ fn format_file(file: &Path, options: &Options) -> Result<(), CliError> {
         script::format(&source).map_err(|errors| CliError::Failed(format_errors(file, &errors)))?;
     if new != source {
         if options.check {
-            return Err(CliError::Failed(format!("{name}: would be laid out anew")));
+            return Err(CliError::Failed(format!("{name}: needs formatting")));
         }
         std::fs::write(file, new).map_err(|error| PathError::new(file, error))?;
-        println!("{name}: laid out anew");
+        println!("{name}: formatted");
     }
     Ok(())
 }

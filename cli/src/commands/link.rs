@@ -9,15 +9,15 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The script.
+    /// A script file, or the name of a built-in scenario.
     file: PathBuf,
-    /// The position to look at: a mark of the script, or a number of steps; without it the end.
+    /// The mark or step number at which the link opens. The default is the end of the run.
     #[arg(long, value_name = "MARK|N")]
     at: Option<String>,
-    /// The address of the page; without it only what stands behind it is printed.
+    /// The URL of the web app. If you omit it, only the `#r1.…` fragment is printed.
     #[arg(long, value_name = "URL", default_value = "")]
     base: String,
-    /// Name of the challenge whose result the script is.
+    /// Mark the link as a result for this challenge.
     #[arg(long, value_name = "ID")]
     challenge: Option<String>,
 }

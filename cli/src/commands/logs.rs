@@ -20,23 +20,23 @@ const CHUNK_BYTES: usize = 1 << 18;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// Logs of the members, as they are, packed or exported, folders with them, or `-` for standard
-    /// input.
+    /// The members' log files (plain, compressed or exported), directories that contain them, or
+    /// `-` for standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// What is printed.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// The language of the text.
-    #[arg(long, value_enum, default_value_t = LanguageOption::En)]
+    /// The language of the text report.
+    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
     language: LanguageOption,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// Who led, why nobody did, and what to do about it.
+    /// A report of the leaders, the cause of each period without a leader, and what to do.
     Text,
-    /// One JSON object; docs/command-line.md has the schema.
+    /// One JSON object. See docs/command-line.md for the schema.
     Json,
 }
 
@@ -73,18 +73,20 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         return Err(CliError::Failed(
             match (analysis.unreadable.is_empty(), progress.etcd) {
                 (true, 0) => format!(
-                    "no line of an etcd member among {} lines; expected the logs of etcd itself, with level info",
+                    "no etcd log entries found in {} lines; pass etcd's own logs, recorded at log \
+                     level info",
                     progress.lines
                 ),
                 (true, lines) => format!(
-                    "{lines} lines of etcd, but none of them names a member; expected also its start, or lines of level info"
+                    "found {lines} etcd log entries, but none identifies a member; include the \
+                     startup messages, or use log level info"
                 ),
-                _ => "no other file holds lines of an etcd member".to_owned(),
+                _ => "no etcd log entries found in any readable file".to_owned(),
             },
         ));
     }
     for name in &analysis.other_files {
-        eprintln!("{name}: no line of an etcd member");
+        eprintln!("{name}: no etcd log entries found");
     }
     Ok(Outcome::Passed)
 }

@@ -8,13 +8,13 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The script: a scenario, a lesson's, one of etcd's interaction tests, or a trace.
+    /// A scenario, a lesson script, an etcd interaction test or a trace.
     file: PathBuf,
-    /// The moment: a mark of the script, or a number of steps; without it the one at which the page
-    /// opens it.
+    /// The mark or step number to render. The default is the step at which the web app opens the
+    /// script.
     #[arg(long, value_name = "MARK|N")]
     at: Option<String>,
-    /// The file that it is written to; without it it is printed.
+    /// Write the SVG to this file instead of stdout.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }

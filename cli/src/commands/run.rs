@@ -13,21 +13,21 @@ use timeline::lab::Lab;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The script: a scenario of our own, one of etcd's interaction tests, or a trace. The name of
-    /// a built-in scenario, such as `figure-8`, will do, too.
+    /// A scenario, an etcd interaction test or a trace. You can also pass the name of a built-in
+    /// scenario, such as `figure-8`.
     file: PathBuf,
-    /// What is printed.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// Commands, and the lines that etcd's raft logs.
+    /// The script's commands and the log output of etcd's raft library.
     Text,
-    /// One line per event, with its position and its time.
+    /// One line per event, with its step number and virtual time.
     Events,
-    /// One JSON object per event; docs/command-line.md has the schema.
+    /// One JSON object per event. See docs/command-line.md for the schema.
     Jsonl,
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         Ok(differs) => differs,
         Err(error) if error.kind() == ErrorKind::BrokenPipe => return Ok(Outcome::Passed),
         Err(error) => {
-            let reason = format!("what happens cannot be printed: {error}");
+            let reason = format!("cannot print the events: {error}");
             return Err(CliError::Usage(reason));
         }
     };
@@ -56,7 +56,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
             check_completed(file, interaction.script().mistake(line))?;
         }
         return Err(CliError::Failed(format!(
-            "{}:{line}: what is printed is not what is recorded; `raftglass conformance` shows the difference",
+            "{}:{line}: the output differs from the recorded output; run `raftglass conformance` \
+             to see the diff",
             file.display()
         )));
     }

@@ -9,7 +9,7 @@ static PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The port on this machine.
+    /// The port to listen on.
     #[arg(long, default_value_t = 8080)]
     port: u16,
 }
@@ -17,16 +17,17 @@ pub(crate) struct Options {
 /// Serves the web app until the process is terminated.
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     if PAGE.is_empty() {
-        let reason = "this program was built without the page: use a release build, or `cargo xtask serve` in the repository";
+        let reason = "this build does not include the web app; use a release build, or run \
+                      `cargo xtask serve` in the repository";
         return Err(CliError::Usage(reason.to_owned()));
     }
     let port = options.port;
     let server = Server::http(("127.0.0.1", port)).map_err(|error| {
-        let reason = format!("port {port} cannot be used ({error}); choose another with --port");
+        let reason = format!("cannot listen on port {port} ({error}); choose another with --port");
         CliError::Usage(reason)
     })?;
     if let Some(address) = server.server_addr().to_ip() {
-        println!("Raftglass is at http://{address}/ until Ctrl-C ends it.");
+        println!("Serving Raftglass at http://{address}/ (press Ctrl-C to stop)");
     }
     for request in server.incoming_requests() {
         // Ignore errors of closed connections.
@@ -43,7 +44,7 @@ fn respond(request: Request) -> std::io::Result<()> {
         name => name,
     };
     let Some((name, content)) = PAGE.iter().find(|(file, _)| *file == name) else {
-        return request.respond(Response::from_string("not here").with_status_code(404));
+        return request.respond(Response::from_string("not found").with_status_code(404));
     };
     let kind = mime_guess::from_path(name).first_or_octet_stream();
     let header = |text: String| text.parse::<Header>().expect("a header");

@@ -24,17 +24,17 @@ const HUNT_LENGTH: usize = 2_500;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The seeds, the last one excluded, such as 0..1000. The same seed is the same run everywhere,
-    /// so a job runner can give each machine a range of its own.
+    /// The range of seeds to run, excluding B, such as 0..1000. A seed produces the same run on
+    /// every machine, so you can split a range across machines.
     #[arg(long, value_parser = parse_seeds, value_name = "A..B")]
     seeds: Range<u64>,
     #[command(flatten)]
     limits: Limits,
-    /// Take a rule away, look for what breaks without it, and stop at the first run that does.
-    #[arg(long, value_name = "NAME")]
+    /// Disable one of Raft's rules, and stop at the first run that violates an invariant.
+    #[arg(long, visible_alias = "disable-rule", value_name = "NAME")]
     rule_off: Option<Rule>,
-    /// The folder that scripts of failures are written to, each as soon as it is found; it is made
-    /// when it is not there.
+    /// The directory for the scripts of failed runs. It is created if needed, and each script is
+    /// written as soon as its run fails.
     #[arg(long, default_value = ".", value_name = "DIR")]
     out: PathBuf,
 }
@@ -60,7 +60,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let jobs = options.limits.jobs();
     let Range { start, end } = options.seeds;
     let progress = Progress::new(end - start);
-    progress.message(&format!("seeds {start}..{end}, {jobs} at once"));
+    progress.message(&format!("running seeds {start}..{end}, {jobs} at a time"));
     let shared = Shared {
         options,
         progress,
@@ -89,7 +89,7 @@ fn report_totals(shared: &Shared) -> Outcome {
     // All seeds before `next` are finished.
     let (next, end) = (count(&shared.next), shared.options.seeds.end);
     if next < end {
-        eprintln!("not played: go on with --seeds {next}..{end}");
+        eprintln!("stopped early; continue with --seeds {next}..{end}");
     }
     let events = count(&shared.events);
     println!("{seeds} seeds, {events} events, {failures} violations");

@@ -10,12 +10,12 @@ use story::rich_text::plain;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The script: a scenario of our own, the name of a built-in one, or a trace.
+    /// A scenario file, the name of a built-in scenario, or a trace.
     file: PathBuf,
-    /// The language: en or zh.
-    #[arg(long, default_value = "en", value_parser = parse_locale)]
+    /// The language of the narration: en or zh.
+    #[arg(long, visible_alias = "language", default_value = "en", value_parser = parse_locale)]
     locale: Locale,
-    /// Also what only etcd's raft has.
+    /// Use etcd's names instead of the paper's, and include etcd-specific mechanisms.
     #[arg(long)]
     details: bool,
 }

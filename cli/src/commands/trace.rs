@@ -10,24 +10,24 @@ use trace::{Trace, jsonl, shiviz};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The script: a scenario of our own, one of etcd's interaction tests, or a trace.
+    /// A scenario, an etcd interaction test or a trace.
     file: PathBuf,
-    /// What is written.
+    /// The output format.
     #[arg(long, value_enum)]
     format: Format,
-    /// Begin after this position: a mark of the script, or a number of steps.
+    /// Start after this mark or step number.
     #[arg(long, value_name = "MARK|N", default_value = "0")]
     from: String,
-    /// End with this position; without it with the last one.
+    /// Stop at this mark or step number. The default is the end of the run.
     #[arg(long, value_name = "MARK|N")]
     to: Option<String>,
-    /// Whether heartbeats and their answers are part of it.
+    /// Whether to include heartbeats and their responses.
     #[arg(long, value_name = "BOOL", action = ArgAction::Set, default_value_t = true)]
     heartbeats: bool,
     /// Accepted for compatibility with the first release. It has no effect.
     #[arg(long, hide = true)]
     inputs: bool,
-    /// The file that it is written to; without it it is printed.
+    /// Write the trace to this file instead of stdout.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -36,7 +36,7 @@ pub(crate) struct Options {
 enum Format {
     /// A log with vector clocks, for ShiViz.
     Shiviz,
-    /// One JSON object per line; docs/trace-format.md has the schema.
+    /// One JSON object per line. See docs/trace-format.md for the schema.
     Jsonl,
     /// Accepted for compatibility with the first release. It writes a poster.
     #[value(hide = true)]
@@ -53,14 +53,17 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         Format::Jsonl => jsonl(&trace),
         Format::Svg => {
             eprintln!(
-                "--format svg: the last moment as `raftglass poster` draws it; messages over time are no longer drawn"
+                "--format svg: sequence diagrams are no longer supported; rendering the last step \
+                 instead, like `raftglass poster`"
             );
             let name = file.file_stem().unwrap_or_default().to_string_lossy();
             course::poster::svg(run.timeline.lab(), &name)
         }
     };
     if options.inputs {
-        eprintln!("--inputs: what the nodes are given is no longer written");
+        eprintln!(
+            "--inputs: this option has no effect, because traces no longer include node inputs"
+        );
     }
     files::write_output(options.out.as_deref(), &text)?;
     check_completed(file, failure)?;
@@ -75,7 +78,7 @@ fn selected_trace(timeline: &mut Timeline, options: &Options) -> Result<Trace, P
         None => timeline.len(),
     };
     if from > to {
-        let reason = format!("--from is position {from}, after --to, which is position {to}");
+        let reason = format!("--from (step {from}) must not be after --to (step {to})");
         return Err(PathError::new(&options.file, reason));
     }
     let trace = timeline.trace(from, to);

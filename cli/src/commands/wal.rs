@@ -13,23 +13,24 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The data folder of each member, or its files; as they are, or packed as `.gz`, `.tar.gz` or
+    /// Each member's data directory or its files, optionally compressed as `.gz`, `.tar.gz` or
     /// `.zip`.
     #[arg(required = true, value_name = "MEMBER")]
     members: Vec<PathBuf>,
-    /// What is printed.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// Show the values of keys, too. JSON always has them.
+    /// Show values as well as keys. The JSON output always includes values.
     #[arg(long)]
     values: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// Which log is the newest, what the others have to give up, and where they differ.
+    /// A report of which log is most up to date, where the logs diverge, and which entries will be
+    /// lost.
     Text,
-    /// One JSON object; docs/command-line.md has the schema.
+    /// One JSON object. See docs/command-line.md for the schema.
     Json,
     /// A scenario that starts from these logs.
     Script,
@@ -94,7 +95,7 @@ fn comparison_text(cluster: &Cluster) -> String {
     }
     let _ = writeln!(text, "\n{}", state_table(cluster));
     if cluster.members.len() > 1 {
-        let _ = writeln!(text, "Up to {} all agree.\n", cluster.agree);
+        let _ = writeln!(text, "All logs match up to index {}.\n", cluster.agree);
     }
     text + &entry_table(cluster)
 }

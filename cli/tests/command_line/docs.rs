@@ -183,7 +183,7 @@ fn json_field_name(text: &str) -> Option<String> {
 
 /// Returns the Markdown table of events.
 fn event_table() -> String {
-    let mut text = String::from("| `kind` | its fields | when |\n|---|---|---|\n");
+    let mut text = String::from("| `kind` | Fields | Description |\n|---|---|---|\n");
     for (kind, fields, comment) in parse_events() {
         let fields: Vec<_> = fields.iter().map(|field| format!("`{field}`")).collect();
         let _ = writeln!(text, "| `{kind}` | {} | {comment} |", fields.join(", "));

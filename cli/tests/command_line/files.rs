@@ -24,7 +24,7 @@ fn utf8_and_utf16_files_are_read_and_other_encodings_are_rejected() {
         assert!(passed && printed == expected, "{printed}");
     }
     let (passed, printed) = check("old.raft", b"# \xd2\xbb\xb4\xce\ncluster\n");
-    assert!(!passed && printed.contains("save it in UTF-8"), "{printed}");
+    assert!(!passed && printed.contains("save it as UTF-8"), "{printed}");
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn submissions_are_found_in_lms_exports() {
     let file = empty_dir("results-of-a-table").join("results.csv");
     fs::write(&file, lines.join("\r\n")).expect("the directory exists");
     let printed = stdout(&raftglass(&["check", "--links", path_str(&file), "--csv"]));
-    let none = "refused,,,there is no link in this line";
+    let none = "refused,,,no link found on this line";
     let expected = [
         "who,challenge,result,inputs,par,why",
         r#""Müller, Zoë",01-two-leaders,reached,1,1,"#,

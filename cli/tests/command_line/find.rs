@@ -42,7 +42,7 @@ fn the_script_contains_the_rule_that_is_off() {
 #[test]
 fn a_condition_that_holds_initially_is_reported() {
     let err = exits(0, r#"find "count(nodes) == 3""#).err;
-    assert_like(&err, "…it holds at the beginning, before the first step…");
+    assert_like(&err, "…already holds before the first step…");
 }
 
 #[test]
@@ -61,5 +61,5 @@ fn an_invalid_condition_is_reported_with_its_column() {
 #[test]
 fn a_condition_that_refers_to_marks_is_rejected() {
     let err = exits(2, r#"find "term(1) > at(elected,term(1))""#).err;
-    assert_like(&err, "…a search has none…");
+    assert_like(&err, "…a random run has no marks…");
 }

@@ -15,7 +15,7 @@ fn a_link_is_described_and_its_goal_is_met() {
     let out = exits(0, &format!("check {link}")).out;
     let version = env!("CARGO_PKG_VERSION");
     assert_like(&out, &format!("link: engine {version}, …"));
-    assert_like(&out, "…1 marks, 1 goals, looks at step …");
+    assert_like(&out, "…1 mark, 1 goal, opens at step …");
     assert_like(
         &out,
         "…  goal met at step …: leader == 2\n1 passed, 0 failed\n",
@@ -41,5 +41,5 @@ fn invalid_links_are_reported() {
          0 passed, 3 failed\n"
     );
     let err = exits(2, "link first-light --at never").err;
-    assert_like(&err, "…--at: expected a mark or a position from 0 to …");
+    assert_like(&err, "…--at: expected a mark or a step number from 0 to …");
 }

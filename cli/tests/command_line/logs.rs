@@ -27,7 +27,7 @@ fn standard_input_is_read_and_a_closed_pipe_is_not_an_error() {
 #[test]
 fn files_without_etcd_log_lines_are_named() {
     let err = exits(0, &format!("logs {PAUSED} LICENSE")).err;
-    assert_eq!(err, "LICENSE: no line of an etcd member\n");
+    assert_eq!(err, "LICENSE: no etcd log entries found\n");
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn other_logs_fail_and_missing_files_are_usage_errors() {
     let dir = TestDir::new("logs-other");
     dir.write("other.log", "one\ntwo\n");
     let err = dir.exits(1, "logs other.log").err;
-    assert_like(&err, "no line of an etcd member among 2 lines…");
+    assert_like(&err, "no etcd log entries found in 2 lines…");
     exits(2, "logs");
     exits(2, "logs nowhere.log");
 }

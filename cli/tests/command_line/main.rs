@@ -1,4 +1,5 @@
 //! Tests of the binary: exit codes and output.
+mod aliases;
 mod calls;
 mod docs;
 mod files;

@@ -34,7 +34,7 @@ fn a_link_reports_where_its_run_diverges() {
     let link = line.and_then(|line| line.split(' ').next());
     // An expectation fails.
     let out = exits(1, &format!("check {}", link.expect("the link exists"))).out;
-    let report = "…2 marks…goes another way now: line 7: `count(running) == 3` does not hold…";
+    let report = "…2 marks…the replay diverges: line 7: `count(running) == 3` does not hold…";
     assert_like(&out, report);
 }
 

@@ -70,7 +70,10 @@ fn a_different_output_fails() {
     let script = "log-level none\n----\nok\n\nadd-nodes 1\n----\nfine\n";
     let Printed { out, err } = run_script(1, script, "text");
     assert_like(&out, "…add-nodes 1\n…");
-    assert_like(&err, "…a.raft:5: what is printed is not what is recorded…");
+    assert_like(
+        &err,
+        "…a.raft:5: the output differs from the recorded output…",
+    );
 }
 
 #[test]

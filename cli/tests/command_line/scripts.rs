@@ -21,7 +21,7 @@ fn files_and_directories_are_run_and_counted() {
 fn a_path_without_scripts_fails() {
     let dir = TestDir::new("nowhere");
     let out = dir.exits(1, "conformance . missing.txt").out;
-    assert_like(&out, "…no *.txt or *.raft file in this folder…");
+    assert_like(&out, "…no *.txt or *.raft files found in this directory…");
     assert_like(&out, "…\n0 passed, 2 failed\n");
 }
 
@@ -36,10 +36,10 @@ fn an_invalid_command_line_exits_with_2() {
 fn invalid_scripts_are_reported_with_file_line_and_reason() {
     let dir = TestDir::new("wrong");
     for (script, expected) in [
-        ("", ":1: there is no command in this file"),
+        ("", ":1: the file contains no commands"),
         (
             "log-level none\n----\nok\n\ncampaign one\n----\nok\n",
-            ":5:10: expected the id of a node, found `one`",
+            ":5:10: expected a node id, found `one`",
         ),
         (
             "vote\n----\nVoteWon\n\nfly\n----\nok\n",
@@ -105,7 +105,7 @@ fn scripts_of_all_kinds_are_rewritten() {
 fn scenarios_are_checked() {
     let check = "check sim/scenarios/first-light.raft sim/scenarios/figure-8.raft";
     let out = exits(0, check).out;
-    assert_like(&out, "…5 marks, 11 expectations, 1 questions\n…");
+    assert_like(&out, "…5 marks, 11 expectations, 1 question\n…");
     assert_like(&out, "…\n2 passed, 0 failed\n");
     let dir = TestDir::new("scenarios");
     dir.write("a.raft", "cluster nodes=3\ncrash 1\ncrash 1\n");

@@ -10,7 +10,7 @@ fn count_files(dir: &Path) -> usize {
 fn seeds_without_violations_are_counted() {
     let Printed { out, err } = exits(0, "swarm --seeds 0..3 --jobs 2");
     assert_like(&out, "3 seeds, … events, 0 violations\n");
-    assert_like(&err, "seeds 0..3, 2 at once\n…");
+    assert_like(&err, "running seeds 0..3, 2 at a time\n…");
     // The result does not depend on the number of threads.
     assert_eq!(exits(0, "swarm --seeds 0..3 --jobs 1").out, out);
 }
@@ -24,7 +24,7 @@ fn a_failure_is_shrunk_written_and_replayed() {
                   seed-0.raft; replayed: committed-is-durable is violated again\n\
                   1 seeds, … events, 1 violations\n";
     assert_like(&out, report);
-    assert_like(&err, "…not played: go on with --seeds 1..50\n");
+    assert_like(&err, "…stopped early; continue with --seeds 1..50\n");
     let written = dir.read("made/here/seed-0.raft");
     assert_like(&written, "# Seed 0: committed-is-durable is violated: …");
     assert_like(&written, "…expect violated(committed-is-durable)\n");
@@ -37,7 +37,10 @@ fn a_swarm_ends_at_its_time_limit() {
     let end = u64::MAX;
     let Printed { out, err } = exits(0, &format!("swarm --seeds 5..{end} --minutes 0.001"));
     assert_like(&out, "… events, 0 violations\n");
-    assert_like(&err, &format!("…not played: go on with --seeds …..{end}\n"));
+    assert_like(
+        &err,
+        &format!("…stopped early; continue with --seeds …..{end}\n"),
+    );
 }
 
 #[test]
@@ -45,10 +48,10 @@ fn invalid_options_are_usage_errors() {
     let dir = TestDir::new("swarm-misuse");
     dir.write("file", "");
     for (options, expected) in [
-        ("0..1 --out file", "expected a folder, found a file\n"),
+        ("0..1 --out file", "expected a directory, found a file\n"),
         (
             "5..5",
-            "expected two numbers such as 0..1000, the smaller first",
+            "expected a range such as 0..1000, with the smaller number first",
         ),
         ("0..1 --minutes -1", "unexpected argument '-1'"),
         (
@@ -81,7 +84,7 @@ mod interrupts {
             .expect("the binary runs");
         let stderr = BufReader::new(child.stderr.take().expect("it is piped"));
         let mut lines = stderr.lines().map_while(Result::ok);
-        assert_like(&lines.next().expect("it prints a line"), "seeds …");
+        assert_like(&lines.next().expect("it prints a line"), "running seeds …");
         (child, lines)
     }
 
@@ -99,8 +102,8 @@ mod interrupts {
         assert_eq!(output.status.code(), Some(130));
         assert_like(&stdout(&output), "… events, 0 violations\n");
         let rest: String = lines.collect();
-        assert_like(&rest, "…interrupted: the runs under way are finished…");
-        assert_like(&rest, "…not played: go on with --seeds …");
+        assert_like(&rest, "…interrupted: finishing the current runs…");
+        assert_like(&rest, "…stopped early; continue with --seeds …");
     }
 
     #[test]

@@ -37,11 +37,14 @@ fn a_part_between_two_marks_is_written() {
         "{text}"
     );
     let err = dir.exits(2, &part("later", "done")).err;
-    assert_like(&err, "…--from: expected a mark or a position from 0 to …");
+    assert_like(
+        &err,
+        "…--from: expected a mark or a step number from 0 to …",
+    );
     let err = dir.exits(2, &part("0", "9999")).err;
     assert_like(&err, "…found `9999`; the marks are led, done…");
     let err = dir.exits(2, &part("done", "led")).err;
-    assert_like(&err, "…after --to, which is position …");
+    assert_like(&err, "…must not be after --to (step …");
 }
 
 #[test]

@@ -143,7 +143,8 @@ impl Link {
         Self::from_payload(&text).ok_or(LinkError::Damaged)
     }
 
-    /// Encodes the link as a URL fragment, including the `#`.
+    /// Encodes the link as a URL fragment, including the `#`. Aliases in the script are replaced by
+    /// their original names, so that released versions can open the link.
     pub fn encode(&self) -> Result<String, LinkError> {
         let text = self.to_payload();
         if text.len() > TEXT_LIMIT {
@@ -171,7 +172,7 @@ impl Link {
             "{}{V2_SUFFIX}\n{position}\n{}\n{}",
             one_line(engine),
             one_line(&self.view),
-            self.script
+            script::without_aliases(&self.script)
         )
     }
 

@@ -38,18 +38,14 @@ impl<'a> Args<'a> {
 
     /// Parses the key of the argument at `position` as a node id.
     pub fn node(self, position: usize) -> Result<NodeId, ScriptError> {
-        self.number(position, "the id of a node")
+        self.number(position, "a node id")
     }
 
     /// Parses every argument that has no value as a node id.
     pub fn nodes(self) -> Result<Vec<NodeId>, ScriptError> {
         let without_values = self.all().iter().filter(|arg| arg.vals.is_empty());
         without_values
-            .map(|arg| {
-                arg.key
-                    .parse()
-                    .map_err(|_| self.wrong(arg, "the id of a node"))
-            })
+            .map(|arg| arg.key.parse().map_err(|_| self.wrong(arg, "a node id")))
             .collect()
     }
 

@@ -121,10 +121,13 @@ impl fmt::Display for Problem {
             Self::MissingKey => f.write_str(MISSING_KEY),
             Self::Unclosed => f.write_str(UNCLOSED_PARENTHESIS),
             Self::MissingSeparator { command } => {
-                write!(f, "expected `----` after `{command}`, found the end")
+                write!(
+                    f,
+                    "expected `----` after `{command}`, found the end of the file"
+                )
             }
             Self::UnclosedOutput => {
-                f.write_str("expected two lines `----` after the output, found the end")
+                f.write_str("expected two `----` lines after the output, found the end of the file")
             }
         }
     }
@@ -210,7 +213,7 @@ mod tests {
                     node: 4,
                     nodes: 2,
                 },
-                "line 3: there is no node 4: nodes are 1 to 2",
+                "line 3: there is no node 4: the node ids are 1 to 2",
             ),
             (
                 ScriptError::Failed {

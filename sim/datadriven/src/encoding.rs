@@ -12,8 +12,8 @@ pub enum DecodeError {
 impl std::fmt::Display for DecodeError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(match self {
-            Self::Binary => "this is no plain text; save it as text, in UTF-8",
-            Self::OldEncoding => "the text is in an old encoding; save it in UTF-8",
+            Self::Binary => "the file is not plain text; save it as UTF-8 text",
+            Self::OldEncoding => "the file uses an unsupported encoding; save it as UTF-8",
         })
     }
 }

@@ -265,10 +265,10 @@ impl ScriptError {
                 format!("`{predicate}` does not hold: {}", readings.join(", "))
             }
             Self::UnknownNode { node, nodes: 0, .. } => {
-                format!("there is no node {node}: no node exists yet")
+                format!("there is no node {node}: no nodes have been added yet")
             }
             Self::UnknownNode { node, nodes, .. } => {
-                format!("there is no node {node}: nodes are 1 to {nodes}")
+                format!("there is no node {node}: the node ids are 1 to {nodes}")
             }
             Self::Failed { reason, .. } => reason.clone(),
         }

@@ -49,11 +49,11 @@ fn an_invalid_argument_is_reported_with_line_and_column() {
 fn a_missing_separator_is_reported_with_the_line_of_its_directive() {
     assert_eq!(
         parse_error("# c\n\ncampaign 1\nok\n"),
-        "line 3: expected `----` after `campaign`, found the end"
+        "line 3: expected `----` after `campaign`, found the end of the file"
     );
     assert_eq!(
         parse_error("a\n----\n----\nx\n"),
-        "line 3: expected two lines `----` after the output, found the end"
+        "line 3: expected two `----` lines after the output, found the end of the file"
     );
 }
 

@@ -22,13 +22,13 @@ use ::cluster::input::{Input, NodeInput};
 
 /// The command groups with their titles, in the order of the language reference.
 pub(super) static COMMAND_GROUPS: [(&str, &[CommandSpec]); 7] = [
-    ("The cluster and its settings", cluster::COMMANDS),
+    ("Cluster setup and settings", cluster::COMMANDS),
     ("Time", time::COMMANDS),
-    ("Clients and the membership", clients::COMMANDS),
+    ("Clients and membership", clients::COMMANDS),
     ("Nodes and disks", nodes::COMMANDS),
     ("Links", network::COMMANDS),
     ("Messages in flight", messages::COMMANDS),
-    ("Marks, expectations, questions", annotations::COMMANDS),
+    ("Marks, expectations and questions", annotations::COMMANDS),
 ];
 
 pub(super) fn all() -> impl Iterator<Item = &'static CommandSpec> {
@@ -131,11 +131,11 @@ const NODE: ArgSpec = required("node", ArgType::Node);
 
 const NODE_ONLY: &[ArgSpec] = &[NODE];
 
-const TIMES: ArgSpec =
-    optional("times", ArgType::Number("a number of times"), "1").describe("how many times");
+const TIMES: ArgSpec = optional("times", ArgType::Number("a number of times"), "1")
+    .describe("the number of repetitions");
 
 const MESSAGES: ArgType = ArgType::Number("a number of messages");
 
-const UNCHANGED: &str = "as it is";
+const UNCHANGED: &str = "unchanged";
 
 const ANY: &str = "any";

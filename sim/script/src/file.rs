@@ -3,7 +3,7 @@ use super::command::{self, Args, Command, Setup};
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::statement::{EXPECTED_COMMAND, Statement};
-use super::{Caption, NO_COMMAND, OpenOptions, commands};
+use super::{Caption, NO_COMMAND, OpenOptions, alias, commands};
 use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
 
@@ -106,6 +106,24 @@ pub(super) fn parse_continuation(
     parser.finish()
 }
 
+/// Returns `source` with the aliases in its valid commands replaced by their original names.
+pub(super) fn replace_aliases(source: &str) -> String {
+    let mut parser = Parser::default();
+    parser.parse_lines(source);
+    let mut replacements = parser.alias_replacements.iter().peekable();
+    let mut text = String::new();
+    for (original, line) in source.split_inclusive('\n').zip(1..) {
+        match replacements.next_if(|(replaced, _)| *replaced == line) {
+            Some((_, replacement)) => {
+                text.push_str(replacement);
+                text.push_str(&original[original.trim_end().len()..]);
+            }
+            None => text.push_str(original),
+        }
+    }
+    text
+}
+
 /// The start of one source line within a command that can continue over several lines.
 struct LineStart {
     /// The byte offset where this line starts in the joined command.
@@ -130,6 +148,8 @@ struct Parser {
     /// Whether a `cluster` command was missing or failed to parse.
     invalid_cluster: bool,
     lines: Vec<Line>,
+    /// The number and the new text of each line that belongs to a command with an alias.
+    alias_replacements: Vec<(usize, String)>,
 }
 
 impl Parser {
@@ -146,13 +166,13 @@ impl Parser {
                 self.lines.push(Line::Comment(comment.to_string()));
             } else {
                 let (mut text, line_starts) = join_continued(text, line, &mut lines);
-                if let Some(offset) = find_trailing_comment(&text) {
-                    self.lines.push(Line::Comment(
-                        text[offset + TRAILING_COMMENT.len()..].trim().to_string(),
-                    ));
-                    text.truncate(offset);
+                let comment = text.split_off(find_trailing_comment(&text).unwrap_or(text.len()));
+                if let Some(comment) = comment.strip_prefix(TRAILING_COMMENT) {
+                    self.lines.push(Line::Comment(comment.trim().to_string()));
                 }
-                self.parse_command(&text, &line_starts);
+                if let Some(command) = self.parse_command(&text, &line_starts) {
+                    self.record_alias_replacement(command + &comment, &line_starts);
+                }
             }
             if self.errors.len() >= ERROR_LIMIT {
                 return;
@@ -160,10 +180,20 @@ impl Parser {
         }
     }
 
+    /// Records the new text of a command. It goes on the command's last line, and any earlier lines
+    /// only continue, so that all line numbers stay the same.
+    fn record_alias_replacement(&mut self, command: String, line_starts: &[LineStart]) {
+        if let [earlier @ .., last] = line_starts {
+            let continued = earlier.iter().map(|start| (start.line, "\\".to_owned()));
+            self.alias_replacements.extend(continued);
+            self.alias_replacements.push((last.line, command));
+        }
+    }
+
     /// Parses and compiles one command, and records either the command and its warnings or its
     /// error. Typographic punctuation is converted to ASCII first, unless the command parses as
-    /// written.
-    fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) {
+    /// written. If the command is valid and has aliases, returns its text with the original names.
+    fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) -> Option<String> {
         let line = line_starts[0].line;
         let normalized = if text.is_ascii() || parses_as_written(text, self.nodes) {
             String::new()
@@ -194,7 +224,11 @@ impl Parser {
                 Ok(statement)
             });
         match statement {
-            Ok(statement) => self.lines.push(Line::Command(statement)),
+            Ok(statement) => {
+                self.lines.push(Line::Command(statement));
+                let aliases = scope.aliases.take();
+                (!aliases.is_empty()).then(|| alias::replace(text, &aliases))
+            }
             Err(error) => {
                 let mut words = text.split_whitespace();
                 if words.next() == Some("mark") {
@@ -204,6 +238,7 @@ impl Parser {
                 self.invalid_cluster |= text.split_whitespace().next() == Some("cluster")
                     || error.similar.as_deref() == Some("cluster");
                 self.errors.push(to_script_error(error, text, line_starts));
+                None
             }
         }
     }
@@ -222,9 +257,9 @@ impl Parser {
         }
         let must_be_above = mark.requirement == MarkRequirement::DefinedAbove;
         let expected = if must_be_above {
-            "a mark that is set above"
+            "a mark defined earlier in the script"
         } else {
-            "a mark of this script"
+            "a mark defined in this script"
         };
         let names: Vec<_> = self.marks.iter().map(|name| &**name).collect();
         let error = SyntaxError::new(mark.offset, expected).suggest(&mark.name, &names);
@@ -267,7 +302,7 @@ impl Parser {
             return Ok(());
         };
         if is_cluster {
-            let expected = "one `cluster` only, as the first command";
+            let expected = "`cluster` only once, as the first command";
             return Err(SyntaxError::new(0, expected));
         }
         if statement.spec.name == "disk" && scenario.steps.is_empty() {
@@ -279,7 +314,7 @@ impl Parser {
         }
         if let Command::Mark(name) = &command {
             if self.marks.contains(name) {
-                scope.warn(args.invalid("name", "a new name: this mark is set above"));
+                scope.warn(args.invalid("name", "a mark name that is not already in use"));
             }
             self.marks.push(name.clone());
         }

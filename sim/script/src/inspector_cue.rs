@@ -130,9 +130,9 @@ mod tests {
     #[test]
     fn inconsistent_arguments_are_errors() {
         for (command, expected) in [
-            ("look", "the id of a node"),
-            ("look follower=2", "the id of a node"),
-            ("look call=send index=1", "the id of a node"),
+            ("look", "a node id"),
+            ("look follower=2", "a node id"),
+            ("look call=send index=1", "a node id"),
             ("look call=send:0", "a function such as"),
             ("look call=:2", "a function such as"),
             ("look tab=none field=raft", "another tab"),

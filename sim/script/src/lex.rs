@@ -210,7 +210,7 @@ pub(super) fn quoted(input: &mut TokenStream<'_>) -> ParseResult<Arc<str>> {
             Some('"') => return Ok(text.into()),
             Some('\\') => text.push(escape_sequence(input)?),
             Some(c) => text.push(c),
-            None => return Err(SyntaxError::here(input, "a `\"` that ends the text")),
+            None => return Err(SyntaxError::here(input, "a closing `\"`")),
         }
     }
 }

@@ -12,6 +12,7 @@
 //! This crate does no I/O and does not depend on lessons or the web app.
 #![forbid(unsafe_code)]
 
+mod alias;
 mod keywords;
 mod lex;
 mod list;
@@ -47,7 +48,7 @@ pub use commands::{format_input as command_text, reset, settings};
 #[allow(deprecated)]
 pub use compat::{Ask, Kind, Look, NoText, act, fresh, play_on, similar};
 pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
-pub use format::format;
+pub use format::{format, without_aliases};
 pub use inspector_cue::{CallSelector, InspectorCue, inspector_cues};
 pub use kind::{ScriptKind, is_scenario, kind_of};
 pub use player::MARK_LIMIT;
@@ -76,7 +77,7 @@ use trace::recording::Recording;
 /// Separates a command from its recorded output in etcd test scripts.
 const SEPARATOR: &str = "----";
 
-const NO_COMMAND: &str = "there is no command in this script";
+const NO_COMMAND: &str = "the script contains no commands";
 
 /// Overrides for the settings of a script. `None` keeps the script's own value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -171,7 +172,8 @@ fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, Scr
         }
         ScriptKind::Quorum | ScriptKind::ConfChange => Err(ScriptError::new(
             directives[0].line,
-            "this file tests a part of raft; there is no cluster in it to show",
+            "this is a quorum or confchange test, so it has no cluster to show; run it with \
+             `raftglass conformance`",
         )),
         ScriptKind::Unknown => Err(unknown_command(&directives)),
     }

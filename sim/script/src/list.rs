@@ -21,7 +21,7 @@ pub(super) fn parse_message_type(text: &str) -> Option<MessageType> {
         .find(|kind| kind.to_string() == text)
 }
 
-pub(super) const MESSAGE_TYPE: &str = "the type of a message, such as MsgApp";
+pub(super) const MESSAGE_TYPE: &str = "a message type such as MsgApp";
 
 /// Parses one message type, or several in parentheses.
 pub(super) fn message_types(input: &mut TokenStream<'_>) -> ParseResult<Vec<MessageType>> {

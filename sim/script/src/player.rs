@@ -47,7 +47,9 @@ pub(super) fn run(
     player.run.remarks.clone_from(&scenario.warnings);
     if setup.extra_nodes > 0 {
         player.warn(
-            "`voters` names fewer nodes than there are: the others wait to be added".to_string(),
+            "some nodes are not listed in `voters` or `learners`, so they start outside the \
+             configuration"
+                .to_string(),
         );
     }
     player.on_failure = on_failure;
@@ -140,7 +142,7 @@ impl Player {
             Command::NeedsLeader { statement, nodes } => {
                 let leader = leader(&self.run.timeline.lab().nodes()).map(|node| node.id);
                 let leader = leader.ok_or_else(|| {
-                    self.error(format!("`{statement}` is not possible: nobody leads"))
+                    self.error(format!("`{statement}` is not possible: there is no leader"))
                 })?;
                 let scope = Scope::new(*nodes);
                 let command = command::compile(&statement.resolve_leader(leader), &scope);
@@ -242,9 +244,7 @@ impl Player {
         self.run.marks.push((Arc::from(name), self.line, position));
         match self.run.timeline.names().len() {
             0..=MARK_LIMIT => Ok(()),
-            _ => Err(self.error(format!(
-                "the scenario names more than {MARK_LIMIT} positions"
-            ))),
+            _ => Err(self.error(format!("the scenario has more than {MARK_LIMIT} marks"))),
         }
     }
 
@@ -262,7 +262,7 @@ impl Player {
         let (start_ms, end_ms) = (lab.now_ms(), lab.now_ms().saturating_add(for_ms));
         let clock = lab.config().is_some_and(|config| config.clock);
         if for_ms > 0 && !clock {
-            return Err(self.error("no time passes for `for=`: the clock is off"));
+            return Err(self.error("`for=` cannot be used while the clock is off"));
         }
         while for_ms > 0 && self.holds(&resolved) && self.has_step_due_by(end_ms) {
             self.push(Input::Next)?;
@@ -275,7 +275,7 @@ impl Player {
             let after = units::millis(timeline.lab().now_ms() - start_ms);
             let unmet = self.describe_unmet(&resolved);
             return Err(self.error(format!(
-                "`{condition}` holds no longer after {after}: {unmet}"
+                "`{condition}` stopped holding after {after}: {unmet}"
             )));
         }
         if !self.holds(&resolved) {
@@ -370,12 +370,13 @@ impl Player {
         if chosen.is_empty() && !pattern.if_any && !pattern.selects_all() {
             let verb = pattern::command_name(action);
             let location = match action {
-                MessageInput::Hold => "in flight that is not held",
-                MessageInput::Release => "that is held",
-                _ => "in flight",
+                MessageInput::Hold => "is in flight and not yet held",
+                MessageInput::Release => "is held",
+                _ => "is in flight",
             };
             let reason = format!(
-                "nothing to {verb}: there is no such message {location}; add `if-any` where that is no mistake"
+                "nothing to {verb}: no matching message {location}; add `if-any` if this is \
+                 expected"
             );
             if pattern.identifies_one_message() {
                 return Err(self.reject(reason));
@@ -455,7 +456,7 @@ impl Player {
             if next.is_none_or(|next| next > end) {
                 let within = match next {
                     Some(_) => format!("within {max_ms} ms"),
-                    None => "before nothing was scheduled any more (is the clock off?)".to_string(),
+                    None => "and no more events are scheduled (is the clock off?)".to_string(),
                 };
                 let unmet = self.describe_unmet(condition);
                 return Err(self.error(format!("`{condition}` was not reached {within}: {unmet}")));

@@ -12,7 +12,7 @@ use timeline::Timeline;
 pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptError>>) {
     let lab = timeline.lab();
     if !lab.is_interactive() {
-        let reason = "a script or a trace decides what happens here";
+        let reason = "cannot run commands while replaying an etcd test script or a trace";
         return (timeline, Err(vec![ScriptError::new(1, reason)]));
     }
     // The parser requires `cluster` first. `shifted_up(1)` removes this line from line numbers.
@@ -27,7 +27,7 @@ pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Ve
             (timeline, Err(errors))
         }
         Ok(scenario) if !scenario.setup.config.disks.is_empty() => {
-            let reason = "`disk` belongs to the beginning, right behind `cluster`";
+            let reason = "`disk` must come directly after `cluster`, at the start of the script";
             (timeline, Err(vec![ScriptError::new(1, reason)]))
         }
         Ok(scenario) => {

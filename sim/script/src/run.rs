@@ -171,7 +171,7 @@ impl AnswerKind {
     /// Returns the phrase that describes the accepted types in error messages.
     pub(super) fn expected(&self) -> &'static str {
         match self {
-            Self::Choice(_) => "a word, a number, a text, true or false",
+            Self::Choice(_) => "a word, a number, a string, true or false",
             Self::Number => "a number",
             Self::Node => "a node",
             Self::Index => "an index",

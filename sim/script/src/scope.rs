@@ -1,17 +1,20 @@
 //! Tracks the nodes and marks that a command can refer to.
+use super::alias::{self, AliasKind, AliasUse};
 use super::lex::{ParseResult, SyntaxError};
 use super::value::LEADER;
 use raft_core::NodeId;
 use std::cell::RefCell;
 use std::sync::Arc;
 
-/// The context in which one command is parsed, and the mark uses and warnings collected from it.
+/// The context in which one command is parsed, and the marks, aliases and warnings found in it.
 #[derive(Debug, Default)]
 pub(super) struct Scope {
     /// The number of nodes, or `None` if it is not known yet.
     pub(super) nodes: Option<u64>,
     /// The marks that the command refers to.
     pub(super) marks: RefCell<Vec<MarkUse>>,
+    /// The aliases that the command uses.
+    pub(super) aliases: RefCell<Vec<AliasUse>>,
     /// Problems that are not errors, because an earlier version accepted the command.
     pub(super) warnings: RefCell<Vec<SyntaxError>>,
 }
@@ -53,6 +56,21 @@ impl Scope {
             )),
             _ => Ok(()),
         }
+    }
+
+    /// Returns the original name if `word` is an alias, and records its use at `offset`. Returns
+    /// any other word unchanged.
+    pub(super) fn resolve_alias<'a>(
+        &self,
+        kind: AliasKind,
+        offset: usize,
+        word: &'a str,
+    ) -> &'a str {
+        let Some(alias) = alias::of_kind(kind).find(|alias| alias.name == word) else {
+            return word;
+        };
+        self.aliases.borrow_mut().push(AliasUse { offset, alias });
+        alias.original
     }
 
     pub(super) fn warn(&self, error: SyntaxError) {

@@ -106,7 +106,7 @@ impl ArgType {
     /// Returns the phrase that describes this type in error messages.
     pub(super) fn expected(self) -> String {
         let text = match self {
-            Self::Node => "the id of a node, or leader",
+            Self::Node => "a node id or `leader`",
             Self::Nodes => "nodes such as 1 or (1,3)",
             Self::Group => "a group of nodes such as (1,2)",
             Self::Link => "a link such as 1->3",
@@ -114,7 +114,7 @@ impl ArgType {
             Self::Range => "a range such as 20ms..60ms, or a duration",
             Self::Number(expected) => expected,
             Self::Size => "a number of bytes, or unlimited",
-            Self::Fraction => "a share such as 5% or 0.05",
+            Self::Fraction => "a fraction such as 5% or 0.05",
             Self::Bool => "true or false",
             Self::Switch => "on or off",
             Self::Keyword(words) => return one_of(words),
@@ -122,14 +122,18 @@ impl ArgType {
             Self::Pair => "a key and its value, such as x=1",
             Self::Key => "a key such as x",
             Self::Payload => "a command such as x=1",
-            Self::Entry => "a term and a command such as 2:x=1, or 2+v4 for a change",
+            Self::Entry => {
+                "an entry such as 2:x=1 (term and command) or 2+v4 (term and membership change)"
+            }
             Self::Name => "a name",
             Self::Choices => "choices such as (yes,no)",
             Self::Snapshots => "EVERY/KEEP such as 100/10, or off",
             Self::Rules => {
                 return format!("rules such as ({})", cluster::rule::NAMES[..2].join(","));
             }
-            Self::Change => "a change such as v4 (voter), l4 (learner) or r4 (removed)",
+            Self::Change => {
+                "a membership change such as v4 (add voter), l4 (add learner) or r4 (remove)"
+            }
             Self::Predicate => "a condition such as leader == 1",
             Self::Expression => "an expression such as term(1)",
             Self::Command => "a command such as put 1 x={n}",
@@ -149,7 +153,7 @@ impl ArgType {
             Self::Range => "RANGE",
             Self::Number(_) => "NUMBER",
             Self::Size => "BYTES",
-            Self::Fraction => "SHARE",
+            Self::Fraction => "FRACTION",
             Self::Bool => "true|false",
             Self::Switch => "on|off",
             Self::Keyword(words) => return words.join("|"),

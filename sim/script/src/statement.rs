@@ -153,7 +153,7 @@ impl Statement {
             _ => return Ok(None),
         }
         if !self.values[index].is_empty() {
-            return Err(SyntaxError::new(offset, format!("`{word}` once only")));
+            return Err(SyntaxError::new(offset, format!("`{word}` only once")));
         }
         *input = ahead;
         Ok(Some(index))
@@ -173,7 +173,7 @@ impl Statement {
 
 fn unknown_command(offset: usize, name: &str) -> SyntaxError {
     let expected = match name {
-        super::SEPARATOR => "a command; a scenario records no output".to_string(),
+        super::SEPARATOR => "a command (scenarios have no recorded output)".to_string(),
         _ => EXPECTED_COMMAND.to_string(),
     };
     let names: Vec<_> = commands::all().map(|spec| spec.name).collect();

@@ -3,6 +3,7 @@ use super::*;
 use cluster::view::NodeView;
 use raft_core::StateType;
 
+mod aliases;
 mod conditions;
 mod errors;
 mod language;
@@ -96,7 +97,7 @@ fn time_passes_only_with_the_clock() {
     play_ok("cluster nodes=1 seed=3\nrun 2s\nexpect now >= 1800ms && now <= 2s");
     assert_eq!(
         first_error("cluster clock=off\nrun until leader"),
-        "line 2: `leader` was not reached before nothing was scheduled any more (is the clock off?): `leader` does not hold (leader is 0)"
+        "line 2: `leader` was not reached and no more events are scheduled (is the clock off?): `leader` does not hold (leader is 0)"
     );
     play_ok("cluster clock=off\nclock on\nrun until leader max=20s\nexpect count(leaders) == 1");
 }
@@ -137,7 +138,7 @@ fn an_interaction_script_is_opened_at_its_beginning() {
 #[test]
 fn quorum_and_confchange_scripts_are_rejected() {
     let text = "committed cfg=(1,2,3) idx=(1,2,3)\n----\n1\n";
-    assert!(first_error(text).starts_with("line 1: this file tests a part of raft"));
+    assert!(first_error(text).starts_with("line 1: this is a quorum or confchange test"));
 }
 
 #[test]

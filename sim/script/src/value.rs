@@ -1,4 +1,5 @@
 //! Parses argument values and formats them canonically.
+use super::alias::AliasKind;
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::list::{self, format_list};
 use super::predicate::{Expression, Predicate};
@@ -99,7 +100,8 @@ fn parse_unterminated(
     let invalid = || SyntaxError::new(offset, &*expected);
     let one_of = |input: &mut TokenStream<'_>, words: &[&'static str]| {
         let written = lex::item(input).ok_or_else(invalid)?;
-        let found = words.iter().copied().find(|word| *word == written);
+        let original = scope.resolve_alias(AliasKind::Keyword, offset, written);
+        let found = words.iter().copied().find(|word| *word == original);
         found.ok_or_else(|| invalid().suggest(written, words))
     };
     Ok(match kind {
@@ -117,7 +119,7 @@ fn parse_unterminated(
             let end = offset + node_text(&from).len() + 2;
             scope.check_node(end, to)?;
             if from == to {
-                return Err(SyntaxError::new(end, "another node: a link has two ends"));
+                return Err(SyntaxError::new(end, "two different nodes"));
             }
             Value::Link(from, to)
         }
@@ -199,7 +201,7 @@ fn parse_text(input: &mut TokenStream<'_>, expected: &str, ends: &str) -> ParseR
     match lex::find_placeholder(taken) {
         Some(brace) => Err(SyntaxError::new(
             offset + brace,
-            "`{n}` in `repeat` only, or a text in quotes",
+            "quotes around braces (`{n}` is a placeholder only in `repeat`)",
         )),
         None => Ok(taken.into()),
     }

@@ -31,7 +31,7 @@ fn very_long_invalid_lines_are_rejected() {
     );
     assert_rejected(
         &format!("cluster\npropose 1 \"{}", "\\n".repeat(200_000)),
-        "that ends the text",
+        "expected a closing",
     );
     let long = format!("cluster\npropose 1 {}", "x".repeat(2_000));
     assert_rejected(&long, "line 2, column 11: expected a command of 1 to");
@@ -104,10 +104,7 @@ fn numbers_out_of_range_are_rejected() {
         "at most 4611686018427387904",
     );
     let marks: String = (0..1_001).map(|mark| format!("mark m{mark}\n")).collect();
-    assert_rejected(
-        &format!("cluster nodes=3\n{marks}"),
-        "more than 1000 positions",
-    );
+    assert_rejected(&format!("cluster nodes=3\n{marks}"), "more than 1000 marks");
     assert_rejected(
         "add-nodes 1 voters=(1) index=18446744073709551615\n\nstabilize",
         "at most 4611686018427387904",

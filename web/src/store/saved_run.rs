@@ -102,7 +102,8 @@ impl Store {
             );
             if let Some(files) = &lesson.custom_files {
                 let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
-                for (name, file) in texts.chain([(files.kind.script(), &files.script)]) {
+                let script = script::without_aliases(&files.script);
+                for (name, file) in texts.chain([(files.kind.script(), &script)]) {
                     let _ = writeln!(text, "file {name} {}", file.replace('\n', LINE_END));
                 }
             }

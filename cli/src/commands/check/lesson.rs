@@ -1,6 +1,7 @@
 //! `raftglass check` for lessons and challenges.
 use crate::error::CliError;
 use crate::files::{self, PathError};
+use crate::script::counted;
 use course::lesson::{self, Kind, Report};
 use std::path::Path;
 
@@ -63,8 +64,10 @@ fn summary(kind: Kind, report: &Report) -> String {
     let words = words.collect::<Vec<_>>().join(", ");
     match kind {
         Kind::Lesson => format!(
-            "{} cards, {} questions, {minutes} minutes, {words}",
-            report.cards, report.questions
+            "{}, {}, {}, {words}",
+            counted(report.cards, "card"),
+            counted(report.questions, "question"),
+            counted(minutes as usize, "minute")
         ),
         Kind::Challenge => format!("par {}, {words}", report.par),
     }

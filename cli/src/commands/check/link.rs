@@ -17,7 +17,7 @@ pub(super) fn check(text: &str) -> Result<String, CliError> {
     let link = Link::parse(text).map_err(|error| CliError::Failed(format!("link: {error}")))?;
     let mut engine = format!("engine {}", link.engine);
     if !link.is_current_engine() {
-        engine += &format!(", played by {ENGINE}, which may play it differently");
+        engine += &format!(", replayed with engine {ENGINE}, so the run might differ");
     }
     let describe = |errors: Vec<ScriptError>| {
         let lines = errors.iter().map(|error| format!("\nlink: {error}"));
@@ -26,12 +26,12 @@ pub(super) fn check(text: &str) -> Result<String, CliError> {
     let mut run = link.open().map_err(describe)?;
     let steps = run.timeline.len();
     let at = match link.position {
-        Some(position) => format!(", looks at step {}", position.min(steps)),
+        Some(position) => format!(", opens at step {}", position.min(steps)),
         None => String::new(),
     };
     let mut lines = vec![format!("link: {engine}, {}{at}", summary(&run))];
     let departures = run.departures.iter();
-    lines.extend(departures.map(|error| format!("  goes another way now: {error}")));
+    lines.extend(departures.map(|error| format!("  the replay diverges: {error}")));
     let plays =
         run.departures.is_empty() || script::play(&link.script, &OpenOptions::default()).is_ok();
     let violation = run.unexpected_violation().map(describe_violation);

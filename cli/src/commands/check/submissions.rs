@@ -103,7 +103,9 @@ impl Challenges {
             return challenge.clone();
         }
         let challenge = match self.scripts.get(id) {
-            None => Err(format!("there is no challenge {id}")),
+            None => Err(format!(
+                "unknown challenge {id}; pass its directory with --challenges"
+            )),
             Some(script) => {
                 Challenge::read(id, script).map_err(|errors| format!("{id}: {}", errors[0]))
             }
@@ -137,10 +139,10 @@ impl Challenges {
     /// Replays a link and fills in `row`. The error is the reason for rejecting the link.
     fn replay(&mut self, link: &str, row: &mut Row) -> Result<Grade, String> {
         if link.is_empty() {
-            return Err("there is no link in this line".to_owned());
+            return Err("no link found on this line".to_owned());
         }
         let link = Link::parse(link).map_err(|error| error.to_string())?;
-        let id = sanitize(challenge_id(&link).ok_or("the link is not the result of a challenge")?);
+        let id = sanitize(challenge_id(&link).ok_or("the link is not a challenge result")?);
         row.challenge.clone_from(&id);
         let challenge = self.challenge(&id)?;
         row.par = challenge.par.to_string();
@@ -152,7 +154,7 @@ impl Challenges {
             row.reason = format!("seed {seed}");
         }
         if !link.is_current_engine() {
-            row.reason = format!("made by engine {}", sanitize(&link.engine));
+            row.reason = format!("created with engine {}", sanitize(&link.engine));
         }
         Ok(if verdict.reached.is_some() {
             Grade::Reached

@@ -3,28 +3,32 @@
 etcd_text::templates! {
     /// A leadership that lasts until the logs end.
     pub(super) const CURRENT_LEADER = {
-        en: "{from}  {leader} leads term {term}, still leads at the end",
+        en: "{from}  {leader} is the leader in term {term} until the logs end",
         zh: "{from}  {leader} 是领导者，任期 {term}，直到最后仍是领导者",
     };
     /// A leadership whose end is shown by a log line.
     pub(super) const FORMER_LEADER = {
-        en: "{from}  {leader} leads term {term}, until {until}",
+        en: "{from}  {leader} is the leader in term {term} until {until}",
         zh: "{from}  {leader} 是领导者，任期 {term}，至 {until}",
     };
     /// A leadership whose end no log line shows.
     pub(super) const LAST_FOLLOWED_LEADER = {
-        en: "{from}  {leader} leads term {term}, followed until {until}",
+        en: "{from}  {leader} is the leader in term {term}, with followers until {until}",
         zh: "{from}  {leader} 是领导者，任期 {term}，有成员跟随至 {until}",
     };
     pub(super) const MISSING_LOGS = { en: "Missing logs: {members}", zh: "缺少日志： {members}" };
     pub(super) const SKIPPED_LINES = {
-        en: "{unread} of {lines} lines could not be read, {left_out} were too many to keep.",
+        en: "{unread} of {lines} lines could not be parsed, and {left_out} were skipped because \
+             of the size limit.",
         zh: "{lines} 行中有 {unread} 行无法读取，{left_out} 行因过多而未保留。",
     };
     pub(super) const TIME_SPAN = { en: "{from}[ until {until}]", zh: "{from}[ 至 {until}]" };
     pub(super) const UNLABELLED = { en: "{text}", zh: "{text}" };
     pub(super) const HARMLESS = { en: "Harmless: {text}", zh: "无害：{text}" };
-    pub(super) const ALTERNATIVES = { en: "What else it could be: {text}", zh: "还可能是什么：{text}" };
+    pub(super) const ALTERNATIVES = {
+        en: "Other possible causes: {text}",
+        zh: "其他可能的原因：{text}",
+    };
     pub(super) const ADVICE = { en: "What to do: {text}", zh: "怎么办：{text}" };
     pub(super) const LINES = { en: "Lines: {text}", zh: "记录：{text}" };
 }

@@ -63,7 +63,7 @@ impl Failure {
     fn description(&self) -> String {
         match &self.fault {
             Fault::Violation(violation) => describe_violation(violation),
-            Fault::Panic(message) => format!("the laboratory panicked: {message}"),
+            Fault::Panic(message) => format!("the simulator panicked: {message}"),
         }
     }
 
@@ -101,8 +101,8 @@ impl Failure {
         match (&self.fault, played) {
             (Fault::Panic(_), Err(_)) => "replayed: it panics again".to_string(),
             (Fault::Panic(_), Ok(_)) => "replayed: it does not panic".to_string(),
-            (_, Err(message)) => format!("replayed: the laboratory panicked: {message}"),
-            (_, Ok(Err(errors))) => format!("replayed: it cannot be read: {}", errors[0]),
+            (_, Err(message)) => format!("replayed: the simulator panicked: {message}"),
+            (_, Ok(Err(errors))) => format!("replayed: the script does not parse: {}", errors[0]),
             (Fault::Violation(Violation { invariant, .. }), Ok(Ok((run, _)))) => {
                 let violations = run.timeline.lab().violations();
                 if violations.iter().any(|found| found.invariant == *invariant) {
@@ -129,16 +129,14 @@ mod tests {
         let dir = std::env::temp_dir().join(format!("raftglass-panic-{}", std::process::id()));
         files::create_dir(&dir).expect("the directory can be created");
         let report = failure.expect("a panic is a failure").write(&dir, |_| {});
-        assert!(
-            report.contains("seed 1: the laboratory panicked: index 5\nis too far (raft.rs:7)")
-        );
+        assert!(report.contains("seed 1: the simulator panicked: index 5\nis too far (raft.rs:7)"));
         // The simulator did not really panic.
         assert!(report.ends_with("replayed: it does not panic"), "{report}");
         let text = fs::read_to_string(dir.join("seed-1.raft")).expect("it is written");
         fs::remove_dir_all(&dir).expect("it can be removed");
         assert!(
             text.starts_with(
-                "# Seed 1: the laboratory panicked: index 5 is too far (raft.rs:7)\ncluster "
+                "# Seed 1: the simulator panicked: index 5 is too far (raft.rs:7)\ncluster "
             ),
             "{text}"
         );

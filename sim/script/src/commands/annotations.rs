@@ -15,10 +15,12 @@ const ASK: &[ArgSpec] = &[
         "kind",
         ArgType::Keyword(&["choice", "number", "node", "index"]),
     ),
-    named("options", ArgType::Choices, "a choice needs them").describe("what can be chosen"),
+    named("options", ArgType::Choices, "required for `choice`")
+        .describe("the answers to choose from"),
     arg("answer", ArgType::Expression, ArgSyntax::Named, None),
-    named("at", ArgType::Name, "here")
-        .describe("the mark at which the expression is evaluated; it may be set further down"),
+    named("at", ArgType::Name, "the current step").describe(
+        "the mark at which the expression is evaluated, which can be later in the script",
+    ),
 ];
 
 /// The value of `tab` that hides the tabs.
@@ -33,7 +35,7 @@ const LOOK: &[ArgSpec] = &[
         .describe("the node to select; required unless only `tab`, `call` or `field` is given"),
     named("follower", ArgType::Node, "none")
         .describe("the follower whose `Progress` on that node is shown"),
-    named("index", ArgType::Number("an index"), "none").describe("an index of its log"),
+    named("index", ArgType::Number("an index"), "none").describe("the log index to select"),
     named(
         "tab",
         ArgType::Keyword(TABS),
@@ -51,14 +53,14 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
     spec("mark", &[required("name", ArgType::Name)], |args| {
         Ok(Command::Mark(args.text("name")))
     })
-    .describe("names this moment of the run")
+    .describe("gives the current step a name")
     .example("mark elected"),
     spec(
         "expect",
         &[
             required("condition", ArgType::Predicate),
-            named("for", ArgType::Duration, "now")
-                .describe("lets so much time pass; the condition has to hold throughout"),
+            named("for", ArgType::Duration, "checked once")
+                .describe("runs for this long and checks the condition after every step"),
         ],
         |args| {
             let for_ms = args.number("for").unwrap_or(0);
@@ -68,7 +70,7 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             })
         },
     )
-    .describe("the script fails here unless the condition holds")
+    .describe("fails the script unless the condition holds")
     .example("expect committed(2) >= 5"),
     spec(
         "print",
@@ -78,43 +80,46 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
     .describe("prints the value of an expression")
     .example("print progress(leader,3).match"),
     spec("raft-state", &[], |_| Ok(Command::Show(Show::State)))
-        .describe("prints the role, the term and the leader of every node")
+        .describe("prints each node's role, term and leader")
         .example("raft-state"),
     spec("raft-log", NODE_ONLY, |args| {
         Ok(Command::Show(Show::Log(args.node("node"))))
     })
-    .describe("prints the log of a node")
+    .describe("prints a node's log")
     .example("raft-log 2"),
     spec("status", NODE_ONLY, |args| {
         Ok(Command::Show(Show::Status(args.node("node"))))
     })
-    .describe("prints what a leader believes of the others")
+    .describe("prints the leader's `Progress` for each node")
     .example("status leader"),
     spec("messages", &[], |_| Ok(Command::Show(Show::Messages)))
-        .describe("prints the messages in flight, with their numbers")
+        .describe("prints the messages in flight, with their ids")
         .example("messages"),
     spec("ask", ASK, |args| compile_ask(args).map(Command::Ask))
-        .describe("a question, whose answer is the value of the expression")
+        .describe("asks a question whose correct answer is the value of the expression")
         .example("ask who node answer=leader"),
     spec(
         "goal",
         &[
             required("condition", ArgType::Predicate),
             named("allow", ArgType::Choices, "neither").describe(
-                "what else may be changed on the way: `rules` of raft, `settings` of the cluster",
+                "also lets the student change Raft's `rules` or the cluster's `settings`",
             ),
-            named("for", ArgType::Duration, "a moment is enough")
-                .describe("how long the condition has to hold without a break"),
+            named("for", ArgType::Duration, "one step is enough")
+                .describe("how long the condition must hold continuously"),
         ],
         compile_goal,
     )
     .describe(
-        "a condition to reach from here on, in a challenge by a person. The script goes \
-         on, and does not fail if it is never reached",
+        "sets a goal, which the student must reach in a challenge. The script continues and does \
+         not fail if the goal is never reached",
     )
     .example("goal violated(log-matching) allow=(rules)"),
     spec("look", LOOK, compile_look)
-        .describe("selects what a lesson shows from here on; the cluster does not change")
+        .describe(
+            "selects the node, entry or tab that a lesson shows from this point, without changing \
+             the cluster",
+        )
         .example("look 1 follower=3"),
 ];
 
@@ -156,7 +161,10 @@ fn compile_inspector_cue(args: &Args<'_>) -> ParseResult<Option<InspectorCue>> {
         (None, None, None) => return Ok(None),
         (Some(NO_TAB), None, None) => None,
         (Some(NO_TAB), ..) => {
-            return Err(args.invalid("tab", "another tab: `none` hides the call and the field"));
+            return Err(args.invalid(
+                "tab",
+                "another tab, because `none` hides the call and the field",
+            ));
         }
         (Some(tab), ..) => Some(tab),
         (None, Some(_), _) => Some("calls"),
@@ -182,7 +190,7 @@ fn compile_goal(args: &Args<'_>) -> ParseResult<Command> {
                 "rules" => allowed.rules = true,
                 "settings" => allowed.settings = true,
                 _ => {
-                    let expected = "rules, settings or both: (rules,settings)";
+                    let expected = "`rules`, `settings` or `(rules,settings)`";
                     return Err(args.invalid("allow", expected));
                 }
             }
@@ -206,12 +214,12 @@ fn compile_ask(args: &Args<'_>) -> ParseResult<Question> {
     };
     let kind = match args.keyword("kind") {
         Some("choice") if options.len() < 2 => {
-            let expected = "two options or more, such as options=(yes,no)";
+            let expected = "at least two options, such as options=(yes,no)";
             return Err(args.invalid("options", expected));
         }
         Some("choice") => AnswerKind::Choice(options),
         _ if !options.is_empty() => {
-            return Err(args.invalid("options", "no options: only a choice has them"));
+            return Err(args.invalid("options", "`options=` only on a `choice` question"));
         }
         Some("number") => AnswerKind::Number,
         Some("node") => AnswerKind::Node,

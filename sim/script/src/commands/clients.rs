@@ -12,7 +12,7 @@ const READ_MODES: ArgType = ArgType::Keyword(&["index", "lease", "local"]);
 
 pub(super) const COMMANDS: &[CommandSpec] = &[
     spec("put", &[NODE, required("pair", ArgType::Pair)], compile_put)
-        .describe("a client sets a key through a node")
+        .describe("sends a client request that sets a key")
         .example("put 2 x=1"),
     spec(
         "get",
@@ -20,20 +20,21 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             NODE,
             required("key", ArgType::Key),
             named("read", READ_MODES, "index").describe(
-                "how the answer is kept current: `index` asks a majority, `lease` trusts the \
-                 lease of the leader, `local` asks nobody",
+                "the read mode: `index` confirms leadership with a quorum (ReadIndex), `lease` \
+                 relies on the leader's lease, and `local` reads the node's own state, which can \
+                 be stale",
             ),
         ],
         compile_get,
     )
-    .describe("a client reads a key through a node")
+    .describe("sends a client request that reads a key")
     .example("get 2 x read=lease"),
     spec(
         "delete",
         &[NODE, required("key", ArgType::Key)],
         compile_delete,
     )
-    .describe("a client removes a key through a node")
+    .describe("sends a client request that deletes a key")
     .example("delete 2 x"),
     spec(
         "cas",
@@ -45,14 +46,17 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         ],
         compile_cas,
     )
-    .describe("a client sets a key if it has the value `if` (compare-and-set)")
+    .describe(
+        "sends a compare-and-set request, which sets the key only if its current value equals \
+         `if`",
+    )
     .example("cas 2 x=2 if=1"),
     spec(
         "propose",
         &[NODE, required("command", ArgType::Payload)],
         compile_propose,
     )
-    .describe("an entry is proposed through a node, without a client that waits")
+    .describe("proposes an entry at a node, with no client waiting for the result")
     .example("propose 1 x=1"),
     spec(
         "propose-conf-change",
@@ -64,20 +68,21 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
                 ArgSyntax::Variadic,
                 Some("leaves a joint configuration"),
             )
-            .describe("what changes, all at once"),
+            .describe("the changes, which are applied atomically"),
             named(
                 "transition",
                 ArgType::Keyword(&keywords::TRANSITIONS),
                 "auto",
             )
             .describe(
-                "`implicit` and `explicit` use a joint configuration, which ends by itself or \
-                 by another change; `auto` uses one where it is needed",
+                "`implicit` enters a joint configuration and leaves it automatically. `explicit` \
+                 stays in it until you propose an empty change. `auto` uses joint consensus only \
+                 when needed",
             ),
         ],
         compile_propose_conf_change,
     )
-    .describe("a change of the membership is proposed through a node")
+    .describe("proposes a membership change at a node")
     .example("propose-conf-change 1 v4 l5 r1 transition=explicit"),
 ];
 

@@ -21,67 +21,67 @@ const TICKS: ArgType = ArgType::Number("a number of ticks");
 const BYTES: ArgType = ArgType::Number("a number of bytes");
 
 const PROBE: ArgSpec = named("probe", ArgType::Keyword(&PROBES), "term-hint")
-    .describe("how a leader looks for the last entry that a follower has in common with it");
+    .describe("how a leader searches for the last entry on which a follower's log matches its own");
 const PREVOTE: ArgSpec = named("prevote", ArgType::Bool, "false")
-    .describe("a node asks whether it could win before it starts an election");
+    .describe("enables PreVote: a node checks that it could win before it starts an election");
 const CHECKQUORUM: ArgSpec = named("checkquorum", ArgType::Bool, "false")
-    .describe("a leader that does not hear from a majority steps down");
+    .describe("enables CheckQuorum: a leader steps down if it does not hear from a quorum");
 const LEASE_READS: ArgSpec = named("lease-reads", ArgType::Bool, "false")
-    .describe("a leader answers reads without asking a majority; needs `checkquorum`");
+    .describe("lets a leader serve reads without contacting a quorum; requires `checkquorum`");
 const ASYNC_WRITES: ArgSpec = named("async-writes", ArgType::Bool, "false")
-    .describe("threads of their own write to the disk and apply entries");
-const INFLIGHT: ArgSpec = named("inflight", MESSAGES, "8")
-    .describe("appends that a leader sends to a follower without waiting for an answer");
-const MAX_SIZE: ArgSpec = named("max-size-per-msg", ArgType::Size, "unlimited")
-    .describe("entries in one append, in bytes; 0 for one entry in each");
+    .describe("writes to disk and applies entries on separate threads (`AsyncStorageWrites`)");
+const INFLIGHT: ArgSpec = named("inflight", MESSAGES, "8").describe(
+    "the maximum number of unacknowledged `MsgApp` messages per follower (`MaxInflightMsgs`)",
+);
+const MAX_SIZE: ArgSpec = named("max-size-per-msg", ArgType::Size, "unlimited").describe(
+    "the maximum size of the entries in one `MsgApp`, in bytes; 0 means one entry per message",
+);
 const SNAPSHOTS: ArgSpec = named("snapshots", ArgType::Snapshots, "off").describe(
-    "how often a node takes a snapshot, and how many entries before it stay in the \
-     log",
+    "how often a node takes a snapshot, and how many entries it keeps when it compacts its log",
 );
 const CLIENT_TIMEOUT: ArgSpec = named("client-timeout", ArgType::Duration, "2s")
-    .describe("how long a client waits for an answer; 0ms for ever");
+    .describe("how long a client waits for a response; 0ms means no timeout");
 const CLIENT_RETRIES: ArgSpec = named(
     "client-retries",
     ArgType::Number("a number of retries"),
     "0",
 )
-.describe("how often a client asks again, each time the next node");
+.describe("how many times a client retries, each time at the next node");
 const FSYNC: ArgSpec =
     named("fsync", ArgType::Range, "5ms..15ms").describe("how long an fsync takes");
 const TICK: ArgSpec = named("tick", ArgType::Duration, "100ms")
-    .describe("length of a tick, in which raft counts its timeouts");
-const SUPERVISOR: ArgSpec = named("supervisor", ArgType::Duration, "0ms, which is never")
-    .describe("how long after a panic a process is started again");
+    .describe("the length of a tick, the unit of Raft's timeouts");
+const SUPERVISOR: ArgSpec = named("supervisor", ArgType::Duration, "0ms (never)")
+    .describe("the delay before a process that panicked is restarted");
 pub(super) const DELAY: ArgSpec =
-    named("delay", ArgType::Range, "20ms..60ms").describe("how long a message is on its way");
+    named("delay", ArgType::Range, "20ms..60ms").describe("the network latency of a message");
 pub(super) const LOSS: ArgSpec =
-    named("loss", ArgType::Fraction, "0%").describe("messages that are lost");
-pub(super) const DUPLICATION: ArgSpec =
-    named("duplication", ArgType::Fraction, "0%").describe("messages that arrive twice");
+    named("loss", ArgType::Fraction, "0%").describe("the fraction of messages that are lost");
+pub(super) const DUPLICATION: ArgSpec = named("duplication", ArgType::Fraction, "0%")
+    .describe("the fraction of messages that are duplicated");
 pub(super) const REORDER: ArgSpec = named("reorder", ArgType::Bool, "false")
-    .describe("a message may overtake those sent before it on the same link");
+    .describe("lets messages on the same link arrive out of order");
 
 pub(super) const CLUSTER: &[ArgSpec] = &[
-    named("voters", ArgType::Nodes, "(1,2,3)").describe("the members that vote"),
+    named("voters", ArgType::Nodes, "(1,2,3)").describe("the voting members"),
     named(
         "nodes",
         ArgType::Number("a number of nodes"),
-        "as many as there are members",
+        "the number of members",
     )
     .describe(
-        "how many machines there are; without `voters` all but the learners vote, with \
-         it the others wait to be added",
+        "the number of nodes. If `voters` is omitted, every node that is not a learner votes. \
+         Otherwise, the extra nodes start outside the configuration",
     ),
     named("learners", ArgType::Nodes, "none")
-        .describe("the members that get the log but do not vote"),
-    named("seed", ArgType::Number("a number"), "1")
-        .describe("decides everything that is left to chance"),
+        .describe("the members that receive the log but do not vote"),
+    named("seed", ArgType::Number("a number"), "1").describe("the seed for all random choices"),
     TICK,
     named("election", TICKS, "10").describe(
-        "ticks without a leader until a node starts an election; each waits for this \
-         time up to nearly twice as long",
+        "the election timeout, in ticks. Each node picks a random timeout of at least this value \
+         and less than twice this value",
     ),
-    named("heartbeat", TICKS, "1").describe("ticks between two heartbeats of a leader"),
+    named("heartbeat", TICKS, "1").describe("the heartbeat interval, in ticks"),
     DELAY,
     FSYNC,
     LOSS,
@@ -106,33 +106,43 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
         ArgType::Number("a number of ms"),
         "10",
     )
-    .describe("how long a snapshot is on its way, beside `delay`, for each KiB"),
-    named("torn-tail", ArgType::Bool, "false")
-        .describe("a crash may leave a part of the last writes on the disk, instead of none"),
+    .describe("the transfer time of a snapshot per KiB, in addition to `delay`"),
+    named("torn-tail", ArgType::Bool, "false").describe(
+        "lets a crash leave part of the unsynced writes on disk, instead of losing all of \
+             them",
+    ),
     SUPERVISOR,
-    named("report-unreachable", ArgType::Bool, "false")
-        .describe("a leader learns that a message found its node down or the link cut"),
-    named("max-inflight-bytes", BYTES, "0, which is unlimited")
-        .describe("data that a leader sends to a follower without waiting for an answer"),
-    named("max-uncommitted-size", BYTES, "0, which is unlimited")
-        .describe("data that may wait to be committed; a leader refuses proposals beyond it"),
+    named("report-unreachable", ArgType::Bool, "false").describe(
+        "notifies the leader when a message is lost because its recipient is down or the link \
+             is cut (`ReportUnreachable`)",
+    ),
+    named("max-inflight-bytes", BYTES, "0 (unlimited)").describe(
+        "the maximum size of unacknowledged entries per follower, in bytes \
+             (`MaxInflightBytes`)",
+    ),
+    named("max-uncommitted-size", BYTES, "0 (unlimited)").describe(
+        "the maximum size of a leader's uncommitted entries, in bytes; the leader drops \
+             proposals above this limit",
+    ),
     named(
         "max-committed-size",
         BYTES,
-        "0, which is `max-size-per-msg`, or unlimited if that is 0",
+        "0 (uses `max-size-per-msg`, or unlimited if that is 0)",
     )
-    .describe("data of committed entries that a node applies at once"),
+    .describe(
+        "the maximum size of the committed entries that a node applies in one batch, in bytes",
+    ),
     named("forwarding", ArgType::Bool, "true")
-        .describe("a follower sends proposals on to the leader, instead of dropping them"),
+        .describe("makes followers forward proposals to the leader instead of dropping them"),
     named("step-down-on-removal", ArgType::Bool, "false")
-        .describe("a leader that is no longer a voter steps down"),
+        .describe("makes a leader step down when it is no longer a voter"),
     named("confchange-validation", ArgType::Bool, "true")
-        .describe("a leader refuses changes of the membership that cannot be made now"),
-    named("rules-off", ArgType::Rules, "none")
-        .describe("rules of raft that do not hold, see [Rules](#rules)"),
-    named("clock", ArgType::Switch, "on").describe("without it nothing happens by itself"),
+        .describe("makes a leader reject a membership change that is not currently allowed"),
+    named("rules-off", ArgType::Rules, "none").describe("the Raft [rules](#rules) to disable"),
+    named("clock", ArgType::Switch, "on")
+        .describe("the virtual clock. While it is off, only commands advance the simulation"),
     named("simulator", ArgType::Number("a version"), "2").describe(
-        "the version of the simulator; 1 replays the runs of the first releases, see \
+        "the simulator version. Version 1 replays runs from the first releases; see \
          [compatibility](compatibility.md#simulator-versions)",
     ),
 ];
@@ -160,16 +170,16 @@ const SET: &[ArgSpec] = &[
 
 pub(super) const COMMANDS: &[CommandSpec] = &[
     spec("cluster", CLUSTER, |args| {
-        Err(args.incomplete("the other commands after `cluster`, which comes first and once"))
+        Err(args.incomplete("`cluster` only once, as the first command"))
     })
-    .describe("makes the cluster; the first command of a scenario")
+    .describe("creates the cluster; must be the first command of a scenario")
     .example("cluster nodes=5 seed=7 delay=20ms..60ms"),
     super::disk::DISK,
     spec("set", SET, compile_set)
         .describe(
-            "changes settings of the running cluster. Most count at once, those of links \
-         for messages sent from then on, `inflight` when a node next becomes leader, \
-         `async-writes` when it next starts",
+            "changes settings of the running cluster. Most take effect immediately. Link settings \
+             apply to messages sent afterwards, `inflight` when a node next becomes leader, and \
+             `async-writes` when a node next starts",
         )
         .example("set prevote=true loss=5%"),
     spec(
@@ -180,7 +190,7 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         ],
         |args| compile_rule(args).and_then(single_input),
     )
-    .describe("switches a rule of raft off or on, on all nodes and at once")
+    .describe("disables or enables a Raft rule on all nodes, with immediate effect")
     .example("rule own-term-commit off"),
 ];
 
@@ -199,7 +209,7 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     setup.options.version = match args.number("simulator") {
         Some(1) => SimulatorVersion::V1,
         Some(2) | None => SimulatorVersion::V2,
-        Some(_) => return Err(args.invalid("simulator", "the version 1 or 2")),
+        Some(_) => return Err(args.invalid("simulator", "version 1 or 2")),
     };
     // A node that does not exist yet gets the setting when it is added.
     setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
@@ -234,7 +244,7 @@ fn set_members(
     match nodes {
         // Older scripts used `nodes` for the number of voters, regardless of other members.
         Some(nodes) if nodes < members => {
-            let expected = format!("nodes={members} or more, for that many members are named");
+            let expected = format!("nodes={members} or more, because {members} members are listed");
             args.scope.warn(args.invalid("nodes", expected));
             config.voters = first_node_ids(nodes);
             Ok(0)
@@ -262,9 +272,9 @@ pub(crate) fn check_config(args: &Args<'_>, config: &ClusterConfig) -> ParseResu
         ),
         ClusterError::NodeIds { .. } => fail_at_first_given(
             &["voters", "learners"],
-            "the ids 1, 2, 3 and so on, in `voters` and `learners` together",
+            "consecutive ids from 1 across `voters` and `learners`",
         ),
-        ClusterError::NoVoter => fail_at_first_given(&["learners"], "a member that votes"),
+        ClusterError::NoVoter => fail_at_first_given(&["learners"], "at least one voter"),
         ClusterError::Number { name, allowed, .. } => {
             let argument = match name {
                 "client timeout" => "client-timeout",
@@ -337,12 +347,15 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     let mut others = others.filter(|name| !["node", "fsync", "tick"].contains(name));
     if node.is_some() && fsync.is_none() && tick.is_none() {
         if args.has("prevote") {
-            return Err(args.invalid("node", "`cluster prevote-nodes=` for PreVote on one node"));
+            return Err(args.invalid(
+                "node",
+                "`cluster prevote-nodes=` to enable PreVote on one node",
+            ));
         }
         return Err(args.incomplete("fsync= or tick= with node="));
     }
     if let Some(other) = others.find(|name| node.is_some() && args.has(name)) {
-        let expected = "only fsync= and tick= with node=, the others are for all nodes";
+        let expected = "only fsync= or tick= with node= (other settings apply to all nodes)";
         args.scope.warn(args.invalid(other, expected));
     }
     let probe = args.keyword("probe").and_then(|word| word.parse().ok());

@@ -18,27 +18,32 @@ pub(super) const DISK: CommandSpec = spec(
     "disk",
     &[
         NODE,
-        arg("entries", ArgType::Entry, ArgSyntax::Variadic, Some("none")).describe(
-            "its log: a term, and behind `:` a command or behind `+` a change of the members",
-        ),
-        named("term", TERM, "that of the last entry").describe("its term"),
-        named("vote", ArgType::Node, "nobody").describe("whom it voted for in this term"),
-        named("commit", INDEX, "that of the snapshot")
-            .describe("up to where it knows the log to be committed"),
-        named("snapshot", INDEX, "0").describe("the log begins behind a snapshot up to here"),
-        named("snapshot-term", TERM, "0").describe("the term of the entry there"),
-        named("voters", ArgType::Nodes, "those of `cluster`")
-            .describe("the members that vote, where the log begins"),
+        arg("entries", ArgType::Entry, ArgSyntax::Variadic, Some("none"))
+            .describe("the log entries, each written as `TERM:COMMAND` or `TERM+CHANGES`"),
+        named("term", TERM, "the term of the last entry").describe("the node's current term"),
+        named("vote", ArgType::Node, "no vote")
+            .describe("the candidate that the node voted for in this term"),
+        named("commit", INDEX, "the snapshot index").describe("the commit index"),
+        named("snapshot", INDEX, "0")
+            .describe("the last index that the snapshot covers; the log starts after it"),
+        named("snapshot-term", TERM, "0").describe("the term of the entry at the snapshot index"),
+        named("voters", ArgType::Nodes, "the voters in `cluster`")
+            .describe("the voters at the start of the log"),
         named(
             "learners",
             ArgType::Nodes,
-            "those of `cluster`, or none with `voters`",
+            "the learners in `cluster`, or none if `voters` is given",
         )
-        .describe("the members that do not vote, where the log begins"),
+        .describe("the learners at the start of the log"),
     ],
-    |args| Err(args.invalid("node", "`disk` right behind `cluster`: nodes begin with it")),
+    |args| {
+        Err(args.invalid(
+            "node",
+            "`disk` directly after `cluster`, because it sets a node's initial state",
+        ))
+    },
 )
-.describe("a node begins with this on its disk; right behind `cluster`")
+.describe("sets a node's initial persisted state; must come directly after `cluster`")
 .example("disk 1 1: 1:x=1 2+v4 \"2:x=a b\" term=3 vote=1 commit=2");
 
 /// Adds the disk that a `disk` statement describes to the initial configuration.

@@ -8,25 +8,35 @@ use crate::value::Value;
 use cluster::input::{MessageId, MessageInput};
 use cluster::units;
 
-const ALL: ArgSpec = flag("all", "only those described").describe("every message");
-const FROM: ArgSpec = named("from", ArgType::Nodes, ANY).describe("sent by these nodes");
-const TO: ArgSpec = named("to", ArgType::Nodes, ANY).describe("sent to these nodes");
-const TYPE: ArgSpec = named("type", ArgType::MessageTypes, ANY).describe("of these types");
-const FIRST: ArgSpec = flag("first", ALL_MATCHES).describe("the oldest that matches");
-const LAST: ArgSpec = flag("last", ALL_MATCHES).describe("the newest that matches");
-const NTH: ArgSpec = named("nth", ArgType::Number("a place from 1"), ALL_MATCHES)
-    .describe("the one at this place among those that match, from 1");
-const COUNT: ArgSpec =
-    named("count", MESSAGES, "all of them; 1 with first, last and nth").describe("at most so many");
-const ID: ArgSpec = named("id", ArgType::Number("the number of a message"), ANY)
-    .describe("the one with this number, as `messages` prints it");
+const ALL: ArgSpec = flag("all", "only matching messages").describe("selects every message");
+const FROM: ArgSpec =
+    named("from", ArgType::Nodes, ANY).describe("matches messages from these nodes");
+const TO: ArgSpec = named("to", ArgType::Nodes, ANY).describe("matches messages to these nodes");
+const TYPE: ArgSpec =
+    named("type", ArgType::MessageTypes, ANY).describe("matches messages of these types");
+const FIRST: ArgSpec = flag("first", ALL_MATCHES).describe("selects the oldest match");
+const LAST: ArgSpec = flag("last", ALL_MATCHES).describe("selects the newest match");
+const NTH: ArgSpec = named(
+    "nth",
+    ArgType::Number("a position of 1 or more"),
+    ALL_MATCHES,
+)
+.describe("selects the match at this position, counting from 1");
+const COUNT: ArgSpec = named(
+    "count",
+    MESSAGES,
+    "all matches; 1 with `first`, `last` or `nth`",
+)
+.describe("the maximum number of messages to select");
+const ID: ArgSpec = named("id", ArgType::Number("a message id"), ANY)
+    .describe("selects the message with this id, as printed by `messages`");
 const IF_ANY: ArgSpec = flag(
     "if-any",
     "`check` warns; with `first`, `last`, `nth` and `id` the script fails",
 )
-.describe("it is no mistake if no message matches");
+.describe("suppresses the warning or error if no message matches");
 
-const ALL_MATCHES: &str = "all of them";
+const ALL_MATCHES: &str = "all matches";
 
 const PATTERN: &[ArgSpec] = &[ALL, FROM, TO, TYPE, FIRST, LAST, NTH, COUNT, ID, IF_ANY];
 
@@ -38,33 +48,33 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
     spec("deliver", PATTERN, |args| {
         compile_message_command(args, MessageInput::Deliver)
     })
-    .describe("messages arrive now")
+    .describe("delivers messages immediately")
     .example("deliver from=1 to=(2,3)"),
     spec("drop", PATTERN, |args| {
         compile_message_command(args, MessageInput::Drop)
     })
-    .describe("messages are lost")
+    .describe("drops messages")
     .example("drop to=3 type=MsgVote"),
     spec("hold", PATTERN, |args| {
         compile_message_command(args, MessageInput::Hold)
     })
-    .describe("messages are kept back")
+    .describe("holds messages until they are released")
     .example("hold type=MsgApp last"),
     spec("release", PATTERN, |args| {
         compile_message_command(args, MessageInput::Release)
     })
-    .describe("messages that were kept back fly on")
+    .describe("releases held messages")
     .example("release all"),
     spec("duplicate", PATTERN, |args| {
         compile_message_command(args, MessageInput::Duplicate)
     })
-    .describe("a second copy of messages is sent")
+    .describe("duplicates messages")
     .example("duplicate type=MsgAppResp first"),
     spec("delay", DELAY, |args| {
         let ms = args.number("by").unwrap_or(0);
         compile_message_command(args, MessageInput::Delay { ms })
     })
-    .describe("messages arrive later")
+    .describe("delays messages")
     .example("delay by=50ms to=2 type=MsgApp"),
 ];
 
@@ -87,7 +97,7 @@ fn compile_message_command(args: &Args<'_>, input: MessageInput) -> ParseResult<
         }
     }
     let position = match args.number("nth") {
-        Some(0) => return Err(args.invalid("nth", "a place from 1")),
+        Some(0) => return Err(args.invalid("nth", "a position of 1 or more")),
         Some(nth) => Some(MatchPosition::Nth(nth)),
         None if args.has("first") => Some(MatchPosition::Nth(1)),
         None => args.has("last").then_some(MatchPosition::Last),
@@ -105,7 +115,8 @@ fn compile_message_command(args: &Args<'_>, input: MessageInput) -> ParseResult<
         if_any: args.statement.get("if-any").is_some(),
     };
     if pattern.selects_all() && !args.has("all") {
-        Err(args.incomplete("all, or from=, to=, type=, first, last, nth=, count= or id="))
+        Err(args
+            .incomplete("`all` or a filter (from=, to=, type=, first, last, nth=, count= or id=)"))
     } else {
         Ok(Command::Messages(input, pattern))
     }

@@ -15,7 +15,10 @@ const LINK: &[ArgSpec] = &[
         ArgType::Keyword(&["cut", "whole", "hold", "release"]),
         UNCHANGED,
     )
-    .describe("lose all messages or let them pass; keep back what is sent, or let it fly on"),
+    .describe(
+        "`cut` drops all messages and `up` (or `whole`) restores the link. `hold` holds new \
+         messages and `release` releases them",
+    ),
     DELAY.with_default(UNCHANGED),
     LOSS.with_default(UNCHANGED),
     DUPLICATION.with_default(UNCHANGED),
@@ -28,33 +31,33 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         &[arg("groups", ArgType::Group, ArgSyntax::Variadic, None)],
         |args| compile_partition(args).and_then(single_input),
     )
-    .describe("cuts the links between different groups, and mends those within a group")
+    .describe("cuts the links between groups and restores the links within each group")
     .example("partition (1,2) (3,4,5)"),
     spec("isolate", NODE_ONLY, |args| {
         single_input(Input::Network(NetworkInput::Isolate {
             node: args.node("node"),
         }))
     })
-    .describe("cuts every link of a node, in both directions")
+    .describe("cuts all links to and from a node")
     .example("isolate 3"),
     spec("cut", &[required("link", ArgType::Link)], |args| {
         let (from, to) = args.number_pair("link").unwrap_or_default();
         single_input(Input::Network(NetworkInput::Cut { from, to }))
     })
     .describe(
-        "cuts one direction of a link: what is sent on it is lost, and so is what is \
-         still on its way when it would arrive",
+        "cuts one direction of a link. New messages are lost, and so are messages in flight that \
+         arrive while the link is cut",
     )
     .example("cut 1->3"),
     spec("link", LINK, compile_link)
-        .describe("changes one direction of a link")
+        .describe("configures one direction of a link")
         .example("link 1->3 delay=1s loss=10%"),
     spec("heal", &[], |_| {
         single_input(Input::Network(NetworkInput::Heal))
     })
     .describe(
-        "makes every link as it was when the cluster was made: cuts, delays and losses \
-             are gone, also those of `set`; messages that were kept back fly on",
+        "resets every link to its initial settings and releases held messages. This also undoes \
+         link settings changed with `set`",
     )
     .example("heal"),
 ];
@@ -68,7 +71,7 @@ fn compile_partition(args: &Args<'_>) -> ParseResult<Input> {
             if all.contains(node) {
                 return Err(SyntaxError::new(
                     args.statement.value_offset("groups", position),
-                    format!("every node in one group only, not node {node} twice"),
+                    format!("each node in only one group (node {node} appears twice)"),
                 ));
             }
             all.push(*node);
@@ -92,8 +95,10 @@ fn compile_link(args: &Args<'_>) -> ParseResult<Command> {
     }));
     inputs.extend(link_setting(args).map(Input::Set));
     if inputs.is_empty() {
-        Err(args
-            .incomplete("cut, whole, hold or release, or delay=, loss=, duplication= or reorder="))
+        Err(args.incomplete(
+            "a state (cut, up, hold or release) or a setting (delay=, loss=, duplication= or \
+                 reorder=)",
+        ))
     } else {
         Ok(Command::Inputs { inputs, times: 1 })
     }

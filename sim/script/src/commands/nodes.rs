@@ -17,31 +17,31 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         &[
             NODE,
             named("at", ArgType::Keyword(&HostStage::DONE), "now")
-                .describe("as soon as its host has done this stage"),
+                .describe("crashes the node as soon as its host completes this stage"),
         ],
         compile_crash,
     )
-    .describe("a process dies, and with it all that its disk had not fsynced")
+    .describe("crashes a node, which loses everything that it has not fsynced")
     .example("crash 3 at=wal-saved"),
     spec("restart", NODE_ONLY, |args| {
         node_input(args, NodeInput::Restart)
     })
-    .describe("a crashed node starts on what its disk holds")
+    .describe("restarts a crashed node from its persisted state")
     .example("restart 3"),
     spec("pause", NODE_ONLY, |args| {
         node_input(args, NodeInput::Pause)
     })
-    .describe("a process stops where it is; its memory stays")
+    .describe("pauses a node's process, which keeps its in-memory state")
     .example("pause 3"),
     spec("resume", NODE_ONLY, |args| {
         node_input(args, NodeInput::Resume)
     })
-    .describe("a paused process goes on")
+    .describe("resumes a paused process")
     .example("resume 3"),
     spec("lose-disk", NODE_ONLY, |args| {
         node_input(args, NodeInput::LoseDisk)
     })
-    .describe("the disk of a crashed node is replaced by an empty one")
+    .describe("replaces a crashed node's disk with an empty one")
     .example("lose-disk 3"),
     spec(
         "stall-disk",
@@ -51,15 +51,15 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             node_input(args, NodeInput::StallDisk { on })
         },
     )
-    .describe("a disk stops answering, or answers again")
+    .describe("stalls a node's disk (`on`) or resumes it (`off`)")
     .example("stall-disk 3 on"),
     spec("add-node", &[], |_| single_input(Input::AddNode))
-        .describe("a machine with the next id and an empty disk starts")
+        .describe("starts a new node with the next id and an empty disk")
         .example("add-node"),
     spec("campaign", NODE_ONLY, |args| {
         node_input(args, NodeInput::Campaign)
     })
-    .describe("the election timeout of a node fires")
+    .describe("triggers an election, as if the node's election timer had expired")
     .example("campaign 1"),
     spec("tick", &[NODE, TIMES], |args| {
         Ok(Command::Inputs {
@@ -67,7 +67,7 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             times: args.times(),
         })
     })
-    .describe("a node ticks by hand")
+    .describe("advances a node's logical clock by one tick")
     .example("tick 1 3"),
     spec(
         "stage",
@@ -77,19 +77,19 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             named(
                 "thread",
                 ArgType::Keyword(&keywords::THREADS),
-                "the host itself",
+                "the host's main loop",
             )
-            .describe("a thread of asynchronous writes does the stages"),
+            .describe("runs the stages on this thread; requires `async-writes`"),
             named(
                 "to",
                 ArgType::Keyword(&HostStage::DONE),
-                "the next stage alone",
+                "only the next stage",
             )
-            .describe("all stages up to this one"),
+            .describe("runs all stages up to and including this one"),
         ],
         compile_stage,
     )
-    .describe("the host of a node does its next stage by hand")
+    .describe("runs the next stage of a node's Ready loop")
     .example("stage 1 to=wal-saved"),
     spec(
         "transfer-leadership",
@@ -105,12 +105,12 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             ))
         },
     )
-    .describe("the node `from` is asked to hand leadership to the node `to`")
+    .describe("asks node `from` to transfer leadership to node `to`")
     .example("transfer-leadership from=1 to=2"),
     spec("forget-leader", NODE_ONLY, |args| {
         node_input(args, NodeInput::ForgetLeader)
     })
-    .describe("a follower forgets who leads")
+    .describe("makes a follower forget its current leader (`ForgetLeader`)")
     .example("forget-leader 2"),
     spec(
         "report-unreachable",
@@ -120,12 +120,12 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             node_input(args, NodeInput::ReportUnreachable { peer })
         },
     )
-    .describe("a node is told that another one cannot be reached")
+    .describe("reports to the first node that the second node is unreachable (`ReportUnreachable`)")
     .example("report-unreachable 1 3"),
     spec("snapshot", NODE_ONLY, |args| {
         node_input(args, NodeInput::TakeSnapshot)
     })
-    .describe("a node takes a snapshot now and compacts its log")
+    .describe("makes a node take a snapshot and compact its log")
     .example("snapshot 1"),
 ];
 
@@ -139,7 +139,7 @@ fn compile_crash(args: &Args<'_>) -> ParseResult<Command> {
 fn compile_stage(args: &Args<'_>) -> ParseResult<Command> {
     if args.has("times") && args.has("to") {
         let [times, to] = ["times", "to"].map(|name| args.statement.value_offset(name, 0));
-        let expected = "a number of times or `to=`, not both";
+        let expected = "either a count or `to=`, not both";
         return Err(SyntaxError::new(times.max(to), expected));
     }
     let input = match args.keyword("thread").map(keywords::parse_thread) {

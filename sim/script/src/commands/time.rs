@@ -1,5 +1,6 @@
 //! Commands that advance time or repeat work: `clock`, `run`, `step`, `repeat` and `stabilize`.
 use super::{arg, named, optional, required, single_input, spec};
+use crate::alias::AliasUse;
 use crate::command::{Args, Command};
 use crate::lex::{self, ParseResult, SyntaxError, TokenStream};
 use crate::scope::Scope;
@@ -25,32 +26,38 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             on: args.is_on("state"),
         })
     })
-    .describe("with the clock off nothing happens by itself")
+    .describe(
+        "turns the virtual clock on or off. While it is off, only commands advance the simulation",
+    )
     .example("clock off"),
     spec(
         "run",
         &[
-            optional("for", ArgType::Duration, "until a condition holds").describe("how long"),
+            optional("for", ArgType::Duration, "required without `until`")
+                .describe("how long to run"),
             arg(
                 "until",
                 ArgType::Predicate,
                 ArgSyntax::AfterKeyword,
-                Some("for a duration"),
+                Some("required without a duration"),
             )
-            .describe("the condition that ends it"),
-            named("max", ArgType::Duration, "30s")
-                .describe("with `until`: the script fails if the condition does not hold by then"),
+            .describe("stops as soon as this condition holds"),
+            named("max", ArgType::Duration, "30s").describe(
+                "the time limit for `until`; the script fails if the condition does not hold \
+                     by then",
+            ),
         ],
         compile_run,
     )
     .describe(
-        "lets virtual time pass, for exactly this duration or until a condition holds; the \
-         script fails if `max` passes first. No time passes while the clock is off",
+        "advances virtual time by exactly this duration, or until a condition holds. The script \
+         fails if it reaches `max` first. No time passes while the clock is off",
     )
     .example("run until leader == 1 max=10s"),
     spec(
         "step",
-        &[optional("times", ArgType::Number("a number of steps"), "1").describe("how many")],
+        &[optional("times", ArgType::Number("a number of steps"), "1")
+            .describe("the number of steps")],
         |args| {
             Ok(Command::Inputs {
                 inputs: vec![Input::Next],
@@ -58,7 +65,7 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
             })
         },
     )
-    .describe("lets the next scheduled thing happen")
+    .describe("runs the next scheduled event")
     .example("step 3"),
     spec(
         "repeat",
@@ -68,19 +75,19 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         ],
         compile_repeat,
     )
-    .describe("repeats another command; `{n}` in it becomes 1, 2, 3 and so on")
+    .describe("repeats a command, replacing `{n}` with 1, 2, 3 and so on")
     .example("repeat 20 propose leader x{n}=1"),
     spec(
         "stabilize",
         &[
             arg("nodes", ArgType::Node, ArgSyntax::Variadic, Some("all"))
-                .describe("the nodes that take part"),
+                .describe("the nodes to run"),
         ],
         compile_stabilize,
     )
     .describe(
-        "nodes do their stages and receive their messages, in no time, until nothing is \
-         left to do; messages that are kept back stay",
+        "runs the nodes' stages and delivers their messages until they are idle. No virtual time \
+         passes, and held messages stay held",
     )
     .example("stabilize 1 2"),
 ];
@@ -89,9 +96,7 @@ fn compile_run(args: &Args<'_>) -> ParseResult<Command> {
     let max = args.number("max");
     match (args.number("for"), args.predicate("until")) {
         (Some(_), Ok(_)) => Err(args.invalid("until", "a duration or `until`, not both")),
-        (Some(_), Err(_)) if max.is_some() => {
-            Err(args.invalid("max", "a duration or `max=`, which belongs to `until`"))
-        }
+        (Some(_), Err(_)) if max.is_some() => Err(args.invalid("max", "`max=` only with `until`")),
         (Some(ms), Err(_)) => Ok(Command::Run(ms)),
         (None, Ok(until)) => Ok(Command::RunUntil {
             condition: until,
@@ -110,14 +115,14 @@ fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
         return Err(args.incomplete("a command"));
     };
     if !(1..=REPEAT_LIMIT).contains(&times) {
-        return Err(args.invalid("times", format!("1 to {REPEAT_LIMIT} times")));
+        return Err(args.invalid("times", format!("a count from 1 to {REPEAT_LIMIT}")));
     }
     // Pad the template so that its offsets are also offsets in the whole line.
     let start = args.statement.value_offset("do", 0);
     let template = format!("{:start$}{text}", "");
     let without_placeholders = template.replace(ITERATION_PLACEHOLDER, "   ");
     if let Some(offset) = lex::find_placeholder(&without_placeholders) {
-        let expected = format!("`{ITERATION_PLACEHOLDER}`, the only placeholder");
+        let expected = format!("the placeholder `{ITERATION_PLACEHOLDER}`");
         return Err(SyntaxError::new(offset, expected));
     }
     if text.contains(ITERATION_PLACEHOLDER) {
@@ -133,7 +138,7 @@ fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
 /// The placeholder that `repeat` replaces with the iteration number.
 const ITERATION_PLACEHOLDER: &str = "{n}";
 
-/// Compiles iteration `n` of a repeated command, and records the marks that it uses in the scope of
+/// Compiles iteration `n` of a repeated command, and records its marks and aliases in the scope of
 /// `args`. Its warnings are discarded. Error offsets refer to the template.
 fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Command> {
     let n = n.to_string();
@@ -154,6 +159,16 @@ fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Com
         let offset = template_offset(template, &n, mark.offset);
         args.scope
             .record_mark_use(offset, &mark.name, mark.requirement);
+    }
+    // Every iteration has the same aliases.
+    if n == "1" {
+        for AliasUse { offset, alias } in scope.aliases.take() {
+            let offset = template_offset(template, &n, offset);
+            args.scope
+                .aliases
+                .borrow_mut()
+                .push(AliasUse { offset, alias });
+        }
     }
     command.map_err(|error| SyntaxError {
         offset: template_offset(template, &n, error.offset),

@@ -53,10 +53,10 @@ impl Type {
             Self::Nodes => "nodes such as (1,3)".to_string(),
             Self::Time => "a time such as 500ms or 2s".to_string(),
             Self::Role => format!("a role ({})", self.keywords().join(", ")),
-            Self::State => format!("a state of a Progress ({})", self.keywords().join(", ")),
+            Self::State => format!("a Progress state ({})", self.keywords().join(", ")),
             Self::Stage => format!("a stage ({})", self.keywords().join(", ")),
-            Self::Durability => format!("a place of an entry ({})", self.keywords().join(", ")),
-            Self::Text => "a text such as \"1\"".to_string(),
+            Self::Durability => format!("a durability level ({})", self.keywords().join(", ")),
+            Self::Text => "a string such as \"1\"".to_string(),
             Self::Log => "a log such as log(1)".to_string(),
         }
     }

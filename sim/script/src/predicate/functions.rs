@@ -148,28 +148,31 @@ pub(crate) const FIELDS: [Field; 10] = [
     field("next", Accessor::Number(|progress| progress.next))
         .describe("the index of the next entry to send"),
     field("paused", Accessor::Bool(|progress| progress.paused))
-        .describe("the leader holds appends back"),
+        .describe("the leader has paused sending entries to the follower"),
     field(
         "inflight",
         Accessor::Number(|progress| progress.inflights.slots.len() as u64),
     )
-    .describe("appends under way"),
-    field("full", Accessor::Bool(|progress| progress.inflights.full))
-        .describe("no further append may go out before an answer comes"),
+    .describe("the number of `MsgApp` messages tracked in `Inflights`"),
+    field("full", Accessor::Bool(|progress| progress.inflights.full)).describe(
+        "`Inflights` is full, so the leader must wait for a response before it sends more \
+             entries",
+    ),
     field(
         "pending-snapshot",
         Accessor::Number(|progress| progress.pending_snapshot),
     )
-    .describe("index of the snapshot under way; 0 when none"),
+    .describe("the index of the snapshot in flight, or 0 if there is none"),
     field(
         "recent-active",
         Accessor::Bool(|progress| progress.recent_active),
     )
-    .describe("heard of since the last check of the quorum"),
+    .describe("the leader has heard from the follower since the last quorum check"),
     field(
         "rejections",
         Accessor::Number(|progress| progress.rejections),
     )
-    .describe("rejections read in this term"),
-    field("is-learner", Accessor::Bool(|progress| progress.is_learner)).describe("it has no vote"),
+    .describe("the number of rejections received from the follower in this term"),
+    field("is-learner", Accessor::Bool(|progress| progress.is_learner))
+        .describe("the follower is a learner"),
 ];

@@ -3,6 +3,7 @@ use super::datum::{Datum, Type};
 use super::functions::{AT, FIELDS, FUNCTIONS, Function, PROGRESS, Param};
 use super::syntax::{Syntax, SyntaxArg, SyntaxKind};
 use super::{Argument, Call, Expr, Op, Sign};
+use crate::alias::{self, AliasKind};
 use crate::lex::{ParseResult, SyntaxError};
 use crate::list;
 use crate::pattern::Pattern;
@@ -20,7 +21,7 @@ pub(super) fn condition(syntax: &Syntax, scope: &Scope) -> ParseResult<Expr> {
         Type::Node | Type::Nodes => Ok(Expr::Exists(Box::new(expr))),
         _ => Err(SyntaxError::new(
             syntax.offset,
-            format!("{CONDITION}: a comparison with {}", kind.expected()),
+            format!("{CONDITION} (compare this value with {})", kind.expected()),
         )),
     }
 }
@@ -131,7 +132,7 @@ fn compare(
 ) -> ParseResult<(Expr, Type)> {
     let (left_expr, right_expr, kind) = comparison_sides(left, right, scope)?;
     if !kind.is_ordered() && !matches!(op.symbol, "==" | "!=") {
-        let expected = format!("== or !=: {} has no order", kind.expected());
+        let expected = format!("== or !=, because {} cannot be ordered", kind.expected());
         return Err(SyntaxError::new(op_offset, expected));
     }
     Ok((
@@ -209,12 +210,13 @@ fn find_function(offset: usize, name: &str) -> ParseResult<&'static Function> {
     if let Some(function) = FUNCTIONS.iter().find(|function| function.name == name) {
         return Ok(function);
     }
-    let names: Vec<_> = FUNCTIONS.iter().map(|function| function.name).collect();
+    let mut names: Vec<_> = FUNCTIONS.iter().map(|function| function.name).collect();
+    names.extend(alias::of_kind(AliasKind::Function).map(|alias| alias.name));
     // Names can contain `-`, so `now-1s` is parsed as one name.
     let after_minus = |known: &&str| name.strip_prefix(known)?.strip_prefix('-')?.chars().next();
     let mut after_minus = names.iter().filter_map(after_minus);
     Err(if after_minus.any(|c| c.is_ascii_digit()) {
-        SyntaxError::new(offset, "blanks around `-`")
+        SyntaxError::new(offset, "spaces around `-`")
     } else {
         SyntaxError::new(offset, CONDITION).suggest(name, &names)
     })
@@ -228,7 +230,8 @@ fn call(
     field: Option<&(Arc<str>, usize)>,
     scope: &Scope,
 ) -> ParseResult<(Expr, Type)> {
-    let function = find_function(offset, name)?;
+    let original = scope.resolve_alias(AliasKind::Function, offset, name);
+    let function = find_function(offset, original)?;
     let written_args = args;
     let mut kind = function.result;
     let args = arguments(offset, function, args, &mut kind, scope)?;
@@ -276,7 +279,8 @@ fn arguments(
     kind: &mut Type,
     scope: &Scope,
 ) -> ParseResult<Vec<Argument>> {
-    let error = |offset| SyntaxError::new(offset, format!("a use such as `{}`", function.example));
+    let error =
+        |offset| SyntaxError::new(offset, format!("arguments as in `{}`", function.example));
     if function.params == [Param::Messages] {
         let mut pattern = Pattern::default();
         for arg in args {

@@ -25,10 +25,7 @@ fn forward_marks_quoted_braces_and_recorded_errors_are_accepted() {
 
 #[test]
 fn an_empty_script_is_an_error() {
-    assert_eq!(
-        first_error(""),
-        "line 1: there is no command in this script"
-    );
+    assert_eq!(first_error(""), "line 1: the script contains no commands");
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn messages_are_selected_by_position_and_count() {
     assert_eq!(remaining_receivers("drop type=MsgApp if-any"), [2, 3]);
     assert_eq!(remaining_receivers("drop all\ndrop all"), Vec::<u64>::new());
     let missing = first_error(&format!("cluster nodes=3 clock=off\n{base}drop nth=3"));
-    assert!(missing.contains("no such message"), "{missing}");
+    assert!(missing.contains("no matching message"), "{missing}");
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_backslash_continues_a_command_on_the_next_line() {
     assert!(!node(&timeline, 4).up);
     assert_eq!(
         first_error("cluster nodes=3\ncrash \\\n  one"),
-        "line 3, column 3: expected the id of a node, or leader, found `one`"
+        "line 3, column 3: expected a node id or `leader`, found `one`"
     );
 }
 
@@ -294,7 +294,7 @@ fn an_expectation_with_a_duration_must_hold_throughout() {
     let text = "cluster seed=1\nrun until leader\nexpect now < 5s for=1m";
     let error = first_error(text);
     assert!(
-        error.starts_with("line 3: `now < 5s` holds no longer after "),
+        error.starts_with("line 3: `now < 5s` stopped holding after "),
         "{error}"
     );
     assert!(first_error("cluster clock=off\nexpect up(1) for=1s").contains("the clock is off"));

@@ -187,5 +187,5 @@ fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     assert_replays_when_saved(&open_ok(&pinned));
     let etcd_script = "add-nodes 1\n----\ncluster\n";
     assert_eq!(pin_to_v1(etcd_script), etcd_script);
-    assert!(first_error("cluster simulator=3").contains("the version 1 or 2"));
+    assert!(first_error("cluster simulator=3").contains("version 1 or 2"));
 }

@@ -78,98 +78,98 @@ pub(crate) const FUNCTIONS: &[Function] = &[
         let leader = leader(evaluator.nodes());
         Some(Datum::Node(leader.map_or(0, |node| node.id)))
     })
-    .describe("the running leader of the latest term; 0 when nobody leads")
+    .describe("the running leader with the highest term, or 0 if there is none")
     .example("leader == 1"),
     node_filter("leaders", is_running_leader)
-        .describe("every running node that thinks it leads")
+        .describe("all running nodes in the leader role, including stale leaders")
         .example("count(leaders) == 2"),
     node_filter("candidates", is_campaigning)
-        .describe("every running node that asks for votes or pre-votes")
+        .describe("all running candidates and pre-candidates")
         .example("count(candidates) >= 2"),
     node_filter("nodes", |_| true)
-        .describe("every node")
+        .describe("all nodes")
         .example("count(nodes) == 3"),
     node_filter("running", |node| node.up)
-        .describe("every node whose process runs")
+        .describe("all nodes that are up")
         .example("count(running) == 2"),
     computed("count", &[Param::Nodes], Type::Number, count_nodes)
-        .describe("how many nodes")
+        .describe("the number of nodes in the set")
         .example("count(leaders) == 1"),
     node_property("up", Bool(|node| node.up))
-        .describe("the node's process runs")
+        .describe("the node is up")
         .example("up(3)"),
     node_property("isolated", Bool(|node| node.isolated))
-        .describe("every link of the node is cut")
+        .describe("all of the node's links are cut")
         .example("isolated(3)"),
     node_property("role", Keyword(Type::Role, |node| role_name(node.role)))
-        .describe("the role of the node")
+        .describe("the node's role")
         .example("role(1) == follower"),
     node_property("term", Number(|node| node.term))
-        .describe("its current term")
+        .describe("the node's current term")
         .example("term(1) >= 2"),
     node_property("vote", Id(|node| node.vote))
-        .describe("whom it voted for in its term; 0 = nobody")
+        .describe("the candidate that the node voted for in its current term, or 0")
         .example("vote(2) == 1"),
     node_property("votes", Number(granted_votes))
-        .describe("votes it was granted as a candidate")
+        .describe("the number of votes granted to the candidate")
         .example("votes(1) == 1"),
     node_property("lead", Id(|node| node.lead))
-        .describe("the leader that it knows; 0 = none")
+        .describe("the leader that the node knows of, or 0")
         .example("lead(2) == 1"),
     node_property("first", Number(|node| node.log.first))
-        .describe("first index of its log")
+        .describe("the first index in the node's log")
         .example("first(1) == 1"),
     node_property("last", Number(|node| node.log.last))
-        .describe("last index of its log")
+        .describe("the last index in the node's log")
         .example("last(1) == 5"),
     node_property("last-term", Number(|node| node.log.last_term))
-        .describe("term of the last entry of its log")
+        .describe("the term of the last entry in the node's log")
         .example("last-term(1) == 2"),
     node_property("committed", Number(|node| node.log.committed))
-        .describe("highest index that it knows to be committed")
+        .describe("the node's commit index")
         .example("committed(2) >= 5"),
     node_property("applying", Number(|node| node.log.applying))
-        .describe("highest index handed out for application")
+        .describe("the highest index passed to the application to be applied")
         .example("applying(2) >= 5"),
     node_property("applied", Number(|node| node.log.applied))
-        .describe("highest index that its state machine took")
+        .describe("the highest index applied to the node's state machine")
         .example("applied(2) == committed(2)"),
     node_property("snapshot", Number(snapshot_index))
-        .describe("last index that its snapshot covers; 0 when it has none")
+        .describe("the last index that the node's snapshot covers, or 0 if it has none")
         .example("snapshot(1) == 10"),
     node_property("written", Number(|node| node.host.wal_last))
-        .describe("last index in its WAL, fsynced or not")
+        .describe("the last index written to the node's WAL, whether or not it is fsynced")
         .example("written(1) > stored(1)"),
     node_property("stored", Number(|node| node.host.wal_synced))
-        .describe("last index in its WAL that is fsynced")
+        .describe("the last fsynced index in the node's WAL")
         .example("stored(1) == last(1)"),
     node_property("stored-term", Number(|node| node.host.synced_hard_state.0))
-        .describe("the term that its disk would give back after a crash")
+        .describe("the persisted term, which survives a crash")
         .example("stored-term(1) == 2"),
     node_property("stored-vote", Id(|node| node.host.synced_hard_state.1))
-        .describe("the vote that its disk would give back after a crash")
+        .describe("the persisted vote, which survives a crash")
         .example("stored-vote(1) == 1"),
     node_property(
         "stage",
         Keyword(Type::Stage, |node| keywords::next_stage(node.host.stage)),
     )
-    .describe("what its host does next")
+    .describe("the next stage of the node's Ready loop")
     .example("stage(1) == wal-sync"),
     computed("log", NODE, Type::Log, log_terms)
-        .describe("its whole log: indexes and terms")
+        .describe("the indexes and terms of the node's log")
         .example("log(1) == log(4)"),
     computed("term-at", ENTRY, Type::Number, |evaluator, call| {
         Some(Datum::Number(entry_at(evaluator, call)?.term))
     })
-    .describe("term of the entry at an index of its log")
+    .describe("the term of the entry at this index")
     .example("term-at(1,5) == 2"),
     computed("entry", ENTRY, Type::Text, |evaluator, call| {
         Some(Datum::Text(entry_at(evaluator, call)?.text))
     })
-    .describe("what the entry at an index of its log says")
+    .describe("the content of the entry at this index")
     .example("entry(1,2) == \"x=1\""),
     computed("kv", &[Param::Node, Param::Key], Type::Text, lookup_key)
-        .describe("the value of a key in its state machine")
+        .describe("the value of a key in the node's state machine")
         .example("kv(2,x) == \"1\""),
     computed(
         PROGRESS,
@@ -177,13 +177,15 @@ pub(crate) const FUNCTIONS: &[Function] = &[
         Type::Truth,
         progress_field,
     )
-    .describe("what the first node, while it leads, believes of the second; with a field")
+    .describe("a field of the `Progress` that the first node, as leader, keeps for the second node")
     .example("progress(1,4).state == probe"),
     computed("rejections", NODE, Type::Number, rejections)
-        .describe("rejections that the leader read from the node in its term")
+        .describe(
+            "the number of rejections that the leader has received from the node in this term",
+        )
         .example("rejections(4) >= 3"),
     computed("is-learner", NODE, Type::Truth, is_learner)
-        .describe("the leader counts the node among those without a vote")
+        .describe("the node is a learner in the leader's configuration")
         .example("is-learner(4)"),
     computed("joint", NO_PARAMS, Type::Truth, is_joint)
         .describe("a running node is in a joint configuration")
@@ -191,104 +193,110 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     computed("in-flight", MESSAGES, Type::Number, |evaluator, call| {
         count_messages(evaluator, call, |_| true)
     })
-    .describe("messages on their way, all or those that match")
+    .describe("the number of messages in flight, optionally filtered")
     .example("in-flight(type=MsgApp, to=3) == 0"),
     computed("violated", &[Param::Invariant], Type::Truth, is_violated)
-        .describe("an [invariant](#invariants), or this one, was found broken")
+        .describe(
+            "the named [invariant](#invariants) has been violated, or any invariant if you omit \
+             the name",
+        )
         .example("violated(log-matching)"),
     computed("quiet", NO_PARAMS, Type::Truth, is_quiet)
         .describe(
-            "somebody leads, every running machine has applied all that the leader has, and \
-             only heartbeats are on their way; never while a machine runs that is no member",
+            "there is a leader, every running node has applied its entire log, and only \
+             heartbeats are in flight. This never holds while a non-member is running",
         )
         .example("quiet"),
     computed("now", NO_PARAMS, Type::Time, |evaluator, _| {
         Some(Datum::Time(evaluator.lab.now_ms()))
     })
-    .describe("virtual time since the beginning")
+    .describe("the virtual time since the start of the run")
     .example("now >= 2s"),
     // `resolve_marks` replaces calls of `at` with their values before evaluation.
     computed("at", &[Param::Mark, Param::Any], Type::Number, |_, _| None)
-        .describe("what the expression gave at a mark")
+        .describe("the value that the expression had at a mark")
         .example("term(2) == at(elected,term(2))"),
     computed("reached", &[Param::Mark], Type::Truth, is_mark_reached)
-        .describe("the script came past this mark")
+        .describe("the run has reached this mark")
         .example("reached(elected)"),
     computed("voters", NODE, Type::Nodes, voters)
-        .describe("the voters in the configuration that the node uses")
+        .describe("the voters in the node's current configuration")
         .example("count(voters(1)) == 3"),
     node_property("paused", Bool(|node| node.paused))
-        .describe("the node's process stands still; its memory stays")
+        .describe("the node's process is paused")
         .example("paused(3)"),
     node_property("stalled", Bool(|node| node.host.disk_stalled))
-        .describe("its disk does not answer")
+        .describe("the node's disk is stalled")
         .example("stalled(3)"),
     node_property("torn", Bool(|node| node.host.wal_torn))
-        .describe("its WAL ends with a torn record, which the next start cuts off")
+        .describe("the node's WAL ends with a torn record, which is truncated on restart")
         .example("torn(1)"),
     node_property("unstable", Number(unstable_len))
-        .describe("how many entries its raft does not yet know to be stored")
+        .describe("the number of entries in the node's `unstable` log")
         .example("unstable(1) == 0"),
     computed("durability", ENTRY, Type::Durability, |evaluator, call| {
         Some(Datum::Word(keywords::durability(
             entry_at(evaluator, call)?.durability,
         )))
     })
-    .describe("where the entry at an index of its log is")
+    .describe("whether the entry at this index is only in memory, written to the WAL, or fsynced")
     .example("durability(1,2) == stored"),
     node_property("outbox", Number(|node| node.host.outbox.len() as u64))
-        .describe("messages that wait for its disk")
+        .describe("the number of outgoing messages that are waiting for a disk write")
         .example("outbox(1) > 0"),
     node_property("inbox", Number(|node| node.host.inbox.len() as u64))
-        .describe("messages that wait until its process goes on")
+        .describe("the number of incoming messages that are waiting for the process to resume")
         .example("inbox(3) > 0"),
     node_property(
         "append-queue",
         Any(Type::Number, |node| queue_len(node, HostThread::Append)),
     )
-    .describe("what its append thread has in hand and before it; of asynchronous writes")
+    .describe("the number of queued and active tasks on the append thread; requires `async-writes`")
     .example("append-queue(1) == 2"),
     node_property(
         "apply-queue",
         Any(Type::Number, |node| queue_len(node, HostThread::Apply)),
     )
-    .describe("what its apply thread has in hand and before it; of asynchronous writes")
+    .describe("the number of queued and active tasks on the apply thread; requires `async-writes`")
     .example("apply-queue(1) == 0"),
     node_property(
         "append-stage",
         Any(Type::Stage, |node| next_stage(node, HostThread::Append)),
     )
-    .describe("what its append thread does next")
+    .describe("the next stage of the node's append thread")
     .example("append-stage(1) == wal-sync"),
     node_property(
         "apply-stage",
         Any(Type::Stage, |node| next_stage(node, HostThread::Apply)),
     )
-    .describe("what its apply thread does next")
+    .describe("the next stage of the node's apply thread")
     .example("apply-stage(1) == apply"),
     node_property("uncommitted", Number(|node| node.uncommitted_size))
-        .describe("bytes of data in the uncommitted part of a leader's log")
+        .describe("the size of a leader's uncommitted entries, in bytes")
         .example("uncommitted(1) == 0"),
     node_property("transferee", Id(|node| node.lead_transferee))
-        .describe("to whom it hands its leadership; 0 = nobody")
+        .describe("the target of the leadership transfer in progress, or 0")
         .example("transferee(1) == 2"),
     node_property("took-over", Bool(|node| node.took_over))
-        .describe("it leads because the leader before it handed over")
+        .describe("the node became the leader through a leadership transfer")
         .example("took-over(2)"),
     node_property("pending-conf-index", Number(|node| node.pending_conf_index))
-        .describe("up to which index a change of the membership may wait; a leader's")
+        .describe(
+            "the leader's `pendingConfIndex`, the highest index that might hold an unapplied \
+             membership change",
+        )
         .example("pending-conf-index(1) == 4"),
     node_property("outgoing", Ids(|node| &node.config.voters_outgoing))
-        .describe("the voters that it still needs beside the new ones, in a joint configuration")
+        .describe("the outgoing (old) voters of the node's joint configuration")
         .example("outgoing(1) == (1,2,3)"),
     node_property("learners", Ids(|node| &node.config.learners))
-        .describe("the learners in the configuration that the node uses")
+        .describe("the learners in the node's current configuration")
         .example("learners(1) == 4"),
     node_property("learners-next", Ids(|node| &node.config.learners_next))
-        .describe("the voters that become learners when it leaves the joint configuration")
+        .describe("the voters that become learners when the node leaves the joint configuration")
         .example("learners-next(1) == 3"),
     node_property("auto-leave", Bool(|node| node.config.auto_leave))
-        .describe("its joint configuration is left by itself")
+        .describe("the node's joint configuration ends automatically (`AutoLeave`)")
         .example("auto-leave(1)"),
     computed("cut", &[Param::Node, Param::Node], Type::Truth, is_cut)
         .describe("the link from the first node to the second is cut")
@@ -296,12 +304,12 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     computed("held", MESSAGES, Type::Number, |evaluator, call| {
         count_messages(evaluator, call, |message| message.held)
     })
-    .describe("messages that are kept back, all or those that match")
+    .describe("the number of held messages, optionally filtered")
     .example("held(from=1) == 0"),
     computed("stale-answers", NO_PARAMS, Type::Number, |evaluator, _| {
         Some(evaluator.count_requests(is_stale))
     })
-    .describe("how many requests were answered with what is older than a committed write")
+    .describe("the number of reads that returned a stale value")
     .example("stale-answers > 0"),
     computed(
         "unknown-answers",
@@ -309,35 +317,36 @@ pub(crate) const FUNCTIONS: &[Function] = &[
         Type::Number,
         |evaluator, _| Some(evaluator.count_requests(is_unknown)),
     )
-    .describe("of how many requests the client does not know whether they were done")
+    .describe("the number of requests whose outcome the client does not know")
     .example("unknown-answers > 0"),
     computed("reads", &[Param::Key], Type::Number, count_reads)
-        .describe("how many reads of the key were answered")
+        .describe("the number of completed reads of the key")
         .example("reads(x) > 0"),
     request_property("pending", Bool(|request| request.ending.is_none()))
         .describe(
-            "the request waits for its answer; requests are counted from 1 in order of asking",
+            "the request is waiting for a response. Requests are numbered from 1 in the order in \
+             which they were sent",
         )
         .example("pending(1)"),
     request_property("answered", Bool(|request| reply(request).is_some()))
-        .describe("the request was answered")
+        .describe("the client received the result of the request")
         .example("answered(1)"),
     request_property("refused", Bool(has_failed))
-        .describe("the request was not done and will not be")
+        .describe("the request failed and will never take effect")
         .example("refused(1)"),
     request_property("unknown", Bool(is_unknown))
-        .describe("the client does not know whether the request was done")
+        .describe("the client does not know whether the request took effect")
         .example("unknown(1)"),
     request_property("stale", Bool(is_stale))
-        .describe("the request was answered with what is older than a committed write")
+        .describe("the read returned a stale value")
         .example("stale(2)"),
     request_property("value", Any(Type::Text, read_value))
-        .describe("the value that the request, a read, was answered with")
+        .describe("the value that the read returned")
         .example("value(2) == \"1\""),
     request_property("swapped", Any(Type::Truth, cas_succeeded))
-        .describe("the request, a compare-and-set, found what it expected")
+        .describe("the compare-and-set request found the expected value")
         .example("swapped(1)"),
     request_property("attempts", Number(|request| request.attempts.into()))
-        .describe("how often nodes were asked the request")
+        .describe("the number of times the client sent the request")
         .example("attempts(1) == 2"),
 ];

@@ -1,0 +1,63 @@
+//! Standard aliases for script words whose original names are obscure.
+//!
+//! Released versions only know the original names, so every script that Raftglass writes uses them.
+
+/// The position in a command where an alias is recognized.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum AliasKind {
+    /// The value of an argument that takes a keyword.
+    Keyword,
+    /// A function in a condition.
+    Function,
+}
+
+/// A second name for a script word.
+#[derive(Debug)]
+pub(super) struct Alias {
+    pub(super) kind: AliasKind,
+    pub(super) name: &'static str,
+    pub(super) original: &'static str,
+}
+
+const fn alias(kind: AliasKind, name: &'static str, original: &'static str) -> Alias {
+    Alias {
+        kind,
+        name,
+        original,
+    }
+}
+
+pub(super) static ALIASES: [Alias; 6] = [
+    alias(AliasKind::Keyword, "up", "whole"),
+    alias(AliasKind::Function, "failed", "refused"),
+    alias(AliasKind::Function, "completed", "answered"),
+    alias(AliasKind::Function, "stale-reads", "stale-answers"),
+    alias(AliasKind::Function, "unknown-outcomes", "unknown-answers"),
+    alias(AliasKind::Function, "elected-by-transfer", "took-over"),
+];
+
+/// An occurrence of an alias in a command.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct AliasUse {
+    /// The byte offset in the command.
+    pub(super) offset: usize,
+    pub(super) alias: &'static Alias,
+}
+
+/// Returns the aliases of one kind.
+pub(super) fn of_kind(kind: AliasKind) -> impl Iterator<Item = &'static Alias> {
+    ALIASES.iter().filter(move |alias| alias.kind == kind)
+}
+
+/// Returns `command` with the original name at each of `uses`, which can be in any order.
+pub(super) fn replace(command: &str, uses: &[AliasUse]) -> String {
+    let (mut text, mut copied) = (String::new(), 0);
+    for (offset, _) in command.char_indices() {
+        if let Some(AliasUse { alias, .. }) = uses.iter().find(|it| it.offset == offset) {
+            text.push_str(&command[copied..offset]);
+            text.push_str(alias.original);
+            copied = offset + alias.name.len();
+        }
+    }
+    text + &command[copied..]
+}

@@ -1,0 +1,82 @@
+//! Tests that aliases mean the same as the original names and never appear in written scripts.
+use super::*;
+use crate::alias::{self, AliasKind};
+use crate::predicate::FUNCTIONS;
+
+#[test]
+fn every_function_alias_parses_as_its_original() {
+    for alias in alias::of_kind(AliasKind::Function) {
+        assert!(FUNCTIONS.iter().all(|it| it.name != alias.name));
+        let function = FUNCTIONS.iter().find(|it| it.name == alias.original);
+        let original = function.expect(alias.original).example;
+        let aliased = original.replace(alias.original, alias.name);
+        let parsed = Predicate::parse(&aliased).expect(alias.name);
+        assert_eq!(parsed.to_string(), original);
+    }
+}
+
+#[test]
+fn up_restores_a_link_and_is_written_as_whole() {
+    let timeline = run_without_clock("cut 1->2\ncut 2->3\nlink 1->2 up");
+    assert_eq!(timeline.lab().cuts(), [(2, 3)]);
+    assert!(write(&timeline).ends_with("\nlink 1->2 whole\n"));
+    assert!(first_error("cluster\nclock up").contains("expected on or off, found `up`"));
+}
+
+#[test]
+fn aliases_are_replaced_wherever_a_command_can_have_them() {
+    for (aliased, original) in [
+        ("link  1->2 up # up again", "link  1->2 whole # up again"),
+        ("link 1→2 up", "link 1->2 whole"),
+        ("link 1->2 up\r", "link 1->2 whole\r"),
+        (
+            "goal !(failed(1))||completed(2)",
+            "goal !(refused(1))||answered(2)",
+        ),
+        (
+            "goal stale-reads < at(a,unknown-outcomes)",
+            "goal stale-answers < at(a,unknown-answers)",
+        ),
+        (
+            "ask q number answer=stale-reads",
+            "ask q number answer=stale-answers",
+        ),
+        ("repeat 12 link 1->2 up", "repeat 12 link 1->2 whole"),
+        (
+            "repeat 12 print failed({n}) || failed({n})",
+            "repeat 12 print refused({n}) || refused({n})",
+        ),
+    ] {
+        let script = |command| format!("cluster\nmark a\n{command}\ncrash 1\n");
+        assert_eq!(without_aliases(&script(aliased)), script(original));
+        let formatted = format(&script(original)).expect(original);
+        assert_eq!(format(&script(aliased)), Ok(formatted));
+    }
+}
+
+#[test]
+fn a_continued_command_keeps_its_caption_and_the_line_numbers() {
+    let source = "cluster\n# Why.\nlink 1->2 \\\n  up # Because.\nmark end";
+    let replaced = without_aliases(source);
+    assert_eq!(play_ok(&replaced).commands, play_ok(source).commands);
+    assert_eq!(play_ok(&replaced).captions, play_ok(source).captions);
+    let formatted = "cluster\n# Why.\n# Because.\nlink 1->2 whole\nmark end\n";
+    assert_eq!(format(source).as_deref(), Ok(formatted));
+}
+
+#[test]
+fn words_that_only_look_like_aliases_are_kept() {
+    for source in [
+        "cluster\n# failed(1)\nmark failed\nput 1 up=failed(1)\n\
+         goal up(1) && reached(failed) && kv(1,completed) == \"stale-reads\"",
+        "cluster\nlink 1->9 up\n",
+        "add-nodes 1\n----\nlink 1->2 up\n",
+    ] {
+        assert_eq!(without_aliases(source), source);
+    }
+}
+
+#[test]
+fn a_misspelled_alias_is_suggested() {
+    assert!(first_error("cluster\nexpect faled(1)").contains("did you mean `failed`?"));
+}
