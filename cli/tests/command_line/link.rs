@@ -36,8 +36,8 @@ fn invalid_links_are_reported() {
     assert_eq!(
         exits(1, "check https://example.org/#top #r1.abcd #r7.abcd").out,
         "link: expected `#r1.…`, found `#top`\n\
-         link: the link is damaged: a part of it is missing or changed\n\
-         link: the link has the form `r7`, this version reads `r1`\n\
+         link: the link is damaged: part of it is missing or was changed\n\
+         link: the link has format `r7`, but this version supports only `r1`\n\
          0 passed, 3 failed\n"
     );
     let err = exits(2, "link first-light --at never").err;

@@ -21,7 +21,7 @@ fn scripts_of_the_first_release_pass_with_warnings() {
 #[test]
 fn events_that_are_not_checked_are_named() {
     let warnings = exits(0, &format!("check {RELEASED}/traces/late-commit.jsonl")).err;
-    let unknown = "the event \"input\" is not known: left out and not checked, 3 times";
+    let unknown = "the event \"input\" is unknown: skipped and not checked (3 times)";
     assert_like(&warnings, "…late-commit.jsonl:2: warning: …");
     assert!(warnings.contains(unknown), "{warnings}");
 }

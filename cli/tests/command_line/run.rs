@@ -44,7 +44,7 @@ fn every_event_is_a_json_object_with_its_own_fields() {
 fn events_are_printed_as_readable_lines() {
     let lines = run_script(0, ELECTION, "events").out;
     for line in [
-        "1 0ms n1 is StateCandidate at term 1, was StateFollower",
+        "1 0ms n1 becomes StateCandidate at term 1, was StateFollower",
         "1 0ms n1 votes for n1 at term 1",
         "7 0ms delivered: #1 1->2 MsgVote Term:1 Log:0/0",
     ] {
@@ -58,7 +58,7 @@ fn events_are_printed_as_readable_lines() {
 fn a_failed_expectation_is_reported_after_the_events_before_it() {
     let script = ELECTION.replace("leader == 1", "term(1) == 2");
     let Printed { out, err } = run_script(1, &script, "events");
-    assert_like(&out, "…n1 is StateLeader at term 1…");
+    assert_like(&out, "…n1 becomes StateLeader at term 1…");
     assert_like(
         &err,
         "…a.raft:4: `term(1) == 2` does not hold: term(1) is 1\n",

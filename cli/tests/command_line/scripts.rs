@@ -110,7 +110,7 @@ fn scenarios_are_checked() {
     let dir = TestDir::new("scenarios");
     dir.write("a.raft", "cluster nodes=3\ncrash 1\ncrash 1\n");
     let out = dir.exits(1, "check a.raft").out;
-    assert_like(&out, "a.raft:3: `crash 1` is not possible: n1 has crashed…");
+    assert_like(&out, "a.raft:3: `crash 1` is not possible: n1 is down…");
 }
 
 #[test]

@@ -15,7 +15,9 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
     app.click_css(".settings-group:nth-of-type(3) summary")
         .await?;
     app.fill("set-delay", "nonsense").await?;
-    let view = app.wait_for_notice("“nonsense” is no range").await?;
+    let view = app
+        .wait_for_notice("“nonsense” is not a valid range")
+        .await?;
     assert!(!view.has("modified"));
     assert_ne!(view.text("set-delay"), "nonsense");
     let rules = ".settings-group:last-of-type summary";

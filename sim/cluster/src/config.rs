@@ -162,12 +162,12 @@ texts! {
             /// The requested number of nodes.
             nodes: usize,
         } =>
-            "a cluster of {nodes} nodes cannot be made: expected 1 to {MAX_NODES}";
+            "cannot create a cluster of {nodes} nodes: expected 1 to {MAX_NODES}";
         /// The node ids are not 1, 2, 3 and so on.
         NodeIds {
             /// The requested ids, voters first.
             voters: Vec<NodeId>,
-        } => "the nodes {voters:?} cannot be made: expected the ids 1, 2, 3… in order";
+        } => "invalid node ids {voters:?}: expected 1, 2, 3… in order";
         /// A range is reversed or out of bounds.
         Range {
             /// The name of the setting.
@@ -177,7 +177,8 @@ texts! {
             /// The allowed inclusive range, in ms.
             allowed: (u64, u64),
         } =>
-            "{name}: {}ms..{}ms is no range: expected two times from {}ms to {}ms, the shorter first",
+            "{name}: {}ms..{}ms is not a valid range: expected two durations from {}ms to {}ms, \
+             the shorter first",
             range.0, range.1, allowed.0, allowed.1;
         /// A number is out of range.
         Number {
@@ -189,9 +190,9 @@ texts! {
             allowed: (u64, u64),
         } => "{name}: {value} is out of range: expected {} to {}", allowed.0, allowed.1;
         /// All members are learners.
-        NoVoter => "a cluster of learners cannot be made: expected a voter";
+        NoVoter => "a cluster needs at least one voter";
         /// `raft-core` rejects its part of the configuration.
-        Raft(error: raft_core::ConfigError) => "raft refuses the configuration: {error}";
+        Raft(error: raft_core::ConfigError) => "invalid raft configuration: {error}";
     }
 }
 

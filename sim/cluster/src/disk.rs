@@ -48,15 +48,15 @@ impl Disk {
         let mut last = (self.snapshot.index, self.snapshot.term);
         for entry in &self.entries {
             if entry.index != last.0 + 1 || entry.term < last.1.max(1) {
-                return Err(("entries", "entries whose terms never fall, from 1"));
+                return Err(("entries", "terms that are at least 1 and never decrease"));
             }
             last = (entry.index, entry.term);
         }
         if !(self.snapshot.index..=last.0).contains(&self.state.commit) {
-            return Err(("commit", "an index from the snapshot to the last entry"));
+            return Err(("commit", "an index between the snapshot and the last entry"));
         }
         if self.state.term < last.1 {
-            Err(("term", "no earlier term than that of the last entry"))
+            Err(("term", "at least the term of the last entry"))
         } else {
             Ok(())
         }

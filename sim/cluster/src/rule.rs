@@ -40,17 +40,19 @@ pub const NAMES: [&str; 12] = [
 /// A one-line description of each rule, in the order of [`Rule::ALL`].
 pub const MEANINGS: [&str; 12] = [
     "a leader counts replicas only for entries of its own term (5.4.2)",
-    "a follower takes entries only if it holds the one before them (5.3)",
-    "a vote needs a log that is at least as up to date (5.4.1)",
-    "a node votes once in a term (5.2)",
-    "more than half of the voters decide; without it half of them (5.2)",
-    "in a joint configuration both majorities decide; without it that of the new voters (6)",
-    "a majority confirms that a leader still leads before it answers a read (8)",
-    "a leader answers reads only after the first commit of its term (8)",
-    "a heartbeat tells no commit index beyond what the follower is known to hold",
-    "a follower cuts its log only where it differs from the leader's; without it behind every append (5.3)",
-    "a host sends nothing before the disk has what it promises (5.1)",
-    "a host writes its vote to the disk (5.2)",
+    "a follower accepts entries only if its log contains the previous entry (5.3)",
+    "a node votes only for a candidate whose log is at least as up to date as its own (5.4.1)",
+    "a node votes for at most one candidate per term (5.2)",
+    "a quorum is more than half of the voters; when off, half is enough (5.2)",
+    "joint consensus needs a majority of the old voters and a majority of the new voters; when \
+     off, only the new voters count (6)",
+    "a leader confirms its leadership with a quorum before it serves a read (8)",
+    "a leader serves reads only after it has committed an entry of its own term (8)",
+    "the commit index in a heartbeat never exceeds the follower's Match",
+    "a follower truncates its log only at a conflict; when off, it truncates after every append \
+     (5.3)",
+    "a node persists its state before it sends messages that depend on that state (5.1)",
+    "a node persists its vote (5.2)",
 ];
 
 impl Rule {
@@ -97,7 +99,7 @@ impl fmt::Display for UnknownRule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "no rule is called `{}`: expected one of {}",
+            "unknown rule `{}`: expected one of {}",
             self.name,
             NAMES.join(", ")
         )

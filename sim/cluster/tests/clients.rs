@@ -204,7 +204,7 @@ fn a_request_to_a_node_that_crashes_is_retried_or_ends_as_unknown() {
         let follower = leader % 3 + 1;
         send_request(&mut cluster, follower, put("x", "1"));
         let events = cluster.apply(&Input::Node(follower, NodeInput::Crash));
-        let unknown = count_containing(&events, "without an answer (the node crashed)");
+        let unknown = count_containing(&events, "unknown outcome (the node crashed)");
         assert_eq!(unknown, usize::from(!moved));
         let view = run_until_requests_finish(&mut cluster);
         let next = follower % 3 + 1;
@@ -267,7 +267,8 @@ fn a_lease_read_of_a_deposed_leader_violates_the_linearizable_history() {
     let violation = broken.expect("a lease outlives its leader on some seed");
     assert_eq!(violation.invariant, "linearizable-history");
     assert_eq!(violation.section, "8");
-    let evidence = "was answered none; no order of the requests explains it: the value could be 1";
+    let evidence =
+        "returned none, which no valid order of the requests allows: the value could only be 1";
     assert!(violation.evidence.ends_with(evidence), "{violation:?}");
 }
 
@@ -280,7 +281,7 @@ fn invalid_requests_are_rejected() {
     assert_eq!(error_for(1, put("", "1")), InputError::BadKey);
     assert_eq!(error_for(1, put("a=b", "1")), InputError::BadKey);
     let long = error_for(1, put("x", &"v".repeat(2_000))).to_string();
-    assert_eq!(long, "the proposal has 2001 bytes; at most 1024 are taken");
+    assert_eq!(long, "the proposal is 2001 bytes long; the limit is 1024");
     assert_eq!(
         error_for(9, put("x", "1")),
         InputError::UnknownNode { node: 9 }

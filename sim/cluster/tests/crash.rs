@@ -42,7 +42,7 @@ fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
         entries.partition(|entry| entry.durability == Durability::Stored);
     let unsent = node(cluster, id).host.outbox.len();
     let events = cluster.apply(&Input::Node(id, NodeInput::Crash));
-    let crashed = format!("n{id} crashes; messages never sent: {unsent}");
+    let crashed = format!("n{id} crashes; unsent messages: {unsent}");
     assert_eq!(events[0].to_string(), crashed);
     let truncated = (!lost.is_empty()).then_some(Event::Log(LogEvent::Truncated {
         node: id,

@@ -46,7 +46,7 @@ fn restart_needs_a_crashed_node_and_raft_inputs_need_a_running_one() {
         assert_eq!(error, InputError::NodeUp { node: leader });
     }
     cluster.apply(&Input::Node(leader, NodeInput::Crash));
-    let down = format!("n{leader} has crashed; it has to be restarted first");
+    let down = format!("n{leader} is down; restart it first");
     for input in [
         Input::Node(leader, NodeInput::Tick),
         Input::Node(leader, NodeInput::Stage),
@@ -65,7 +65,7 @@ fn proposals_need_content_of_a_sensible_length() {
         expect_rejected(&cluster, proposal(1, "")),
         InputError::EmptyProposal
     );
-    let too_long = "the proposal has 10000 bytes; at most 1024 are taken";
+    let too_long = "the proposal is 10000 bytes long; the limit is 1024";
     assert_rejected_with(&cluster, proposal(1, &"x".repeat(10_000)), too_long);
     assert!(!propose(&mut cluster, leader, &"x".repeat(PROPOSAL_LIMIT)).is_empty());
     assert!(!propose(&mut cluster, leader, "<script>alert(1)</script>").is_empty());
@@ -149,8 +149,7 @@ fn a_link_needs_two_ends_and_settings_in_range() {
         );
     }
     settings.delay_ms = Some((5, 4));
-    let reason =
-        "delay: 5..4 is no range: expected two numbers from 0 to 600000, the smaller first";
+    let reason = "delay: 5..4 is not a valid range: expected two numbers from 0 to 600000, the smaller first";
     assert_rejected_with(&cluster, set(Some((1, 2)), settings), reason);
     settings.loss = Some(1_001);
     let reason = "loss: 1001 is out of range: expected 0 to 1000";
@@ -201,7 +200,7 @@ fn invalid_configurations_are_rejected_with_the_expected_values() {
         Cluster::new(ClusterConfig::with_nodes(300, 1)).expect_err("300 nodes are too many");
     assert_eq!(
         too_many.to_string(),
-        "a cluster of 300 nodes cannot be made: expected 1 to 9"
+        "cannot create a cluster of 300 nodes: expected 1 to 9"
     );
     for ids in [[2, 3], [1, 1]] {
         let voters = ids.to_vec();

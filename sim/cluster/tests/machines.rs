@@ -116,7 +116,7 @@ fn a_machine_that_lost_its_disk_panics_as_in_etcd() {
     let empty = crate::support::node(&cluster, node);
     assert_eq!((empty.term, empty.vote, empty.log.last), (0, 0, 0));
     let events = run_for(&mut cluster, 1_000);
-    let panic = "etcd panics, tocommit(1) is out of range [lastIndex(0)]";
+    let panic = "panics, as etcd would: tocommit(1) is out of range [lastIndex(0)]";
     assert!(events.iter().any(|event| event.to_string().contains(panic)));
     assert_eq!(cluster.violations(), []);
 }

@@ -79,7 +79,7 @@ fn an_invalid_change_ends_every_process_as_in_etcd() {
     let (mut cluster, leader) = cluster_with_leader(2, |c| c.disable_conf_change_validation = true);
     cluster.apply(&propose_change(leader, "r1 r2 r3", Explicit));
     let events = run_for(&mut cluster, 2_000);
-    let panic = "is down: etcd panics, removed all voters";
+    let panic = "panics, as etcd would: removed all voters";
     assert!(cluster.nodes().iter().all(|node| !node.up));
     assert_eq!(count_containing(&events, panic), 3);
 

@@ -64,8 +64,8 @@ fn a_manually_delivered_message_may_overtake_others() {
     }
     let second = appends_to(&cluster, to)[1];
     let lines = apply_and_describe(&mut cluster, &Input::Message(second, MessageInput::Deliver));
-    assert!(lines[2].starts_with(&format!("n{to} rejects an append of n{leader}")));
-    assert!(lines[2].contains("its log ends before"), "{lines:?}");
+    assert!(lines[2].starts_with(&format!("n{to} rejects n{leader}'s append")));
+    assert!(lines[2].contains("its log is too short"), "{lines:?}");
     run_until_x_is(&mut cluster, [to], "2");
 }
 

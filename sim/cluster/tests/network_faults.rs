@@ -82,7 +82,7 @@ fn links_lose_and_duplicate_the_configured_share() {
                 Event::Network(NetworkEvent::Duplicated { chance: true, .. })
             )
         };
-        let lost = count_containing(&events, "lost (by chance)");
+        let lost = count_containing(&events, "lost (random loss)");
         let duplicated = events.iter().filter(is_copy).count();
         [lost, duplicated].map(|part| (part * 1_000).div_ceil(count_containing(&events, "sent: #")))
     };
@@ -174,7 +174,7 @@ fn a_held_link_holds_all_its_messages() {
     let to = from % 3 + 1;
     let hold = |on| Input::Network(NetworkInput::HoldLink { from, to, on });
     let lines = apply_and_describe(&mut cluster, &hold(true));
-    assert_eq!(lines, [format!("the link n{from}->n{to} holds back")]);
+    assert_eq!(lines, [format!("the link n{from}->n{to} holds messages")]);
     run_for(&mut cluster, 500);
     let mut held = cluster.messages();
     held.retain(|m| (m.from, m.to) == (from, to));

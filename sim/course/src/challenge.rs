@@ -72,11 +72,16 @@ pub enum Rejection {
 impl fmt::Display for Rejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoChallenge => write!(f, "the link is not the result of a challenge"),
-            Self::Other { found } => write!(f, "the link is the result of {found}"),
-            Self::Run(error) => write!(f, "its run cannot be played: {error}"),
+            Self::NoChallenge => write!(f, "the link is not a challenge result"),
+            Self::Other { found } => {
+                write!(f, "the link is a result for a different challenge, {found}")
+            }
+            Self::Run(error) => write!(f, "the run cannot be replayed: {error}"),
             Self::DifferentStart => {
-                write!(f, "its run does not begin where the challenge begins")
+                write!(
+                    f,
+                    "the run does not start from the challenge's initial state"
+                )
             }
             Self::NotAllowed { position, command } => {
                 write!(
@@ -116,7 +121,7 @@ impl Challenge {
         let mut goals = solution.goals.iter().cloned();
         let Some(goal) = goals.next() else {
             let last = script.lines().count();
-            return Err(vec![ScriptError::new(last, "a challenge has a goal")]);
+            return Err(vec![ScriptError::new(last, "the challenge has no goal")]);
         };
         Ok(Self {
             id: id.to_owned(),

@@ -85,27 +85,33 @@ pub enum LinkError {
 impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoFragment => write!(
-                f,
-                "expected `#{PREFIX}…`, found no `#` with something behind it"
-            ),
+            Self::NoFragment => write!(f, "expected `#{PREFIX}…`, found no URL fragment"),
             Self::Unknown { found } => write!(f, "expected `#{PREFIX}…`, found `#{found}`"),
             Self::Newer { form } => {
-                write!(f, "the link has the form `{form}`, this version reads `r1`")
+                write!(
+                    f,
+                    "the link has format `{form}`, but this version supports only `r1`"
+                )
             }
             Self::TooLong { length } => {
                 write!(
                     f,
-                    "the link has {length} characters, at most {LINK_LIMIT} are read"
+                    "the link is {length} characters long; the limit is {LINK_LIMIT}"
                 )
             }
             Self::Character { place, found } => write!(
                 f,
-                "character {place} behind `#`: expected a letter, a digit, `-` or `_`, found `{}`",
+                "character {place} after `#`: expected a letter, a digit, `-` or `_`, found `{}`",
                 found.escape_debug()
             ),
-            Self::Damaged => write!(f, "the link is damaged: a part of it is missing or changed"),
-            Self::TooLarge => write!(f, "the run has more than {TEXT_LIMIT} bytes as a script"),
+            Self::Damaged => write!(
+                f,
+                "the link is damaged: part of it is missing or was changed"
+            ),
+            Self::TooLarge => write!(
+                f,
+                "the run's script exceeds the limit of {TEXT_LIMIT} bytes"
+            ),
         }
     }
 }
@@ -280,25 +286,25 @@ mod tests {
         };
         assert_eq!(
             error("https://example.org"),
-            "expected `#r1.…`, found no `#` with something behind it"
+            "expected `#r1.…`, found no URL fragment"
         );
         assert_eq!(error("x#top"), "expected `#r1.…`, found `#top`");
         assert_eq!(
             error("#r2.abc"),
-            "the link has the form `r2`, this version reads `r1`"
+            "the link has format `r2`, but this version supports only `r1`"
         );
         assert_eq!(
             error("#r1.a+b"),
-            "character 5 behind `#`: expected a letter, a digit, `-` or `_`, found `+`"
+            "character 5 after `#`: expected a letter, a digit, `-` or `_`, found `+`"
         );
         assert_eq!(
             error("#r1.abcd"),
-            "the link is damaged: a part of it is missing or changed"
+            "the link is damaged: part of it is missing or was changed"
         );
         let long = format!("#r1.{}", "a".repeat(LINK_LIMIT));
         assert_eq!(
             error(&long),
-            "the link has 32771 characters, at most 32768 are read"
+            "the link is 32771 characters long; the limit is 32768"
         );
         let complete = link("cluster nodes=3\n")
             .encode()

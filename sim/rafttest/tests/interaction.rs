@@ -170,7 +170,7 @@ fn an_endless_command_hits_the_step_limit() {
     assert_eq!(&*difference.command, "stabilize");
     assert_eq!(
         difference.error.expect("the error is fatal").to_string(),
-        "line 12: the command does not end: 100000 steps are taken"
+        "line 12: the command did not finish within 100000 steps"
     );
 }
 

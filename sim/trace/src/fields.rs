@@ -24,7 +24,7 @@ pub(super) fn parse_node_id(object: &Object<'_>, field: &'static str) -> Result<
         return Ok(id);
     }
     Err(format!(
-        "`{}`: expected the id of a node, from 1 to {MAX_NODES}, found {id}",
+        "`{}`: expected a node id from 1 to {MAX_NODES}, found {id}",
         object.field_path(field)
     ))
 }

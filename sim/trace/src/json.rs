@@ -178,9 +178,9 @@ impl<'a> Object<'a> {
 
     /// Returns a required string.
     pub(super) fn string(&self, field: &'static str) -> Result<&'a str, String> {
-        match self.required(field, "a text")? {
+        match self.required(field, "a string")? {
             Value::String(text) => Ok(text),
-            other => Err(type_error(&self.field_path(field), "a text", other)),
+            other => Err(type_error(&self.field_path(field), "a string", other)),
         }
     }
 
@@ -197,7 +197,7 @@ impl<'a> Object<'a> {
         match self.get(field) {
             None => Ok(&[]),
             Some(Value::Array(values)) => Ok(values),
-            Some(other) => Err(type_error(&self.field_path(field), "a list", other)),
+            Some(other) => Err(type_error(&self.field_path(field), "an array", other)),
         }
     }
 

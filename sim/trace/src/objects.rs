@@ -71,7 +71,7 @@ impl<'a> Objects<'a> {
         };
         let reason = error.to_string();
         let reason = &reason[..reason.rfind(" at line ").unwrap_or(reason.len())];
-        let reason = format!("no JSON: {reason}, at character {}", error.column());
+        let reason = format!("invalid JSON: {reason}, at character {}", error.column());
         FoundObject {
             line: line + error.line() - 1,
             text: self.consume(first_line.len()),

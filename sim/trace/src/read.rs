@@ -58,8 +58,10 @@ pub fn read(text: &str) -> Result<ParsedTrace, Vec<ScriptError>> {
     let mut reader = Reader::default();
     while let Some(FoundObject { line, text, value }) = objects.next() {
         if reader.lines.len() == RECORD_LIMIT {
-            let reason =
-                format!("a trace has at most {RECORD_LIMIT} events; it may begin and end anywhere");
+            let reason = format!(
+                "a trace can have at most {RECORD_LIMIT} events; open an excerpt, which \
+                     can start and end anywhere"
+            );
             reader.errors.push(ScriptError::new(line, reason));
             break;
         }
@@ -85,10 +87,10 @@ fn parse_header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
     let version = line.integer("version")?;
     if version != u64::from(VERSION) {
         return Err(format!(
-            "`version`: this is version {version} of the format, and {VERSION} can be read"
+            "`version`: expected {VERSION}, the only supported format version, found {version}"
         ));
     }
-    line.required("nodes", "the nodes before the first record")?;
+    line.required("nodes", "the initial nodes")?;
     let mut nodes = Vec::new();
     for (at, value) in line.array("nodes")?.iter().enumerate() {
         let path = format!("nodes[{at}].");
@@ -96,7 +98,7 @@ fn parse_header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
     }
     cluster::insertion_sort_by_key(&mut nodes, |node| node.node);
     if let Some(duplicate) = nodes.windows(2).find(|pair| pair[0].node == pair[1].node) {
-        return Err(format!("`nodes`: n{} is there twice", duplicate[0].node));
+        return Err(format!("`nodes`: n{} is listed twice", duplicate[0].node));
     }
     Ok(nodes)
 }
@@ -155,17 +157,14 @@ struct UnknownName {
 impl UnknownName {
     fn warning(&self) -> ScriptError {
         let text = suggest(
-            &format!("{} is not known", self.description),
+            &format!("{} is unknown", self.description),
             self.suggestion.as_deref(),
         );
         let count = match self.count {
             1 => String::new(),
-            count => format!(", {count} times"),
+            count => format!(" ({count} times)"),
         };
-        ScriptError::new(
-            self.line,
-            format!("{text}: left out and not checked{count}"),
-        )
+        ScriptError::new(self.line, format!("{text}: skipped and not checked{count}"))
     }
 }
 
@@ -254,7 +253,7 @@ impl Reader {
     fn finish(mut self, ignored_lines: &[usize]) -> Result<ParsedTrace, Vec<ScriptError>> {
         if self.trace_starts.is_empty() && self.records.is_empty() && self.errors.is_empty() {
             let reason =
-                format!("expected a trace: {HEADER_EXAMPLE} and then a line for each event");
+                format!("expected a trace: {HEADER_EXAMPLE} followed by one line per event");
             self.errors.push(ScriptError::new(1, reason));
         }
         if !self.errors.is_empty() {
@@ -265,14 +264,14 @@ impl Reader {
         let mut warnings: Vec<_> = self.unknown.iter().map(UnknownName::warning).collect();
         if let Some((first, more)) = ignored_lines.split_first() {
             let reason = match more.len() {
-                0 => "this is no event, and left out".to_owned(),
-                more => format!("this is no event, and left out, as {more} more"),
+                0 => "skipped this line because it is not an event".to_owned(),
+                more => format!("skipped this line and {more} more because they are not events"),
             };
             warnings.push(ScriptError::new(*first, reason));
         }
         if self.trace_starts.is_empty() {
             let reason =
-                format!("{HEADER_EXAMPLE} is missing: every node begins with an empty log");
+                format!("{HEADER_EXAMPLE} is missing, so every node starts with an empty log");
             warnings.push(ScriptError::new(1, reason));
         }
         if self.nodes.is_empty() {
@@ -360,12 +359,12 @@ impl Reader {
         self.has_untimed_record |= time.is_none();
         let ms = time.unwrap_or(last_ms);
         if ms < last_ms {
-            return Err(format!("`ms`: time falls from {last_ms} to {ms}"));
+            return Err(format!("`ms`: time goes backwards from {last_ms} to {ms}"));
         }
         let position = line.integer_or("position", last_position as u64 + 1)? as usize;
         if position < last_position {
             return Err(format!(
-                "`position`: it falls from {last_position} to {position}"
+                "`position`: decreases from {last_position} to {position}"
             ));
         }
         Ok(Some(Record {

@@ -74,8 +74,8 @@ fn describe(record: &Record) -> Option<String> {
             format!("starts at term {term}, commit {commit}, last {last}")
         }
         RecordKind::Crash => "crashes".to_string(),
-        RecordKind::Term => format!("enters term {term}"),
-        RecordKind::Role { role } => format!("is {} at term {term}", role_name(*role)),
+        RecordKind::Term => format!("updates its term to {term}"),
+        RecordKind::Role { role } => format!("becomes {} at term {term}", role_name(*role)),
         RecordKind::Vote { candidate } => format!("votes for n{candidate} at term {term}"),
         RecordKind::Append { entries } => {
             let ids: Vec<_> = entries
@@ -93,7 +93,7 @@ fn describe(record: &Record) -> Option<String> {
             format!("takes a snapshot at {index}/{log_term}")
         }
         RecordKind::Restore { index, log_term } => {
-            format!("takes a snapshot at {index}/{log_term} in place of its log")
+            format!("replaces its log with a snapshot at {index}/{log_term}")
         }
         RecordKind::Install { index, log_term } => {
             format!("installs a snapshot at {index}/{log_term}")
@@ -101,7 +101,7 @@ fn describe(record: &Record) -> Option<String> {
         RecordKind::Compact { first, last } => format!("compacts entries {first} to {last}"),
         RecordKind::Config { index, config } => {
             format!(
-                "uses the configuration of {index}: voters {:?}",
+                "applies the configuration at {index}: voters {:?}",
                 config.voters
             )
         }

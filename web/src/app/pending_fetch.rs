@@ -55,7 +55,7 @@ impl PendingFetch {
 impl Drop for PendingFetch {
     fn drop(&mut self) {
         for (_, reply) in self.deferred.drain(..) {
-            reply(Err(ApiError::new("gone", "the page was taken away")));
+            reply(Err(ApiError::new("gone", "the app was unmounted")));
         }
     }
 }

@@ -117,7 +117,7 @@ impl App {
         };
         let root = self.root.cast::<Element>();
         let svg = root.and_then(|root| image::svg(&root, &caption));
-        let error = || ApiError::new("no-picture", "the picture cannot be taken");
+        let error = || ApiError::new("no-picture", "the diagram cannot be exported");
         svg.map(|svg| svg.text.into()).ok_or_else(error)
     }
 

@@ -110,7 +110,7 @@ async fn a_crashed_node_offers_a_restart_and_no_crash() {
 async fn a_probed_follower_is_paused_with_a_cause() {
     let store = Store::with_scenario("figure-7");
     let html = markup(progress::progress(&store), super::progress::panel).await;
-    let paused = "aria-label=\"paused: a probe is under way\"";
+    let paused = "aria-label=\"paused: waiting for the response to a probe\"";
     for part in ["n1’s Progress", "class=\"chip probe\"", paused] {
         assert!(html.contains(part), "{html}");
     }

@@ -142,13 +142,17 @@ impl Call {
                     Start::Step(number as usize)
                 }
                 Some(Argument::Text(name)) => Start::Mark(name),
-                _ => return Err(invalid("a position from 0, or the name of a mark")),
+                _ => {
+                    return Err(invalid(
+                        "a step number (0 or greater) or the name of a mark",
+                    ));
+                }
             }),
             "input" => match argument {
                 Some(Argument::Text(text)) if text.len() <= MAX_INPUT_BYTES => Self::Input(text),
                 _ => {
                     return Err(invalid(&format!(
-                        "commands of the script language, at most {MAX_INPUT_BYTES} bytes"
+                        "script commands, at most {MAX_INPUT_BYTES} bytes"
                     )));
                 }
             },
@@ -164,7 +168,7 @@ impl Call {
                 let name = notice::excerpt(name);
                 return Err(ApiError::new(
                     "call-unknown",
-                    format!("{name}: known are {calls}"),
+                    format!("unknown call {name}: expected one of {calls}"),
                 ));
             }
         })
@@ -219,7 +223,10 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
             None => ("mark", store.run.timeline.named(name)),
         };
         if found.is_none() {
-            return Err(ApiError::new("mark-missing", format!("no {kind} {name}")));
+            return Err(ApiError::new(
+                "mark-missing",
+                format!("there is no {kind} named {name}"),
+            ));
         }
     }
     store.pause();
@@ -233,7 +240,7 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
 /// run accepts no input or a command fails. The commands before the failing one stay applied.
 fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
     if !store.accepts_input() {
-        return Err(ApiError::new("closed", "nothing can be done here"));
+        return Err(ApiError::new("closed", "this run does not accept input"));
     }
     store.pause();
     let (before, branches) = (store.cursor(), store.run.timeline.branches().len());

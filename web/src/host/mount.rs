@@ -45,7 +45,7 @@ impl Handle {
             let call = parse_argument(&argument).and_then(|argument| Call::parse(name, argument));
             match (&self.root, call) {
                 (Some(root), Ok(call)) => root.send(Msg::Call(call, reply)),
-                (None, _) => reply(Err(ApiError::new("gone", "the page was taken away"))),
+                (None, _) => reply(Err(ApiError::new("gone", "the app was unmounted"))),
                 (_, Err(error)) => reply(Err(error)),
             }
         })
@@ -165,7 +165,7 @@ fn parse_argument(value: &JsValue) -> Result<Option<Argument>, ApiError> {
     }
     let number = value.as_f64().map(Argument::Number);
     let argument = number.or_else(|| value.as_string().map(Argument::Text));
-    let wrong = || ApiError::new("argument-wrong", "expected a text or a number");
+    let wrong = || ApiError::new("argument-wrong", "expected a string or a number");
     argument.map(Some).ok_or_else(wrong)
 }
 

@@ -78,7 +78,7 @@ fn rejected_inputs_show_a_notice_and_keep_the_draft() {
     let notice = &store.view.notices.list()[1];
     assert_eq!(
         Locale::EN.format(notice.key, &notice.args),
-        "The value has 10240 bytes; at most 1024 are taken."
+        "The value is 10240 bytes long, but the limit is 1024 bytes."
     );
     assert_eq!(
         store.client.draft.len(),

@@ -199,7 +199,7 @@ mod tests {
         let tick = Setting::Tick { node: None, ms: 50 };
         for (setting, text) in [
             (Setting::PreVote(true), "PreVote: on"),
-            (tick, "Length of a tick: 50 ms"),
+            (tick, "Tick interval: 50 ms"),
         ] {
             assert_eq!(setting_text(Locale::EN, &setting), text);
         }

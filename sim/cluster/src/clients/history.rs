@@ -104,14 +104,14 @@ fn describe_violation(view: &RequestView, outcome: &RequestOutcome, possible: &[
             let first = possible.iter().take(MAX_LISTED_VALUES);
             let values: Vec<_> = first.map(|v| v.as_deref().unwrap_or("none")).collect();
             format!(
-                "request {} ({request}) through n{node} was answered {reply}; no order of the requests explains it: \
-                 the value could be {}",
+                "request {} ({request}) on n{node} returned {reply}, which no valid order of the \
+                 requests allows: the value could only be {}",
                 id.0,
                 values.join(" or ")
             )
         }
         _ => format!(
-            "request {} ({request}) through n{node} was said to have failed, but its effect was seen",
+            "request {} ({request}) on n{node} was reported as failed, but it took effect",
             id.0
         ),
     }

@@ -31,8 +31,8 @@ texts! {
             text: Arc<str>,
             /// The reason why the previous attempt ended.
             reason: RetryReason,
-        } => "request {} again, to n{node} ({reason}): {text}", request.0;
-        /// A request was answered.
+        } => "request {} retried on n{node} ({reason}): {text}", request.0;
+        /// A client received the response to a request.
         RequestAnswered {
             /// The id of the answered request.
             request: RequestId,
@@ -48,9 +48,9 @@ texts! {
             /// The newer value that a read missed, if it was stale.
             stale: Option<Stale>,
         } =>
-            "request {} answered by n{node}: {text}: {reply}{}",
+            "request {} completed on n{node}: {text}: {reply}{}",
             request.0, if stale.is_some() { ", stale" } else { "" };
-        /// A request failed: it certainly had no effect.
+        /// A request failed and had no effect.
         RequestFailed {
             /// The id of the failed request.
             request: RequestId,
@@ -58,8 +58,8 @@ texts! {
             node: NodeId,
             /// The request as text.
             text: Arc<str>,
-        } => "request {} refused by n{node}: {text}", request.0;
-        /// A request ended without an answer: it may or may not take effect.
+        } => "request {} failed on n{node}: {text}", request.0;
+        /// A request ended without a response, so it might or might not take effect.
         RequestUnknown {
             /// The id of the request that the client gave up on.
             request: RequestId,
@@ -69,6 +69,6 @@ texts! {
             text: Arc<str>,
             /// The reason why the client gave up.
             reason: UnknownReason,
-        } => "request {} to n{node} without an answer ({reason}): {text}", request.0;
+        } => "request {} to n{node} has an unknown outcome ({reason}): {text}", request.0;
     }
 }

@@ -17,7 +17,7 @@ texts! {
             old_term: Term,
             /// The term of the leader's entry.
             new_term: Term,
-        } => "at {index} it had term {old_term} and n{leader} has term {new_term}";
+        } => "its entry {index} had term {old_term}, but n{leader}'s has term {new_term}";
         /// The entries were not fsynced yet when the process crashed.
         Crash => "they were not fsynced";
         /// A leader's snapshot replaced the whole log (section 7).
@@ -31,7 +31,7 @@ texts! {
         DiskLost => "the disk is lost";
         /// The trace does not record a reason.
         #[serde(rename = "untold")]
-        Unrecorded => "why is not told";
+        Unrecorded => "the trace records no reason";
     }
 }
 
@@ -41,11 +41,11 @@ texts! {
     #[serde(rename_all = "kebab-case")]
     pub enum SettingEffect {
         /// The setting takes effect immediately.
-        Now => "at once";
+        Now => "immediately";
         /// The setting takes effect the next time that a node becomes leader.
-        NextTerm => "from the next term on";
+        NextTerm => "from the next term";
         /// The setting takes effect the next time that the process starts.
-        NextStart => "from the next start on";
+        NextStart => "from the next restart";
     }
 }
 
@@ -59,14 +59,14 @@ texts! {
         /// The receiver was down or did not exist.
         Down => "the receiver is down";
         /// An input dropped the message.
-        Dropped => "dropped by hand";
+        Dropped => "dropped manually";
         /// The receiver was paused and its inbox was full.
         QueueFull => "the receiver's queue is full";
         /// The link dropped the message at random, according to its loss rate.
-        Chance => "by chance";
+        Chance => "random loss";
         /// The trace does not record what happened to the message.
         #[serde(rename = "untold")]
-        Unrecorded => "nothing tells that it arrives";
+        Unrecorded => "the trace records no arrival";
     }
 }
 

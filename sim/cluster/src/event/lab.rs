@@ -18,20 +18,20 @@ texts! {
             /// When the change takes effect in running processes.
             effect: SettingEffect,
         } => "{setting} ({effect})";
-        /// The timeout and the retries of clients changed.
+        /// The client timeout or retry limit changed.
         ClientSet {
             /// How long clients wait for a reply, in ms. 0 means forever.
             timeout_ms: u64,
             /// How many times clients retry a request.
             retries: u32,
-        } => "clients wait {timeout_ms} ms and ask again {retries} times";
-        /// The probe strategy was switched.
+        } => "the client timeout is {timeout_ms} ms and the retry limit is {retries}";
+        /// The probe strategy changed.
         ProbeSet {
             /// The new strategy.
             #[serde(serialize_with = "crate::serialize::text")]
             strategy: ProbeStrategy,
         } => "the probe strategy is {strategy}";
-        /// A rule was switched; with any of them off, this is a modified raft.
+        /// A rule was turned on or off. While any rule is off, the run is modified Raft.
         RuleSet {
             /// The rule that was switched.
             #[serde(serialize_with = "crate::serialize::text")]
@@ -39,13 +39,12 @@ texts! {
             /// Whether the rule is now in force.
             on: bool,
         } => "rule {rule} is {}", if *on { "on" } else { "off" };
-        /// The virtual clock was switched.
+        /// The virtual clock was turned on or off.
         ClockSet {
             /// Whether the clock is now running.
             on: bool,
         } => "the clock is {}", if *on { "on" } else { "off" };
-        /// A command of an etcd script began: its line in the file, its text, and the comment
-        /// before it.
+        /// A command of an etcd test script started.
         ScriptCommand {
             /// The line of the command in the file, counting from 1.
             line: usize,
@@ -54,7 +53,7 @@ texts! {
             /// The comment before the command, which may be empty.
             caption: Arc<str>,
         } => "line {line}: {}", text.escape_debug();
-        /// A command of an etcd script ended.
+        /// A command of an etcd test script finished.
         ScriptOutput {
             /// The line of the command in the file, counting from 1.
             line: usize,
@@ -65,7 +64,7 @@ texts! {
             /// Whether the two outputs are equal.
             matches: bool,
         } =>
-            "line {line} printed {} lines, {}as recorded",
+            "line {line} printed {} lines, {}as expected",
             actual.lines().count(), if *matches { "" } else { "not " };
         /// An invariant is violated.
         Violated {

@@ -30,7 +30,7 @@ texts! {
             /// The reason why the entries were removed.
             reason: TruncateReason,
         } => "n{node} loses {}: {reason}", format_entry_range(removed);
-        /// A follower refused an append: its log does not contain the entry before the new ones.
+        /// A follower rejected an append because its log does not contain the previous entry.
         AppRejected {
             /// The follower that rejected the append.
             follower: NodeId,
@@ -48,7 +48,8 @@ texts! {
             /// sent.
             hint_term: Term,
         } =>
-            "n{follower} rejects an append of n{leader} at {index}/{leader_term}: {}; hint {hint}/{hint_term}",
+            "n{follower} rejects n{leader}'s append at {index}/{leader_term}: {}; hint \
+             {hint}/{hint_term}",
             describe_follower_entry(*index, *follower_term);
         /// A leader processed a rejection and chose where to probe next.
         RejectHandled {
@@ -83,18 +84,18 @@ texts! {
             /// Whether the rejection arrived late or had already been handled.
             stale: bool,
         } =>
-            "n{leader} {} rejection of n{follower} at {rejected}{}",
-            if *stale { "ignores a stale" } else { "reads a" },
+            "n{leader} {} rejection from n{follower} at {rejected}{}",
+            if *stale { "ignores a stale" } else { "handles a" },
             if *stale { String::new() } else { format!(": Next {next_before} to {next_after} ({strategy})") };
-        /// After a heartbeat answer a leader sends appends again: the follower is behind, or being
-        /// probed.
+        /// A heartbeat response made a leader resume replication to a follower that is behind or is
+        /// being probed.
         Resumed {
             /// The leader that sends the appends.
             leader: NodeId,
             /// The follower that responded to the heartbeat.
             follower: NodeId,
-        } => "n{leader} sends to n{follower} again";
-        /// A leader's Progress of a follower changed.
+        } => "n{leader} resumes replication to n{follower}";
+        /// A leader's `Progress` for a follower changed.
         ProgressChanged {
             /// The leader that tracks the `Progress`.
             leader: NodeId,
@@ -104,8 +105,10 @@ texts! {
             before: ProgressView,
             /// The `Progress` after the step, which differs from `before`.
             after: ProgressView,
-        } => "n{leader} of n{follower}: {}, was {}", format_progress(after), format_progress(before);
-        /// A node's commit index rose.
+        } =>
+            "n{leader}'s Progress for n{follower}: {}, was {}",
+            format_progress(after), format_progress(before);
+        /// A node's commit index advanced.
         Committed {
             /// The node whose commit index rose.
             node: NodeId,
@@ -113,8 +116,8 @@ texts! {
             from: Index,
             /// The new commit index, which is greater than `from`.
             to: Index,
-        } => "n{node} knows {to} to be committed, was {from}";
-        /// The key-value machine applied an entry. `text` is empty for entries without a command.
+        } => "n{node} advances its commit index from {from} to {to}";
+        /// The state machine applied an entry. `text` is empty for entries without a command.
         Applied {
             /// The node that applied the entry.
             node: NodeId,
@@ -131,15 +134,18 @@ texts! {
             /// The proposed change.
             #[serde(serialize_with = "crate::serialize::change")]
             change: ConfChangeV2,
-        } => "n{node} is asked for the change \"{}\"", conf_changes_to_string(&change.changes);
-        /// raft dropped the proposal of a membership change (no leader, transfer in progress).
+        } =>
+            "n{node} is asked to propose the membership change \"{}\"",
+            conf_changes_to_string(&change.changes);
+        /// raft dropped a proposed membership change, for example because there is no leader or a
+        /// leadership transfer is in progress.
         ConfChangeDropped {
             /// The node that received the proposal.
             node: NodeId,
             /// The dropped change.
             #[serde(serialize_with = "crate::serialize::change")]
             change: ConfChangeV2,
-        } => "n{node} drops the change \"{}\"", conf_changes_to_string(&change.changes);
+        } => "n{node} drops the membership change \"{}\"", conf_changes_to_string(&change.changes);
         /// A node applied a membership change and uses the new configuration from now on.
         ConfChanged {
             /// The node that applied the change.
@@ -149,8 +155,8 @@ texts! {
             /// The new configuration.
             #[serde(serialize_with = "crate::serialize::config")]
             config: ConfState,
-        } => "n{node} applies the change at {index}: {}", format_config(config);
-        /// A node took a snapshot of its key-value machine.
+        } => "n{node} applies the membership change at {index}: {}", format_config(config);
+        /// A node took a snapshot of its state machine.
         SnapshotTaken {
             /// The node that took the snapshot.
             node: NodeId,
@@ -161,7 +167,7 @@ texts! {
             /// The size of the encoded state machine, in bytes.
             bytes: usize,
         } => "n{node} takes a snapshot at {index}/{term}";
-        /// A received snapshot replaced a node's log and key-value machine.
+        /// A received snapshot replaced a node's log and state machine.
         SnapshotInstalled {
             /// The node that received the snapshot.
             node: NodeId,
@@ -170,7 +176,7 @@ texts! {
             /// The term of the entry at `index`.
             term: Term,
         } => "n{node} installs a snapshot at {index}/{term}";
-        /// Entries behind a snapshot were removed from a node's log.
+        /// Log compaction discarded entries that a snapshot covers.
         Compacted {
             /// The node whose log was compacted.
             node: NodeId,
@@ -204,7 +210,7 @@ fn format_entry_range(entries: &[EntryView]) -> String {
 fn describe_follower_entry(index: Index, term: Option<Term>) -> String {
     match term {
         Some(term) => format!("it has {index}/{term}"),
-        None => "its log ends before".to_string(),
+        None => "its log is too short".to_string(),
     }
 }
 

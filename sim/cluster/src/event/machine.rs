@@ -10,16 +10,15 @@ texts! {
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum MachineEvent {
-        /// raft reached a state in which etcd panics, so the process ends here too: a `Crashed`
+        /// raft reached a state in which etcd panics, so the process exits. A `Crashed` event
         /// follows.
         Panicked {
             /// The node whose process panicked.
             node: NodeId,
             /// etcd's panic message.
             reason: Arc<str>,
-        } => "n{node} is down: etcd panics, {reason}";
-        /// A process crashed. A `Truncated` with the entries that were only in memory or not yet
-        /// fsynced follows.
+        } => "n{node} panics, as etcd would: {reason}";
+        /// A process crashed. A `Truncated` event follows for any entries that were not fsynced.
         Crashed {
             /// The node whose process crashed.
             node: NodeId,
@@ -27,7 +26,7 @@ texts! {
             was: StateAtCrash,
             /// The number of messages that were waiting for the disk and were never sent.
             outbox_lost: usize,
-        } => "n{node} crashes; messages never sent: {outbox_lost}";
+        } => "n{node} crashes; unsent messages: {outbox_lost}";
         /// A process started and replayed its WAL.
         Restarted {
             /// The node whose process started.
@@ -39,12 +38,12 @@ texts! {
             /// The index of the last persisted entry.
             last: Index,
         } => "n{node} starts at term {term}, commit {commit}, last {last}";
-        /// At a start the WAL ended with a torn record: its checksum was wrong, and the record was
-        /// cut off.
+        /// A starting node truncated a torn record, which has a wrong checksum, at the end of its
+        /// WAL.
         TornTailCut {
             /// The node whose WAL was repaired.
             node: NodeId,
-        } => "n{node} cuts a torn record off its WAL";
+        } => "n{node} truncates a torn record at the end of its WAL";
         /// A crash after a stage was armed or disarmed.
         CrashArmed {
             /// The node that the crash is armed for.
@@ -59,30 +58,29 @@ texts! {
             /// The node whose process was paused.
             node: NodeId,
         } => "n{node} is paused";
-        /// A paused process resumed; the messages that arrived meanwhile are delivered right after
-        /// this.
+        /// A paused process resumed. Its queued messages are delivered next.
         ProcessResumed {
             /// The node whose process resumed.
             node: NodeId,
             /// The number of messages that arrived during the pause.
             waiting: usize,
-        } => "n{node} goes on; messages waiting: {waiting}";
-        /// A crashed node's disk was replaced by an empty one: all promises of the node are lost.
+        } => "n{node} resumes; queued messages: {waiting}";
+        /// A crashed node's disk was replaced by an empty one, so its log, term and vote are lost.
         DiskLost {
             /// The node that lost its disk.
             node: NodeId,
         } => "n{node} has an empty disk";
-        /// A disk stalled, or works again.
+        /// A disk stalled or resumed.
         DiskStalled {
             /// The node that owns the disk.
             node: NodeId,
             /// Whether the disk is now stalled.
             on: bool,
-        } => "the disk of n{node} {}", if *on { "stands still" } else { "answers again" };
-        /// A new machine with an empty disk started; it is not a member yet.
+        } => "n{node}'s disk {}", if *on { "stalls" } else { "resumes" };
+        /// A new node started with an empty disk. It is not a member yet.
         NodeAdded {
             /// The id of the new node.
             node: NodeId,
-        } => "n{node} is a new machine";
+        } => "n{node} starts as a new node";
     }
 }

@@ -11,12 +11,12 @@ texts! {
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum NetworkEvent {
-        /// A message left a node.
+        /// A message was sent.
         Sent {
             /// The message, with its id and its arrival time.
             message: MessageView,
         } => "sent: {}", message_text(message);
-        /// A message arrived.
+        /// A message was delivered.
         Delivered {
             /// The message that was passed to raft.
             message: MessageView,
@@ -29,12 +29,12 @@ texts! {
             reason: LossReason,
         } =>
             "lost ({reason}): {}", message_text(message);
-        /// A message arrived at a paused process and waits until it resumes.
+        /// A message arrived at a paused process and is queued until the process resumes.
         Queued {
             /// The queued message.
             message: MessageView,
         } =>
-            "waits at paused n{}: {}", message.to, message_text(message);
+            "queued at paused n{}: {}", message.to, message_text(message);
         /// A message is held.
         Held {
             /// The held message.
@@ -52,7 +52,7 @@ texts! {
             /// The added delay, in ms.
             ms: u64,
         } => "delayed by {ms} ms: {}", message_text(message);
-        /// A second copy of a message is on its way.
+        /// A message was duplicated.
         Duplicated {
             /// The copy.
             message: MessageView,
@@ -60,7 +60,7 @@ texts! {
             of: MessageId,
             /// Whether the link's duplication rate caused the copy, rather than an input.
             chance: bool,
-        } => "doubled, a copy of #{}: {}", of.0, message_text(message);
+        } => "duplicated from #{}: {}", of.0, message_text(message);
         /// One direction of a link was cut.
         LinkCut {
             /// The sending end of the link.
@@ -74,8 +74,8 @@ texts! {
             from: NodeId,
             /// The receiving end of the link.
             to: NodeId,
-        } => "the link n{from}->n{to} is whole";
-        /// A directed link holds all messages from now on, or no longer.
+        } => "the link n{from}->n{to} is restored";
+        /// One direction of a link started or stopped holding messages.
         LinkHeld {
             /// The sending end of the link.
             from: NodeId,
@@ -83,15 +83,17 @@ texts! {
             to: NodeId,
             /// Whether the link now holds its messages.
             on: bool,
-        } => "the link n{from}->n{to} {}", if *on { "holds back" } else { "lets go" };
-        /// The settings of links changed.
+        } => "the link n{from}->n{to} {}", if *on { "holds messages" } else { "releases its \
+             messages" };
+        /// The settings of one link or of all links changed.
         LinkSet {
             /// The link as `(from, to)`, or `None` for all links.
             link: Option<(NodeId, NodeId)>,
             /// The new settings.
             settings: LinkSettings,
         } => "links: {}", Setting::Link { link: *link, settings: *settings };
-        /// Links between groups were cut, and those within them restored.
+        /// The network was partitioned. Links between groups were cut, and links within each group
+        /// were restored.
         Partitioned {
             /// The nodes in each group.
             groups: Vec<Vec<NodeId>>,
@@ -102,7 +104,7 @@ texts! {
             /// The isolated node.
             node: NodeId,
         } => "n{node} is isolated";
-        /// Every link is again as it was when the cluster was made.
+        /// The network was healed: every link was reset to its initial state.
         Healed => "the network is healed";
     }
 }

@@ -24,14 +24,15 @@ texts! {
             #[serde(rename = "line", serialize_with = "crate::serialize::text")]
             event: RaftEvent,
         } => "n{node} logs: {event}";
-        /// A client's proposal entered a node's raft.
+        /// A node's raft received a client's proposal.
         Proposed {
             /// The node that received the proposal.
             node: NodeId,
             /// The proposed command.
             data: Arc<str>,
         } => "n{node} is asked to propose {data:?}";
-        /// raft refused a proposal (no leader, transfer in progress, limits).
+        /// raft dropped a proposal, for example because there is no leader, a leadership transfer
+        /// is in progress or a size limit was reached.
         ProposalDropped {
             /// The node that received the proposal.
             node: NodeId,
@@ -50,8 +51,8 @@ texts! {
             /// The new role. It equals `from` when a candidate starts another election.
             #[serde(serialize_with = "crate::serialize::text")]
             to: StateType,
-        } => "n{node} is {to} at term {term}, was {from}";
-        /// A node entered a later term.
+        } => "n{node} becomes {to} at term {term}, was {from}";
+        /// A node updated its term.
         TermChanged {
             /// The node whose term changed.
             node: NodeId,
@@ -59,7 +60,7 @@ texts! {
             from: Term,
             /// The new term, which is greater than `from`.
             to: Term,
-        } => "n{node} enters term {to}, was in term {from}";
+        } => "n{node} updates its term from {from} to {to}";
         /// A node cast its vote in a term.
         VoteCast {
             /// The voter.
@@ -78,27 +79,26 @@ texts! {
             /// The data that the stage handled.
             work: StageWork,
         } => "n{node} {stage}{}", work_text(work);
-        /// A node was asked to hand over leadership.
+        /// A node was asked to transfer leadership.
         TransferAsked {
             /// The node that was asked.
             node: NodeId,
             /// The target of the leadership transfer.
             to: NodeId,
-        } => "n{node} is asked to hand leadership to n{to}";
+        } => "n{node} is asked to transfer leadership to n{to}";
         /// A follower was asked to forget its leader (`ForgetLeader`).
         ForgetAsked {
             /// The node that was asked.
             node: NodeId,
-        } => "n{node} is told to forget its leader";
-        /// A node got a report that a peer is unreachable (`ReportUnreachable`).
+        } => "n{node} is asked to forget its leader";
+        /// The transport reported to a node that a peer is unreachable (`ReportUnreachable`).
         UnreachableReported {
             /// The node that got the report.
             node: NodeId,
             /// The peer that is unreachable.
             peer: NodeId,
-        } => "n{node} is told that n{peer} cannot be reached";
-        /// The transport reported to a node how the transfer of a snapshot ended
-        /// (`ReportSnapshot`).
+        } => "the transport reports to n{node} that n{peer} is unreachable";
+        /// The transport reported to a node whether its snapshot arrived (`ReportSnapshot`).
         SnapshotReported {
             /// The sender of the snapshot.
             node: NodeId,
@@ -107,7 +107,7 @@ texts! {
             /// Whether the snapshot arrived.
             arrived: bool,
         } =>
-            "n{node} is told that its snapshot to n{peer} {}",
+            "the transport reports to n{node} that its snapshot to n{peer} {}",
             if *arrived { "arrived" } else { "failed" };
     }
 }

@@ -17,12 +17,12 @@ texts! {
         NodeDown {
             /// The crashed node.
             node: NodeId,
-        } => "n{node} has crashed; it has to be restarted first";
+        } => "n{node} is down; restart it first";
         /// The input needs a crashed node, but the node is running.
         NodeUp {
             /// The running node.
             node: NodeId,
-        } => "n{node} is running; it has to crash first";
+        } => "n{node} is running; crash it first";
         /// The message is not in flight.
         UnknownMessage {
             /// The id that the input named.
@@ -32,16 +32,16 @@ texts! {
         NothingToDo {
             /// The idle node.
             node: NodeId,
-        } => "the host of n{node} has nothing to do";
+        } => "n{node} has no pending work";
         /// The proposal is empty.
-        EmptyProposal => "a proposal needs at least one character";
+        EmptyProposal => "a proposal must not be empty";
         /// The proposal or request is too long.
         ProposalTooLong {
             /// The actual length, in bytes.
             bytes: usize,
             /// The maximum length, in bytes.
             limit: usize,
-        } => "the proposal has {bytes} bytes; at most {limit} are taken";
+        } => "the proposal is {bytes} bytes long; the limit is {limit}";
         /// Nothing is scheduled, because the clock is off, every node is down or the script has
         /// ended.
         NothingScheduled => "nothing is scheduled";
@@ -50,15 +50,16 @@ texts! {
             /// The maximum number of inputs in a run.
             limit: usize,
         } =>
-            "the run has {limit} steps, as many as can be saved: go back and act there, or start another one";
+            "the run has reached the limit of {limit} steps; branch from an earlier step or start \
+             a new run";
         /// An etcd test script is running, so the only valid input is its next step.
-        ScriptRuns => "a script is being played: only its next step is possible";
+        ScriptRuns => "an etcd test script controls this run, so you can only step through it";
         /// The run is a recorded trace, which can only be replayed.
-        TraceIsOver => "a trace tells what has happened: nothing can be done to it";
+        TraceIsOver => "a trace is a recording and cannot be changed";
         /// The simulator does not support this input yet.
-        NotYet => "this cannot be done yet";
+        NotYet => "the simulator does not support this action";
         /// The link setting contains no values.
-        NothingToSet => "nothing is said that could be set";
+        NothingToSet => "no setting was specified";
         /// Both ends of the link are the same node.
         NoSuchLink {
             /// The requested sending end.
@@ -66,12 +67,12 @@ texts! {
             /// The requested receiving end.
             to: NodeId,
         } =>
-            "there is no link from n{from} to n{to}: a link has two different ends";
+            "there is no link from n{from} to n{to}: expected two different nodes";
         /// The process is paused and has to be resumed first.
         NodePaused {
             /// The paused node.
             node: NodeId,
-        } => "n{node} is paused; it has to be resumed first";
+        } => "n{node} is paused; resume it first";
         /// The process cannot be resumed because it is not paused.
         NotPaused {
             /// The node that the input named.
@@ -81,47 +82,47 @@ texts! {
         DiskStalled {
             /// The node that owns the disk.
             node: NodeId,
-        } => "the disk of n{node} stands still";
+        } => "n{node}'s disk is stalled";
         /// Nothing was applied since the last snapshot.
         NothingToSnapshot {
             /// The node that was asked to take a snapshot.
             node: NodeId,
             /// The index of the node's last snapshot, or of the snapshot that it is receiving.
             index: Index,
-        } => "n{node} has applied nothing beyond its snapshot at {index}";
+        } => "n{node} has applied no entries since its snapshot at index {index}";
         /// The cluster already has the maximum number of nodes.
         TooManyNodes {
             /// The maximum number of nodes.
             limit: usize,
-        } => "there are {limit} nodes already";
+        } => "the cluster already has the maximum of {limit} nodes";
         /// A membership change names an id that no node can have.
         NoSuchMember {
             /// The invalid id.
             node: NodeId,
             /// The highest valid id.
             limit: usize,
-        } => "a change cannot name node {node}: expected 1 to {limit}";
+        } => "invalid node id {node} in a membership change: expected 1 to {limit}";
         /// The setting would make the configuration invalid.
         BadSetting(error: ClusterError) => "{error}";
         /// The message is already held.
         MessageHeld {
             /// The id of the held message.
             message: MessageId,
-        } => "message {} is held already", message.0;
+        } => "message {} is already held", message.0;
         /// The message is not held.
         MessageNotHeld {
             /// The id that the input named.
             message: MessageId,
         } => "message {} is not held", message.0;
         /// A message cannot be delayed while the clock is off, because it has no arrival time.
-        ClockOff => "the clock is off: nothing arrives by itself";
+        ClockOff => "the clock is off, so messages must be delivered manually";
         /// The partition has no groups, or has an empty group.
-        EmptyGroup => "a partition needs groups with at least one node each";
+        EmptyGroup => "each group of a partition needs at least one node";
         /// A node appears more than once in the groups of a partition.
         NodeInTwoGroups {
             /// The repeated node.
             node: NodeId,
-        } => "n{node} stands in the groups of the partition twice";
+        } => "n{node} is listed twice in the partition";
         /// A number is out of range.
         OutOfRange {
             /// The name of the setting.
@@ -140,12 +141,13 @@ texts! {
             /// The allowed inclusive range.
             allowed: (u64, u64),
         } =>
-            "{name}: {}..{} is no range: expected two numbers from {} to {}, the smaller first",
+            "{name}: {}..{} is not a valid range: expected two numbers from {} to {}, the smaller \
+             first",
             range.0, range.1, allowed.0, allowed.1;
         /// The key is empty or contains `=`.
-        BadKey => "a key needs at least one character, and no =";
+        BadKey => "a key must not be empty or contain `=`";
         /// A lease read was requested, but lease reads are off.
-        NoLease => "leaders have no lease: lease reads are off";
+        NoLease => "lease reads are disabled in this cluster";
     }
 }
 

@@ -28,25 +28,26 @@ pub const TABLE: [Invariant; 11] = [
     Invariant {
         name: "leader-append-only",
         section: "5.3",
-        claim: "A leader never overwrites or deletes entries of its log; it only appends.",
+        claim: "A leader only appends to its log. It never overwrites or deletes entries.",
         check: leader_append_only,
     },
     Invariant {
         name: "log-matching",
         section: "5.3",
-        claim: "Two logs that hold an entry with the same index and term are equal up to there.",
+        claim: "If two logs have an entry with the same index and term, they are identical up to \
+             that index.",
         check: log_matching,
     },
     Invariant {
         name: "leader-completeness",
         section: "5.4",
-        claim: "What is committed in a term is in the logs of the leaders of all later terms.",
+        claim: "An entry committed in a term is in the log of every leader of a later term.",
         check: leader_completeness,
     },
     Invariant {
         name: "state-machine-safety",
         section: "5.4.3",
-        claim: "No two nodes commit or apply different entries at one index.",
+        claim: "No two nodes commit or apply different entries at the same index.",
         check: state_machine_safety,
     },
     Invariant {
@@ -58,13 +59,13 @@ pub const TABLE: [Invariant; 11] = [
     Invariant {
         name: "commit-never-falls",
         section: "Figure 2",
-        claim: "The commit index of a process never falls.",
+        claim: "The commit index never decreases while a node is running.",
         check: commit_never_falls,
     },
     Invariant {
         name: "match-is-held",
         section: "Figure 2",
-        claim: "A follower holds the leader's log up to the leader's Match of it.",
+        claim: "A follower's log matches the leader's up to its Match (matchIndex).",
         check: match_is_held,
     },
     Invariant {
@@ -76,13 +77,15 @@ pub const TABLE: [Invariant; 11] = [
     Invariant {
         name: "committed-is-durable",
         section: "5.3",
-        claim: "What is committed is fsynced on the disks of a majority of the voters, of both halves of a joint configuration.",
+        claim: "A committed entry is fsynced on a majority of the voters. A joint configuration \
+             needs a majority of the old voters and a majority of the new voters.",
         check: committed_is_durable,
     },
     Invariant {
         name: "linearizable-history",
         section: "8",
-        claim: "What clients are told is what one copy would say that takes each request once, between its call and its answer.",
+        claim: "Clients see the results that a single copy of the data would give if each request \
+             took effect once, between its invocation and its response.",
         check: linearizable_history,
     },
 ];
@@ -156,7 +159,7 @@ fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         .filter(|leader| *leader != node);
     if let (StateType::Leader, Some(first)) = (role, first) {
         report(format!(
-            "n{node} leads term {term}, which n{first} led already"
+            "n{node} is the leader in term {term}, but n{first} was already elected in that term"
         ));
     }
 }
@@ -182,8 +185,8 @@ fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
             ..
         } = before;
         report(format!(
-            "n{node} leads term {led}: its log ended at {last} with term {last_term}, now it ends \
-             at {} and holds {} there",
+            "n{node} is the leader in term {led}, and its log ended at index {last} with term \
+             {last_term}; now it ends at index {} and has {} at index {last}",
             now.last,
             term_text(term)
         ));
@@ -201,7 +204,9 @@ fn log_matching(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         let held = check.scene.last(other);
         for index in first..=last.min(held) {
             if let Some(difference) = difference_at(check, other, index) {
-                report(format!("n{node} and n{other} at {index}: {difference}"));
+                report(format!(
+                    "n{node} and n{other} at index {index}: {difference}"
+                ));
             }
         }
     }
@@ -218,7 +223,7 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
     }
     if data != other_data {
         return Some(format!(
-            "both hold term {term}, but {:?} and {:?}",
+            "both entries have term {term}, but their data is {:?} and {:?}",
             payload_text(data),
             payload_text(other_data)
         ));
@@ -230,7 +235,7 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
     let other_before = check.term_at(other, index - 1);
     (before != other_before).then(|| {
         format!(
-            "both hold term {term}, but before it {} and {}",
+            "both entries have term {term}, but the previous index has {} and {}",
             term_text(before),
             term_text(other_before)
         )
@@ -250,8 +255,8 @@ fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
             let held = term_text(check.term_at(node, index));
             let committed_in = recorded.committed_in;
             report(format!(
-                "n{node} leads term {}, but at {index} it holds {held} in place of term {}, \
-                 committed in term {committed_in}",
+                "n{node} is the leader in term {}, but has {held} at index {index}, where an \
+                 entry of term {} was committed in term {committed_in}",
                 now.term, recorded.term
             ));
         }
@@ -273,7 +278,8 @@ fn check_later_leaders(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         let later = state.role == StateType::Leader && state.term > now.term;
         if later && index >= state.first && check.term_at(other, index) != term {
             report(format!(
-                "n{node} commits {index} ({}) in term {}, but n{other} leads term {} and holds {} there",
+                "n{node} commits entry {index} ({}) in term {}, but n{other}, the leader in term \
+                 {}, has {} at that index",
                 term_text(term),
                 now.term,
                 state.term,
@@ -295,7 +301,8 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
             .map(|recorded| recorded.term);
         if recorded != Some(term) {
             report(format!(
-                "n{node} installs a snapshot of term {term} at {index}, where {} was committed",
+                "n{node} installs a snapshot of term {term} at index {index}, where {} was \
+                 committed",
                 term_text(recorded)
             ));
         }
@@ -309,10 +316,11 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         };
         if (term, data) != (recorded.term, &recorded.data) {
             report(format!(
-                "n{node} commits term {term} {:?} at {index}, where term {} {:?} was committed",
+                "n{node} commits {:?} (term {term}) at index {index}, where {:?} (term {}) was \
+                 committed",
                 payload_text(data),
-                recorded.term,
-                payload_text(&recorded.data)
+                payload_text(&recorded.data),
+                recorded.term
             ));
         }
     }
@@ -320,14 +328,17 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         let index = entry.index;
         match check.ledger.committed_entry(index) {
             None if !check.ledger.is_past_unknown_prefix(index) => {}
-            None => report(format!("n{node} applies {index}, which nobody committed")),
+            None => report(format!(
+                "n{node} applies entry {index}, which is not committed"
+            )),
             Some(recorded) if (entry.term, &entry.data) != (recorded.term, &recorded.data) => {
                 report(format!(
-                    "n{node} applies term {} {:?} at {index}, where term {} {:?} was committed",
-                    entry.term,
+                    "n{node} applies {:?} (term {}) at index {index}, where {:?} (term {}) \
+                     was committed",
                     payload_text(&entry.data),
-                    recorded.term,
-                    payload_text(&recorded.data)
+                    entry.term,
+                    payload_text(&recorded.data),
+                    recorded.term
                 ))
             }
             Some(_) => {}
@@ -359,7 +370,7 @@ fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (from, to) = (before.committed, check.now.committed);
     if to < from {
         report(format!(
-            "n{}: the commit index falls from {from} to {to}",
+            "n{}'s commit index decreases from {from} to {to}",
             check.delta.node
         ));
     }
@@ -382,7 +393,8 @@ fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
             || (matched <= check.scene.last(follower) && !check.is_uncompacted(leader, matched));
         if !later && !compacted && held != own {
             report(format!(
-                "n{leader} believes that n{follower} matches up to {matched} ({}), but it holds {} there",
+                "n{leader} has Match {matched} ({}) for n{follower}, but n{follower} has {} at \
+                 that index",
                 term_text(own),
                 term_text(held)
             ));
@@ -418,7 +430,7 @@ fn match_below_next(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         .visit_progress(node, &mut |follower, matched, next| {
             if matched >= next {
                 report(format!(
-                    "n{node} believes of n{follower}: Match {matched}, Next {next}"
+                    "n{node} has Match {matched} and Next {next} for n{follower}"
                 ));
             }
         });
@@ -461,7 +473,8 @@ fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         let needed = half.len() / 2 + 1;
         if !half.is_empty() && holders.len() < needed {
             report(format!(
-                "entry {index} of term {term} is committed, but fsynced on {holders:?} only; {needed} of {} are needed",
+                "entry {index} of term {term} is committed, but is fsynced only on nodes \
+                 {holders:?}; a quorum is {needed} of {}",
                 half.len()
             ));
         }

@@ -150,7 +150,7 @@ fn violated_by(delta: Delta<'_>, change: impl FnOnce(&mut Vec<FakeNode>)) -> Str
 
 #[test]
 fn a_non_linearizable_reply_violates_linearizable_history() {
-    let unexplained = ["request 2 (get x) through n1 was answered none".to_owned()];
+    let unexplained = ["request 2 (get x) on n1 returned none".to_owned()];
     let delta = Delta {
         unexplained: &unexplained,
         progress_changed: false,
@@ -181,7 +181,7 @@ fn a_leader_that_loses_its_last_entry_violates_append_only() {
     cluster.nodes[0].log.pop();
     let found = cluster.checker.check(&cluster.nodes, &delta(1)).remove(0);
     assert_eq!(found.invariant, "leader-append-only");
-    let evidence = "ended at 4 with term 2, now it ends at 3";
+    let evidence = "ended at index 4 with term 2; now it ends at index 3";
     assert!(found.evidence.contains(evidence), "{found:?}");
 }
 

@@ -13,7 +13,7 @@ use std::{env, fs, io};
 
 fn main() -> ExitCode {
     let Some(directory) = env::args_os().nth(1) else {
-        eprintln!("usage: posters FOLDER");
+        eprintln!("usage: posters DIRECTORY");
         return ExitCode::from(2);
     };
     match write_posters(Path::new(&directory)) {

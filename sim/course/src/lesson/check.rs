@@ -58,7 +58,7 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
         }
     }
     if sources.iter().all(|(file, _)| file != "en.md") {
-        let missing = Problem::new("en.md", 0, "it is missing");
+        let missing = Problem::new("en.md", 0, "the file is missing");
         report.problems.push(missing);
     }
     check_views(sources, &mut report);
@@ -156,7 +156,7 @@ impl Checker<'_> {
         }
         let asks = self.run.asks.len();
         if self.kind == Kind::Lesson && asks < 2 {
-            let message = format!("a lesson asks two questions at least, this one {asks}");
+            let message = format!("expected at least 2 questions, found {asks}");
             self.report_problem(0, message);
         }
         self.check_goal(script);
@@ -166,7 +166,10 @@ impl Checker<'_> {
             .iter()
             .filter(|question| question.right.is_none())
         {
-            let message = format!("what {id} asks for does not exist, so no answer is right");
+            let message = format!(
+                "question {id} has no correct answer, because the value that it \
+                 asks for does not exist"
+            );
             self.report_problem(*line, message);
         }
     }
@@ -180,23 +183,26 @@ impl Checker<'_> {
             return self.report_problem(0, "expected one goal, found 0");
         };
         if let Some(other) = others.iter().find(|other| other.position != goal.position) {
-            let message = "expected one goal, or its earlier wordings right behind it";
+            let message = "expected one goal; earlier versions of the goal must directly follow it";
             self.report_problem(other.line, message);
         }
         if run.marks.iter().any(|(_, line, _)| *line > goal.line)
             || run.asks.iter().any(|question| question.line > goal.line)
         {
-            let message = "after the goal comes its solution, without marks and questions";
+            let message = "only the solution can follow the goal, not a mark or a question";
             self.report_problem(goal.line, message);
         }
         let Ok(before) = super::run(&without_solution(script, run)) else {
             return;
         };
         if goal.is_reached(&before.timeline) {
-            self.report_problem(goal.line, "the goal holds already where it stands");
+            self.report_problem(
+                goal.line,
+                "the goal is already met before the solution runs",
+            );
         }
         if !goal.is_reached(&run.timeline) {
-            self.report_problem(goal.line, "the goal does not hold after the solution");
+            self.report_problem(goal.line, "the solution does not meet the goal");
         }
         let actions = run.timeline.inputs().actions();
         let mut solution = actions.filter(|(at, _)| *at >= goal.position);
@@ -204,7 +210,7 @@ impl Checker<'_> {
         if let Some((_, input)) = forbidden.filter(|_| self.kind == Kind::Challenge) {
             let command = command_text(input);
             let message = format!(
-                "the solution does `{command}`, which the goal does not allow: expected `allow=(…)`"
+                "the solution uses `{command}`, which the goal does not allow: expected `allow=(…)`"
             );
             self.report_problem(goal.line, message);
         }
@@ -225,7 +231,10 @@ impl Checker<'_> {
                 found.push(name.as_str());
             } else {
                 let all = expected.join(", ");
-                self.report_problem(*line, format!("the script has no {name}: it has {all}"));
+                self.report_problem(
+                    *line,
+                    format!("card {name} is not in the script: expected one of {all}"),
+                );
             }
         }
         for name in &expected {
@@ -240,7 +249,7 @@ impl Checker<'_> {
         expected.retain(|name| found.contains(name));
         if found != expected {
             let order = expected.join(", ");
-            let message = format!("the cards stand in another order than in the script: {order}");
+            let message = format!("the cards are not in the script's order: expected {order}");
             self.report_problem(0, message);
         }
     }
@@ -251,10 +260,13 @@ impl Checker<'_> {
     fn check_card(&mut self, card: &Card) {
         let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {
-            self.report_problem(line, format!("{name} says nothing"));
+            self.report_problem(line, format!("card {name} has no text"));
         }
         if card.notes.is_empty() && name != LEAVES_OUT && self.kind == Kind::Lesson {
-            self.report_problem(line, format!("{name} has no notes: expected `### Notes`"));
+            self.report_problem(
+                line,
+                format!("card {name} has no notes: expected `### Notes`"),
+            );
         }
         if name == GOAL {
             let min_hints = if self.kind == Kind::Lesson {
@@ -272,7 +284,7 @@ impl Checker<'_> {
                 self.check_missing_texts(card, goal);
             }
             if card.done.is_empty() {
-                let message = "expected `### Done`: what is said when the goal is reached";
+                let message = "expected `### Done` with the text to show when the goal is met";
                 self.report_problem(line, message);
             }
         }
@@ -280,7 +292,10 @@ impl Checker<'_> {
             return self.check_answers(card, question);
         }
         for answer in &card.answers {
-            self.report_problem(answer.line, format!("{name} is no question"));
+            self.report_problem(
+                answer.line,
+                format!("card {name} has an answer section, but is not a question"),
+            );
         }
     }
 
@@ -296,7 +311,8 @@ impl Checker<'_> {
                 .find(|condition| !conditions.contains(condition))
             {
                 let all = conditions.join("`, `");
-                let message = format!("the goal has no condition `{unknown}`: it has `{all}`");
+                let message =
+                    format!("the goal has no condition `{unknown}`: expected one of `{all}`");
                 self.report_problem(text.line, message);
             }
         }
@@ -310,8 +326,10 @@ impl Checker<'_> {
             .iter()
             .filter(|condition| card.missing_text(condition).is_none())
         {
-            let message =
-                format!("expected `### Missing: {condition}`: what is said while it does not hold");
+            let message = format!(
+                "expected `### Missing: {condition}` with the text to show while that \
+                     condition is not met"
+            );
             problems.push(Problem::new(self.file, card.line, message));
         }
     }
@@ -325,7 +343,8 @@ impl Checker<'_> {
             for option in options {
                 match explanation(option) {
                     Some(answer) if answer.label.is_none() => {
-                        let message = format!("expected `### {option}: what the choice says`");
+                        let message =
+                            format!("expected a label for the option: `### {option}: Label`");
                         self.report_problem(answer.line, message);
                     }
                     Some(_) => {}
@@ -340,7 +359,10 @@ impl Checker<'_> {
             for Answer { given, line, .. } in &card.answers {
                 if !options.contains(given) {
                     let all = options.join(", ");
-                    self.report_problem(*line, format!("{given} is none of the options: {all}"));
+                    self.report_problem(
+                        *line,
+                        format!("{given} is not an option: expected one of {all}"),
+                    );
                 }
             }
             return;
@@ -348,11 +370,11 @@ impl Checker<'_> {
         let right = question.right.as_ref().map(answer_heading);
         if let Some(right) = right.filter(|right| explanation(right).is_none()) {
             let message =
-                format!("the right answer, {right}, has no explanation: expected `### {right}`");
+                format!("the correct answer, {right}, has no explanation: expected `### {right}`");
             self.report_problem(card.line, message);
         }
         if explanation("other").is_none() {
-            let message = "expected `### other`: what is said to all other answers";
+            let message = "expected `### other` with the explanation for all other answers";
             self.report_problem(card.line, message);
         }
     }
@@ -379,7 +401,10 @@ impl Checker<'_> {
             if let Some(other) = text.card(&card.name)
                 && parts(card) != parts(other)
             {
-                let message = format!("{} has other answers or hints than in en.md", card.name);
+                let message = format!(
+                    "the answers or the number of hints of card {} differ from en.md",
+                    card.name
+                );
                 self.report_problem(other.line, message);
             }
         }

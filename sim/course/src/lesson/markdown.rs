@@ -95,7 +95,7 @@ fn parse_block(text: &str) -> Result<Block, MarkdownError> {
     if text.starts_with(['#', '>', '|']) || text.starts_with("---") {
         return Err(MarkdownError {
             offset: 0,
-            message: "a card shows paragraphs, lists and code only",
+            message: "a card can contain only paragraphs, lists and code",
         });
     }
     let Some(kind) = list_kind(text) else {
@@ -159,19 +159,17 @@ fn parse_inlines(text: &str, start: usize) -> Result<Vec<Inline>, MarkdownError>
             && let Some((text, to)) = link.split_once("](")
         {
             if plain.ends_with('!') {
-                return Err(error("pictures are drawn by the page itself"));
+                return Err(error("images are not supported"));
             }
             if !is_allowed_link(to) {
-                return Err(error(
-                    "a link leads to an https address or to a relative one",
-                ));
+                return Err(error("a link must be an https URL or a relative URL"));
             }
             let (text, to) = (text.to_owned(), to.to_owned());
             (Inline::Link { text, to }, after)
         } else if markup[1..].starts_with(|c: char| c.is_ascii_alphabetic() || "/!".contains(c))
             && markup.starts_with('<')
         {
-            return Err(error("raw HTML is not shown"));
+            return Err(error("raw HTML is not supported"));
         } else {
             let (marker, after) = markup.split_at(1);
             push_plain(&mut inlines, marker);

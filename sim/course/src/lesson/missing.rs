@@ -32,7 +32,9 @@ impl Missing {
             match Expression::parse(expression) {
                 Err(error) => return Err(format!("{{{expression}}}: {error}")),
                 Ok(value) if value.refers_to_marks() => {
-                    return Err(format!("{{{expression}}}: a text knows no marks"));
+                    return Err(format!(
+                        "{{{expression}}}: a placeholder cannot refer to a mark"
+                    ));
                 }
                 Ok(_) => {}
             }

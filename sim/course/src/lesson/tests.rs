@@ -75,33 +75,33 @@ fn a_view_is_optional_validated_and_the_same_in_all_languages() {
 fn errors_in_the_text_are_reported() {
     for (from, to, expected) in [
         ("minutes: 6", "minutes: six", "minutes"),
-        ("watch:", "see:", "the head has no watch"),
+        ("watch:", "see:", "the front matter has no `watch`"),
         ("paper: 5, 5.3\n", "", "paper"),
         (
             "## committed:",
             "## comitted:",
-            "the script has no comitted",
+            "card comitted is not in the script",
         ),
         (
             "## committed: Committed",
             "### Committed",
-            "a card has notes once",
+            "a card can have only one Notes section",
         ),
         (
             "### 2\n",
             "### 4\n",
-            "the right answer, 2, has no explanation",
+            "the correct answer, 2, has no explanation",
         ),
         ("### other\n", "### 9\n", "expected `### other`"),
         (
             "### no: No, all three must have it",
             "### no",
-            "expected `### no: what the choice says`",
+            "expected a label for the option: `### no: Label`",
         ),
         (
             "### yes: Yes, two of three are enough",
             "### maybe: Perhaps",
-            "maybe is none of the options: yes, no",
+            "maybe is not an option: expected one of yes, no",
         ),
         ("### Done\n", "", "expected `### Done`"),
         (
@@ -118,7 +118,7 @@ fn errors_in_the_text_are_reported() {
         (
             "{count(running)}",
             "{at(start,count(running))}",
-            "a text knows no marks",
+            "a placeholder cannot refer to a mark",
         ),
         (
             "## goal: Try it",
@@ -134,7 +134,7 @@ fn errors_in_the_text_are_reported() {
     let problems = find_problems(Kind::Lesson, SCRIPT, ENGLISH, &other);
     assert_reported(&problems, "zh.md", "minutes");
     let none = check(Kind::Lesson, SCRIPT, &[]);
-    assert_eq!(none.problems[0].to_string(), "en.md: it is missing");
+    assert_eq!(none.problems[0].to_string(), "en.md: the file is missing");
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn errors_in_the_script_are_reported() {
             "mark committed",
             "two cards named committed",
         ),
-        (goal, "goal up(1)", "holds already"),
+        (goal, "goal up(1)", "is already met"),
         (
             "until committed(2) >= 3\n",
             "until committed(2) >= 2\n",
@@ -159,7 +159,7 @@ fn errors_in_the_script_are_reported() {
         (
             "crash 3\n",
             "mark late\ncrash 3\n",
-            "without marks and questions",
+            "only the solution can follow the goal",
         ),
         (goal, "expect up(1)", "expected one goal, found 0"),
         ("propose 3 x=1", "propse 3 x=1", "propose"),
@@ -169,7 +169,7 @@ fn errors_in_the_script_are_reported() {
         assert_reported(&problems, "lesson.raft", expected);
     }
     let problems = lesson_problems(&SCRIPT.replace("\nask ", "\n# ask "), ENGLISH);
-    let expected = "asks two questions at least, this one 0";
+    let expected = "expected at least 2 questions, found 0";
     assert_reported(&problems, "lesson.raft", expected);
 }
 
@@ -177,7 +177,7 @@ fn errors_in_the_script_are_reported() {
 fn solutions_with_forbidden_inputs_are_reported() {
     let script = "cluster nodes=3 seed=7\nrun until leader\nmark start\ngoal up(1) && !leader\nset prevote=true\nisolate 1\nisolate 2\nisolate 3\ncrash 2\nrun 1s\n";
     let problems = find_problems(Kind::Challenge, script, ENGLISH, CHINESE);
-    let expected = "the solution does `set prevote=true`, which the goal does not allow";
+    let expected = "the solution uses `set prevote=true`, which the goal does not allow";
     assert_reported(&problems, "challenge.raft", expected);
     let allowed = script.replace("!leader\n", "!leader allow=(settings)\n");
     let problems = find_problems(Kind::Challenge, &allowed, ENGLISH, CHINESE);

@@ -123,7 +123,13 @@ impl Text {
 pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
     let mut parser = Parser::new(file);
     if source.len() > SIZE_LIMIT {
-        parser.report_problem(0, format!("{} bytes; at most {SIZE_LIMIT}", source.len()));
+        parser.report_problem(
+            0,
+            format!(
+                "the file is {} bytes long; the limit is {SIZE_LIMIT}",
+                source.len()
+            ),
+        );
         return Err(parser.problems);
     }
     let source = source.replace("\r\n", "\n");
@@ -176,7 +182,8 @@ impl<'a> Parser<'a> {
         {
             self.report_problem(
                 1,
-                "expected the head: a line ---, then minutes, paper, functions and watch, then ---",
+                "expected front matter: minutes, paper, functions and watch between two `---` \
+                 lines",
             );
             return 0;
         }
@@ -186,7 +193,7 @@ impl<'a> Parser<'a> {
             if is_front_matter_delimiter(line) {
                 for name in ["minutes", "paper", "functions", "watch"] {
                     if !seen.contains(&name) {
-                        self.report_problem(number, format!("the head has no {name}"));
+                        self.report_problem(number, format!("the front matter has no `{name}`"));
                     }
                 }
                 return number;
@@ -218,13 +225,16 @@ impl<'a> Parser<'a> {
                 other => self.report_problem(
                     number,
                     format!(
-                        "{other:?} is unknown: expected minutes, paper, functions, watch or view"
+                        "unknown key {other:?}: expected minutes, paper, functions, watch or view"
                     ),
                 ),
             }
             seen.push(name);
         }
-        self.report_problem(1, "the head has no end: a second line ---");
+        self.report_problem(
+            1,
+            "the front matter is not closed: expected a second `---` line",
+        );
         source.lines().count()
     }
 
@@ -279,7 +289,7 @@ impl<'a> Parser<'a> {
         match section.level {
             0 if body.is_empty() => {}
             0 => self.report_problem(line + 1, "expected the title of the lesson before any text"),
-            1 if !body.is_empty() => self.report_problem(line, "between the title and the first card there is no text"),
+            1 if !body.is_empty() => self.report_problem(line, "text is not allowed between the title and the first card"),
             1 => self.text.title = section.heading,
             2 => match split_name_value(&section.heading) {
                 Some((name, title)) => self.text.cards.push(Card {
@@ -299,17 +309,22 @@ impl<'a> Parser<'a> {
     /// treated as an answer, except on the goal and summary cards, where it is an error.
     fn add_card_section(&mut self, heading: String, line: usize, body: Vec<Block>) {
         let Some(card) = self.text.cards.last_mut() else {
-            return self.report_problem(line, "expected a card before its parts: `## mark: Title`");
+            return self.report_problem(
+                line,
+                "expected a card before this section: `## mark: Title`",
+            );
         };
         if body.is_empty() {
             return self.report_problem(line, format!("{heading:?} has no text"));
         }
         match heading.as_str() {
             "Notes" if card.notes.is_empty() => card.notes = body,
-            "Notes" => self.report_problem(line, "a card has notes once"),
+            "Notes" => self.report_problem(line, "a card can have only one Notes section"),
             "Hint" if card.name == GOAL => card.hints.push(body),
             "Done" if card.name == GOAL => card.done = body,
-            "Hint" | "Done" => self.report_problem(line, "only the goal has hints and an end"),
+            "Hint" | "Done" => {
+                self.report_problem(line, "only the goal card can have Hint and Done sections")
+            }
             "Left out" if card.name == LEAVES_OUT => card.left_out = body,
             _ if card.name == GOAL && heading.starts_with(missing::HEADING) => {
                 match Missing::parse(&heading[missing::HEADING.len()..], line, &body) {
@@ -320,7 +335,10 @@ impl<'a> Parser<'a> {
             _ if card.name == GOAL || card.name == LEAVES_OUT => {
                 self.report_problem(
                     line,
-                    format!("{heading:?} is unknown here: expected Notes, and Left out on the last card, Hint, Done or Missing at the goal"),
+                    format!(
+                        "unknown section {heading:?}: expected Notes, Left out (last card \
+                         only), or Hint, Done or Missing (goal card only)"
+                    ),
                 );
             }
             _ => {

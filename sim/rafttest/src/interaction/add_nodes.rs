@@ -22,7 +22,7 @@ pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Command
     for _ in 0..options.count {
         let id = env.nodes.len() as u64 + 1;
         if id > MAX_NODES {
-            return Err(env.fatal_error(format!("a script may have {MAX_NODES} nodes at the most")));
+            return Err(env.fatal_error(format!("a script can have at most {MAX_NODES} nodes")));
         }
         let mut snapshot = options.snapshot.clone();
         if snapshot != Snapshot::default() {

@@ -34,7 +34,7 @@ fn parse_by_name(directive: &Directive, args: Args<'_>) -> Result<Command, Comma
         "campaign" => on_node(NodeCommand::Campaign),
         "propose" => parse_node_and_text(
             args,
-            "the data of one entry, without blanks",
+            "the data of one entry, without spaces",
             NodeCommand::Propose,
         ),
         "propose-conf-change" => parse_conf_change(args, &directive.input),
@@ -47,8 +47,8 @@ fn parse_by_name(directive: &Directive, args: Args<'_>) -> Result<Command, Comma
         "tick-heartbeat" => on_node(NodeCommand::TickHeartbeat),
         "set-randomized-election-timeout" => parse_set_timeout(args),
         "transfer-leadership" => {
-            let from = args.value("from", "the id of a node")?;
-            let to = args.value("to", "the id of a node")?;
+            let from = args.value("from", "a node id")?;
+            let to = args.value("to", "a node id")?;
             Ok(Command::OnNode(from, NodeCommand::TransferLeadership(to)))
         }
         "forget-leader" => on_node(NodeCommand::ForgetLeader),
@@ -108,7 +108,7 @@ fn parse_add_nodes_option(
     value: &str,
 ) -> Result<(), CommandError> {
     let (metadata, config) = (&mut nodes.snapshot.metadata, &mut nodes.config);
-    let id = || args.parse(arg, value, "the id of a node");
+    let id = || args.parse(arg, value, "a node id");
     let boolean = || args.boolean(arg, value);
     match arg.key.as_str() {
         "voters" => metadata.conf_state.voters.push(id()?),
@@ -233,9 +233,11 @@ fn parse_deliver(args: Args<'_>) -> Result<Command, CommandError> {
         for value in &arg.vals {
             match arg.key.as_str() {
                 "drop" => {
-                    let id: NodeId = args.parse(arg, value, "the id of a node")?;
+                    let id: NodeId = args.parse(arg, value, "a node id")?;
                     if recipients.iter().any(|(other, _)| *other == id) {
-                        return Err(args.wrong_value(arg, value, "a node named once").into());
+                        return Err(args
+                            .wrong_value(arg, value, "each node at most once")
+                            .into());
                     }
                     recipients.push((id, Work::Drop));
                 }
@@ -254,7 +256,7 @@ fn parse_message_type(args: Args<'_>, arg: &Arg, value: &str) -> Result<MessageT
     let found = MessageType::ALL
         .into_iter()
         .find(|kind| kind.to_string() == value);
-    found.ok_or_else(|| args.wrong_value(arg, value, "the type of a message, such as MsgApp"))
+    found.ok_or_else(|| args.wrong_value(arg, value, "a message type, such as MsgApp"))
 }
 
 fn parse_stabilize(args: Args<'_>) -> Result<Command, CommandError> {
@@ -290,7 +292,7 @@ fn parse_send_snapshot(args: Args<'_>) -> Result<Command, CommandError> {
     match args.nodes()?[..] {
         [from, to] => Ok(Command::OnNode(from, NodeCommand::SendSnapshot(to))),
         _ => Err(args
-            .missing("exactly two ids of nodes: sender and receiver")
+            .missing("exactly two node ids: sender and receiver")
             .into()),
     }
 }

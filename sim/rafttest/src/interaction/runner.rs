@@ -102,7 +102,7 @@ impl RunningCommand {
     fn step(&mut self, env: &mut Env) -> Result<(), CommandError> {
         self.steps_taken += 1;
         if self.steps_taken > STEP_LIMIT {
-            let reason = format!("the command does not end: {STEP_LIMIT} steps are taken");
+            let reason = format!("the command did not finish within {STEP_LIMIT} steps");
             return Err(env.fatal_error(reason));
         }
         let (id, work) = self.jobs[self.job_index];

@@ -98,11 +98,11 @@ impl TraceChecker {
             });
         };
         if let Some(before) = effects.term_fell_from {
-            let evidence = format!("the term of n{node} falls from {before} to {term}");
+            let evidence = format!("n{node}'s term decreases from {before} to {term}");
             report(TERM_NEVER_FALLS, "5.1", evidence);
         }
         if let Some(OutOfOrderApply { expected, index }) = effects.out_of_order_apply {
-            let evidence = format!("n{node} applies {index}, where {expected} is next");
+            let evidence = format!("n{node} applies entry {index}, but entry {expected} is next");
             report(APPLIED_IN_ORDER, "5.3", evidence);
         }
         let vote = match &record.what {
@@ -119,7 +119,8 @@ impl TraceChecker {
             && before != 0
             && before != now
         {
-            let evidence = format!("n{node} votes for n{now} in term {term}, after n{before}");
+            let evidence =
+                format!("n{node} votes for n{now} in term {term}, but already voted for n{before}");
             report(VOTE_ONCE, "5.2", evidence);
         }
         found

@@ -77,7 +77,7 @@ pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, Reco
                     return Err(RecordError {
                         record: index,
                         reason: format!(
-                            "`message`: the message with the id {} is another one than when it was sent",
+                            "`message`: differs from the message that was sent with id {}",
                             message.id.0
                         ),
                     });

@@ -100,7 +100,7 @@ impl Node {
         let log = &self.log;
         if last > log.last() {
             return Err(format!(
-                "`last`: expected at most {}, the last index of its log so far, found {last}",
+                "`last`: expected at most {}, the node's last log index, found {last}",
                 log.last()
             ));
         }
@@ -184,7 +184,8 @@ impl Node {
             let next = self.log.last() + 1;
             if entry.index != next {
                 return Err(format!(
-                    "`entries[{at}].index`: expected {next}, where its log ends, found {}",
+                    "`entries[{at}].index`: expected {next}, the next index in the node's log, \
+                     found {}",
                     entry.index
                 ));
             }
@@ -208,7 +209,8 @@ impl Node {
         let exists = first > before.index || (first > 0 && before.term == 0);
         if self.up && (first > last || last != end || !exists) {
             return Err(format!(
-                "`first`, `last`: expected a range that ends with {end}, as its log does, found {first} to {last}"
+                "`first`, `last`: expected a range that ends at {end}, the node's last log index, \
+                 found {first} to {last}"
             ));
         }
         let removed = self.entries(first..=last);
@@ -308,7 +310,7 @@ impl Node {
         let end = self.log.last();
         if last > end {
             return Err(format!(
-                "`last`: expected at most {end}, where its log ends, found {last}"
+                "`last`: expected at most {end}, the node's last log index, found {last}"
             ));
         }
         self.log.compact(last);

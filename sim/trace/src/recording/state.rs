@@ -131,9 +131,12 @@ impl State {
         );
         match self.nodes.get_mut(&id) {
             Some(node) if node.up || may_be_down => Ok(node),
-            Some(_) => Err(format!("n{id} is down: it has to `start` before this")),
+            Some(_) => Err(format!(
+                "n{id} is down: expected a `start` event before this one"
+            )),
             None => Err(format!(
-                "n{id} is not there yet: it has to be among the `nodes` of the first line, or `start` before this"
+                "n{id} is unknown: list it in `nodes` on the first line, or add a `start` event \
+                 before this one"
             )),
         }
     }
@@ -166,7 +169,7 @@ impl State {
         };
         if node.up {
             return Err(format!(
-                "n{id} is running: it has to `crash` before it starts"
+                "n{id} is already running: expected a `crash` event before this `start`"
             ));
         }
         // Entries from earlier records that the disk does not have were lost in the crash.

@@ -98,7 +98,7 @@ fn header_errors_are_reported() {
     let cases = [
         (
             r#"{"level":"info","msg":"ready"}"#,
-            r#"line 1: expected a trace: `{"trace":"raftglass","version":1,"nodes":[{"node":1},…]}` and then a line for each event"#,
+            r#"line 1: expected a trace: `{"trace":"raftglass","version":1,"nodes":[{"node":1},…]}` followed by one line per event"#,
         ),
         (
             r#"{"trace":"other","version":1,"nodes":[]}"#,
@@ -106,15 +106,15 @@ fn header_errors_are_reported() {
         ),
         (
             r#"{"trace":"raftglass","version":2,"nodes":[]}"#,
-            "line 1: `version`: this is version 2 of the format, and 1 can be read",
+            "line 1: `version`: expected 1, the only supported format version, found 2",
         ),
         (
             r#"{"trace":"raftglass","version":1}"#,
-            "line 1: `nodes` is missing: expected the nodes before the first record",
+            "line 1: `nodes` is missing: expected the initial nodes",
         ),
         (
             r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":1}]}"#,
-            "line 1: `nodes`: n1 is there twice",
+            "line 1: `nodes`: n1 is listed twice",
         ),
     ];
     for (text, expected) in cases {
@@ -131,7 +131,7 @@ fn unknown_fields_and_kinds_are_ignored_with_a_warning() {
         let warnings = recording.warnings().iter().map(ToString::to_string);
         (warnings.collect::<Vec<_>>(), recording.has_likely_typos())
     };
-    let by = "line 1: `by` is not known: left out and not checked";
+    let by = "line 1: `by` is unknown: skipped and not checked";
     let (found, has_likely_typos) = warnings(&[
         r#"{"what":"lunch","node":"all"}"#,
         r#"{"node":1,"term":1,"what":"term","why":{"deep":[1,2]}}"#,
@@ -142,9 +142,9 @@ fn unknown_fields_and_kinds_are_ignored_with_a_warning() {
         found,
         [
             by,
-            r#"line 2: the event "lunch" is not known: left out and not checked, 2 times"#,
-            "line 3: `why` is not known: left out and not checked",
-            "line 5: this is no event, and left out",
+            r#"line 2: the event "lunch" is unknown: skipped and not checked (2 times)"#,
+            "line 3: `why` is unknown: skipped and not checked",
+            "line 5: skipped this line because it is not an event",
         ]
     );
     assert!(!has_likely_typos);
@@ -156,8 +156,8 @@ fn unknown_fields_and_kinds_are_ignored_with_a_warning() {
     assert_eq!(
         found[1..],
         [
-            r#"line 2: the event "Role" is not known (did you mean `role`?): left out and not checked"#,
-            "line 3: `entries[0].command` is not known (did you mean `data`?): left out and not checked",
+            r#"line 2: the event "Role" is unknown (did you mean `role`?): skipped and not checked"#,
+            "line 3: `entries[0].command` is unknown (did you mean `data`?): skipped and not checked",
         ]
     );
     assert!(has_likely_typos);
@@ -323,7 +323,7 @@ fn a_trace_can_start_in_the_middle_of_a_run() {
     );
     assert_eq!(
         findings(&recording),
-        ["6 election-safety: n2 leads term 4, which n1 led already"]
+        ["6 election-safety: n2 is the leader in term 4, but n1 was already elected in that term"]
     );
     assert_eq!(recording.nodes()[0].log.first, 8);
 }

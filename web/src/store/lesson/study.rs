@@ -264,7 +264,7 @@ impl Store {
             anchor.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
         });
         if anchors.is_empty() || texts.is_empty() {
-            return Err("it has no cards".to_owned());
+            return Err("the lesson has no cards".to_owned());
         }
         let mut setup = Setup {
             source: Source::Custom(lesson::without_solution(&files.script, &solution)),

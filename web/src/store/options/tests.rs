@@ -102,7 +102,7 @@ fn the_progress_pane_is_filled_at_every_depth() {
 #[test]
 fn the_notice_for_300_nodes_names_the_number_in_use() {
     let text = notices("nodes", "300").concat();
-    assert_eq!(text, "nodes=300: 1 to 9 nodes can be shown; 3 are used");
+    assert_eq!(text, "nodes=300: expected 1 to 9 nodes; using 3");
 }
 
 #[test]

@@ -46,13 +46,11 @@ impl Query {
     /// Adds one value of an argument to the query.
     fn add_value(&mut self, args: Args<'_>, arg: &Arg, value: &str) -> Result<(), ScriptError> {
         match arg.key.as_str() {
-            "cfg" => self
-                .incoming
-                .push(args.parse(arg, value, "the id of a voter")?),
+            "cfg" => self.incoming.push(args.parse(arg, value, "a voter id")?),
             "cfgj" => {
                 self.joint = true;
                 if value != "zero" {
-                    let expected = "the id of a voter, or cfgj=zero";
+                    let expected = "a voter id, or cfgj=zero";
                     self.outgoing.push(args.parse(arg, value, expected)?);
                 } else if arg.vals.len() > 1 {
                     return Err(args.wrong(arg, "`zero` without other voters"));
