@@ -233,15 +233,17 @@ impl Lesson {
         cues.rfind(|cue| cue.line < anchor.line)
     }
 
-    /// Returns the view that the lesson chooses. If it chooses none, that is the etcd view only if
-    /// a card focuses on a follower's Progress or the script opens a tab.
+    /// Returns the view that the lesson chooses for the current card. If it chooses none, that is
+    /// the etcd view only if a card focuses on a follower's Progress or the script opens a tab.
     pub(crate) fn depth(&self) -> Depth {
         let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
+        let cue = self.inspector_cue(self.anchor());
         match self.view {
             Some(View::Etcd) => Depth::Etcd,
+            Some(View::PerCard) if cue.is_some_and(|cue| cue.tab.is_some()) => Depth::Etcd,
             None if !self.inspector_cues.is_empty() => Depth::Etcd,
             None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
-            Some(View::Paper) | None => Depth::Paper,
+            Some(View::Paper | View::PerCard) | None => Depth::Paper,
         }
     }
 

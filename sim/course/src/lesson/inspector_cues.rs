@@ -11,7 +11,7 @@ pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<View>) -> 
     let anchors = card_anchors(run);
     let view = match view {
         Some(View::Paper) => fields::View::Paper,
-        Some(View::Etcd) | None => fields::View::Etcd,
+        Some(View::Etcd | View::PerCard) | None => fields::View::Etcd,
     };
     let cues = script::inspector_cues(script, run);
     let mut timeline = run.timeline.clone();

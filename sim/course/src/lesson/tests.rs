@@ -53,7 +53,7 @@ fn headings_accept_typographic_and_full_width_punctuation() {
 fn a_view_is_optional_validated_and_the_same_in_all_languages() {
     let with = |text: &str, view| text.replacen("watch:", &format!("view: {view}\nwatch:"), 1);
     assert_eq!(chosen_view(ENGLISH), None);
-    for view in [View::Paper, View::Etcd] {
+    for view in [View::Paper, View::Etcd, View::PerCard] {
         let [english, chinese] = [ENGLISH, CHINESE].map(|text| with(text, view.as_str()));
         assert_eq!(chosen_view(&english.replace('\n', "\r\n")), Some(view));
         assert_eq!(
@@ -67,7 +67,7 @@ fn a_view_is_optional_validated_and_the_same_in_all_languages() {
     );
     assert_eq!(
         lesson_problems(SCRIPT, &with(ENGLISH, "full")),
-        [r#"en.md:5: view: expected paper or etcd, found "full""#]
+        [r#"en.md:5: view: expected paper, etcd or per-card, found "full""#]
     );
 }
 

@@ -38,6 +38,8 @@ pub enum View {
     Paper,
     /// etcd's names, with `Storage`, `unstable` and `Progress`.
     Etcd,
+    /// The etcd view on cards for which the script opens a tab, and the Paper view on the others.
+    PerCard,
 }
 
 impl View {
@@ -46,6 +48,7 @@ impl View {
         match self {
             Self::Paper => "paper",
             Self::Etcd => "etcd",
+            Self::PerCard => "per-card",
         }
     }
 }
@@ -215,10 +218,11 @@ impl<'a> Parser<'a> {
                 "functions" => self.text.meta.functions = value,
                 "watch" => self.text.meta.watch = value,
                 "view" => {
-                    let mut views = [View::Paper, View::Etcd].into_iter();
+                    let mut views = [View::Paper, View::Etcd, View::PerCard].into_iter();
                     self.view = views.find(|view| view.as_str() == value);
                     if self.view.is_none() {
-                        let message = format!("view: expected paper or etcd, found {value:?}");
+                        let message =
+                            format!("view: expected paper, etcd or per-card, found {value:?}");
                         self.report_problem(number, message);
                     }
                 }
