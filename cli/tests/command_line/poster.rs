@@ -8,8 +8,8 @@ fn the_state_at_a_mark_is_drawn() {
     let poster = |mark: &str| exits(0, &format!("poster {LESSON} --at {mark}")).out;
     let (first, repaired) = (poster("start"), poster("term-hint"));
     assert!(first.starts_with("<svg ") && first.trim_end().ends_with("</svg>"));
-    assert!(first.contains(">n7</text>"));
-    assert_ne!(first, repaired);
+    assert!(first.contains(">n3</text>") && !first.contains(">n4</text>"));
+    assert!(repaired.contains(">n7</text>"));
 }
 
 #[test]

@@ -30,7 +30,7 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
     wait_inside(&page, "[data-name=lesson]").await?;
     let shown = "(css) => el.shadowRoot.querySelectorAll(css).length";
     let count = async |css: &str| page.js(&format!("return ({shown})({css:?})")).await;
-    assert_eq!(count(".lane").await?, 7);
+    assert_eq!(count(".lane").await?, 3);
     assert_eq!(
         count(".header, .network-pane").await?,
         0,
@@ -383,7 +383,13 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
     let site = Site::dist("/").await?;
     let page = Page::open(Size::DESKTOP).await?;
     let mut problems = Vec::new();
-    for query in ["nodes=5", "nodes=7", "lesson=07", "lesson=03&step=3"] {
+    for query in [
+        "nodes=5",
+        "nodes=7",
+        "lesson=07",
+        "lesson=07&mark=decrement",
+        "lesson=03&step=3",
+    ] {
         page.goto(&site.url(&format!("embed.html?locale=en&{query}")))
             .await?;
         page.until("document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.is-loading) .lane')").await?;

@@ -75,7 +75,7 @@ async fn an_embed_follows_the_theme_of_its_host_page() -> Result {
 
 #[tokio::test]
 async fn print_shows_complete_logs_and_no_controls() -> Result {
-    let app = App::open(Size::DESKTOP, "?lesson=07").await?;
+    let app = App::open(Size::DESKTOP, "?lesson=07&mark=decrement").await?;
     app.until(|view| view.has("lesson")).await?;
     let (page, paper) = (&app.page, json!({ "media": "print" }));
     page.emulate("setEmulatedMedia", paper).await?;

@@ -217,7 +217,7 @@ impl Browser {
         self.js("el.glass(1).seek('c').then(() => el.glass(1).step()).then(({ ok }) => { window.stepped = ok; })")
             .await?;
         self.until("window.stepped").await?;
-        self.js("window.frame = put('iframe', { src: 'raftglass/embed.html?lesson=07', width: 900, height: 480 })")
+        self.js("window.frame = put('iframe', { src: 'raftglass/embed.html?lesson=07&mark=decrement', width: 900, height: 480 })")
             .await?;
         self.until("frame.contentDocument?.querySelector('raft-glass')?.shadowRoot?.querySelectorAll('.lane').length === 7")
             .await?;

@@ -15,7 +15,8 @@ fn small_posters_are_written_for_lessons_challenges_and_scenarios() {
         fs::read_to_string(file).unwrap_or_else(|_| panic!("{name} has a poster"))
     };
     assert_eq!(poster("07"), poster("07-when-logs-disagree"));
-    assert!(poster("07").contains(">n7</text>"));
+    assert!(poster("07").contains(">n3</text>"));
+    assert!(poster("08").contains(">n5</text>"));
     assert!(poster("01-two-leaders").contains(">n3</text>"));
     assert!(poster("first-light").contains(r#"class="leader"#));
     // A visit loads a poster first, so posters must stay small.

@@ -526,8 +526,12 @@ fn a_chosen_view_overrides_the_one_that_the_script_implies() {
         ("24-async-storage-writes", "view: etcd\n", Depth::Etcd),
         ("24-async-storage-writes", "", Depth::Paper),
         ("05-the-ready-loop", "", Depth::Etcd),
-        ("07-when-logs-disagree", "view: paper\n", Depth::Paper),
-        ("07-when-logs-disagree", "", Depth::Etcd),
+        (
+            "09-late-doubled-out-of-order",
+            "view: paper\n",
+            Depth::Paper,
+        ),
+        ("09-late-doubled-out-of-order", "", Depth::Etcd),
     ] {
         let mut files = crate::store::fixture::lesson_files(id);
         assert!(files.texts[0].1.contains("view: etcd\n"), "{id}");
@@ -536,5 +540,27 @@ fn a_chosen_view_overrides_the_one_that_the_script_implies() {
         store.reduce(Study::Start(Box::new(files)));
         assert!(store.study.lesson.is_some());
         assert_eq!(store.depth(), expected, "{id} with {line:?}");
+    }
+}
+
+#[test]
+fn lesson_7_starts_with_three_nodes_and_uses_the_etcd_view_only_with_a_tab() {
+    let mut store = Store::fresh();
+    let files = crate::store::fixture::lesson_files("07-when-logs-disagree");
+    store.reduce(Study::Start(Box::new(files)));
+    // The numbers are the released ones, which `?step=` refers to.
+    for (number, name, nodes, depth) in [
+        (1, "start", 3, Depth::Paper),
+        (4, "rejected", 3, Depth::Paper),
+        (5, "one-by-one", 7, Depth::Paper),
+        (7, "last-index-hint", 7, Depth::Etcd),
+        (11, "term-hint", 7, Depth::Etcd),
+        (12, "goal", 7, Depth::Paper),
+    ] {
+        store.show_card(number - 1);
+        let lesson = store.study.lesson.as_ref().expect("the lesson is open");
+        assert_eq!(lesson.anchor().name, name);
+        assert!(store.node(nodes).is_some() && store.node(nodes + 1).is_none());
+        assert_eq!(store.depth(), depth, "{name}");
     }
 }

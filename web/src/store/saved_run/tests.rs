@@ -297,3 +297,34 @@ fn a_lesson_of_version_1_is_restored_even_if_its_start_has_changed() {
         assert!(store.lab() == expected.lab());
     }
 }
+
+#[test]
+fn a_lesson_saved_before_its_script_changed_reopens_at_its_card() {
+    for (id, card, released_options) in [
+        (
+            "07-when-logs-disagree",
+            "start",
+            "nodes=7 seed=7 probe=decrement",
+        ),
+        (
+            "07-when-logs-disagree",
+            "takes",
+            "nodes=7 seed=7 probe=decrement",
+        ),
+        (
+            "08-only-the-own-term",
+            "start",
+            "nodes=5 seed=8 max-size-per-msg=0",
+        ),
+    ] {
+        let script = format!("cluster {released_options} clock=off\ncampaign 1\nstabilize\n");
+        let (text, _) = v1_text(&format!("lesson {id}\ncard {card}\n"), &script);
+        let mut store = Store::fresh();
+        assert!(store.resume(&text.replace("changed true", "changed false")));
+        let files = crate::store::fixture::lesson_files(id);
+        store.reduce(Study::Start(Box::new(files)));
+        let lesson = store.study.lesson.as_ref().expect("the lesson is open");
+        assert_eq!(lesson.anchor().name, card);
+        assert!(!store.has_left_card(), "{id}/{card}");
+    }
+}
