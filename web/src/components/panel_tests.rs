@@ -171,7 +171,11 @@ async fn an_answered_card_has_question_answer_and_explanation() {
     store.reduce(Time::Clicker(Direction::Next));
     let card = props(lesson::card(&store).expect("a lesson is open"));
     let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
-    let parts = ["In which term", "Answer: 2", "begins the next term"];
+    let parts = [
+        "In which term",
+        "Answer: 2",
+        "every election has a new term",
+    ];
     let offsets = parts.map(|part| html.find(part));
     assert!(offsets.is_sorted() && offsets[0].is_some(), "{html}");
 }

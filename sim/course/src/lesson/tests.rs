@@ -83,7 +83,7 @@ fn errors_in_the_text_are_reported() {
             "card comitted is not in the script",
         ),
         (
-            "## committed: Committed",
+            "## committed: The entry is committed",
             "### Committed",
             "a card can have only one Notes section",
         ),
@@ -208,7 +208,7 @@ fn the_first_unmet_condition_is_described() {
     let solved = run(SCRIPT).expect("the script should run");
     let mut unsolved = run(&without_solution(SCRIPT, &solved)).expect("the script should run");
     let text = unmet_condition_text(&solved.goals[0], card, &unsolved.timeline);
-    assert!(text.is_some_and(|text| text.starts_with("3 of 3 nodes run")));
+    assert!(text.is_some_and(|text| text.starts_with("3 of 3 nodes are running")));
     let crash = cluster::input::Input::Node(1, cluster::input::NodeInput::Crash);
     unsolved.timeline.push(crash).expect("n1 should be running");
     let text = unmet_condition_text(&solved.goals[0], card, &unsolved.timeline);
