@@ -7,7 +7,7 @@ etcd_text::templates! {
     pub(crate) const HOME = { en: "Raftglass home", zh: "Raftglass 主页" };
     pub(crate) const CLUSTER = { en: "Your cluster", zh: "你的集群" };
     pub(crate) const LEARN = { en: "Learn Raft", zh: "学习 Raft" };
-    pub(crate) const OTHER_FILES = { en: "Open other files…", zh: "打开其他文件…" };
+    pub(crate) const OTHER_FILES = { en: "Other files…", zh: "其他文件…" };
     pub(crate) const LOCAL_TIME = { en: "Local time", zh: "本地时间" };
     pub(crate) const TIME_ZONE = { en: "Time zone", zh: "时区" };
     pub(crate) const OTHER_LANGUAGE = { en: "中文", zh: "English" };
@@ -101,7 +101,7 @@ etcd_text::templates! {
     pub(crate) const NOT_RUNNING = { en: "not running", zh: "未运行" };
     pub(crate) const UNKNOWN = { en: "unknown", zh: "未知" };
     pub(crate) const NO_LOG = { en: "log missing", zh: "缺少日志" };
-    pub(crate) const LOG_END = { en: "last index {index}", zh: "最后索引 {index}" };
+    pub(crate) const LOG_END = { en: "index {index}", zh: "索引 {index}" };
     pub(crate) const LOG_END_TITLE = {
         en: "The last Raft log entry that this member reported has index {index} and term {term}.",
         zh: "该成员最近报告的最后一个 Raft 日志条目：索引 {index}，任期 {term}。",
