@@ -54,7 +54,12 @@ impl Entries {
         } else if self.is_empty() {
             vec![NONE.to_owned()]
         } else if self.first == self.last {
-            vec![self.last.to_string(), last_digits(self.last)]
+            // A single number would read as a count, so it is used only if the range does not fit.
+            vec![
+                format!("{0}–{0}", self.last),
+                self.last.to_string(),
+                last_digits(self.last),
+            ]
         } else {
             vec![
                 range((self.first, self.last)),

@@ -96,17 +96,17 @@ fn an_idle_cluster_has_one_committed_and_applied_entry_everywhere() {
         expect![[r#"
             n1 Follower term 1 | 1:no-op
                n2’s Progress for n1 | Replicate | Match 1 | Next 2 | Inflights 0/8
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
             n2 Leader term 1 | 1:no-op
                Ready | idle
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
             n3 Follower term 1 | 1:no-op
                n2’s Progress for n3 | Replicate | Match 1 | Next 2 | Inflights 0/8
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
         "#]],
@@ -120,17 +120,17 @@ fn a_proposal_is_unstable_at_the_leader_and_highlighted() {
         expect![[r#"
             n1 Follower term 1 | 1:no-op
                n2’s Progress for n1 | Replicate | Match 1 | Next 2 → 3* | Inflights 1/8*
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
             n2 Leader term 1 | 1:no-op 1:x=1?*
                Ready | persist entry 2 | send 2 MsgApp
-               committed 1 | applied 1 | Storage 1 | unstable, offset 2*
+               committed 1 | applied 1 | Storage 1–1 | unstable, offset 2*
                committed up to 1
                applied up to 1
             n3 Follower term 1 | 1:no-op
                n2’s Progress for n3 | Replicate | Match 1 | Next 2 → 3* | Inflights 1/8*
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
         "#]],
@@ -146,16 +146,16 @@ fn a_crash_shows_the_lost_unstable_tail() {
         expect![[r#"
             n1 Follower term 1 | 1:no-op
                Ready | idle
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
             n2 Down term 1 | 1:no-op
-               committed 0 (on disk) | applied 0 | Storage 1 | unstable: none*
+               committed 0 (on disk) | applied 0 | Storage 1–1 | unstable: none*
                committed up to 1, but this node does not know it yet
                gone 1:x=1
             n3 Follower term 1 | 1:no-op
                Ready | idle
-               committed 1 | applied 1 | Storage 1 | unstable: none
+               committed 1 | applied 1 | Storage 1–1 | unstable: none
                committed up to 1
                applied up to 1
         "#]],
