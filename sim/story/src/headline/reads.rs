@@ -56,12 +56,19 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
 }
 
 /// Adds what has become of `read` by the end of a step in which its receiver handles further
-/// messages. The read is recognized by its context, which is in its only entry.
+/// messages. The read is recognized by its sender and its context, which is in its only entry.
+/// The context alone is not enough, because a client can retry the read on another node.
 fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action) -> Draft {
     let Some((node, internals)) = step.node(read.to).zip(step.lab.internals(read.to)) else {
         return draft;
     };
-    let is_same = |other: &Message| other.entries == read.entries;
+    let is_same = |other: &Message| {
+        let reader = match other.msg_type {
+            MessageType::MsgReadIndex => other.from,
+            _ => other.to,
+        };
+        reader == read.from && other.entries == read.entries
+    };
     if let Some(sent) = step.lab.outgoing(node.id).iter().find(|it| is_same(it)) {
         let draft = draft.with_args(typed_args![leader = Node(sent.to), index = sent.index]);
         return draft.reason(match sent.msg_type {
@@ -71,14 +78,14 @@ fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action
     }
     let mut deferred = internals.pending_read_index_messages.iter();
     let is_deferred = deferred.any(|it| it.from == read.from);
-    let steps_down = action.later.iter().any(|event| {
-        matches!(event, Event::Node(NodeEvent::RoleChanged { node: id, from: StateType::Leader, .. })
-            if *id == node.id)
+    let former_role = action.later.iter().find_map(|event| match event {
+        Event::Node(NodeEvent::RoleChanged { node: id, from, .. }) if *id == node.id => Some(*from),
+        _ => None,
     });
     let draft = draft.with_args(typed_args![leader = Node(node.id)]);
-    match node.role {
+    match former_role.unwrap_or(node.role) {
         // raft's `reset` clears the reads that await a heartbeat round, but not the deferred ones.
-        _ if steps_down => draft
+        StateType::Leader if former_role.is_some() => draft
             .reason(Sentence::ReadInterrupted)
             .reason_if(!is_deferred, Sentence::ReadDiscarded),
         StateType::Leader if is_deferred => draft.reason(Sentence::ReadDeferred),

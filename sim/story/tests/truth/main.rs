@@ -29,7 +29,7 @@ const DEFAULT_RUNS: u64 = 48;
 const RUN_LENGTH: usize = 1_000;
 
 /// Runs with situations that few runs have.
-const RARE_SEEDS: [(u64, &str); 10] = [
+const RARE_SEEDS: [(u64, &str); 12] = [
     (
         224,
         "a node applies another entry at the index of a request",
@@ -40,7 +40,9 @@ const RARE_SEEDS: [(u64, &str); 10] = [
     (1_883, "Next is beyond the end of the leader's log"),
     (2_026, "one follower rejects while another is unreachable"),
     (2_102, "two entries have the same index and term"),
+    (3_012, "a candidate receives a read, wins and steps down"),
     (5_114, "two reads in one step take different branches"),
+    (8_511, "two nodes forward the same read"),
     (8_519, "a leader has committed a conflicting entry"),
     (9_888, "a write is appended and replaced in one step"),
 ];
