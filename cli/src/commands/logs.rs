@@ -20,8 +20,8 @@ const CHUNK_BYTES: usize = 1 << 18;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The members' log files (plain, compressed or exported), directories that contain them, or
-    /// `-` for standard input.
+    /// The members' log files (plain, compressed or exported from a logging system), directories
+    /// that contain them, or `-` for standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// The output format.

@@ -13,8 +13,8 @@ etcd_text::templates! {
     };
     /// A leadership whose end no log line shows.
     pub(super) const LAST_FOLLOWED_LEADER = {
-        en: "{from}  {leader} is the leader in term {term}, with followers until {until}",
-        zh: "{from}  {leader} 是领导者，任期 {term}，有成员跟随至 {until}",
+        en: "{from}  {leader} is the leader in term {term}, at least until {until}",
+        zh: "{from}  {leader} 是领导者，任期 {term}，至少持续到 {until}",
     };
     pub(super) const MISSING_LOGS = { en: "Missing logs: {members}", zh: "缺少日志： {members}" };
     pub(super) const SKIPPED_LINES = {

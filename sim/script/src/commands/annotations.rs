@@ -34,7 +34,7 @@ const LOOK: &[ArgSpec] = &[
     optional("node", ArgType::Node, "the same node as before")
         .describe("the node to select; required unless only `tab`, `call` or `field` is given"),
     named("follower", ArgType::Node, "none")
-        .describe("the follower whose `Progress` on that node is shown"),
+        .describe("shows the selected node's `Progress` for this follower"),
     named("index", ArgType::Number("an index"), "none").describe("the log index to select"),
     named(
         "tab",
