@@ -88,7 +88,7 @@ fn a_replay_confirms_a_lost_disk_as_the_cause() {
         "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nisolate 3\npropose 1 x=1\nstabilize
         crash 1\ncrash 2\nlose-disk 2\nrestart 2\nheal\ncampaign 3\nstabilize",
     );
-    let cause = "If n2 keeps its disk, the same inputs do not violate this invariant.";
+    let cause = "If n2 had kept its disk, the same inputs would not have violated this invariant.";
     assert!(text(&violation).ends_with(cause), "{}", text(&violation));
 }
 
@@ -96,8 +96,8 @@ fn a_replay_confirms_a_lost_disk_as_the_cause() {
 fn a_voter_with_a_stalled_disk_does_not_count_towards_a_quorum() {
     assert_eq!(
         text(&explain_after("stall-disk 2 on\nisolate 3")),
-        "n3 is isolated. The leader, n1, has no quorum: only 1 of 3 voters is reachable and \
-         working."
+        "n3 is isolated. The leader, n1, has no quorum: only 1 of 3 voters is available \
+         to it."
     );
     assert_eq!(explain_after("isolate 3").reasons, [Sentence::IsolatedWhy]);
 }
@@ -143,7 +143,10 @@ fn a_cluster_that_waits_says_for_what() {
         ("stall-disk 3 on", "n3 is waiting for its stalled disk."),
         ("stall-disk 1 on", "n1 is waiting for its stalled disk."),
         ("pause 3", "n3 is paused."),
-        ("cut 1->3", "n3 is behind, and its link to or from n1 is"),
+        (
+            "cut 1->3",
+            "n3 is behind, and messages between it and n1 are",
+        ),
         ("cut 1->3", "n3 is waiting for its election timer"),
         ("crash 3", "every running member has every entry"),
     ] {

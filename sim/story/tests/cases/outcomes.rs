@@ -149,7 +149,7 @@ fn a_node_that_forgot_its_leader_follows_it_again() {
         Locale::EN,
         Depth::Etcd,
     );
-    let report = "n2 follows n1 in term 1. It had forgotten its leader, and recognizes n1 by its";
+    let report = "n2 follows n1 in term 1. It had forgotten its leader, and learns from this";
     assert_eq!(text.matches(report).count(), 1, "{text}");
     assert_narrates(
         &format!(

@@ -19,10 +19,10 @@ fn a_search_that_ends_before_the_hint_says_so() {
         stabilize",
         &[
             "n1 moves Next back from 6 to 1. The RejectHint is entry 3, of term 1. n1’s entries \
-             from 1 on have later terms",
+             from index 1 on have later terms",
             "n3 discards entries 1–3: its entry 1 has term 1, but n1’s has term 2.",
         ],
-        &["skips the entries after it"],
+        &["does not probe those entries one by one"],
     );
 }
 
@@ -96,7 +96,8 @@ fn an_ignored_transfer_is_reported_until_the_leader_aborts_it() {
         run until transferee(1) == 0 max=1100ms",
         &[
             "n1 sends MsgTimeoutNow to n3 to transfer leadership.",
-            "n3 ignores the MsgTimeoutNow from n1. It is not a voter in its own configuration.",
+            "n3 ignores the MsgTimeoutNow from n1. According to its own configuration, it is \
+             not a voter.",
             "n1 drops x=1 because it is transferring leadership to n3.",
             "n1 aborts the leadership transfer to n3. The transfer did not finish within an \
              election timeout.",
@@ -134,12 +135,12 @@ fn every_request_for_a_transfer_has_an_outcome() {
         transfer-leadership from=3 to=3
         stabilize",
         &[
-            "n1 ignores the request to transfer leadership to n2. It knows no leader.",
+            "n1 ignores the request to transfer leadership to n2. It knows of no leader.",
             "n1 ignores the request to transfer leadership to n4. n4 is a learner.",
             "n1 ignores the request to transfer leadership to n1. It is already the leader.",
             "That transfer is already in progress.",
             "n3 forwards the request for a leadership transfer to n1.",
-            "n1 aborts the leadership transfer to n2. A request for a different target",
+            "n1 aborts the leadership transfer to n2. A new request names a different target",
         ],
         &[],
     );
@@ -178,9 +179,9 @@ fn a_denied_vote_names_the_values_that_were_compared() {
         campaign 1
         stabilize",
         &[
-            "n2 denies n1 its vote: n1’s log ends at 1, its own at 2.",
+            "n2 denies n1 its vote: n1’s log ends at index 1, but its own ends at index 2.",
             "n2 updates its term from 2 to 3, the term of n1’s MsgVote.",
-            "n3 denies n1 its vote: n1’s log ends in term 1, its own in term 2.",
+            "n3 denies n1 its vote: n1’s log ends in term 1, but its own ends in term 2.",
             "n1 becomes a follower again: 2 of 3 voters denied it their vote.",
         ],
         &[],
@@ -199,7 +200,7 @@ fn a_candidate_with_an_empty_log_has_no_last_term_to_report() {
         heal
         campaign 3
         stabilize",
-        &["n2 denies n3 its vote: n3’s log is empty, but its own ends at 1."],
+        &["n2 denies n3 its vote: n3’s log is empty, but its own ends at index 1."],
         &["log ends in term 0"],
     );
 }
@@ -240,7 +241,8 @@ fn a_node_that_cannot_campaign_says_why() {
     assert_narrates(
         "cluster voters=(1,2) learners=3 clock=off\ncampaign 1\nstabilize\ncampaign 3\ncampaign 1",
         &[
-            "n3 does not start an election. It is not a voter in its own configuration.",
+            "n3 does not start an election. According to its own configuration, it is \
+             not a voter.",
             "n1 does not start an election. It is already the leader.",
         ],
         &[],

@@ -93,8 +93,8 @@ fn an_entry_after_a_replaced_entry_cannot_be_committed_either() {
             run until unknown(2) max=5s"
         ),
         &[
-            "Its entry 2 from term 1 is still on n1, but entry 2 is committed with term 2.",
-            "Its entry 3 from term 1 is still on n1, but entry 2 is committed with term 2.",
+            "is still on n1 as entry 2 from term 1, but entry 2 is committed with term 2.",
+            "is still on n1 as entry 3 from term 1, but entry 2 is committed with term 2.",
         ],
         &[],
     );
@@ -179,7 +179,7 @@ fn a_read_on_a_follower_is_narrated_from_request_to_response() {
         &[
             "n2 asks n1 for a read index (MsgReadIndex).",
             "n1 records its commit index, 1, as the read index, and starts a heartbeat round",
-            "So far 1 of 3 voters has confirmed n1’s leadership; it needs 2.",
+            "So far 1 of 3 voters has confirmed n1’s leadership. The read needs 2.",
             "A quorum confirms n1’s leadership for a read.",
             "n2 receives the read index 1 from n1.",
             "n2 serves get x read=index from its state machine",
@@ -219,9 +219,9 @@ fn a_removed_leader_keeps_leading_and_drops_proposals() {
         ),
         &[
             "n1 is no longer a voter but remains the leader",
-            "n1 drops x=1 because it was removed from the cluster",
+            "n1 is still the leader, but it drops x=1 because it is no longer a member",
             "The client reports that x=1 failed.",
-            "n1 drops y=1 because it was removed from the cluster",
+            "n1 is still the leader, but it drops y=1 because it is no longer a member",
             "the caller gets no error",
         ],
         &[],
@@ -240,7 +240,7 @@ fn a_removed_leader_reads_without_a_round_if_one_voter_is_left() {
         ),
         &[
             "n2 is the only voter",
-            "etcd does not check that the leader is that voter.",
+            "etcd does not check whether the only voter is the leader itself.",
         ],
         &["starts a heartbeat round"],
     );
@@ -260,7 +260,8 @@ fn dropped_changes_auto_leave_and_learners_are_reported() {
         propose-conf-change 1 l5
         stabilize",
         &[
-            "and appends a no-op as entry 3 instead. Only one change can be pending. Entry 2",
+            "and appends a no-op as entry 3 instead. Only one membership change can be pending. \
+             Entry 2",
             "Its configuration is now joint",
             "n1 appends entry 4 to leave the joint configuration.",
             "Voters in its new configuration: n1, n2, n4",
@@ -289,7 +290,7 @@ fn an_unnecessary_snapshot_is_explained_by_next_and_then_ignored() {
         &[
             "n1 compacts its log and discards entries 1–2.",
             "Its Next for n3 is 2, but it has compacted the entries before index 3.",
-            "n3 ignores a snapshot at index 2. Its log already contains that entry",
+            "n3 ignores a snapshot at index 2. Its log already contains the snapshot’s last entry",
         ],
         &["installs the snapshot"],
     );

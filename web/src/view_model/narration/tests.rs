@@ -360,7 +360,7 @@ fn seek_until(store: &mut Store, predicate: impl Fn(&Store) -> bool) -> bool {
 #[test]
 fn reports_a_follower_that_needs_a_snapshot() {
     let mut store = store(&[("scenario", "follower-into-snapshot")]);
-    let is_reported = |store: &Store| headline(store).contains("falls back to a snapshot");
+    let is_reported = |store: &Store| headline(store).contains("falls back to sending");
     assert!(seek_until(&mut store, is_reported));
 }
 
