@@ -17,7 +17,7 @@ async fn a_call_that_run_to_finds_can_be_shared_and_shown_by_a_card() -> Result 
 
     app.choose("run-to-function", "handleSnapshot").await?;
     app.click("run-to-next").await?;
-    app.wait_for_notice("no later call of handleSnapshot on n2")
+    app.wait_for_notice("handleSnapshot on n2 is not called in the rest")
         .await?;
     assert_eq!(app.page.text("[data-name=position]").await?, position);
 

@@ -272,7 +272,7 @@ pub(crate) fn check_config(args: &Args<'_>, config: &ClusterConfig) -> ParseResu
         ),
         ClusterError::NodeIds { .. } => fail_at_first_given(
             &["voters", "learners"],
-            "consecutive ids from 1 across `voters` and `learners`",
+            "`voters` and `learners` that together list the nodes 1 to N without gaps",
         ),
         ClusterError::NoVoter => fail_at_first_given(&["learners"], "at least one voter"),
         ClusterError::Number { name, allowed, .. } => {
