@@ -55,25 +55,25 @@ fn follows_a_value_to_the_disks() {
     assert_text(
         narrate_steps(&mut store, 30),
         expect![[r#"
-            n3 appends x=1 to its log as entry 2. | The entry is only in memory, in unstable, and is not persisted yet. | Press → to follow the entry, or C to crash n3 before it is persisted. Playback is paused: use the play or step button below.
-            n3 starts to persist x=1 from a Ready. | Messages that must wait for this write: 2. | Press → to follow it.
-            n3 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n3 now.
-            n3 has persisted x=1. | This copy survives a crash, but a commit needs copies on a majority. | Press → to follow it.
-            x=1 is on 1 of 3 disks. | Committing it requires 2. | Press → to follow it.
-            n3 sends x=1 to n1, n2. | Press → to follow it.
-            x=1 is on 1 of 3 disks. | Committing it requires 2. | Press → to follow it.
-            n2 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to follow it.
-            n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to follow it.
-            n2 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n2 now. Select n2 before you press C.
+            n3 appends x=1 to its log as entry 2. | The entry is only in memory, in unstable, and is not persisted yet. | Press → to follow the entry, or C to crash n3 before the entry is persisted. Playback is paused: use the play or step button below.
+            n3 starts to persist x=1 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
+            n3 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n3 now.
+            n3 has persisted x=1. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
+            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            n3 sends x=1 to n1, n2. | Press → to see the next step.
+            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            n2 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
+            n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
+            n2 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n2 now. Select n2 before you press C.
             x=1 is committed: 2 of 3 voters have persisted it. | Every later leader will have it. n3 does not know yet that it is committed. | Press → to follow the acknowledgements.
-            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to follow it.
-            n1 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to follow it.
-            n1 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to follow it.
-            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to follow it.
-            n1 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n1 now. Select n1 before you press C.
-            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to follow it.
-            n1 has persisted x=1 and can send its acknowledgement. | Persisted on 3 of 3 voters; a commit needs 2. | Press → to follow it.
-            x=1 is on 3 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to follow it."#]],
+            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
+            n1 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
+            n1 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
+            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
+            n1 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
+            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
+            n1 has persisted x=1 and can send its acknowledgement. | The data is persisted on 3 of 3 voters; a commit needs 2. | Press → to see the next step.
+            x=1 is on 3 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
     );
 }
 
@@ -85,31 +85,31 @@ fn a_crash_names_what_is_lost() {
     assert_text(
         narrate_steps(&mut store, 40),
         expect![[r#"
-            n3 crashes and loses x=1. | It was not on disk yet, and no other node has a copy. | Press R to restart n3.
+            n3 crashes and loses x=1. | The data was not on disk yet, and no other node has a copy. | Press R to restart n3.
             n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1’s MsgVote does not reach n3. | n3 is not running.
-            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as its own (1, term 1). It persists the vote before it responds.
+            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (last index 1, term 1). The voter persists its vote before it responds.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its own term also commits all earlier ones. | Press → to follow the no-op entry.
-            n1 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 2. | Press → to follow it.
-            n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n1 now. Select n1 before you press C.
-            n1 has persisted the no-op entry of term 2. | This copy survives a crash, but a commit needs copies on a majority. | Press → to follow it.
-            The no-op entry of term 2 is on 1 of 3 disks. | Committing it requires 2. | Press → to follow it.
-            n1 sends the no-op entry of term 2 to n2, n3. | Press → to follow it.
-            The no-op entry of term 2 is on 1 of 3 disks. | Committing it requires 2. | Press → to follow it.
+            n1 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
+            n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
+            n1 has persisted the no-op entry of term 2. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
+            The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            n1 sends the no-op entry of term 2 to n2, n3. | Press → to see the next step.
+            The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1’s MsgApp does not reach n3. | n3 is not running.
-            n2 appends the no-op entry of term 2 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to follow it.
-            n2 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 1. | Press → to follow it.
-            n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n2 now. Select n2 before you press C.
+            n2 appends the no-op entry of term 2 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
+            n2 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
+            n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n2 now. Select n2 before you press C.
             The no-op entry of term 2 is committed: 2 of 3 voters have persisted it. | Every later leader will have it. n1 does not know yet that it is committed. | Press → to follow the acknowledgements.
-            The no-op entry of term 2 is on 2 of 3 disks. | n1 is waiting for the acknowledgements. | Press → to follow it.
+            The no-op entry of term 2 is on 2 of 3 disks. | n1 is waiting for the acknowledgements. | Press → to see the next step.
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.
-            n1 has yet to apply entry 2. | Press → to follow it.
-            n2 does not know yet that entry 2 is committed. | Press → to follow it.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n2 has yet to apply entry 2. | Press → to follow it.
+            n1 has yet to apply entry 2. | Press → to see the next step.
+            n2 does not know yet that entry 2 is committed. | Press → to see the next step.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n2 has yet to apply entry 2. | Press → to see the next step.
             All quiet: every running member has every entry. | Press R to restart a node that is down."#]],
     );
 }
@@ -120,47 +120,47 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
     assert_text(
         narrate_steps(&mut store, 45),
         expect![[r#"
-            The no-op entry of term 8 is on 0 of 7 disks. | As the leader in term 8, n1 must find where each follower's log diverges from its own. | Press → to follow it.
-            n1 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 6. | Press → to follow it.
-            n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n1 now.
-            n1 has persisted the no-op entry of term 8. | This copy survives a crash, but a commit needs copies on a majority. | Press → to follow it.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 asks about the entry before it. n2 accepts only if its own entry 10 has term 6. | Press → to follow it.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 needed no backoff, because the previous entry matched.
-            n4 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to follow it.
-            n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n4 now. Select n4 before you press C.
-            n3 rejects the MsgApp: its log ends at 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 4 at entry 4, which becomes the RejectHint. | Press → to follow it.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing it requires 4. | Press → to follow it.
+            The no-op entry of term 8 is on 0 of 7 disks. | As the leader in term 8, n1 must find where each follower's log diverges from its own. | Press → to see the next step.
+            n1 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 6. | Press → to see the next step.
+            n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now.
+            n1 has persisted the no-op entry of term 8. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
+            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
+            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the entry before the new ones matched.
+            n4 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
+            n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n4 now. Select n4 before you press C.
+            n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 4. That index becomes the RejectHint. | Press → to see the next step.
+            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint tells n1 that entry 4, of term 4, is the last one that might match. | Press → to follow the response to n1.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | Persisted on 2 of 7 voters; a commit needs 4. | Press → to follow it.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n7 rejects the MsgApp: its entry 10 has term 3, not 6. | Index 10 and LogTerm 6 must match an entry in its log. It searches back for a term of at most 6 and finds term 3 at entry 10, which becomes the RejectHint. | Press → to follow it.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing it requires 4. | Press → to follow it.
+            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
+            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n7 rejects the MsgApp: its entry 10 has term 3, not 6. | A follower accepts the message only if its log has an entry that matches Index 10 and LogTerm 6. It searches its log backward for a term of at most 6 and finds term 3 at index 10. That index becomes the RejectHint. | Press → to see the next step.
+            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint tells n1 that entry 10, of term 3, is the last one that might match. | Press → to follow the response to n1.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n6 rejects the MsgApp: its log ends at 7. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 4 at entry 7, which becomes the RejectHint. | Press → to follow it.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n2 rejects the MsgApp: its log ends at 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches back for a term of at most 6 and finds term 6 at entry 9, which becomes the RejectHint. | Press → to follow it.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing it requires 4. | Press → to follow it.
+            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n6 rejects the MsgApp: its log ends at index 7. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 7. That index becomes the RejectHint. | Press → to see the next step.
+            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n2 rejects the MsgApp: its log ends at index 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 6 at index 9. That index becomes the RejectHint. | Press → to see the next step.
+            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint tells n1 that entry 7, of term 4, is the last one that might match. | Press → to follow the response to n1.
-            n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 needed no backoff, because the previous entry matched.
+            n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the entry before the new ones matched.
             n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint tells n1 that entry 9, of term 6, is the last one that might match. | Press → to follow the response to n1.
-            n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to follow it.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose it. | Press C to crash n5 now. Select n5 before you press C.
-            n1 moves n4’s Progress from Probe to Replicate. | The logs match up to 11, so it can send entries without waiting for each response.
-            n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | Persisted on 3 of 7 voters; a commit needs 4. | Press → to follow it.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 skips the entries after it. | Press → to follow the retry.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n1 sends entries 5–11 to n3. | Press → to follow it.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries from 6 on have later terms and cannot match, so it skips them too. | Press → to follow the retry.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it.
-            n1 sends entries 6–11 to n6. | Press → to follow it.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing it requires 4. | Press → to follow it."#]],
+            n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
+            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n5 now. Select n5 before you press C.
+            n1 moves n4’s Progress from Probe to Replicate. | The logs match up to index 11, so the leader can send entries without waiting for each response.
+            n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
+            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one. | Press → to follow the retry.
+            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n1 sends entries 5–11 to n3. | Press → to see the next step.
+            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries from index 6 on have later terms and cannot match, so it does not probe them. | Press → to follow the retry.
+            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            n1 sends entries 6–11 to n6. | Press → to see the next step.
+            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step."#]],
     );
 }
 
@@ -180,20 +180,20 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
     assert_text(
         lines.join("\n"),
         expect![[r#"
-            n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot exchange messages with a quorum. | Press P to propose a value to it.
+            n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot exchange messages with a quorum. | Press P to propose a value to the isolated leader.
             n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3, n4, n5 with MsgVote. | Press → to follow the election.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
             n1 knows that the no-op entry of term 2 is committed. | 3 of 5 voters have acknowledged it: n1, n2, n4.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns this.
-            Every link works again. | n3 is the leader in term 1, but n1 is the leader in a later term. If nothing else changes, n3 steps down. | Press → to see the messages that they exchange. Playback is paused: use the play or step button below."#]],
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            All links are restored. | n3 is the leader in term 1, but n1 is the leader in a later term. If nothing else changes, n3 steps down. | Press → to see the messages that the nodes exchange. Playback is paused: use the play or step button below."#]],
     );
 }
 
@@ -289,7 +289,7 @@ fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
     assert_text(
         past.join("\n"),
         expect![[r#"
-            x=1 survived the change of leader: it is committed, and n1 has it.
+            x=1 survived the leader change: it is committed and is in n1’s log.
             n1 becomes the leader in term 2, with 2 of 3 votes.
             n1 starts an election for term 2."#]],
     );
@@ -336,15 +336,15 @@ fn names_the_actual_cause_of_an_election() {
     assert_text(
         causes("transfer"),
         expect![[r#"
-        n1 starts an election for term 1. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-        n2 starts an election for term 2, because n1 is transferring leadership to it. | After a MsgTimeoutNow, it does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 with MsgVote. | Press → to follow the election."#]],
+            n1 starts an election for term 1. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+            n2 starts an election for term 2, because n1 is transferring leadership to it. | A node that receives a MsgTimeoutNow does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 with MsgVote. | Press → to follow the election."#]],
     );
     assert_text(
         causes("prevote"),
         expect![[r#"
-        n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-        n1 starts an election for term 5. | The campaign was triggered manually, before its election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-        n3 starts an election for term 2. | The campaign was triggered manually, before its election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
+            n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+            n1 starts an election for term 5. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+            n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
     );
 }
 

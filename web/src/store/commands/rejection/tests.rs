@@ -182,7 +182,7 @@ fn the_default_run_plays_one_undisturbed_rejection() {
     store.reduce(Command::CauseRejection);
     expect![[r#"
         n2 sends MsgApp to n3 with Index 5 and LogTerm 2.
-        n3 rejects the MsgApp: its log ends at 3.
+        n3 rejects the MsgApp: its log ends at index 3.
         n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
         n3 rejected the MsgApp, so n2 moves Next back from 6 to 2.
         n3 discards entries 2–3: its entry 2 has term 1, but n2’s has term 2."#]]

@@ -67,7 +67,7 @@ fn following_the_proposal_ends_when_it_is_applied() {
         n1 applies x=1.
         n2 learns that x=1 is committed.
         n2 applies x=1.
-        n3 is behind, and its link to or from n1 is blocked."#]]
+        n3 is behind, and messages between it and n1 are blocked in at least one direction."#]]
     .assert_eq(&watch(&mut store, StartAction::FollowProposal));
     assert!(!store.run.has_user_input);
 }
@@ -75,9 +75,9 @@ fn following_the_proposal_ends_when_it_is_applied() {
 #[test]
 fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
     expect![[r#"
-        Every link works again.
+        All links are restored.
         n1 sends MsgApp to n3 with Index 5 and LogTerm 3.
-        n3 rejects the MsgApp: its log ends at 4.
+        n3 rejects the MsgApp: its log ends at index 4.
         n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2.
         n3 rejected the MsgApp, so n1 moves Next back from 6 to 3.
         n1 sends entries 3–7 to n3.
@@ -167,14 +167,14 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         }
     }
     expect![[r#"
-        n1 sends MsgApp to n3 with Index 5 and LogTerm 3. | Next is 6, so n1 asks about the entry before it. n3 accepts only if its own entry 5 has term 3.
-        n3 rejects the MsgApp: its log ends at 4. | It has no entry at Index 5 to compare with LogTerm 3. It searches back for a term of at most 3 and finds term 2 at entry 4, which becomes the RejectHint.
+        n1 sends MsgApp to n3 with Index 5 and LogTerm 3. | Next is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
+        n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 5 to compare with LogTerm 3. It searches its log backward for a term of at most 3 and finds term 2 at index 4. That index becomes the RejectHint.
         n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2. | The RejectHint tells n1 that entry 4, of term 2, is the last one that might match.
-        n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. | The RejectHint is entry 4, of term 2. n1’s entries from 3 on have later terms and cannot match, so it skips them too.
-        n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | nextIndex is 6, so n1 asks about the entry before it. n3 accepts only if its own entry 5 has term 3.
-        n3 rejects the AppendEntries: its log ends at 4. | It has no entry at prevLogIndex 5 to compare with prevLogTerm 3. It searches back for a term of at most 3 and finds term 2 at entry 4, which becomes the hint.
+        n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. | The RejectHint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them.
+        n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | nextIndex is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
+        n3 rejects the AppendEntries: its log ends at index 4. | It has no entry at prevLogIndex 5 to compare with prevLogTerm 3. It searches its log backward for a term of at most 3 and finds term 2 at index 4. That index becomes the hint.
         n3 responds to the AppendEntries with success = false. | The hint tells n1 that entry 4, of term 2, is the last one that might match.
-        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries from 3 on have later terms and cannot match, so it skips them too."#]].assert_eq(&text.join("\n"));
+        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them."#]].assert_eq(&text.join("\n"));
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
         "cluster nodes=3 clock=off\ndisk 1 1: 1:a=1\ndisk 2 1: 1:a=1\ndisk 3 1:\ncampaign 1\n\
          stabilize 1\ndrop to=3\nstabilize 1 2\ndeliver to=3 type=MsgApp\n",
     );
-    expect!["n3 rejects the MsgApp: its log ends at 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches back for a term of at most 1 and finds term 1 at entry 1, which becomes the RejectHint."].assert_eq(&narration(&store));
+    expect!["n3 rejects the MsgApp: its log ends at index 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches its log backward for a term of at most 1 and finds term 1 at index 1. That index becomes the RejectHint."].assert_eq(&narration(&store));
     let step = store.describe_step();
     let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
     assert_eq!(also, [Sentence::Follows]);
@@ -240,9 +240,9 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         narration(&store)
     });
     expect![[r#"
-        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | It ignores the RejectHint, because it already knows that the logs match up to 1. Only the Probe state uses the hint, and this Progress was in Replicate.
-        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint, 1, saves nothing here, because the entry just before the rejected one might match.
-        n1 discards a=1: its entry 2 has term 1, but n2’s has term 2. | The entry was not committed, so no acknowledged write is lost. n2 needed no backoff, because the previous entry matched."#]].assert_eq(&explanations.join("\n"));
+        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | The leader ignores the RejectHint, because it already knows that the logs match up to index 1. Only the Probe state uses the hint, and this Progress was in Replicate.
+        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint is 1, so the entry just before the rejected index might match, and the leader moves back no further.
+        n1 discards a=1: its entry 2 has term 1, but n2’s has term 2. | The entry was not committed, so no acknowledged write is lost. n2 did not have to retry at an earlier index, because the entry before the new ones matched."#]].assert_eq(&explanations.join("\n"));
 }
 
 #[test]
