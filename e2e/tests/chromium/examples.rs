@@ -32,7 +32,7 @@ async fn plain_html_controls_one_element_and_gets_events_from_the_other() -> Res
 async fn iframes_work_in_an_lms() -> Result {
     let site = Site::course(&workspace().join("examples/lms"), true).await?;
     let page = Page::open_url(&site.url("")).await?;
-    for (id, lanes) in [("usual", 7), ("strict", 5)] {
+    for (id, lanes) in [("usual", 3), ("strict", 5)] {
         page.eval_on(&format!("#{id}"), "scrollIntoView()").await?;
         let frame = page.find(&format!("#{id}")).await?;
         frame.enter_frame().await?;

@@ -144,8 +144,8 @@ async fn the_speakers_window_turns_cards_and_survives_reloads() -> Result {
     app.click("speaker").await?;
     let window = wait_for_new_window(&app, std::slice::from_ref(&main)).await?;
     for (turn, notes) in [
-        (2, "The filled disc is the leader"),
-        (3, "Read the first column"),
+        (2, "The filled circle is the leader"),
+        (3, "Read down the first column"),
     ] {
         driver.switch_to_window(window.clone()).await?;
         app.page

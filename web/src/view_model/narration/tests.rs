@@ -127,7 +127,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the entry before the new ones matched.
+            n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n4 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n4 now. Select n4 before you press C.
             n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 4. That index becomes the RejectHint. | Press → to see the next step.
@@ -145,7 +145,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n2 rejects the MsgApp: its log ends at index 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 6 at index 9. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint tells n1 that entry 7, of term 4, is the last one that might match. | Press → to follow the response to n1.
-            n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the entry before the new ones matched.
+            n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint tells n1 that entry 9, of term 6, is the last one that might match. | Press → to follow the response to n1.
             n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
@@ -377,7 +377,7 @@ fn a_safety_violation_names_the_committed_entry() {
     assert_text(
         sentences(&store),
         expect![
-            "n2 is the leader in term 3 but lacks entry 1, which was committed. | Leader Completeness requires a leader to have every committed entry. With the rule “up-to-date-vote” on, the same inputs do not violate this invariant. | Press ← to see the step before."
+            "n2 is the leader in term 3 but lacks entry 1, which was committed. | Leader Completeness requires a leader to have every committed entry. With the rule “up-to-date-vote” on, the same inputs do not violate this invariant. | Press ← to see the previous step."
         ],
     );
 }
