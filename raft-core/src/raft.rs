@@ -88,6 +88,8 @@ pub struct Raft<S> {
     step_down_on_removal: bool,
     probe_strategy: ProbeStrategy,
     pub(crate) rules: Rules,
+    /// Whether a new leader appends a no-op entry. Only the `laboratory` feature can clear it.
+    appends_no_op: bool,
     prng: Prng,
     /// Reads that wait for the first commit of the leader's term.
     pending_read_index_messages: Vec<Message>,
@@ -164,6 +166,7 @@ impl<S: Storage> Raft<S> {
             step_down_on_removal: config.step_down_on_removal,
             probe_strategy: config.probe_strategy,
             rules: config.rules(),
+            appends_no_op: true,
             prng: Prng::new(config.election_seed, config.id),
             pending_read_index_messages: Vec::new(),
             events,
@@ -365,9 +368,11 @@ impl<S: Storage> Raft<S> {
         // change. Waiting until the whole log is applied is
         // cheaper than scanning it.
         self.pending_conf_index = self.log.last_index();
-        let empty_ent = Entry::default();
-        let accepted = self.append_entry(&mut [empty_ent]);
-        assert!(accepted, "the no-op entry was dropped");
+        if self.appends_no_op {
+            let empty_ent = Entry::default();
+            let accepted = self.append_entry(&mut [empty_ent]);
+            assert!(accepted, "the no-op entry was dropped");
+        }
         self.events.push(RaftEvent::BecameLeader {
             id: self.id,
             term: self.term,

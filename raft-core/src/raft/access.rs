@@ -176,6 +176,14 @@ impl<S: Storage> Raft<S> {
         self.trk.rules = rules;
     }
 
+    /// Sets whether the node appends a no-op entry when it becomes the leader, as etcd always does.
+    /// Without that entry, a leader commits nothing and serves no reads until it has committed a
+    /// proposal. Requires the `laboratory` feature.
+    #[cfg(feature = "laboratory")]
+    pub fn set_appends_no_op(&mut self, appends: bool) {
+        self.appends_no_op = appends;
+    }
+
     /// Stops returning committed entries to apply, as etcd does when `MaxSizePerMsg` and
     /// `MaxCommittedSizePerReady` are both 0. Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]

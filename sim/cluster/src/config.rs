@@ -321,6 +321,7 @@ impl ClusterConfig {
         HostConfig {
             raft,
             version: options.version,
+            appends_no_op: !options.disable_no_op,
             members,
             tick_ms: self.tick_ms,
             fsync_ms: self.fsync_ms,
@@ -362,6 +363,8 @@ pub(crate) struct HostConfig {
     /// The configuration of raft. Every new process replaces the election seed with a fresh one.
     pub(crate) raft: Config,
     pub(crate) version: SimulatorVersion,
+    /// Whether the node appends a no-op entry when it becomes the leader.
+    pub(crate) appends_no_op: bool,
     /// The membership at the start of the log, which a process without a snapshot starts with. It
     /// is the same on every host.
     pub(crate) members: ConfState,

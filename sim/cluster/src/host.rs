@@ -222,6 +222,7 @@ impl Host {
         let mut raw = RawNode::new(raft, storage).unwrap_or_else(|error| {
             panic!("n{}: raft rejects a validated config: {error}", self.id)
         });
+        raw.raft_mut().set_appends_no_op(self.config.appends_no_op);
         let raft_events = raw.take_events();
         let observer = Observer::new(&raw);
         self.process = Some(Process {

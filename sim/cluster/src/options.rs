@@ -1,5 +1,5 @@
-//! The options of a cluster that are fixed when it is created: the simulator version and the
-//! settings of single nodes.
+//! The options of a cluster that are fixed when it is created: the simulator version, the
+//! no-op entry and the settings of single nodes.
 use raft_core::NodeId;
 
 /// The version of the simulator's behavior. A recorded run only replays exactly under the version
@@ -28,4 +28,6 @@ pub struct ClusterOptions {
     /// The nodes that use `PreVote` even if it is off in the configuration, until
     /// [`Setting::PreVote`](crate::input::Setting::PreVote) sets it on all nodes.
     pub pre_vote_nodes: Vec<NodeId>,
+    /// Whether a new leader appends no no-op entry, as in Figure 2 of the Raft paper.
+    pub disable_no_op: bool,
 }

@@ -138,6 +138,10 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
         .describe("makes a leader step down when it is no longer a voter"),
     named("confchange-validation", ArgType::Bool, "true")
         .describe("makes a leader reject a membership change that is not currently allowed"),
+    named("no-op", ArgType::Bool, "true").describe(
+        "makes a new leader append a no-op entry, as etcd does. Figure 2 of the Raft paper has no \
+         such entry",
+    ),
     named("rules-off", ArgType::Rules, "none").describe("the Raft [rules](#rules) to disable"),
     named("clock", ArgType::Switch, "on")
         .describe("the virtual clock. While it is off, only commands advance the simulation"),
@@ -213,6 +217,7 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     };
     // A node that does not exist yet gets the setting when it is added.
     setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
+    setup.options.disable_no_op = args.boolean("no-op") == Some(false);
     Ok(setup)
 }
 

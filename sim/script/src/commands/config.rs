@@ -159,6 +159,9 @@ pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -
         text.push_str(" prevote-nodes=");
         text.push_str(&format_list(&options.pre_vote_nodes).to_string());
     }
+    if options.disable_no_op {
+        text.push_str(" no-op=false");
+    }
     if options.version == SimulatorVersion::V1 {
         text.push_str(crate::version::V1_ARGUMENT);
     }

@@ -134,6 +134,17 @@ fn prevote_can_be_on_for_some_nodes() {
 }
 
 #[test]
+fn a_leader_without_a_no_op_commits_only_with_a_proposal() {
+    let timeline = open_ok(
+        "cluster nodes=3 no-op=false clock=off\ndisk 1 1:x=1\ncrash 1\nrestart 1\ncampaign 1\n\
+         stabilize\nexpect leader == 1 && last(1) == 1 && last(2) == 1 && committed(1) == 0\n\
+         propose 1 x=2\nstabilize\nexpect last(1) == 2 && committed(3) == 2 && !violated",
+    );
+    assert_replays_when_saved(&timeline);
+    open_ok("cluster nodes=3 no-op=true clock=off\ncampaign 1\nstabilize\nexpect last(1) == 1");
+}
+
+#[test]
 fn run_until_quiet_reports_what_is_still_active() {
     for (commands, activity) in [
         ("crash 1\ncrash 2", "there is no leader"),

@@ -28,17 +28,22 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
         // A trace does not record how many votes the node counted.
         return Some(Draft::new(Sentence::ElectedUncounted, args));
     };
-    let before_noop = action.events.iter().find_map(|event| match event {
-        Event::Log(LogEvent::Appended { first, .. }) => step.entry_at(node, first - 1),
+    let noop_index = action.events.iter().find_map(|event| match event {
+        Event::Log(LogEvent::Appended { first, .. }) => Some(*first),
         _ => None,
     });
+    let before_noop = noop_index.and_then(|index| step.entry_at(node, index - 1));
     let value = Arg::Entries(Vec::from_iter(before_noop.filter(Arg::has_client_data)));
     let draft = Draft::new(Sentence::Elected, args)
         .with_args(typed_args![value])
         .with_count(elections::count_of(step, view, granted));
-    let draft = commits::with_joint_reason(draft, view)
-        .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
-        .suggest_step(Sentence::ElectedNext);
+    let mut draft = commits::with_joint_reason(draft, view);
+    // With `no-op=false`, a new leader appends nothing.
+    if noop_index.is_some() {
+        draft = draft
+            .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
+            .suggest_step(Sentence::ElectedNext);
+    }
     Some(action.cover(draft, |event| {
         matches!(event, Event::Log(LogEvent::Appended { .. }))
     }))
