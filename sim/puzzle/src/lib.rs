@@ -10,6 +10,7 @@
 mod answer;
 mod fates;
 mod model;
+pub mod proof;
 mod reach;
 mod votes;
 
