@@ -10,8 +10,10 @@
 mod answer;
 mod fates;
 mod model;
+pub mod parse;
 pub mod proof;
 mod reach;
+pub mod report;
 mod votes;
 
 pub use answer::{Denial, EntryFate, EntryOutlook, Reachability, Reason, Solution};

@@ -1,0 +1,243 @@
+//! Reads the logs on one line: their labels, entries, current terms and commit indexes.
+use super::header::{Column, cells};
+use super::token::{Line, Token, join};
+use super::{Cause, MAX_LOGS, ParseError};
+use crate::{Index, Term};
+
+/// The words that form a label together with the number after them, as in `Server 1`.
+pub(super) const NODE_WORDS: &[&str] = &[
+    "server",
+    "servers",
+    "node",
+    "nodes",
+    "peer",
+    "replica",
+    "节点",
+    "服务器",
+];
+
+/// A value that a log can state besides its entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Field {
+    Term,
+    Commit,
+}
+
+impl Field {
+    pub(super) fn named(word: &Token) -> Option<Self> {
+        if word.is_in(&["term", "currentterm", "任期", "当前任期"]) {
+            Some(Self::Term)
+        } else if word.is_in(&["commit", "commitindex", "committed", "提交", "提交索引"]) {
+            Some(Self::Commit)
+        } else {
+            None
+        }
+    }
+}
+
+/// One log. Its entries are still tokens, because their meaning depends on the other rows.
+#[derive(Debug, Default)]
+pub(super) struct Row {
+    pub line: usize,
+    pub label: Option<String>,
+    pub entries: Vec<Token>,
+    pub term: Option<Term>,
+    pub commit: Option<Index>,
+    /// Whether the row is only a label, which could also be a title.
+    pub is_bare: bool,
+    /// Whether an empty cell has ended the log.
+    has_ended: bool,
+    /// Whether `term=` or `commit=` came after an entry.
+    has_trailing_field: bool,
+}
+
+impl Row {
+    pub(super) fn terms(&self) -> Result<Vec<Term>, ParseError> {
+        let term = |entry: &Token| match entry.number()? {
+            0 => Err(entry.error(Cause::TermZero)),
+            term => Ok(term),
+        };
+        self.entries.iter().map(term).collect()
+    }
+
+    fn set(&mut self, field: Field, name: &Token, value: &Token) -> Result<(), ParseError> {
+        let number = value.number()?;
+        let is_repeated = match field {
+            Field::Term => self.term.replace(number).is_some(),
+            Field::Commit => self.commit.replace(number as Index).is_some(),
+        };
+        if is_repeated {
+            return Err(name.error(Cause::RepeatedField(name.text.clone())));
+        }
+        Ok(())
+    }
+
+    /// Reads entries and fields.
+    fn read(&mut self, mut tokens: &[Token]) -> Result<(), ParseError> {
+        while let Some((token, rest)) = tokens.split_first() {
+            tokens = rest;
+            let text = || token.text.clone();
+            if let Some(field) = Field::named(token) {
+                let sign = rest.first().is_some_and(|next| next.is_any("=:"));
+                let value = rest[usize::from(sign)..].split_first();
+                let Some((value, rest)) = value.filter(|(value, _)| value.is_number()) else {
+                    return Err(token.error(Cause::MissingValue(text())));
+                };
+                self.set(field, token, value)?;
+                self.has_trailing_field = !self.entries.is_empty();
+                tokens = rest;
+            } else if token.is_number() {
+                if self.has_ended {
+                    return Err(token.error(Cause::Gap));
+                }
+                if self.has_trailing_field {
+                    return Err(token.error(Cause::EntryAfterField(text())));
+                }
+                self.entries.push(token.clone());
+            } else if token.is_blank() {
+                self.has_ended = true;
+            } else if token.is_word() && rest.first().is_some_and(|next| next.is("=")) {
+                let is_log = token.is_in(&["log"]);
+                if !is_log {
+                    return Err(token.error(Cause::UnknownField(text())));
+                }
+                tokens = &rest[1..];
+            } else if !token.is_any(",[](){}") && !(token.is(":") && self.entries.is_empty()) {
+                return Err(token.error(Cause::NotATerm(text())));
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the label at the start of `tokens`, if there is one, and returns the other tokens.
+    fn read_label<'a>(&mut self, tokens: &'a [Token]) -> &'a [Token] {
+        let (label, rest) = tokens.split_at(label_length(tokens));
+        if !label.is_empty() {
+            self.label = Some(join(label).trim_end_matches('.').to_owned());
+        }
+        let sign = !label.is_empty() && rest.first().is_some_and(|next| next.is_any(":="));
+        &rest[usize::from(sign)..]
+    }
+}
+
+/// Returns how many of the first tokens are a label.
+fn label_length(tokens: &[Token]) -> usize {
+    let is_name = |token: &Token| token.is_word() && Field::named(token).is_none();
+    let is_field = |token: &Token| Field::named(token).is_some();
+    // `S1 (term 3): 1 2` states a term, but `leader for term 8: 1 2` is all label.
+    let bracketed_field = tokens
+        .windows(2)
+        .position(|pair| pair[0].is_any("([,") && is_field(&pair[1]));
+    if let Some(colon) = tokens.iter().position(|token| token.is(":")) {
+        let label = &tokens[..bracketed_field.unwrap_or(colon).min(colon)];
+        let has_entries = label.len() > 1 && label[0].is_number() && label[1].is_number();
+        let has_field = label.last().is_some_and(is_field) || label.iter().any(|t| t.is("="));
+        let follows_entries = label.len() < colon && is_field(&tokens[colon - 1]);
+        if !has_entries && !has_field && !follows_entries {
+            return label.len();
+        }
+    }
+    match tokens {
+        [open, name, close, ..] if open.is_any("([") && is_name(name) && close.is_any(")]") => 3,
+        [name, close, ..] if close.is(")") && !name.is("(") => 2,
+        [word, number, ..] if word.is_in(NODE_WORDS) && number.is_number() => 2,
+        [name, ..] if is_name(name) => {
+            let is_name_like = name.text.starts_with(char::is_alphabetic);
+            let list_number = name.text.strip_suffix('.');
+            usize::from(is_name_like || list_number.is_some_and(|n| n.parse::<u8>().is_ok()))
+        }
+        _ => 0,
+    }
+}
+
+/// Appends the logs of a line to `rows`.
+pub(super) fn read_line(
+    line: &Line,
+    columns: &[Column],
+    rows: &mut Vec<Row>,
+) -> Result<(), ParseError> {
+    let parts = line.tokens.split(|token| token.is_any("/;"));
+    for tokens in parts.flat_map(split_logs) {
+        if tokens.iter().all(|token| token.is_any(",|")) {
+            continue;
+        }
+        if rows.len() == MAX_LOGS {
+            return Err(tokens[0].error(Cause::TooManyLogs));
+        }
+        let mut row = Row {
+            line: tokens[0].line,
+            ..Row::default()
+        };
+        if tokens.iter().any(|token| token.is("|")) {
+            read_cells(&mut row, tokens, columns)?;
+        } else {
+            let rest = row.read_label(tokens);
+            row.is_bare = rest.is_empty();
+            row.read(rest)?;
+        }
+        rows.push(row);
+    }
+    Ok(())
+}
+
+fn read_cells(row: &mut Row, tokens: &[Token], columns: &[Column]) -> Result<(), ParseError> {
+    for (position, cell) in cells(tokens).enumerate() {
+        let is_name =
+            cell.first().is_some_and(Token::is_word) && !cell.iter().any(|token| token.is(":"));
+        match (columns.get(position), cell) {
+            (Some(Column::Field(field)), [value]) if value.is_number() => {
+                row.set(*field, value, value)?;
+            }
+            (Some(Column::Field(_)), _) => {
+                if let Some(token) = cell.iter().find(|token| !token.is_blank()) {
+                    return Err(token.error(Cause::NotATerm(join(cell))));
+                }
+            }
+            (Some(Column::Label), [_]) => row.label = Some(join(cell)),
+            _ if position == 0 && is_name => row.label = Some(join(cell)),
+            _ if position == 0 => {
+                let rest = row.read_label(cell);
+                row.read(rest)?;
+            }
+            (_, []) => row.has_ended = true,
+            _ => row.read(cell)?,
+        }
+    }
+    Ok(())
+}
+
+/// Splits logs that only labels or brackets separate: `S1: 1 2, S2: 1` and `[[1,2],[1]]`.
+fn split_logs(tokens: &[Token]) -> Vec<&[Token]> {
+    let is_nested = matches!(tokens, [a, b, ..] if a.is("[") && b.is("["));
+    // In `[1][1][2]`, the brackets draw the cells of one log.
+    let has_list = tokens.windows(3).any(|w| w[0].is("[") && !w[2].is("]"));
+    let stem = |token: &Token| token.text.replace(|c: char| c.is_ascii_digit(), "");
+    let mut logs = Vec::new();
+    let (mut start, mut has_content) = (0, false);
+    for (at, token) in tokens.iter().enumerate() {
+        let first = &tokens[start];
+        let next = tokens.get(at + 1);
+        let is_label = token.is_word()
+            && Field::named(token).is_none()
+            && first.is_word()
+            && (stem(token) == stem(first)
+                || next.is_some_and(|next| next.is(":"))
+                    && tokens[start..at].iter().any(|token| token.is(":")));
+        let is_letter = first.is("(")
+            && token.is("(")
+            && next.is_some_and(|next| next.is_word() && Field::named(next).is_none());
+        let mut before = tokens[start..at].iter().rev().filter(|t| !t.is(","));
+        let is_list = (is_nested || has_list)
+            && token.is("[")
+            && first.is("[")
+            && before.next().is_some_and(|last| last.is("]"))
+            && !tokens.get(start + 1).is_some_and(Token::is_word);
+        if has_content && (is_label || is_letter || is_list) {
+            logs.push(&tokens[start..at]);
+            (start, has_content) = (at, false);
+        }
+        has_content |= token.is_number() || token.is_blank() || token.is("]");
+    }
+    logs.push(&tokens[start..]);
+    logs
+}

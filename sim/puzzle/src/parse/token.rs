@@ -1,0 +1,183 @@
+//! Splits text into lines of words and punctuation, and drops comments and table borders.
+use super::{Cause, ParseError};
+
+/// The characters that are a token by themselves.
+const PUNCTUATION: &str = ",:=|[](){}/;";
+
+/// The distance from a full-width character to its ASCII counterpart.
+const FULL_WIDTH_OFFSET: u32 = 0xFEE0;
+
+/// A word, a number or a punctuation mark, with its position.
+#[derive(Clone, Debug)]
+pub(super) struct Token {
+    pub text: String,
+    pub line: usize,
+    pub column: usize,
+}
+
+impl Token {
+    pub(super) fn is(&self, text: &str) -> bool {
+        self.text == text
+    }
+
+    /// Returns whether the token is one of the punctuation marks in `marks`.
+    pub(super) fn is_any(&self, marks: &str) -> bool {
+        self.text.len() == 1 && marks.contains(&self.text)
+    }
+
+    pub(super) fn is_number(&self) -> bool {
+        self.text.bytes().all(|byte| byte.is_ascii_digit())
+    }
+
+    /// Returns whether the token stands for an empty log or an empty cell.
+    pub(super) fn is_blank(&self) -> bool {
+        self.text.chars().all(|c| "-_".contains(c)) || self.is_in(&["empty", "none", "空"])
+    }
+
+    pub(super) fn is_word(&self) -> bool {
+        !self.is_any(PUNCTUATION) && !self.is_number() && !self.is_blank()
+    }
+
+    /// Returns whether the token is one of `words`, ignoring case and underscores.
+    pub(super) fn is_in(&self, words: &[&str]) -> bool {
+        words.contains(&self.text.to_ascii_lowercase().replace('_', "").as_str())
+    }
+
+    /// Returns the value of a token for which [`Self::is_number`] holds.
+    pub(super) fn number(&self) -> Result<u64, ParseError> {
+        let number = self.text.parse::<u32>().map(u64::from);
+        number.map_err(|_| self.error(Cause::TooLarge(self.text.clone())))
+    }
+
+    /// Returns one token per character.
+    pub(super) fn chars(&self) -> impl Iterator<Item = Self> {
+        (self.column..)
+            .zip(self.text.chars())
+            .map(|(column, c)| Self {
+                text: c.to_string(),
+                line: self.line,
+                column,
+            })
+    }
+
+    pub(super) fn error(&self, cause: Cause) -> ParseError {
+        ParseError {
+            line: self.line,
+            column: self.column,
+            cause,
+        }
+    }
+}
+
+/// Returns the text of adjacent tokens, with one space wherever the input has a gap.
+pub(super) fn join(tokens: &[Token]) -> String {
+    let mut text = String::new();
+    let mut end = None;
+    for token in tokens {
+        if end.is_some_and(|end| end < token.column) {
+            text.push(' ');
+        }
+        text.push_str(&token.text);
+        end = Some(token.column + token.text.chars().count());
+    }
+    text
+}
+
+/// A line that has at least one token.
+pub(super) struct Line {
+    pub tokens: Vec<Token>,
+    /// Whether a table border follows, as it follows the header of a Markdown table.
+    pub is_underlined: bool,
+}
+
+/// Returns the lines that have content.
+pub(super) fn lines(text: &str) -> Vec<Line> {
+    let mut lines: Vec<Line> = Vec::new();
+    let text = text.replace("\r\n", "\n");
+    for (number, line) in (1..).zip(text.split(['\n', '\r'])) {
+        if line.trim_start().starts_with("```") {
+            continue;
+        }
+        let line: String = line.chars().map(normalize).collect();
+        if is_border(&line) {
+            if let Some(last) = lines.last_mut() {
+                last.is_underlined = true;
+            }
+            continue;
+        }
+        let mut tokens = split(&line, number);
+        // A list bullet is not an empty cell.
+        if matches!(&tokens[..], [dash, next, ..] if dash.is("-") && next.is_word())
+            && tokens.iter().any(|token| token.is(":"))
+            && !tokens.iter().any(|token| token.is("="))
+        {
+            tokens.remove(0);
+        }
+        // A JSON array that spans several lines has its outer brackets on lines of their own.
+        if !tokens.is_empty() && !matches!(&tokens[..], [only] if only.is_any("[]")) {
+            lines.push(Line {
+                tokens,
+                is_underlined: false,
+            });
+        }
+    }
+    lines
+}
+
+/// Replaces a character with its plain ASCII counterpart, or with a space if it is decoration.
+fn normalize(c: char) -> char {
+    let c = match c {
+        '！'..='～' => char::from_u32(u32::from(c) - FULL_WIDTH_OFFSET).unwrap_or(c),
+        _ => c,
+    };
+    match c {
+        '、' => ',',
+        '。' => '.',
+        '【' => '[',
+        '】' => ']',
+        '│' | '┃' | '║' => '|',
+        '–' | '—' | '−' | '∅' | '─'..='╿' => '-',
+        '*' | '`' | '"' | '“' | '”' | '•' | '\u{feff}' | '\u{200b}' => ' ',
+        _ => c,
+    }
+}
+
+/// Returns whether a line is the border of a table, and not a row of empty cells such as `| - |`.
+fn is_border(line: &str) -> bool {
+    line.chars()
+        .all(|c| "|-+=:".contains(c) || c.is_whitespace())
+        && ["---", "===", "--|", "|-|", ":-", "-:", "-+", "| -- |"]
+            .iter()
+            .any(|part| line.contains(part))
+}
+
+fn split(line: &str, number: usize) -> Vec<Token> {
+    let mut tokens: Vec<Token> = Vec::new();
+    let mut is_in_word = false;
+    for (column, c) in (1..).zip(line.chars()) {
+        // In a table, `#` is the usual heading of the first column.
+        if c == '#' && !is_in_word && !line[line.find('#').unwrap_or(0)..].contains('|') {
+            break;
+        }
+        let is_word = !c.is_whitespace() && !PUNCTUATION.contains(c);
+        match tokens.last_mut() {
+            Some(last) if is_word && is_in_word => last.text.push(c),
+            _ if c.is_whitespace() => {}
+            _ => tokens.push(Token {
+                text: c.to_string(),
+                line: number,
+                column,
+            }),
+        }
+        is_in_word = is_word;
+    }
+    // A full stop ends the sentence that the logs were copied from. An ellipsis stays an error.
+    if let Some(last) = tokens.last_mut()
+        && last.text.ends_with('.')
+        && !last.text.ends_with("..")
+    {
+        last.text.pop();
+    }
+    tokens.retain(|token| !token.text.is_empty());
+    tokens
+}

@@ -1,0 +1,124 @@
+//! The errors and notes of the parser, in English and Chinese.
+use crate::parse::{Cause, MAX_BYTES, MAX_LOGS, Reading};
+use etcd_text::{Args, Language};
+
+etcd_text::templates! {
+    const NO_LOGS = {
+        en: "expected one log per line, such as `n1: 1 1 2`, found no logs",
+        zh: "没有找到日志。请每行写一份日志，例如 `n1: 1 1 2`",
+    };
+    const TOO_LONG = {
+        en: "the text is longer than the limit of {limit} kB",
+        zh: "文本超过了 {limit} kB 的上限",
+    };
+    const TOO_MANY_LOGS = {
+        en: "expected at most {limit} logs, found more",
+        zh: "日志超过了 {limit} 份的上限",
+    };
+    const NOT_A_TERM = {
+        en: "expected a number, found `{text}`. Write a log as the terms of its entries, such as \
+             `n1: 1 1 2`",
+        zh: "此处应为数字，实际是 `{text}`。请写出日志中每个条目的任期，例如 `n1: 1 1 2`",
+    };
+    const TERM_ZERO = {
+        en: "expected a term of at least 1, found `0`. Write `-` for an empty log",
+        zh: "任期从 1 开始，实际是 `0`。空日志请写 `-`",
+    };
+    const TOO_LARGE = {
+        en: "expected a number of at most {limit}, found `{text}`",
+        zh: "数字不能大于 {limit}，实际是 `{text}`",
+    };
+    const GAP = {
+        en: "this entry follows an empty cell or a `-`, but a log cannot have gaps",
+        zh: "这个条目前面有空单元格或 `-`，但日志不能有空洞",
+    };
+    const MISSING_VALUE = {
+        en: "expected a number after `{text}`, such as `{text}=2`",
+        zh: "`{text}` 后面应为数字，例如 `{text}=2`",
+    };
+    const REPEATED_FIELD = {
+        en: "this log states the same field twice. Remove `{text}` here or the earlier value",
+        zh: "这份日志重复给出了同一个字段。请删除此处的 `{text}` 或前面的值",
+    };
+    const UNKNOWN_FIELD = {
+        en: "expected `term=` or `commit=`, found `{text}=`",
+        zh: "此处应为 `term=` 或 `commit=`，实际是 `{text}=`",
+    };
+    const ENTRY_AFTER_FIELD = {
+        en: "expected the end of the log after `term=` or `commit=`, found `{text}`. Separate logs \
+             with `/` or a new line",
+        zh: "日志应在 `term=` 或 `commit=` 之后结束，实际还有 `{text}`。请用 `/` 或换行分隔日志",
+    };
+    const WRONG_INDEX = {
+        en: "expected index {expected} in the header, found `{found}`. Write each log in full, \
+             from its first entry",
+        zh: "表头此处应为索引 {expected}，实际是 `{found}`。请从第一个条目起写出完整的日志",
+    };
+    const HEADER = {
+        en: "this row was read as a header of indexes. If it is a log, give it a label",
+        zh: "这一行被当作索引表头。如果它是日志，请给它加上标签",
+    };
+    const LOG = {
+        en: "this row was read as a log. If it is a header, start it with `index`",
+        zh: "这一行被当作日志。如果它是表头，请在行首写上 `index`",
+    };
+    const INDEXES_FROM_ONE = {
+        en: "the header counts indexes from 0, but the answers and `commit=` count from 1",
+        zh: "表头的索引从 0 开始，但答案和 `commit=` 的索引从 1 开始",
+    };
+    const DIGITS = {
+        en: "each digit was read as the term of one entry",
+        zh: "每一位数字被当作一个条目的任期",
+    };
+    const WHOLE_NUMBERS = {
+        en: "each number was read as one term. If each digit is a term, separate the digits with \
+             spaces",
+        zh: "每个数被当作一个任期。如果每一位数字是一个任期，请用空格分隔",
+    };
+    const EMPTY_LOG = {
+        en: "`{text}` was read as a node with an empty log. If it is a title, start it with `#`",
+        zh: "`{text}` 被当作日志为空的节点。如果它是标题，请在行首写上 `#`",
+    };
+    const RENAMED = {
+        en: "an earlier log has the same label, so this log is called `{text}`",
+        zh: "前面的日志已使用相同的标签，因此这份日志改名为 `{text}`",
+    };
+}
+
+/// Returns the message of a parse error, without its position.
+pub fn error(cause: &Cause, language: Language) -> String {
+    let args = Args::new();
+    let (template, args) = match cause {
+        Cause::NoLogs => (NO_LOGS, args),
+        Cause::TooLong => (TOO_LONG, args.text("limit", MAX_BYTES >> 10)),
+        Cause::TooManyLogs => (TOO_MANY_LOGS, args.text("limit", MAX_LOGS)),
+        Cause::NotATerm(text) => (NOT_A_TERM, args.text("text", text)),
+        Cause::TermZero => (TERM_ZERO, args),
+        Cause::TooLarge(text) => (TOO_LARGE, args.text("text", text).text("limit", u32::MAX)),
+        Cause::Gap => (GAP, args),
+        Cause::MissingValue(text) => (MISSING_VALUE, args.text("text", text)),
+        Cause::RepeatedField(text) => (REPEATED_FIELD, args.text("text", text)),
+        Cause::UnknownField(text) => (UNKNOWN_FIELD, args.text("text", text)),
+        Cause::EntryAfterField(text) => (ENTRY_AFTER_FIELD, args.text("text", text)),
+        Cause::WrongIndex { expected, found } => (
+            WRONG_INDEX,
+            args.text("expected", expected).text("found", found),
+        ),
+    };
+    template.format(language, &args)
+}
+
+/// Returns the message that says how ambiguous text was read, without its position.
+pub fn note(reading: &Reading, language: Language) -> String {
+    let args = Args::new();
+    let (template, args) = match reading {
+        Reading::Header => (HEADER, args),
+        Reading::Log => (LOG, args),
+        Reading::IndexesFromOne => (INDEXES_FROM_ONE, args),
+        Reading::Digits => (DIGITS, args),
+        Reading::WholeNumbers => (WHOLE_NUMBERS, args),
+        Reading::EmptyLog(label) => (EMPTY_LOG, args.text("text", label)),
+        Reading::Renamed(label) => (RENAMED, args.text("text", label)),
+    };
+    template.format(language, &args)
+}
