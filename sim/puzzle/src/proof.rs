@@ -30,9 +30,18 @@ pub fn origin(puzzle: &Puzzle) -> Option<String> {
     let Reachability::Reachable(history) = reachability(puzzle) else {
         return None;
     };
+    from_history(puzzle, &history)
+}
+
+/// Works like [`origin`] with a known history, which must lead from empty logs to the puzzle.
+///
+/// # Panics
+///
+/// If the history has a term 0, or names a node or a prefix that does not exist.
+pub fn from_history(puzzle: &Puzzle, history: &History) -> Option<String> {
     let title = ("How these logs can arise.", "这些日志是如何产生的。");
     let mut writer = Writer::empty(puzzle, header(puzzle, title, STEPWISE)?);
-    writer.play(&history)?;
+    writer.play(history)?;
     writer.reach_stated_terms()?;
     writer.expect_puzzle();
     Some(writer.script.finish())

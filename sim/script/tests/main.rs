@@ -3,6 +3,7 @@
 mod corpus;
 mod figure_7;
 mod hostile_scripts;
+mod proofs;
 #[path = "../../tests/recorded_errors.rs"]
 mod recorded_errors;
 mod scenarios;

@@ -9,6 +9,23 @@ use story::i18n::Locale;
 const ELECTED: &str = "cluster nodes=3 clock=off\ncampaign 1\nstabilize";
 
 #[test]
+fn an_election_mentions_the_no_op_only_if_the_leader_appends_one() {
+    let elected = "n1 becomes the leader in term 1";
+    assert_narrates(ELECTED, &[elected, "It appends a no-op entry"], &[]);
+    assert_narrates(
+        "cluster nodes=3 no-op=false clock=off
+        campaign 1
+        stabilize
+        propose 1 x=1
+        stabilize
+        campaign 2
+        stabilize",
+        &[elected, "n2 becomes the leader in term 2"],
+        &["no-op"],
+    );
+}
+
+#[test]
 fn a_search_that_ends_before_the_hint_says_so() {
     assert_narrates(
         "cluster nodes=3 clock=off

@@ -10,7 +10,7 @@ mod oracle;
 mod random_runs;
 
 use audit::{Audit, Report};
-use cluster::Cluster;
+use cluster::ClusterOptions;
 use cluster::input::Input;
 use judge::{Judge, Verdict};
 use oracle::Oracle;
@@ -56,17 +56,16 @@ fn env_number(name: &str, default: u64) -> u64 {
 }
 
 /// Returns the initial state and the inputs of a random run.
-fn random_run(seed: u64) -> (Lab, Vec<Input>) {
+fn random_run(seed: u64, options: ClusterOptions) -> (Lab, Vec<Input>) {
     let mix = InputMix::ALL[seed as usize % InputMix::ALL.len()];
-    let (config, inputs) = random_runs::generate(seed, mix, RUN_LENGTH);
-    let cluster = Cluster::new(config).expect("the configuration is valid");
+    let (cluster, inputs) = random_runs::generate(seed, mix, options, RUN_LENGTH);
     (Lab::Cluster(cluster), inputs)
 }
 
 fn audit_seeds(seeds: impl Iterator<Item = u64>) -> Audit {
     let mut audit = Audit::default();
     for seed in seeds {
-        let (lab, inputs) = random_run(seed);
+        let (lab, inputs) = random_run(seed, ClusterOptions::default());
         // The period is coprime to those of the input mix, the cluster size and the unsafe inputs.
         let depth = if seed % 7 < 2 {
             Depth::Paper
@@ -101,6 +100,18 @@ fn random_runs_have_no_false_sentence_and_no_missing_event() {
 #[test]
 fn rare_runs_have_no_false_sentence_and_no_missing_event() {
     audit_seeds(RARE_SEEDS.into_iter().map(|(seed, _)| seed)).assert_clean();
+}
+
+#[test]
+fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
+    let mut options = ClusterOptions::default();
+    options.disable_no_op = true;
+    let mut audit = Audit::default();
+    for seed in 0..env_number("RUNS", DEFAULT_RUNS) / 4 {
+        let (lab, inputs) = random_run(seed, options.clone());
+        audit.run(&format!("seed {seed}"), lab, &inputs, Depth::Etcd);
+    }
+    audit.assert_clean();
 }
 
 /// Returns the paths of all `.raft` files below `directory`.
@@ -157,7 +168,7 @@ fn falsified(report: &Report) -> Report {
 
 #[test]
 fn the_oracle_notices_wrong_values_and_missing_reports() {
-    let (lab, inputs) = random_run(1);
+    let (lab, inputs) = random_run(1, ClusterOptions::default());
     let mut oracle = Oracle::new(lab);
     let (mut verdicts, mut duties) = (Vec::new(), 0);
     for input in &inputs {

@@ -3,7 +3,7 @@
 use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
-use cluster::{Cluster, ClusterConfig};
+use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, NodeId, StateType};
 
 /// The size up to which [`InputMix::Features`] adds nodes.
@@ -180,8 +180,13 @@ fn make_value_unique(input: &mut Input, serial: usize) {
     }
 }
 
-/// Returns a cluster configuration and at least `length` inputs for it.
-pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfig, Vec<Input>) {
+/// Returns a new cluster and at least `length` inputs for it.
+pub(crate) fn generate(
+    seed: u64,
+    mix: InputMix,
+    options: ClusterOptions,
+    length: usize,
+) -> (Cluster, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
     let nodes = sizes[(seed / 4 % 10) as usize];
     let config = match mix {
@@ -190,7 +195,8 @@ pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfi
         InputMix::UserClicks => ClusterConfig::with_nodes(nodes, seed),
     };
     let mut rng = Prng::stream(seed, 78);
-    let mut cluster = Cluster::new(config.clone()).expect("the configuration is valid");
+    let start = Cluster::with_options(config, options).expect("the configuration is valid");
+    let mut cluster = start.clone();
     let clicks_per_thousand = 10 + rng.below(60);
     let mut sent = 0;
     let mut inputs = Vec::new();
@@ -224,5 +230,5 @@ pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfi
             inputs.push(input);
         }
     }
-    (config, inputs)
+    (start, inputs)
 }
