@@ -10,6 +10,7 @@ pub(crate) mod logs;
 pub(crate) mod poster;
 pub(crate) mod run;
 pub(crate) mod serve;
+pub(crate) mod solve;
 pub(crate) mod swarm;
 pub(crate) mod tell;
 pub(crate) mod trace;

@@ -30,7 +30,8 @@ mod table;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
-    calls, check, conformance, find, fmt, link, logs, poster, run, serve, swarm, tell, trace, wal,
+    calls, check, conformance, find, fmt, link, logs, poster, run, serve, solve, swarm, tell,
+    trace, wal,
 };
 use error::CliError;
 use outcome::{EXIT_CODES, Outcome};
@@ -64,6 +65,11 @@ enum Command {
     Tell(tell::Options),
     /// Print the tree of etcd functions that each step of a script calls.
     Calls(calls::Options),
+    /// Answer a log puzzle: can these logs arise, who can win, and which entries are safe?
+    ///
+    /// The input is the logs as homework prints them. Each answer can be printed as a script that
+    /// the simulator plays. See docs/puzzles.md.
+    Solve(solve::Options),
     /// Serve the web app on localhost. No internet connection is needed.
     Serve(serve::Options),
     /// Fuzz the simulator with random runs and check every invariant.
@@ -116,6 +122,7 @@ fn dispatch(command: &Command) -> Result<Outcome, CliError> {
         Command::Run(options) => run::run(options),
         Command::Tell(options) => tell::run(options),
         Command::Calls(options) => calls::run(options),
+        Command::Solve(options) => solve::run(options),
         Command::Serve(options) => serve::run(options),
         Command::Swarm(options) => swarm::run(options),
         Command::Find(options) => find::run(options),

@@ -11,6 +11,7 @@ mod poster;
 mod released;
 mod run;
 mod scripts;
+mod solve;
 mod support;
 mod swarm;
 mod trace;

@@ -132,14 +132,24 @@ fn label_length(tokens: &[Token]) -> usize {
         let label = &tokens[..bracketed_field.unwrap_or(colon).min(colon)];
         let has_entries = label.len() > 1 && label[0].is_number() && label[1].is_number();
         let has_field = label.last().is_some_and(is_field) || label.iter().any(|t| t.is("="));
-        let follows_entries = label.len() < colon && is_field(&tokens[colon - 1]);
-        if !has_entries && !has_field && !follows_entries {
+        let ends_field = label.len() < colon && is_field(&tokens[colon - 1]);
+        if !has_entries && !has_field && !ends_field {
             return label.len();
         }
     }
     match tokens {
         [open, name, close, ..] if open.is_any("([") && is_name(name) && close.is_any(")]") => 3,
         [name, close, ..] if close.is(")") && !name.is("(") => 2,
+        // `trem=2` is a misspelled field, but `S1 = 1 2` is a log.
+        [name, sign, value, ..]
+            if sign.is("=")
+                && value.is_number()
+                && name.text.len() > 2
+                && name.text.chars().all(|c| c.is_ascii_alphabetic())
+                && value.column == sign.column + 1 =>
+        {
+            0
+        }
         [word, number, ..] if word.is_in(NODE_WORDS) && number.is_number() => 2,
         [name, ..] if is_name(name) => {
             let is_name_like = name.text.starts_with(char::is_alphabetic);
