@@ -22,7 +22,7 @@ pub enum Reachability {
     Reachable(History),
     /// No history does.
     Unreachable(Reason),
-    /// The puzzle is too large, or the search reached its work limit.
+    /// The puzzle is too large, or the search reached its work limit or was inconclusive.
     Unknown,
 }
 
@@ -99,7 +99,8 @@ pub enum Denial {
     LogAhead {
         /// The node.
         node: usize,
-        /// The entries that it must have had by then, because no later leader can have sent them.
+        /// The entries that it must have had by then. Either no later leader can have sent them, or
+        /// they had been written and some node had to keep them; then `node` stands for that node.
         log: Vec<Term>,
     },
     /// The node's stated term is lower than the term of the election.
@@ -118,7 +119,7 @@ pub enum EntryFate {
     Undecided,
     /// No leader that can ever be elected has the entry.
     Lost,
-    /// The puzzle is too large or malformed, or the search reached its work limit.
+    /// The puzzle is too large or malformed.
     Unknown,
 }
 

@@ -6,10 +6,10 @@ pub type Term = u64;
 /// The index of a log entry, counted from 1, which is also the length of the log up to that entry.
 pub type Index = usize;
 
-/// With more nodes than this, an answer that needs a search is "unknown".
+/// With more nodes than this, reachability and fates are "unknown".
 pub const MAX_NODES: usize = 9;
 
-/// With a longer log than this, an answer that needs a search is "unknown".
+/// With a longer log than this, reachability and fates are "unknown".
 pub const MAX_ENTRIES: Index = 64;
 
 /// The logs of a cluster. All other types refer to a node by its position in `nodes`, from 0.
