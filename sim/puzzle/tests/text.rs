@@ -54,6 +54,7 @@ fn reads_labels_headers_and_tables() {
         &[
             "S1: 1 2 2\nS2: 1 2\nS3: -",
             "S1 1 2 2\nS2 1 2\nS3 []",
+            "- S1 1 2 2\n- S2 1 2\n- S3 -",
             "S1 = [1, 2, 2]\nS2 = [1, 2]\nS3 = []",
             "S1: 1 2 2, S2: 1 2, S3: -",
             "S1 `1 2 2`, S2 `1 2`, S3 `-`",
@@ -107,6 +108,7 @@ fn says_how_ambiguous_text_was_read() {
         ("   1 2\nS1 1 1", "S1: 1 1", Reading::Header),
         ("| | 1 | 2 |\n|-|-|-|\n| a | 1 | |", "a: 1", Reading::Header),
         ("1 2 3 4 5\n1", "n1: 1 2 3 4 5 / n2: 1", Reading::Log),
+        ("1\na: 1 1", "n1: 1 / a: 1 1", Reading::Log),
         ("index 0 1\na 1 1", "a: 1 1", Reading::IndexesFromOne),
         ("1122 / 1", "n1: 1 1 2 2 / n2: 1", Reading::Digits),
         ("12 / 1", "n1: 12 / n2: 1", Reading::WholeNumbers),
@@ -124,6 +126,8 @@ fn errors_name_the_position_and_the_cause() {
     for (text, line, column, cause) in [
         (" \n# nothing", 1, 1, Cause::NoLogs),
         ("1 2\n\nS2: 1 x 3", 3, 7, not_a_term("x")),
+        ("a: 1 a 3", 1, 6, not_a_term("a")),
+        ("term 1 1 2", 1, 8, Cause::EntryAfterField("1".into())),
         ("1 -2", 1, 3, not_a_term("-2")),
         ("1.1 2.1", 1, 1, not_a_term("1.1")),
         ("1 2 ...", 1, 5, not_a_term("...")),

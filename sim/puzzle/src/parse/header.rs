@@ -109,20 +109,21 @@ pub(super) fn take_unnamed(rows: &mut Vec<Row>, is_underlined: bool, notes: &mut
         && (first.term, first.commit) == (None, None)
         && count > 0
         && numbers.all(|(index, entry)| entry.is(&index.to_string()))
-        && others.first().is_some_and(|next| next.line > first.line)
-        && others.iter().all(|row| row.entries.len() <= count);
+        && others.first().is_some_and(|next| next.line > first.line);
     if !could_be_header {
         return;
     }
     let line = first.line;
     let mut note = |reading| notes.push(Note { line, reading });
-    if is_underlined || others.iter().all(|row| row.label.is_some()) {
+    let is_set_apart = is_underlined || others.iter().all(|row| row.label.is_some());
+    let covers_logs = others.iter().all(|row| row.entries.len() <= count);
+    if is_set_apart && covers_logs {
         note(Reading::Header);
         if is_from_zero {
             note(Reading::IndexesFromOne);
         }
         rows.remove(0);
-    } else if count >= MIN_AMBIGUOUS_HEADER {
+    } else if is_set_apart || covers_logs && count >= MIN_AMBIGUOUS_HEADER {
         note(Reading::Log);
     }
 }

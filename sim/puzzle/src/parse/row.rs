@@ -12,6 +12,7 @@ pub(super) const NODE_WORDS: &[&str] = &[
     "nodes",
     "peer",
     "replica",
+    "disk",
     "节点",
     "服务器",
 ];
@@ -47,7 +48,7 @@ pub(super) struct Row {
     pub is_bare: bool,
     /// Whether an empty cell has ended the log.
     has_ended: bool,
-    /// Whether `term=` or `commit=` came after an entry.
+    /// Whether `term` or `commit` has ended the log.
     has_trailing_field: bool,
 }
 
@@ -78,13 +79,16 @@ impl Row {
             tokens = rest;
             let text = || token.text.clone();
             if let Some(field) = Field::named(token) {
+                let is_assigned = rest.first().is_some_and(|next| next.is("="));
                 let sign = rest.first().is_some_and(|next| next.is_any("=:"));
                 let value = rest[usize::from(sign)..].split_first();
                 let Some((value, rest)) = value.filter(|(value, _)| value.is_number()) else {
                     return Err(token.error(Cause::MissingValue(text())));
                 };
                 self.set(field, token, value)?;
-                self.has_trailing_field = !self.entries.is_empty();
+                // In `S1 term 1 1 2`, the first number could also be an entry.
+                let is_ambiguous = !is_assigned && rest.first().is_some_and(Token::is_number);
+                self.has_trailing_field = is_ambiguous || !self.entries.is_empty();
                 tokens = rest;
             } else if token.is_number() {
                 if self.has_ended {
@@ -230,7 +234,7 @@ fn split_logs(tokens: &[Token]) -> Vec<&[Token]> {
         let is_label = token.is_word()
             && Field::named(token).is_none()
             && first.is_word()
-            && (stem(token) == stem(first)
+            && (stem(token) == stem(first) && !token.is(&first.text)
                 || next.is_some_and(|next| next.is(":"))
                     && tokens[start..at].iter().any(|token| token.is(":")));
         let is_letter = first.is("(")

@@ -107,9 +107,11 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         }
         let mut tokens = split(&line, number);
         // A list bullet is not an empty cell.
-        if matches!(&tokens[..], [dash, next, ..] if dash.is("-") && next.is_word())
-            && tokens.iter().any(|token| token.is(":"))
-            && !tokens.iter().any(|token| token.is("="))
+        if let [dash, label, rest @ ..] = &tokens[..]
+            && dash.is("-")
+            && label.is_word()
+            && !label.is_in(&["term", "commit", "currentterm", "commitindex"])
+            && !rest.is_empty()
         {
             tokens.remove(0);
         }
