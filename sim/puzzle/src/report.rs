@@ -29,7 +29,7 @@ etcd_text::templates! {
         zh: "未知。搜索达到了工作量上限。",
     };
     const ROUND = {
-        en: "Term {term}: {leader} is elected by {voters}[ and appends {count} {count|entry|entries}].",
+        en: "Term {term}: {leader} wins with votes from {voters}[, then appends {count} {count|entry|entries}].",
         zh: "任期 {term}：{leader} 获得 {voters} 的选票而当选[，并追加 {count} 个条目]。",
     };
     const REPLICATES = { en: "It replicates its log {targets}.", zh: "它将日志复制{targets}。" };
