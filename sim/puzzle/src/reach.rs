@@ -1,5 +1,6 @@
 //! Whether Raft can produce a set of logs.
 
+mod dead_ends;
 mod reasons;
 mod search;
 mod tree;
@@ -36,8 +37,9 @@ const WORK_LIMIT: usize = 12_000_000;
 ///    reverses it, and a merged log may always replace a follower's log. So every real history is
 ///    also a path of the search. The converse can fail; then the replay fails, and the answer is
 ///    "unknown". A first pass without hidden entries finds the simpler histories.
-/// 4. **Entries do not come back.** A state is dropped if an entry of the puzzle has been written
-///    but no node can still have it.
+/// 4. **Dead ends.** A state is dropped if an entry of the puzzle has been written but no node can
+///    still have it, or if it needs a leader whose log can never win. `reach/dead_ends.rs` has the
+///    arguments.
 /// 5. **Commit indexes.** A committed entry is never overwritten, so it is visible, and a majority
 ///    has it in the puzzle. Every later leader has it too, so it does no harm to send it at once to
 ///    every node that has it in the end.

@@ -1,10 +1,14 @@
-//! A best-first search over rounds. [`reachability`](super::reachability) argues why it is complete.
+//! A best-first search over rounds. [`super::reachability`] argues why it is complete.
 
+use super::dead_ends::narrow;
 use super::tree::{EMPTY, LogId, LogSet, Tree, members};
 use crate::{MAX_NODES, Term};
 
 /// The work of preparing a round or building a state, in comparisons of two states.
 const STATE_WORK: usize = 64;
+
+/// The work of narrowing a state, for each log of the tree.
+const NARROWING_WORK: usize = 8;
 
 /// A set of nodes, with one bit per node.
 pub(super) type NodeSet = u16;
@@ -94,11 +98,13 @@ impl<'a> Search<'a> {
         }
         self.push(start);
         while let Some(id) = self.queue.iter_mut().find_map(Vec::pop) {
-            let state = self.states[id];
+            let mut state = self.states[id];
             if self.is_goal(&state) {
                 return Outcome::Found(self.path(id));
             }
-            if !self.is_dominated(&state) {
+            self.spend(NARROWING_WORK * self.tree.logs.len());
+            if narrow(self.tree, &mut state.logs, state.level) && !self.is_dominated(&state) {
+                self.states[id] = state;
                 self.expanded[state.level].push(state);
                 self.expand(id);
             }
