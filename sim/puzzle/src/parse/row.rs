@@ -106,7 +106,7 @@ impl Row {
                     return Err(token.error(Cause::UnknownField(text())));
                 }
                 tokens = &rest[1..];
-            } else if !token.is_any(",[](){}") && !(token.is(":") && self.entries.is_empty()) {
+            } else if !(token.is_any(",[](){}") || token.is(":") && self.entries.is_empty()) {
                 return Err(token.error(Cause::NotATerm(text())));
             }
         }
