@@ -147,11 +147,19 @@ fn random_puzzle(seed: u64, max_nodes: usize, terms: Term) -> (Puzzle, History) 
 
 #[test]
 fn random_histories_replay_exactly() {
+    let mut unused = vec!["set probe=decrement", "set checkquorum=true", "crash"];
     for seed in 0..400 {
         let (puzzle, history) = random_puzzle(seed, 7, 7);
         let source = proof::from_history(&puzzle, &history).expect("the terms are small");
         assert_reaches(&source, &puzzle);
+        // A single node can only step down by crashing, which loses its commit index.
+        assert!(
+            puzzle.nodes.len() == 1 || !source.contains(LOWER_COMMIT),
+            "{source}"
+        );
+        unused.retain(|command| !source.contains(command));
     }
+    assert!(unused.is_empty(), "no history needs {unused:?}");
 }
 
 #[test]
