@@ -147,7 +147,7 @@ fn random_puzzle(seed: u64, max_nodes: usize, terms: Term) -> (Puzzle, History) 
 
 #[test]
 fn random_histories_replay_exactly() {
-    let mut unused = vec!["set probe=decrement", "set checkquorum=true", "crash"];
+    let mut unused = vec!["set checkquorum=true", "crash"];
     for seed in 0..400 {
         let (puzzle, history) = random_puzzle(seed, 7, 7);
         let source = proof::from_history(&puzzle, &history).expect("the terms are small");
@@ -160,6 +160,44 @@ fn random_histories_replay_exactly() {
         unused.retain(|command| !source.contains(command));
     }
     assert!(unused.is_empty(), "no history needs {unused:?}");
+}
+
+/// Replays a run of five nodes in which n2 receives `held` of three entries in term 1, and n3
+/// receives `spread`. In term 2, n2 must learn its commit index without receiving more entries.
+fn late_commit(held: Index, spread: Index) -> String {
+    let round = |term, appended, received: [Index; 5]| Round {
+        term,
+        leader: 0,
+        voters: vec![0, 2, 3],
+        appended,
+        received: received.to_vec(),
+    };
+    let rounds = vec![
+        round(1, 3, [0, held, spread, 0, 0]),
+        round(2, 1, [0, held, 4, 4, 0]),
+    ];
+    let mut logs = vec![Vec::new(); 5];
+    for round in &rounds {
+        round.apply(&mut logs);
+    }
+    let mut puzzle = Puzzle::from_logs(logs);
+    puzzle.nodes[1].commit = Some(held);
+    let source = proof::from_history(&puzzle, &History { rounds }).expect("the terms are small");
+    assert_reaches(&source, &puzzle);
+    source
+}
+
+#[test]
+fn a_follower_learns_a_commit_index_without_receiving_entries() {
+    for (held, spread) in [(1, 0), (2, 0), (3, 0), (3, 1)] {
+        let source = late_commit(held, spread);
+        assert!(!source.contains(LOWER_COMMIT), "{source}");
+    }
+}
+
+#[test]
+fn a_caption_reports_a_commit_index_that_the_run_does_not_deliver() {
+    assert!(late_commit(2, 1).contains(LOWER_COMMIT));
 }
 
 #[test]
