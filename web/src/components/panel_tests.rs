@@ -174,7 +174,7 @@ async fn an_answered_card_has_question_answer_and_explanation() {
     let parts = [
         "In which term",
         "Answer: 2",
-        "every election has a new term",
+        "increments its",
     ];
     let offsets = parts.map(|part| html.find(part));
     assert!(offsets.is_sorted() && offsets[0].is_some(), "{html}");
