@@ -13,16 +13,15 @@ use search::{Outcome, Search};
 use tree::{Scope, Tree};
 
 /// The work that one call of [`reachability`] may do, in comparisons of two search states.
-const WORK_LIMIT: usize = 12_000_000;
+const WORK_LIMIT: usize = 16_000_000;
 
 /// Returns a history that produces the puzzle, or the reason why there is none.
 ///
 /// # Why the answer is exact
 ///
-/// A history is replayed against the rules of the model before it is returned, so "reachable" does
-/// not depend on the search. "Unreachable" comes from a direct argument (see [`Reason`]), or from a
-/// search that has run out of states. That search is smaller than the model in five ways, none of
-/// which loses a history:
+/// Before a history is returned, a replay with real logs checks its elections and its final logs.
+/// "Unreachable" comes from a direct argument (see [`Reason`]), or from a search that has run out
+/// of states. That search is smaller than the model in five ways, none of which loses a history:
 ///
 /// 1. **Sets of logs.** Once the leaders and their voters are chosen, the followers are independent
 ///    of each other. So a state holds the set of logs that each node can have, and the search does

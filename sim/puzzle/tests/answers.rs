@@ -3,8 +3,8 @@
 use std::{fs, path::Path};
 
 use puzzle::{
-    Denial, EntryFate, History, MAX_NODES, Puzzle, Reachability, Reason, Solution, Term, fates,
-    reachability, solve, votes,
+    Denial, EntryFate, History, MAX_NODES, Puzzle, Reachability, Reason, Round, Solution, Term,
+    fates, reachability, solve, votes,
 };
 use serde_json::{Value, json};
 
@@ -58,7 +58,13 @@ fn checked(puzzle: &Puzzle) -> Solution {
         Reachability::Unreachable(_) => {}
         Reachability::Unknown => panic!("unknown: {given:?}"),
     }
-    for entry in &solution.entries {
+    check_fates(puzzle);
+    solution
+}
+
+fn check_fates(puzzle: &Puzzle) {
+    let given: Vec<_> = puzzle.nodes.iter().map(|node| node.log.clone()).collect();
+    for entry in fates(puzzle) {
         for (history, survives) in [(&entry.committed, true), (&entry.overwritten, false)] {
             let Some(history) = history else { continue };
             for log in replay(given.clone(), puzzle.highest_term(), history) {
@@ -70,7 +76,6 @@ fn checked(puzzle: &Puzzle) -> Solution {
             }
         }
     }
-    solution
 }
 
 fn reason(puzzle: &Puzzle) -> Option<Reason> {
@@ -267,4 +272,67 @@ fn puzzles_beyond_the_limits_are_unknown() {
     let last_term = solve(&Puzzle::from_logs(vec![vec![Term::MAX]; 3]));
     assert!(matches!(last_term.reachability, Reachability::Reachable(_)));
     assert_eq!(last_term.entries[0].fate, EntryFate::Unknown);
+}
+
+#[test]
+fn two_leaders_can_take_turns_to_cut_back_each_others_followers() {
+    // The most up-to-date node shares more with n5 than its rival does, or less.
+    for text in [
+        "1 2 / 1 2 2 / 1 4 / 3 3 / 1 1 1",
+        "1 2 / 1 2 2 / 1 3 / 4 4 / 1 1 1",
+    ] {
+        let puzzle = logs(text);
+        check_fates(&puzzle);
+        let entry = fates(&puzzle)
+            .into_iter()
+            .find(|entry| (entry.index, entry.term) == (3, 1));
+        assert_eq!(entry.unwrap().fate, EntryFate::Undecided);
+    }
+}
+
+#[test]
+fn an_entry_cannot_spread_if_its_only_holder_can_never_win() {
+    assert_eq!(reason(&logs("1 / 1 / 2 2 / 2 3 3")), Some(Reason::NoOrder));
+    assert_eq!(reason(&logs("1 / / 2 2 / 2 3 3")), None);
+}
+
+#[test]
+fn a_search_that_reaches_the_work_limit_is_unknown() {
+    let puzzle = logs("1 1 8 / 4 / 4 4 / 4 / 1 1 / 4 4 / 3");
+    assert_eq!(reachability(&puzzle), Reachability::Unknown);
+}
+
+/// Clusters of this size are beyond an exhaustive model, but a random run is reachable by
+/// construction.
+#[test]
+fn the_logs_of_random_runs_in_large_clusters_are_reachable() {
+    let mut seed: u64 = 47;
+    let mut below = |bound: usize| {
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        (seed >> 33) as usize % bound
+    };
+    for count in (6..=MAX_NODES).cycle().take(100) {
+        let mut logs: Vec<Vec<Term>> = vec![Vec::new(); count];
+        for term in 1..=8 {
+            let leader = below(count);
+            let rank = |node: usize| (logs[node].last().copied(), logs[node].len());
+            let voters: Vec<_> = (0..count)
+                .filter(|&node| rank(node) <= rank(leader))
+                .collect();
+            let appended = below(3);
+            let length = logs[leader].len() + appended;
+            let received = (0..count).map(|_| below(2) * below(length + 1)).collect();
+            if voters.len() > count / 2 {
+                Round {
+                    term,
+                    leader,
+                    voters,
+                    appended,
+                    received,
+                }
+                .apply(&mut logs);
+            }
+        }
+        assert_eq!(reason(&Puzzle::from_logs(logs)), None);
+    }
 }

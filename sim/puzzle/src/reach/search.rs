@@ -73,13 +73,13 @@ pub(super) struct Search<'a> {
     states: Vec<State>,
     /// The states to expand, by cost. Within a cost the newest is first, so the search goes deep.
     queue: Vec<Vec<usize>>,
-    /// The states that have been expanded, by level.
+    /// The states that have been expanded, by [`Self::group`].
     expanded: Vec<Vec<State>>,
 }
 
 impl<'a> Search<'a> {
     pub(super) fn new(tree: &'a Tree<'a>, work: &'a mut usize) -> Self {
-        let expanded = vec![Vec::new(); tree.terms.len() + 1];
+        let expanded = vec![Vec::new(); tree.logs.len() * MAX_NODES];
         Self {
             tree,
             work,
@@ -105,7 +105,7 @@ impl<'a> Search<'a> {
             self.spend(NARROWING_WORK * self.tree.logs.len());
             if narrow(self.tree, &mut state.logs, state.level) && !self.is_dominated(&state) {
                 self.states[id] = state;
-                self.expanded[state.level].push(state);
+                self.expanded[Self::group(&state)].push(state);
                 self.expand(id);
             }
             if *self.work == 0 {
@@ -135,13 +135,24 @@ impl<'a> Search<'a> {
             && nodes.all(|(goal, logs)| logs >> goal.written[state.level] & 1 == 1)
     }
 
+    /// A state is compared only with its parent and with states that have the same last leader and
+    /// log, because others rarely dominate it.
+    fn group(state: &State) -> usize {
+        state.step.log * MAX_NODES + state.step.leader
+    }
+
     fn is_dominated(&mut self, state: &State) -> bool {
-        let expanded = &self.expanded[state.level];
-        let position = expanded.iter().position(|other| {
+        let dominates = |other: &State| {
             (state.logs.iter().zip(&other.logs)).all(|(logs, others)| logs & !others == 0)
+                && other.level == state.level
                 && other.step.term <= state.step.term
                 && other.uninformed & !state.uninformed == 0
-        });
+        };
+        if state.detours > 0 && dominates(&self.states[state.parent]) {
+            return true;
+        }
+        let expanded = &self.expanded[Self::group(state)];
+        let position = expanded.iter().position(dominates);
         self.spend(position.unwrap_or(expanded.len()));
         position.is_some()
     }
@@ -158,7 +169,9 @@ impl<'a> Search<'a> {
             let is_missing = state.logs[node] >> written & 1 == 0;
             let can_learn = |level| self.commit_point(node, level).is_some();
             if anywhere & tree.logs[written].extensions == 0
-                || (is_missing && goal.last_term <= state.step.term)
+                || (is_missing
+                    && (goal.last_term <= state.step.term
+                        || goal.written[tree.terms.len()] == EMPTY))
                 || (state.uninformed >> node & 1 == 1
                     && !(state.level..tree.terms.len()).any(can_learn))
             {
