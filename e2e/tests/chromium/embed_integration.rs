@@ -234,7 +234,7 @@ async fn a_screen_reader_gets_each_card_once() -> Result {
     page.keys("Enter").await?;
     page.until("said.length > 0").await?;
     let [announced]: [String; 1] = page.read("return said").await?;
-    assert!(announced.contains("n5 can still win"), "{announced}");
+    assert!(announced.contains("can still be elected"), "{announced}");
     assert_ne!(page.focused().await?, "body \"\"");
     app.finish().await
 }
