@@ -4,7 +4,7 @@ use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
 
-/// Three nodes in which n1 leads term 1 and has committed its no-op entry.
+/// Three nodes in which n1 is the leader in term 1 and has committed its no-op entry.
 const ELECTED: &str = "campaign 1\nrun until quiet";
 
 /// Runs a script and returns every report of every step, one per line, with its reasons.
