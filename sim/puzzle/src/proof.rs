@@ -11,7 +11,7 @@ mod script;
 mod writer;
 
 use crate::{EntryOutlook, History, Index, Puzzle, Reachability, Term};
-use crate::{MAX_NODES, fates, reachability, votes};
+use crate::{MAX_NODES, fates, reach::malformed_node, reachability, votes};
 use script::{Script, format_log, names};
 use writer::Writer;
 
@@ -97,8 +97,11 @@ pub fn overwritten(puzzle: &Puzzle, index: Index, term: Term) -> Option<String> 
     Some(script.finish())
 }
 
-/// Returns a script that starts a cluster with default settings from the puzzle's logs, or `None`
-/// if Raft cannot produce them.
+/// Returns a script that starts a cluster with default settings from the puzzle's logs, even if
+/// Raft cannot produce them. It does not search, so it is quick.
+///
+/// Returns `None` if the simulator cannot load the logs: there are no nodes or too many, or a
+/// single node contradicts itself. In the last case, [`reachability`] gives the reason.
 pub fn start(puzzle: &Puzzle) -> Option<String> {
     let title = ("A run from the given logs.", "从给定日志开始的运行。");
     Some(with_disks(puzzle, title, "")?.finish())
@@ -133,7 +136,7 @@ fn header(puzzle: &Puzzle, title: (&str, &str), settings: &str) -> Option<Script
 
 /// Starts a script in which each node has its log of the puzzle on disk.
 fn with_disks(puzzle: &Puzzle, title: (&str, &str), settings: &str) -> Option<Script> {
-    if matches!(reachability(puzzle), Reachability::Unreachable(_)) {
+    if malformed_node(puzzle).is_some() {
         return None;
     }
     let mut script = header(puzzle, title, settings)?;
@@ -147,6 +150,9 @@ fn with_disks(puzzle: &Puzzle, title: (&str, &str), settings: &str) -> Option<Sc
 }
 
 fn restarted<'a>(puzzle: &'a Puzzle, title: (&str, &str)) -> Option<Writer<'a>> {
+    if matches!(reachability(puzzle), Reachability::Unreachable(_)) {
+        return None;
+    }
     Some(Writer::restarted(
         puzzle,
         with_disks(puzzle, title, STEPWISE)?,

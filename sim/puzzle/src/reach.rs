@@ -6,7 +6,7 @@ mod search;
 mod tree;
 mod witness;
 
-pub(crate) use reasons::malformed;
+pub(crate) use reasons::{malformed, malformed_node};
 
 use crate::{History, Puzzle, Reachability, Reason};
 use search::{Outcome, Search};

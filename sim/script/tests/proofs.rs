@@ -240,10 +240,35 @@ fn a_leader_keeps_its_stated_commit_index_when_its_term_rises() {
 fn impossible_logs_have_no_proof() {
     let puzzle = Puzzle::from_logs([vec![1, 1, 1, 1], vec![1, 1, 2, 2], vec![1, 1, 3]]);
     assert_eq!(proof::origin(&puzzle), None);
-    assert_eq!(proof::start(&puzzle), None);
     assert_eq!(proof::election(&puzzle, 2), None);
     assert_eq!(proof::committed(&puzzle, 1, 1), None);
     assert_eq!(proof::overwritten(&puzzle, 3, 1), None);
+}
+
+#[test]
+fn impossible_logs_can_be_run_unless_a_node_contradicts_itself() {
+    let read = |text| puzzle::parse::parse(text).expect(text).puzzle;
+    for text in [
+        "1 1 1 1 / 1 1 2 2 / 1 1 3",
+        "1 1 3 / 1 2 3 / -",
+        "1 2 / 2 / 1",
+        "1 2 commit=2 / 1 2 / 1 2 / 1 3 / 1",
+        "1 commit=1 / 2 commit=1 / -",
+    ] {
+        let puzzle = read(text);
+        assert_eq!(proof::origin(&puzzle), None, "{text}");
+        let source = proof::start(&puzzle).expect(text);
+        let run = play(&source, &OpenOptions::default());
+        let run = run.unwrap_or_else(|errors| panic!("{}\n{source}", errors[0]));
+        for (id, node) in (1..).zip(&puzzle.nodes) {
+            let entries = run.timeline.lab().entries(id, 1..=u64::MAX);
+            let log = Vec::from_iter(entries.iter().map(|entry| entry.term));
+            assert_eq!(log, node.log, "{source}");
+        }
+    }
+    for text in ["2 1 / 1", "1 2 term=1 / 1", "1 commit=2 / 1"] {
+        assert_eq!(proof::start(&read(text)), None, "{text}");
+    }
 }
 
 #[test]

@@ -7,13 +7,18 @@ pub(crate) fn malformed(puzzle: &Puzzle) -> Option<Reason> {
     let nodes = &puzzle.nodes;
     let pairs =
         || (0..nodes.len()).flat_map(|second| (0..second).map(move |first| [first, second]));
-    (nodes.iter().enumerate())
-        .find_map(|(position, node)| malformed_node(position, node))
+    malformed_node(puzzle)
         .or_else(|| pairs().find_map(|pair| log_matching(puzzle, pair)))
         .or_else(|| pairs().find_map(|pair| two_leaders(puzzle, pair)))
 }
 
-fn malformed_node(node: usize, stated: &Node) -> Option<Reason> {
+/// Returns the first fault within one node.
+pub(crate) fn malformed_node(puzzle: &Puzzle) -> Option<Reason> {
+    let mut nodes = puzzle.nodes.iter().enumerate();
+    nodes.find_map(|(position, node)| node_fault(position, node))
+}
+
+fn node_fault(node: usize, stated: &Node) -> Option<Reason> {
     let mut last = 0;
     for (index, &term) in (1..).zip(&stated.log) {
         if term == 0 {
