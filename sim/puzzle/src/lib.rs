@@ -8,6 +8,7 @@
 //! [`Round`] per term that has a leader. An answer is exact for this model, or it is "unknown".
 
 mod answer;
+pub mod exercise;
 mod fates;
 mod model;
 pub mod parse;
