@@ -10,7 +10,7 @@ const PAGE: &str = include_str!("../../../docs/lessons.md");
 
 #[test]
 fn the_guide_is_up_to_date() {
-    let page = regenerate(PAGE, &TestDir::new("guide"), "my-lesson");
+    let page = regenerate(PAGE, &TestDir::new("guide"), ".");
     expect_file!["../../../docs/lessons.md"].assert_eq(&page);
 }
 
@@ -26,6 +26,8 @@ fn every_lesson_and_challenge_is_well_formed() {
             let report = check(kind, &dir.read(kind.script()), &texts);
             assert_eq!(report.problems, [], "{:?}", dir.0);
             assert_eq!(report.remarks, [], "{:?}", dir.0);
+            let has_questions = kind == Kind::Challenge || report.questions >= 2;
+            assert!(has_questions, "{:?}", dir.0);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The scenario commands, with one module per group. Each module declares the syntax of its
 //! commands, compiles them, and formats inputs as commands for saved runs.
 mod annotations;
+mod ask;
 mod clients;
 mod cluster;
 mod config;

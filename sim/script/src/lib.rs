@@ -28,6 +28,7 @@ mod commands;
 mod pattern;
 mod player;
 mod predicate;
+mod question;
 mod quiet;
 mod resume;
 mod run;
@@ -55,13 +56,12 @@ pub use player::MARK_LIMIT;
 pub use predicate::{
     CONDITION_LIMIT, Datum, Expression, Names, Predicate, PredicateError, Terms, Type,
 };
+pub use question::{AnswerKind, Question, format_node_set, parse_node_set};
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
 pub use resume::play_commands;
 pub use rewrite::rewrite;
-pub use run::{
-    Allowed, AnswerKind, Caption, Expectation, Goal, Print, Question, Run, SelectionCue,
-};
+pub use run::{Allowed, Caption, Expectation, Goal, Print, Run, SelectionCue};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
 pub use version::pin_to_v1;
 pub use write::write;

@@ -207,6 +207,12 @@ impl Expression {
         Ok(Self { expr, kind })
     }
 
+    /// Returns the expression that always has this value, whose type is `kind`.
+    pub(super) fn literal(value: Datum, kind: Type) -> Self {
+        let expr = Expr::Literal(value);
+        Self { expr, kind }
+    }
+
     /// Returns the type of the expression's value.
     pub fn kind(&self) -> Type {
         self.kind

@@ -1,5 +1,6 @@
 //! The result of a scenario: its timeline with captions, expectations, questions and goals.
-use super::predicate::{Datum, Expression, Predicate, Type};
+use super::predicate::Predicate;
+use super::question::Question;
 use cluster::event::Violation;
 use cluster::input::{Input, Setting};
 use datadriven::ScriptError;
@@ -123,81 +124,6 @@ pub struct Goal {
     pub allowed: Allowed,
     /// How long the condition must hold without interruption, in milliseconds.
     pub for_ms: u64,
-}
-
-/// A question that an `ask` command poses.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Question {
-    /// The 1-based line of the command.
-    pub line: usize,
-    /// The timeline position at which the question is asked.
-    pub position: usize,
-    /// The name that links the question to its card in the lesson text.
-    pub id: Arc<str>,
-    /// The kind of answer that the learner gives.
-    pub kind: AnswerKind,
-    /// The expression whose value is the correct answer.
-    pub answer: Expression,
-    /// The mark at which `answer` is evaluated, or `None` for the position of the question.
-    pub at: Option<Arc<str>>,
-    /// The correct answer in this run, or `None` if the expression has no value.
-    pub right: Option<Datum>,
-}
-
-/// The kind of answer that a question takes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AnswerKind {
-    /// One of the listed options.
-    Choice(Vec<String>),
-    /// A number, or a time in milliseconds.
-    Number,
-    /// A node id, where 0 means no node.
-    Node,
-    /// A log index.
-    Index,
-}
-
-impl AnswerKind {
-    /// Returns whether an expression of this type can provide the answer.
-    pub(super) fn accepts(&self, kind: Type) -> bool {
-        match self {
-            Self::Choice(_) => !matches!(kind, Type::Log | Type::Nodes),
-            Self::Number => matches!(kind, Type::Number | Type::Time),
-            Self::Node => kind == Type::Node,
-            Self::Index => kind == Type::Number,
-        }
-    }
-
-    /// Returns the phrase that describes the accepted types in error messages.
-    pub(super) fn expected(&self) -> &'static str {
-        match self {
-            Self::Choice(_) => "a word, a number, a string, true or false",
-            Self::Number => "a number",
-            Self::Node => "a node",
-            Self::Index => "an index",
-        }
-    }
-}
-
-impl Question {
-    /// Returns whether the learner's answer is correct. `yes` and `no` mean true and false, and any
-    /// number can have a leading `n`, as in the node `n1`. If the question has no correct answer,
-    /// every answer is wrong.
-    pub fn is_right(&self, given: &str) -> bool {
-        let given = match given.trim() {
-            "yes" => "true",
-            "no" => "false",
-            other => other,
-        };
-        match &self.right {
-            Some(Datum::Text(text)) => &**text == given,
-            Some(Datum::Number(number) | Datum::Node(number) | Datum::Time(number)) => {
-                given.strip_prefix('n').unwrap_or(given).parse() == Ok(*number)
-            }
-            Some(right) => right.to_string() == given,
-            None => false,
-        }
-    }
 }
 
 impl Allowed {

@@ -96,6 +96,8 @@ pub(super) enum ArgType {
     Change,
     Predicate,
     Expression,
+    /// An expression, or a word that states the answer to a question.
+    Answer,
     /// Another command, which extends to the end of the line.
     Command,
     /// No value, because the argument is a flag.
@@ -135,7 +137,7 @@ impl ArgType {
                 "a membership change such as v4 (add voter), l4 (add learner) or r4 (remove)"
             }
             Self::Predicate => "a condition such as leader == 1",
-            Self::Expression => "an expression such as term(1)",
+            Self::Expression | Self::Answer => "an expression such as term(1)",
             Self::Command => "a command such as put 1 x={n}",
             Self::Flag => "nothing",
         };
@@ -168,7 +170,7 @@ impl ArgType {
             Self::Rules => "RULES",
             Self::Change => "CHANGE",
             Self::Predicate => "PREDICATE",
-            Self::Expression => "EXPRESSION",
+            Self::Expression | Self::Answer => "EXPRESSION",
             Self::Command => "COMMAND…",
             Self::Flag => "",
         };

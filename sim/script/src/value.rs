@@ -77,10 +77,9 @@ pub(super) fn parse(
     let value = parse_unterminated(input, kind, scope)?;
     match (lex::at_token_end(input), kind) {
         (true, _) => Ok(value),
-        (false, ArgType::Predicate | ArgType::Expression) => Err(SyntaxError::here(
-            input,
-            "the end of the condition, && or ||",
-        )),
+        (false, ArgType::Predicate | ArgType::Expression | ArgType::Answer) => Err(
+            SyntaxError::here(input, "the end of the condition, && or ||"),
+        ),
         (false, _) => Err(SyntaxError::new(offset, kind.expected())),
     }
 }
@@ -172,12 +171,29 @@ fn parse_unterminated(
         }
         ArgType::Predicate => Value::Predicate(Predicate::parse_tokens(input, scope)?),
         ArgType::Expression => Value::Expression(Expression::parse_tokens(input, scope)?),
+        ArgType::Answer => parse_answer(input, scope)?,
         ArgType::Command => match input.finish().trim() {
             "" => return Err(invalid()),
             text => Value::Command(text.into()),
         },
         ArgType::Flag => Value::Flag,
     })
+}
+
+/// Parses an expression, or else a single word, which the command compares with its options.
+fn parse_answer(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Value> {
+    let mut after_word = *input;
+    let word = lex::item(&mut after_word).filter(|_| lex::at_token_end(&after_word));
+    // An operator after the word makes it part of an expression.
+    let next = after_word.trim_start().chars().next();
+    let word = word.filter(|_| next.is_none_or(char::is_alphabetic));
+    match (Expression::parse_tokens(input, scope), word) {
+        (Err(_), Some(word)) => {
+            *input = after_word;
+            Ok(Value::Text(word.into()))
+        }
+        (expression, _) => expression.map(Value::Expression),
+    }
 }
 
 /// Parses `on`, `off` or any boolean that Go's `ParseBool` accepts.

@@ -2,7 +2,7 @@
 use super::button::Button;
 use super::focus::use_focused_heading;
 use super::handlers::{filter_map_event, input_value};
-use crate::action::{Action, Direction, Export, Study};
+use crate::action::{Action, Direction, Export, Select, Study};
 use crate::i18n::{Key, keys};
 use crate::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
@@ -131,8 +131,13 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
     let option = |(number, option): (usize, &OptionVm)| {
         let given = option.value.clone();
         // An answered option ignores clicks but is not disabled, so that it keeps the focus.
-        let onclick =
-            (!answered).then(|| on_single_click(&props.dispatch, Study::Answer(given.clone())));
+        let onclick = (!answered).then(|| match vm.submit {
+            Some(_) => {
+                let node = given.parse().ok();
+                props.dispatch.reform(move |_| Select::Node(node).into())
+            }
+            None => on_single_click(&props.dispatch, Study::Answer(given.clone())),
+        });
         let prefix = match (answered, option.right) {
             (true, true) => html! { <i class="is-right">{ "✓" }</i> },
             (true, false) => html! { <i>{ vm.given_label.clone() }</i> },
@@ -158,7 +163,13 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
                     <button type="button" class="button" data-name="send">{ props.locale.get(keys::LESSON_SEND) }</button>
                 </label>
             }
+            if vm.submit.is_some() {
+                <p class="note">{ props.text(keys::LESSON_SELECT_ALL) }</p>
+            }
             { for options.map(option) }
+            if let Some(submit) = &vm.submit {
+                { Button::new("send", submit.label.clone(), "", Study::Answer(submit.value.clone())).render(&props.dispatch) }
+            }
             if let Some(answer) = &vm.answer {
                 <p><strong>{ answer.clone() }</strong></p>
             }

@@ -15,7 +15,7 @@ use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
 use litemap::LiteMap;
-use script::{self, AnswerKind, Datum, Goal, InspectorCue, Question};
+use script::{self, AnswerKind, Goal, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -75,6 +75,8 @@ pub(crate) struct Lesson {
     pub pending_card: Option<usize>,
     /// The learner's answers by card name.
     given_answers: BTreeMap<String, String>,
+    /// The nodes selected so far for a question that takes a set, in ascending order.
+    pub picked_nodes: Vec<u64>,
     /// The names of the cards whose answer was revealed instead of given by the learner.
     pub revealed_answers: BTreeSet<String>,
     /// The number of hints that have been revealed.
@@ -188,15 +190,6 @@ impl Lesson {
             .find(|question| *question.id == **name)
     }
 
-    /// Returns the right answer to the current question, in the form that a learner would enter.
-    pub(crate) fn right_answer(&self) -> Option<String> {
-        Some(match self.question()?.right.as_ref()? {
-            Datum::Truth(truth) => if *truth { "yes" } else { "no" }.to_owned(),
-            Datum::Text(text) => text.to_string(),
-            other => other.to_string(),
-        })
-    }
-
     /// Returns whether the answer to the current question was revealed instead of given.
     pub(crate) fn is_answer_revealed(&self) -> bool {
         self.revealed_answers.contains(&self.anchor().name)
@@ -252,7 +245,7 @@ impl Lesson {
         self.has_open_question()
             && self
                 .question()
-                .is_some_and(|question| question.kind == AnswerKind::Node)
+                .is_some_and(|question| question.kind == AnswerKind::Node || question.takes_set())
     }
 
     /// Returns whether the current card has an unanswered question.

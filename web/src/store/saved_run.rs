@@ -113,6 +113,9 @@ impl Store {
             for name in &lesson.revealed_answers {
                 let _ = writeln!(text, "shown {name}");
             }
+            if lesson.solution_shown {
+                text.push_str("solution shown\n");
+            }
             if let Some(reached) = &lesson.goal_result {
                 let link = reached.link.as_deref().unwrap_or_default();
                 let _ = writeln!(text, "reached {} {link}", reached.inputs);
@@ -266,6 +269,8 @@ impl Store {
             .revealed_answers
             .extend(saved.values("shown").map(str::to_owned));
         lesson.hints_shown = saved.number("hints").unwrap_or(0);
+        let solution_shown = saved.value("solution") == Some("shown");
+        lesson.solution_shown = solution_shown;
         if let Some((inputs, link)) = saved.value("reached").and_then(|line| line.split_once(' ')) {
             lesson.goal_result = inputs.parse().ok().map(|inputs| GoalResult {
                 inputs,
@@ -276,7 +281,8 @@ impl Store {
         self.show_card(card.unwrap_or(0));
         if let Some(timeline) = saved.timeline() {
             let has_user_input = saved.value("changed") != Some("false");
-            self.replay(&timeline, has_user_input);
+            // The solution's inputs are not part of the lesson's run either.
+            self.replay(&timeline, has_user_input || solution_shown);
             // The lesson now starts from a different cluster, so the run is restored on its own.
             if is_built_in && has_user_input && self.lab() != timeline.lab() {
                 self.restore(&saved);

@@ -28,9 +28,7 @@ pub(crate) struct Selection {
 impl Store {
     pub(super) fn reduce_selection(&mut self, select: Select) -> bool {
         match select {
-            Select::Node(Some(node)) if self.asks_for_node() => {
-                self.submit_answer(node.to_string())
-            }
+            Select::Node(Some(node)) if self.asks_for_node() => self.pick_node(node),
             Select::Node(node) => {
                 let existing = node.filter(|id| self.node(*id).is_some());
                 if existing.is_some() {

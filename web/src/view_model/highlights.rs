@@ -7,7 +7,7 @@ use script::{AnswerKind, Datum};
 /// The meaning of a highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonHighlight {
-    /// The entry that the card is about.
+    /// The entry that the card is about, or a node that is selected for an answer.
     Focus,
     /// The correct answer.
     Correct,
@@ -63,20 +63,25 @@ impl LessonHighlights {
         };
         let Some(given) = lesson.given_answer() else {
             highlights.asks_index = question.kind == AnswerKind::Index;
+            let picked = lesson.picked_nodes.iter();
+            highlights.nodes = picked.map(|node| (*node, LessonHighlight::Focus)).collect();
             return highlights;
         };
         let right = match &question.right {
-            Some(Datum::Node(number) | Datum::Number(number)) => Some(*number),
-            _ => None,
+            Some(Datum::Node(number) | Datum::Number(number)) => std::slice::from_ref(number),
+            Some(Datum::Nodes(nodes)) => nodes,
+            _ => &[],
         };
-        let given = given.strip_prefix('n').unwrap_or(given).parse().ok();
-        let wrong = given.filter(|given| right != Some(*given));
-        let mut answers = Vec::from_iter(right.zip(Some(LessonHighlight::Correct)));
-        answers.extend(wrong.zip(Some(LessonHighlight::Incorrect)));
-        match question.kind {
-            AnswerKind::Index => highlights.columns = answers,
-            AnswerKind::Node => highlights.nodes = answers,
-            _ => {}
+        let mut answers = Vec::from_iter(right.iter().map(|it| (*it, LessonHighlight::Correct)));
+        for given in script::parse_node_set(given).unwrap_or_default() {
+            if !right.contains(&given) {
+                answers.push((given, LessonHighlight::Incorrect));
+            }
+        }
+        if question.kind == AnswerKind::Index {
+            highlights.columns = answers;
+        } else if question.kind == AnswerKind::Node || question.takes_set() {
+            highlights.nodes = answers;
         }
         highlights
     }

@@ -7,7 +7,7 @@ use crate::store::{Store, catalogue};
 use course::lesson::Kind;
 pub(crate) use course::lesson::{Block, Inline};
 use course::lesson::{Card, Text};
-use script::{AnswerKind, Datum, Question};
+use script::{AnswerKind, Datum, Question, format_node_set, parse_node_set};
 
 /// The current card of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,6 +67,16 @@ pub(crate) struct QuestionVm {
     pub given_label: String,
     /// The correct answer, such as `Answer: 2`, once a question without options is answered.
     pub answer: Option<String>,
+    /// While the learner selects a set of nodes, the button that submits the set.
+    pub submit: Option<SubmitVm>,
+}
+
+/// The button that submits a set of nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SubmitVm {
+    pub label: String,
+    /// The selected nodes as an answer.
+    pub value: String,
 }
 
 /// One option of a multiple-choice question.
@@ -114,8 +124,9 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
     let text = lesson.text(locale)?;
     let card = lesson.card(locale)?;
     let (at, count) = (lesson.card_index + 1, lesson.card_count());
-    let is_last = at == count;
     let is_open = lesson.has_open_question();
+    // A lesson without a summary can end with a question, whose answer comes before the score.
+    let is_last = at == count && !is_open;
     // A presentation does not end with a button to the library.
     let is_last_slide = store.view.presentation.presenting
         && lesson.is_on_last_card()
@@ -175,15 +186,7 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
         is_turning: lesson.pending_card.is_some(),
         left_out: card.left_out.clone(),
         exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
-        sources: (is_last && !lesson.is_excerpt).then(|| {
-            locale.format(
-                keys::LESSON_SOURCES,
-                args![
-                    paper = format_citations(locale, &text.meta.paper),
-                    functions = text.meta.functions
-                ],
-            )
-        }),
+        sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),
     })
 }
 
@@ -224,6 +227,17 @@ pub(crate) fn announcement(store: &Store, card: &CardVm, headline: String) -> St
 
 fn plain_text(blocks: &[Block]) -> String {
     blocks.iter().map(Block::text).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the sections of the paper and the functions that a lesson covers, if it names any.
+fn sources(locale: Locale, text: &Text) -> Option<String> {
+    let paper = format_citations(locale, &text.meta.paper);
+    let functions = &text.meta.functions;
+    match (paper.is_empty(), functions.is_empty()) {
+        (true, true) => None,
+        (false, false) => Some(locale.format(keys::LESSON_SOURCES, args![paper, functions])),
+        _ => Some(paper + functions),
+    }
 }
 
 /// Expands a citation such as `5.3, Figure 2, diss. 6.3` to `Raft paper § 5.3, Figure 2;
@@ -353,10 +367,12 @@ fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     match (question.is_right(given), &question.kind, &question.right) {
         (true, ..) if lesson.is_answer_revealed() => card.title.clone(),
         (true, ..) => locale.get(keys::LESSON_RIGHT).into_owned(),
-        (_, AnswerKind::Choice(_), _) | (.., None) => locale.get(keys::LESSON_NOT_SO).into_owned(),
+        (_, AnswerKind::Choice(_), _) | (.., None | Some(Datum::Nodes(_))) => {
+            locale.get(keys::LESSON_NOT_SO).into_owned()
+        }
         (.., Some(right)) => locale.format(
             keys::LESSON_WRONG,
-            args![right = datum_text(right), given = given_shown],
+            args![right = datum_text(locale, right), given = given_shown],
         ),
     }
 }
@@ -397,7 +413,25 @@ fn question_vm(store: &Store, lesson: &Lesson, question: &Question, card: &Card)
         right: question.is_right(&answer),
         value: answer,
     };
+    let is_picking = question.takes_set() && given.is_empty();
     let options: Vec<OptionVm> = match &question.kind {
+        _ if is_picking => {
+            let nodes = store.run.timeline.lab().nodes().into_iter();
+            let toggle = |id| OptionVm {
+                selected: lesson.picked_nodes.contains(&id),
+                ..option(labels::node(id), id.to_string())
+            };
+            nodes.map(|node| toggle(node.id)).collect()
+        }
+        // An answered set is shown as a whole, followed by the correct set if that differs.
+        _ if question.takes_set() => {
+            let right = question
+                .right_answer()
+                .filter(|_| !question.is_right(given));
+            let sets = std::iter::once(given.to_owned()).chain(right);
+            let label = |set: &str| nodes_text(locale, &parse_node_set(set).unwrap_or_default());
+            sets.map(|set| option(label(&set), set)).collect()
+        }
         AnswerKind::Choice(options) => {
             let label = |option: &str| card.answer(option).and_then(|answer| answer.label.clone());
             options
@@ -419,10 +453,13 @@ fn question_vm(store: &Store, lesson: &Lesson, question: &Question, card: &Card)
         AnswerKind::Number | AnswerKind::Index => Vec::new(),
     };
     let explanation = lesson.given_answer().map(|given| {
-        let text = card.answer(given).map(|answer| answer.text.clone());
+        let text = card
+            .answer_to(question, given)
+            .map(|answer| answer.text.clone());
         text.unwrap_or_default()
     });
-    let answer = right_answer(lesson, card).filter(|_| options.is_empty() && explanation.is_some());
+    let answer =
+        right_answer(locale, lesson, card).filter(|_| options.is_empty() && explanation.is_some());
     QuestionVm {
         answer: answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer])),
         input_prompt: match question.kind {
@@ -430,6 +467,13 @@ fn question_vm(store: &Store, lesson: &Lesson, question: &Question, card: &Card)
             AnswerKind::Index => Some(locale.get(keys::LESSON_INDEX).into_owned()),
             _ => None,
         },
+        submit: is_picking.then(|| SubmitVm {
+            label: store.text(match lesson.picked_nodes[..] {
+                [] => keys::LESSON_NO_NODES,
+                _ => keys::LESSON_SEND,
+            }),
+            value: format_node_set(&lesson.picked_nodes),
+        }),
         options,
         given: given.to_owned(),
         given_label: locale.get(keys::LESSON_YOU).into_owned(),
@@ -438,15 +482,26 @@ fn question_vm(store: &Store, lesson: &Lesson, question: &Question, card: &Card)
 }
 
 /// Returns the correct answer to a card's question, as the card words it.
-pub(super) fn right_answer(lesson: &Lesson, card: &Card) -> Option<String> {
-    let own = card.answer(&lesson.right_answer()?);
+pub(super) fn right_answer(locale: Locale, lesson: &Lesson, card: &Card) -> Option<String> {
+    let question = lesson.question()?;
+    let own = card.answer_to(question, &question.right_answer()?);
     let label = own.and_then(|answer| answer.label.clone());
-    label.or_else(|| lesson.question()?.right.as_ref().map(datum_text))
+    label.or_else(|| Some(datum_text(locale, question.right.as_ref()?)))
 }
 
-fn datum_text(right: &Datum) -> String {
+fn datum_text(locale: Locale, right: &Datum) -> String {
     match right {
         Datum::Node(id) => labels::node(*id),
+        Datum::Nodes(nodes) => nodes_text(locale, nodes),
+        Datum::Text(text) => text.to_string(),
         other => other.to_string(),
     }
+}
+
+fn nodes_text(locale: Locale, nodes: &[u64]) -> String {
+    if nodes.is_empty() {
+        return locale.get(keys::LESSON_NO_NODES).into_owned();
+    }
+    let names: Vec<_> = nodes.iter().map(|id| labels::node(*id)).collect();
+    names.join(", ")
 }

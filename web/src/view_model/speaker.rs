@@ -90,7 +90,7 @@ pub(crate) fn speaker(store: &Store) -> SpeakerVm {
 fn lesson_notes(store: &Store) -> Option<String> {
     let (lesson, locale) = (store.study.lesson.as_ref()?, store.locale());
     let card = lesson.card(locale)?;
-    let answer = super::lesson::right_answer(lesson, card);
+    let answer = super::lesson::right_answer(locale, lesson, card);
     let answer = answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer]));
     let notes = card.notes.iter().map(Block::text);
     let lines = std::iter::once(card.title.clone())

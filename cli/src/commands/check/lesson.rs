@@ -21,8 +21,11 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
     let texts = read_translations(dir, script)?;
     let report = lesson::check(kind, &source, &texts);
     for remark in &report.remarks {
-        let (file, line, message) = (&remark.file, remark.line, &remark.message);
-        eprintln!("{}/{file}:{line}: warning: {message}", dir.display());
+        let warning = lesson::Problem {
+            message: format!("warning: {}", remark.message),
+            ..remark.clone()
+        };
+        eprintln!("{}/{warning}", dir.display());
     }
     if report.problems.is_empty() {
         return Ok(summary(kind, &report));
@@ -63,6 +66,11 @@ fn summary(kind: Kind, report: &Report) -> String {
         .map(|(file, words)| format!("{words} words in {file}"));
     let words = words.collect::<Vec<_>>().join(", ");
     match kind {
+        Kind::Lesson if minutes == 0 => format!(
+            "{}, {}, {words}",
+            counted(report.cards, "card"),
+            counted(report.questions, "question")
+        ),
         Kind::Lesson => format!(
             "{}, {}, {}, {words}",
             counted(report.cards, "card"),

@@ -1,10 +1,12 @@
 //! Validates the script and the texts of a lesson, and checks that they agree.
+mod answers;
+
 use super::inspector_cues;
 use super::markdown::word_count;
-use super::text::{Answer, Card, Text, View, chosen_view, read};
+use super::text::{Card, Text, View, chosen_view, read_leniently};
 use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, run, without_solution};
 use crate::challenge::count_actions;
-use script::{AnswerKind, Datum, Goal, Predicate, Question, Run, ScriptError, command_text};
+use script::{ERROR_LIMIT, Goal, Predicate, Question, Run, ScriptError, command_text};
 use std::collections::BTreeSet;
 
 /// Maximum number of hints for a goal. A challenge must have exactly this many.
@@ -13,7 +15,7 @@ const MAX_HINTS: usize = 3;
 /// Whether a directory holds a lesson or a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A sequence of cards and questions that ends with an exercise.
+    /// A sequence of cards and questions, which can end with an exercise.
     Lesson,
     /// A goal to reach with few inputs.
     Challenge,
@@ -49,12 +51,19 @@ pub struct Report {
 }
 
 /// Validates a lesson or challenge. `sources` holds the file name and content of each text.
+///
+/// An error does not stop the check, so that one call reports as many problems as possible.
 pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     let mut report = Report::default();
+    let mut texts = Vec::new();
     for (file, source) in sources {
-        match read(file, source) {
-            Ok(text) => report.texts.push((file.clone(), text)),
-            Err(problems) => report.problems.extend(problems),
+        let (text, problems) = read_leniently(file, source);
+        if problems.is_empty() {
+            report.texts.push((file.clone(), text.clone()));
+        }
+        report.problems.extend(problems);
+        if !text.cards.is_empty() {
+            texts.push((file.as_str(), text));
         }
     }
     if sources.iter().all(|(file, _)| file != "en.md") {
@@ -62,17 +71,33 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
         report.problems.push(missing);
     }
     check_views(sources, &mut report);
-    match run(script) {
-        Ok(run) => {
-            check_run(kind, script, &run, &mut report);
-            let view = sources.iter().find_map(|(_, source)| chosen_view(source));
-            let problems = inspector_cues::check(kind.script(), script, &run, view);
-            report.problems.extend(problems);
+    let view = sources.iter().find_map(|(_, source)| chosen_view(source));
+    let run = check_run(kind, script, view, &mut report);
+    let mut checker = Checker {
+        kind,
+        file: kind.script(),
+        report: &mut report,
+    };
+    if let Some(run) = &run {
+        checker.check_script(script, run);
+    }
+    let english = texts.iter().find(|(file, _)| *file == "en.md");
+    for (file, text) in &texts {
+        checker.file = file;
+        checker.check_text(text);
+        if let Some(run) = &run {
+            checker.check_cards(text, run);
         }
-        Err(errors) => {
-            let problems = errors.iter().map(|error| script_problem(kind, error));
-            report.problems.extend(problems);
+        if let Some((_, english)) = english {
+            checker.check_translation(text, english);
         }
+    }
+    // The summary always has an anchor, but is only shown if it has a text.
+    if texts
+        .iter()
+        .all(|(_, text)| text.card(LEAVES_OUT).is_none())
+    {
+        report.cards = report.cards.saturating_sub(1);
     }
     report
 }
@@ -93,43 +118,32 @@ fn check_views(sources: &[(String, String)], report: &mut Report) {
     }
 }
 
-/// Runs the checks that need a successful run of the script, and adds their problems, the run's
-/// warnings and the statistics to `report`.
-fn check_run(kind: Kind, script: &str, run: &Run, report: &mut Report) {
-    let anchors = card_anchors(run);
-    (report.cards, report.questions) = (anchors.len(), run.asks.len());
-    for remark in run.remarks.iter().chain(&run.departures) {
-        report.remarks.push(script_problem(kind, remark));
-    }
-    let texts = std::mem::take(&mut report.texts);
-    let mut checker = Checker {
-        kind,
-        run,
-        file: kind.script(),
-        report,
-    };
-    checker.check_script(script, &anchors);
-    for (file, text) in &texts {
-        checker.file = file;
-        checker
-            .report
-            .words
-            .push((file.clone(), text_word_count(text)));
-        checker.check_text(text, &anchors);
-    }
-    if let Some((_, english)) = texts.iter().find(|(file, _)| file == "en.md") {
-        for (file, text) in texts.iter().filter(|(file, _)| file != "en.md") {
-            checker.file = file;
-            checker.check_translation(text, english);
+/// Runs the script and reports its errors and warnings. The run continues after a failed command,
+/// so that the texts can still be compared with it. Returns `None` if the script does not parse.
+fn check_run(kind: Kind, script: &str, view: Option<View>, report: &mut Report) -> Option<Run> {
+    let problem = |error: &ScriptError| Problem::new(kind.script(), error.line(), error.reason());
+    match run(script) {
+        Ok(run) => {
+            let remarks = run.remarks.iter().chain(&run.departures);
+            report.remarks.extend(remarks.map(problem));
+            let problems = inspector_cues::check(kind.script(), script, &run, view);
+            report.problems.extend(problems);
+            Some(run)
+        }
+        Err(errors) => {
+            let run = script::play_lenient(script).ok();
+            let run = run.filter(|run| !run.departures.is_empty());
+            let errors = run.as_ref().map_or(&errors, |run| &run.departures);
+            let errors = errors.iter().take(ERROR_LIMIT);
+            report.problems.extend(errors.map(problem));
+            run
         }
     }
-    report.texts = texts;
 }
 
 /// Checks the files of a lesson against its run.
 struct Checker<'a> {
     kind: Kind,
-    run: &'a Run,
     /// The file that is being checked.
     file: &'a str,
     report: &'a mut Report,
@@ -142,30 +156,48 @@ impl Checker<'_> {
         self.report.problems.push(problem);
     }
 
+    /// Reports an omission that does not prevent the lesson from working.
+    fn warn(&mut self, line: usize, message: impl Into<String>) {
+        let remark = Problem::new(self.file, line, message);
+        self.report.remarks.push(remark);
+    }
+
     /// Checks the invariants, card names, questions and goal of the script.
-    fn check_script(&mut self, script: &str, anchors: &[CardAnchor]) {
-        if let Some(violation) = self.run.unexpected_violation() {
+    fn check_script(&mut self, script: &str, run: &Run) {
+        let anchors = card_anchors(run);
+        (self.report.cards, self.report.questions) = (anchors.len(), run.asks.len());
+        if let Some(violation) = run.unexpected_violation() {
             let (invariant, evidence) = (violation.invariant, &violation.evidence);
             self.report_problem(0, format!("{invariant} is violated: {evidence}"));
         }
         let mut names = BTreeSet::new();
-        for CardAnchor { name, line, .. } in anchors {
+        for CardAnchor { name, line, .. } in &anchors {
             if name != LEAVES_OUT && !names.insert(name) {
                 self.report_problem(*line, format!("there are two cards named {name}"));
             }
         }
-        let asks = self.run.asks.len();
-        if self.kind == Kind::Lesson && asks < 2 {
-            let message = format!("expected at least 2 questions, found {asks}");
-            self.report_problem(0, message);
+        if self.kind == Kind::Lesson && run.asks.is_empty() {
+            self.warn(0, "the lesson has no question: add one with `ask`");
         }
-        self.check_goal(script);
-        for Question { id, line, .. } in self
-            .run
-            .asks
-            .iter()
-            .filter(|question| question.right.is_none())
+        self.check_goal(script, run);
+        for question in &run.asks {
+            self.check_question(question);
+        }
+    }
+
+    /// Checks that the learner can give a correct answer.
+    fn check_question(&mut self, question: &Question) {
+        let Question { id, line, .. } = question;
+        let right = question.right_answer();
+        if let (Some(right), script::AnswerKind::Choice(options)) = (&right, &question.kind)
+            && !question.takes_set()
+            && !options.contains(right)
         {
+            let message =
+                format!("the answer to question {id}, {right}, is not one of its options");
+            self.warn(*line, message);
+        }
+        if right.is_none() {
             let message = format!(
                 "question {id} has no correct answer, because the value that it \
                  asks for does not exist"
@@ -174,13 +206,15 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that there is one goal, apart from earlier versions of it at the same position, and
+    /// Checks that there is at most one goal, apart from earlier versions of it at the same position, and
     /// that the solution is both needed and sufficient to reach it. The solution of a challenge
     /// must also use only permitted inputs. Records the par in the report.
-    fn check_goal(&mut self, script: &str) {
-        let run = self.run;
+    fn check_goal(&mut self, script: &str, run: &Run) {
         let [goal, others @ ..] = &run.goals[..] else {
-            return self.report_problem(0, "expected one goal, found 0");
+            return match self.kind {
+                Kind::Lesson => self.warn(0, "the lesson has no exercise: add one with `goal`"),
+                Kind::Challenge => self.report_problem(0, "expected one goal, found 0"),
+            };
         };
         if let Some(other) = others.iter().find(|other| other.position != goal.position) {
             let message = "expected one goal; earlier versions of the goal must directly follow it";
@@ -217,12 +251,35 @@ impl Checker<'_> {
         self.report.par = count_actions(&run.timeline, goal.position, run.timeline.len());
     }
 
-    /// Checks that the text has exactly one card per anchor, in script order, and checks the
-    /// sections of each card.
-    fn check_text(&mut self, text: &Text, anchors: &[CardAnchor]) {
+    /// Checks everything in a text that does not depend on the script, and counts its words.
+    fn check_text(&mut self, text: &Text) {
+        let words = (self.file.to_owned(), text_word_count(text));
+        self.report.words.push(words);
+        let keys = [
+            ("`minutes`", text.meta.minutes == 0),
+            ("`paper`", text.meta.paper.is_empty()),
+            ("`functions`", text.meta.functions.is_empty()),
+            ("`watch`", text.meta.watch.is_empty()),
+        ];
+        let missing = keys.iter().filter(|(_, is_missing)| *is_missing);
+        let missing: Vec<_> = missing.map(|(key, _)| *key).collect();
+        if !missing.is_empty() {
+            self.warn(1, format!("the front matter has no {}", missing.join(", ")));
+        }
+        if self.kind == Kind::Lesson && text.card(LEAVES_OUT).is_none() {
+            self.warn(0, "the lesson has no summary: add `## leaves-out: Title`");
+        }
+        for card in &text.cards {
+            self.check_sections(card);
+        }
+    }
+
+    /// Checks that the text has exactly one card per anchor, in script order, and that each card
+    /// fits its question or goal.
+    fn check_cards(&mut self, text: &Text, run: &Run) {
+        let anchors = card_anchors(run);
         let mut expected: Vec<&str> = anchors.iter().map(|anchor| anchor.name.as_str()).collect();
-        // A challenge may omit the summary card.
-        if self.kind == Kind::Challenge && text.card(LEAVES_OUT).is_none() {
+        if text.card(LEAVES_OUT).is_none() {
             expected.retain(|name| *name != LEAVES_OUT);
         }
         let mut found = Vec::new();
@@ -243,7 +300,7 @@ impl Checker<'_> {
                     0,
                     format!("there is no card for {name}: expected `## {name}: Title`"),
                 ),
-                Some(card) => self.check_card(card),
+                Some(card) => self.check_card(card, run),
             }
         }
         expected.retain(|name| found.contains(name));
@@ -254,16 +311,15 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that a card has a body and the sections that it needs: notes in a lesson, except on
-    /// the summary card, and hints, `Missing` and `Done` for the goal. Checks the answers of a
-    /// question, and reports answers on any other card.
-    fn check_card(&mut self, card: &Card) {
+    /// Checks that a card has a body, and warns about missing sections: notes in a lesson, except on
+    /// the summary card, and hints and `Done` for the goal.
+    fn check_sections(&mut self, card: &Card) {
         let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {
             self.report_problem(line, format!("card {name} has no text"));
         }
         if card.notes.is_empty() && name != LEAVES_OUT && self.kind == Kind::Lesson {
-            self.report_problem(
+            self.warn(
                 line,
                 format!("card {name} has no notes: expected `### Notes`"),
             );
@@ -278,17 +334,22 @@ impl Checker<'_> {
             if !(min_hints..=MAX_HINTS).contains(&hints) {
                 let message =
                     format!("the goal has {hints} hints, expected {min_hints} to {MAX_HINTS}");
-                self.report_problem(line, message);
-            }
-            if let Some(goal) = self.run.goals.first() {
-                self.check_missing_texts(card, goal);
+                self.warn(line, message);
             }
             if card.done.is_empty() {
                 let message = "expected `### Done` with the text to show when the goal is met";
-                self.report_problem(line, message);
+                self.warn(line, message);
             }
         }
-        if let Some(question) = self.run.asks.iter().find(|question| *question.id == **name) {
+    }
+
+    /// Compares a card with its goal or question, and reports answers on any other card.
+    fn check_card(&mut self, card: &Card, run: &Run) {
+        let name = &card.name;
+        if let Some(goal) = run.goals.first().filter(|_| name == GOAL) {
+            self.check_missing_texts(card, goal);
+        }
+        if let Some(question) = run.asks.iter().find(|question| *question.id == **name) {
             return self.check_answers(card, question);
         }
         for answer in &card.answers {
@@ -316,12 +377,6 @@ impl Checker<'_> {
                 self.report_problem(text.line, message);
             }
         }
-        // Older lessons have no such texts at all, so that case is only a warning.
-        let problems = if card.missing.is_empty() {
-            &mut self.report.remarks
-        } else {
-            &mut self.report.problems
-        };
         for condition in conditions
             .iter()
             .filter(|condition| card.missing_text(condition).is_none())
@@ -330,52 +385,7 @@ impl Checker<'_> {
                 "expected `### Missing: {condition}` with the text to show while that \
                      condition is not met"
             );
-            problems.push(Problem::new(self.file, card.line, message));
-        }
-    }
-
-    /// Checks the answers on a question's card. A multiple-choice question needs a label and an
-    /// explanation for each option, and no other answers. Any other question needs explanations for
-    /// the correct answer and for `other`.
-    fn check_answers(&mut self, card: &Card, question: &Question) {
-        let explanation = |given: &str| card.answers.iter().find(|answer| answer.given == given);
-        if let AnswerKind::Choice(options) = &question.kind {
-            for option in options {
-                match explanation(option) {
-                    Some(answer) if answer.label.is_none() => {
-                        let message =
-                            format!("expected a label for the option: `### {option}: Label`");
-                        self.report_problem(answer.line, message);
-                    }
-                    Some(_) => {}
-                    None => self.report_problem(
-                        card.line,
-                        format!(
-                            "the answer {option} has no explanation: expected `### {option}: …`"
-                        ),
-                    ),
-                }
-            }
-            for Answer { given, line, .. } in &card.answers {
-                if !options.contains(given) {
-                    let all = options.join(", ");
-                    self.report_problem(
-                        *line,
-                        format!("{given} is not an option: expected one of {all}"),
-                    );
-                }
-            }
-            return;
-        }
-        let right = question.right.as_ref().map(answer_heading);
-        if let Some(right) = right.filter(|right| explanation(right).is_none()) {
-            let message =
-                format!("the correct answer, {right}, has no explanation: expected `### {right}`");
-            self.report_problem(card.line, message);
-        }
-        if explanation("other").is_none() {
-            let message = "expected `### other` with the explanation for all other answers";
-            self.report_problem(card.line, message);
+            self.warn(card.line, message);
         }
     }
 
@@ -390,7 +400,7 @@ impl Checker<'_> {
         ] {
             if expected != found {
                 let message = format!("{name} is {found:?} here and {expected:?} in en.md");
-                self.report_problem(1, message);
+                self.warn(1, message);
             }
         }
         let parts = |card: &Card| {
@@ -405,21 +415,9 @@ impl Checker<'_> {
                     "the answers or the number of hints of card {} differ from en.md",
                     card.name
                 );
-                self.report_problem(other.line, message);
+                self.warn(other.line, message);
             }
         }
-    }
-}
-
-fn script_problem(kind: Kind, error: &ScriptError) -> Problem {
-    Problem::new(kind.script(), error.line(), error.reason())
-}
-
-/// Returns the heading under which a card explains the answer `right`.
-fn answer_heading(right: &Datum) -> String {
-    match right {
-        Datum::Node(number) | Datum::Number(number) | Datum::Time(number) => number.to_string(),
-        other => other.to_string(),
     }
 }
 

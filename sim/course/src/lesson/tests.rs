@@ -10,7 +10,84 @@ fn find_problems(kind: Kind, script: &str, english: &str, chinese: &str) -> Vec<
     let texts = [("en.md", english), ("zh.md", chinese)];
     let texts = texts.map(|(name, text)| (name.to_owned(), text.to_owned()));
     let checked = check(kind, script, &texts);
-    checked.problems.iter().map(Problem::to_string).collect()
+    messages(&checked)
+}
+
+/// Returns the errors, followed by the warnings, which end in ` (warning)`.
+fn messages(report: &Report) -> Vec<String> {
+    let warnings = report.remarks.iter().map(|it| format!("{it} (warning)"));
+    let errors = report.problems.iter().map(Problem::to_string);
+    errors.chain(warnings).collect()
+}
+
+fn check_english(script: &str, english: &str) -> Vec<String> {
+    let texts = [("en.md".to_owned(), english.to_owned())];
+    messages(&check(Kind::Lesson, script, &texts))
+}
+
+#[test]
+fn a_lesson_of_one_question_has_only_warnings() {
+    let script = "cluster\nask q choice options=(yes,no) answer=yes";
+    let text = "# Quiz\n## q: Title\nWell?\n### yes: Yes\nRight.\n### no: No\n";
+    assert_eq!(
+        check_english(script, text),
+        [
+            "lesson.raft: the lesson has no exercise: add one with `goal` (warning)",
+            "en.md:1: the front matter has no `minutes`, `paper`, `functions`, `watch` (warning)",
+            "en.md: the lesson has no summary: add `## leaves-out: Title` (warning)",
+            "en.md:2: card q has no notes: expected `### Notes` (warning)",
+            "en.md:2: the answer no has no explanation: expected `### no: …` (warning)",
+        ]
+    );
+    let problems = check_english(&script.replace("=yes", "=3"), text);
+    assert_reported(&problems, "lesson.raft:2", "3, is not one of its options");
+    let problems = find_problems(Kind::Challenge, script, text, text);
+    assert!(problems.contains(&"challenge.raft: expected one goal, found 0".to_owned()));
+}
+
+#[test]
+fn errors_in_the_script_and_the_text_are_reported_together() {
+    let script = "cluster\nexpect !up(1)\nmark a\nexpect !up(2)\nask q nodes answer=(1,2)";
+    let text = "---\nminutes: six\n---\n# Quiz\n## q: Title\nWho?\n### 1,7\nNo.\n";
+    let problems = check_english(script, text);
+    let errors = problems.iter().filter(|it| !it.ends_with("(warning)"));
+    let places: Vec<_> = errors.filter_map(|it| it.split(": ").next()).collect();
+    assert_eq!(
+        places,
+        [
+            "en.md:2",
+            "lesson.raft:2",
+            "lesson.raft:4",
+            "en.md",
+            "en.md:7"
+        ]
+    );
+    assert_reported(&problems, "en.md:5", "1,2, has no explanation");
+    let problems = check_english("cluster\nnonsense", text);
+    assert_reported(&problems, "lesson.raft:2", "nonsense");
+    assert_reported(&problems, "en.md:5", "has no notes");
+}
+
+#[test]
+fn a_heading_explains_a_set_or_each_of_its_nodes() {
+    let text = "# Quiz\n## q: Title\nWho?\n### n3, n1\nA.\n### 3\nB.\n### other\nC.";
+    let text = read("en.md", text).expect("the text is valid");
+    for (kind, given, expected) in [
+        ("nodes", "1,3", "n3, n1"),
+        ("nodes", "1", "other"),
+        ("nodes", "none", "other"),
+        ("node", "1", "n3, n1"),
+        ("node", "3", "3"),
+        ("node", "2", "other"),
+    ] {
+        let run = run(&format!("cluster\nask q {kind} answer=(1,3)")).expect("the script runs");
+        let answer = text.cards[0].answer_to(&run.asks[0], given);
+        assert_eq!(
+            answer.map(|it| &*it.given),
+            Some(expected),
+            "{kind} {given}"
+        );
+    }
 }
 
 fn lesson_problems(script: &str, english: &str) -> Vec<String> {
@@ -161,7 +238,7 @@ fn errors_in_the_script_are_reported() {
             "mark late\ncrash 3\n",
             "only the solution can follow the goal",
         ),
-        (goal, "expect up(1)", "expected one goal, found 0"),
+        (goal, "expect up(1)", "has no exercise"),
         ("propose 3 x=1", "propse 3 x=1", "propose"),
     ] {
         assert!(SCRIPT.contains(from), "{from}");
@@ -169,7 +246,7 @@ fn errors_in_the_script_are_reported() {
         assert_reported(&problems, "lesson.raft", expected);
     }
     let problems = lesson_problems(&SCRIPT.replace("\nask ", "\n# ask "), ENGLISH);
-    let expected = "expected at least 2 questions, found 0";
+    let expected = "the lesson has no question";
     assert_reported(&problems, "lesson.raft", expected);
 }
 

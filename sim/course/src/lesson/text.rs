@@ -2,6 +2,7 @@
 use super::markdown::{Block, parse_blocks};
 use super::missing::{self, Missing};
 use super::{GOAL, LEAVES_OUT, Problem};
+use script::{AnswerKind, Question, parse_node_set};
 
 /// Maximum size of a lesson text in bytes.
 pub const SIZE_LIMIT: usize = 256 * 1024;
@@ -18,7 +19,7 @@ pub struct Text {
 }
 
 /// The metadata of a lesson, which its text declares in the front matter between two `---` lines.
-/// Error messages call the front matter "the head".
+/// A key that the text omits has an empty value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Meta {
     /// The expected duration in minutes.
@@ -110,6 +111,20 @@ impl Card {
         let found = self.answers.iter().find(is_exact);
         found.or_else(|| self.answers.iter().find(other))
     }
+
+    /// Works like [`Self::answer`], but also knows headings that list nodes, such as `### 1,3`.
+    /// They explain exactly that set if `question` takes a set, and otherwise each of the nodes.
+    pub fn answer_to(&self, question: &Question, given: &str) -> Option<&Answer> {
+        let nodes = parse_node_set(given).unwrap_or_default();
+        let lists_given = |answer: &&Answer| match (parse_node_set(&answer.given), &nodes[..]) {
+            (Some(listed), _) if question.takes_set() => listed == nodes,
+            (Some(listed), [node]) => question.kind == AnswerKind::Node && listed.contains(node),
+            _ => false,
+        };
+        let exact = self.answer(given);
+        let specific = exact.filter(|answer| answer.given != "other");
+        specific.or(self.answers.iter().find(lists_given)).or(exact)
+    }
 }
 
 impl Text {
@@ -124,6 +139,14 @@ impl Text {
 /// # Errors
 /// Returns all problems in the text.
 pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
+    match read_leniently(file, source) {
+        (text, problems) if problems.is_empty() => Ok(text),
+        (_, problems) => Err(problems),
+    }
+}
+
+/// Returns the parts of a lesson text that are valid, and the problems in the rest.
+pub(super) fn read_leniently(file: &str, source: &str) -> (Text, Vec<Problem>) {
     let mut parser = Parser::new(file);
     if source.len() > SIZE_LIMIT {
         parser.report_problem(
@@ -133,16 +156,12 @@ pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
                 source.len()
             ),
         );
-        return Err(parser.problems);
+        return (parser.text, parser.problems);
     }
     let source = source.replace("\r\n", "\n");
     let front_matter_lines = parser.parse_front_matter(&source);
     parser.parse_sections(&source, front_matter_lines);
-    if parser.problems.is_empty() {
-        Ok(parser.text)
-    } else {
-        Err(parser.problems)
-    }
+    (parser.text, parser.problems)
 }
 
 /// Returns the view that the lesson text `source` chooses, if any. [`read`] reports an invalid one.
@@ -183,22 +202,11 @@ impl<'a> Parser<'a> {
             .next()
             .is_none_or(|(_, line)| !is_front_matter_delimiter(line))
         {
-            self.report_problem(
-                1,
-                "expected front matter: minutes, paper, functions and watch between two `---` \
-                 lines",
-            );
             return 0;
         }
-        let mut seen: Vec<&str> = Vec::new();
         for (index, line) in lines {
             let number = index + 1;
             if is_front_matter_delimiter(line) {
-                for name in ["minutes", "paper", "functions", "watch"] {
-                    if !seen.contains(&name) {
-                        self.report_problem(number, format!("the front matter has no `{name}`"));
-                    }
-                }
                 return number;
             }
             let Some((name, value)) = split_name_value(line) else {
@@ -233,7 +241,6 @@ impl<'a> Parser<'a> {
                     ),
                 ),
             }
-            seen.push(name);
         }
         self.report_problem(
             1,
@@ -318,7 +325,9 @@ impl<'a> Parser<'a> {
                 "expected a card before this section: `## mark: Title`",
             );
         };
-        if body.is_empty() {
+        // The label of an option is useful even without an explanation.
+        let is_option = card.name != GOAL && split_name_value(&heading).is_some();
+        if body.is_empty() && !is_option {
             return self.report_problem(line, format!("{heading:?} has no text"));
         }
         match heading.as_str() {

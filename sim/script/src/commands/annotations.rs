@@ -1,27 +1,12 @@
 //! Commands that leave the cluster unchanged: marks, expectations, questions, goals and printing.
-use super::{NODE_ONLY, arg, named, optional, required, spec};
-use crate::AnswerKind;
+use super::ask::{ASK, compile_ask};
+use super::{NODE_ONLY, named, optional, required, spec};
 use crate::command::{Args, Command, Show};
 use crate::inspector_cue::{CallSelector, InspectorCue};
 use crate::lex::ParseResult;
-use crate::run::{Allowed, Goal, Question, SelectionCue};
-use crate::scope::MarkRequirement;
-use crate::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec};
+use crate::run::{Allowed, Goal, SelectionCue};
+use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use crate::value::Value;
-
-const ASK: &[ArgSpec] = &[
-    required("id", ArgType::Name),
-    required(
-        "kind",
-        ArgType::Keyword(&["choice", "number", "node", "index"]),
-    ),
-    named("options", ArgType::Choices, "required for `choice`")
-        .describe("the answers to choose from"),
-    arg("answer", ArgType::Expression, ArgSyntax::Named, None),
-    named("at", ArgType::Name, "the current step").describe(
-        "the mark at which the expression is evaluated, which can be later in the script",
-    ),
-];
 
 /// The value of `tab` that hides the tabs.
 const NO_TAB: &str = "none";
@@ -96,7 +81,10 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
         .describe("prints the messages in flight, with their ids")
         .example("messages"),
     spec("ask", ASK, |args| compile_ask(args).map(Command::Ask))
-        .describe("asks a question whose correct answer is the value of the expression")
+        .describe(
+            "asks a question. The answer is an expression, one of the options, or nodes such as \
+             `(1,3)`. `node` accepts any one of those nodes, and `nodes` needs all of them",
+        )
         .example("ask who node answer=leader"),
     spec(
         "goal",
@@ -203,51 +191,4 @@ fn compile_goal(args: &Args<'_>) -> ParseResult<Command> {
         allowed,
         for_ms: args.number("for").unwrap_or(0),
     }))
-}
-
-/// Builds a question and checks that its options and answer fit its kind. Records the mark in `at=`
-/// in the scope.
-fn compile_ask(args: &Args<'_>) -> ParseResult<Question> {
-    let options = match args.statement.get("options") {
-        Some(Value::Choices(options)) => options.clone(),
-        _ => Vec::new(),
-    };
-    let kind = match args.keyword("kind") {
-        Some("choice") if options.len() < 2 => {
-            let expected = "at least two options, such as options=(yes,no)";
-            return Err(args.invalid("options", expected));
-        }
-        Some("choice") => AnswerKind::Choice(options),
-        _ if !options.is_empty() => {
-            return Err(args.invalid("options", "`options=` only on a `choice` question"));
-        }
-        Some("number") => AnswerKind::Number,
-        Some("node") => AnswerKind::Node,
-        _ => AnswerKind::Index,
-    };
-    let Some(Value::Expression(answer)) = args.statement.get("answer") else {
-        return Err(args.incomplete("answer=EXPRESSION"));
-    };
-    if !kind.accepts(answer.kind()) {
-        let expected = format!(
-            "an answer that is {}, not {}",
-            kind.expected(),
-            answer.kind().expected()
-        );
-        return Err(args.invalid("answer", expected));
-    }
-    if args.has("at") {
-        let offset = args.statement.value_offset("at", 0);
-        args.scope
-            .record_mark_use(offset, &args.text("at"), MarkRequirement::DefinedAnywhere);
-    }
-    Ok(Question {
-        line: 0,
-        position: 0,
-        right: None,
-        id: args.text("id"),
-        kind,
-        answer: answer.clone(),
-        at: args.statement.get("at").map(|_| args.text("at")),
-    })
 }

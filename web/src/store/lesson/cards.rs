@@ -27,8 +27,9 @@ impl Store {
     }
 
     /// Shows the next or previous card. Going forward first animates the steps between the cards,
-    /// and a second call skips the animation. An unanswered question blocks going forward and shows
-    /// a notice. Past the first or last card, moves to the adjacent path step or lesson.
+    /// and a second call skips the animation. An unanswered question blocks going forward: it
+    /// submits the selected nodes, if any, or shows a notice. Past the first or last card, moves to
+    /// the adjacent path step or lesson.
     pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> bool {
         // If the worked solution or a step is playing, jump to its end instead.
         if let Some(end) = self.step_target().filter(|_| direction == Direction::Next) {
@@ -44,7 +45,10 @@ impl Store {
         ) {
             (Direction::Next, Some(pending_card), _) => self.show_card(pending_card),
             (Direction::Next, None, _) if lesson.has_open_question() => {
-                self.notify(keys::NOTICE_ANSWER_FIRST, Vec::new())
+                match &lesson.picked_nodes[..] {
+                    [] => self.notify(keys::NOTICE_ANSWER_FIRST, Vec::new()),
+                    nodes => self.submit_answer(script::format_node_set(nodes)),
+                }
             }
             (Direction::Next, None, _) if lesson.is_on_last_card() => self.open_next_lesson(),
             (Direction::Next, None, _) => self.play_to_card(lesson.card_index + 1),
@@ -153,6 +157,7 @@ impl Store {
         };
         lesson.card_index = index;
         lesson.pending_card = None;
+        lesson.picked_nodes.clear();
         if !lesson.is_excerpt {
             self.study
                 .lesson_progress

@@ -20,6 +20,9 @@ use script::{self, AnswerKind, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+/// Maximum number of errors that the notice about an invalid lesson lists.
+const MAX_LISTED_ERRORS: usize = 5;
+
 /// The open lesson and the learner's progress.
 #[derive(Default)]
 pub(crate) struct StudyState {
@@ -224,15 +227,33 @@ impl Store {
             .question()
             .filter(|_| lesson.given_answer().is_none())?;
         let given = match &question.kind {
+            _ if lesson.asks_for_node() => {
+                return self.node(digit).map(|_| self.pick_node(digit));
+            }
             AnswerKind::Choice(options) => {
                 let at = usize::try_from(digit).ok()?.checked_sub(1)?;
                 options.get(at)?.to_string()
             }
-            AnswerKind::Node => digit.to_string(),
             // Numeric answers are typed into the answer field instead.
-            AnswerKind::Number | AnswerKind::Index => return None,
+            _ => return None,
         };
         Some(self.submit_answer(given))
+    }
+
+    /// Answers the open question with a node. If the question takes a set, adds the node to the
+    /// selection or removes it instead.
+    pub(in crate::store) fn pick_node(&mut self, node: u64) -> bool {
+        let takes_set = |lesson: &&mut Lesson| lesson.question().is_some_and(Question::takes_set);
+        let exists = self.node(node).is_some();
+        let Some(lesson) = self.study.lesson.as_mut().filter(takes_set) else {
+            return exists && self.submit_answer(node.to_string());
+        };
+        match lesson.picked_nodes.binary_search(&node) {
+            Ok(at) => drop(lesson.picked_nodes.remove(at)),
+            Err(at) if exists => lesson.picked_nodes.insert(at, node),
+            Err(_) => return false,
+        }
+        true
     }
 
     /// Closes the open panel and starts a lesson. If its files are invalid, shows a notice and
@@ -249,16 +270,25 @@ impl Store {
         }
     }
 
-    /// Parses the files, replaces the run and shows the first card. Returns the first problem
+    /// Parses the files, replaces the run and shows the first card. Returns the first problems
     /// with the files as an error, before anything has changed.
     fn try_start_lesson(&mut self, files: &LessonFiles) -> Result<(), String> {
         let mut texts = LiteMap::new_vec();
+        let mut errors = Vec::new();
         for (tag, source) in &files.texts {
-            let text = lesson::read(&format!("{tag}.md"), source);
-            let text = text.map_err(|problems| problems[0].to_string())?;
-            texts.insert(tag.clone(), Rc::new(text));
+            match lesson::read(&format!("{tag}.md"), source) {
+                Ok(text) => drop(texts.insert(tag.clone(), Rc::new(text))),
+                Err(problems) => errors.extend(problems.iter().map(ToString::to_string)),
+            }
         }
-        let solution = lesson::run(&files.script).map_err(|errors| errors[0].to_string())?;
+        let solution = match lesson::run(&files.script) {
+            Ok(solution) if errors.is_empty() => solution,
+            result => {
+                errors.extend(result.err().iter().flatten().map(ToString::to_string));
+                errors.truncate(MAX_LISTED_ERRORS);
+                return Err(errors.join("; "));
+            }
+        };
         let mut anchors = lesson::card_anchors(&solution);
         anchors.retain(|anchor| {
             anchor.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
@@ -303,6 +333,7 @@ impl Store {
             card_index: 0,
             pending_card: None,
             given_answers: BTreeMap::new(),
+            picked_nodes: Vec::new(),
             revealed_answers: BTreeSet::new(),
             hints_shown: 0,
             goal_result: None,
@@ -375,6 +406,7 @@ impl Store {
     fn reveal_answer(&mut self) -> Option<bool> {
         let lesson = self.study.lesson.as_mut()?;
         let right = lesson
+            .question()?
             .right_answer()
             .filter(|_| lesson.has_open_question())?;
         let name = lesson.anchor().name.clone();

@@ -564,3 +564,74 @@ fn lesson_7_starts_with_three_nodes_and_uses_the_etcd_view_only_with_a_tab() {
         assert_eq!(store.depth(), depth, "{name}");
     }
 }
+
+/// Returns a store that shows a lesson with nothing but this question.
+fn quiz(question: &str) -> Store {
+    let text = "# Quiz\n## q: Who?\nWho?\n### 1,3\nBoth.\n### other\nLook again.";
+    let mut store = Store::fresh();
+    store.reduce(Study::Start(Box::new(LessonFiles {
+        id: "quiz".to_owned(),
+        is_built_in: false,
+        script: format!("cluster nodes=3 clock=off\nask q {question}"),
+        texts: vec![("en".to_owned(), text.to_owned())],
+        ..files()
+    })));
+    store
+}
+
+/// Returns the title of the card, and the labels of its selected and its correct options.
+fn verdict(store: &Store) -> [String; 3] {
+    let card = view_model::lesson::card(store).expect("a card is shown");
+    let options = card.question.expect("the card has a question").options;
+    let labels = |is_listed: fn(&view_model::lesson::OptionVm) -> bool| {
+        let listed = options.iter().filter(|option| is_listed(option));
+        listed.map(|it| &*it.label).collect::<Vec<_>>().join("|")
+    };
+    [card.title, labels(|it| it.selected), labels(|it| it.right)]
+}
+
+#[test]
+fn a_set_is_selected_node_by_node_and_survives_a_reload() {
+    let mut store = quiz("nodes answer=(1,3)");
+    for select in [3, 2, 9, 1, 2].map(Select::Digit) {
+        store.reduce(select);
+    }
+    assert_eq!(verdict(&store), ["Who?", "n1|n3", ""]);
+    store.reduce(Study::TurnCard(Direction::Next));
+    assert_eq!(verdict(&store)[1..], ["n1, n3", "n1, n3"]);
+    let record = store.study.lesson_progress.get("quiz");
+    assert_eq!(record.map(|record| record.answers["q"]), Some(true));
+    let mut after = Store::fresh();
+    assert!(after.resume(&store.serialize_run().expect("the run is short")));
+    assert_eq!(verdict(&after), verdict(&store));
+}
+
+#[test]
+fn an_incomplete_set_is_wrong_but_any_node_of_a_node_question_is_right() {
+    let mut store = quiz("nodes answer=(1,3)");
+    store.reduce(Select::ClickNode(3));
+    store.reduce(Study::TurnCard(Direction::Next));
+    assert_eq!(verdict(&store), ["Not quite", "n3", "n1, n3"]);
+    for node in 1..=3 {
+        let mut store = quiz("node answer=(1,3)");
+        store.reduce(Select::ClickNode(node));
+        assert_eq!(verdict(&store)[0] == "Not quite", node == 2);
+        assert_eq!(verdict(&store)[2], "n1|n3");
+    }
+}
+
+#[test]
+fn a_reload_does_not_turn_the_solution_into_a_result() {
+    let mut store = at_the_goal(challenge());
+    store.playback.motion = Motion::Full;
+    store.reduce(Study::ShowSolution);
+    let mut after = Store::fresh();
+    assert!(after.resume(&store.serialize_run().expect("the run is short")));
+    after.reduce(Study::Start(Box::new(challenge())));
+    after.repeat(400, Time::Step);
+    let lesson = after.study.lesson.as_ref().expect("a lesson is open");
+    let result = lesson.goal_result.as_ref().expect("the solution plays on");
+    assert_eq!(result.link, None);
+    let record = after.study.lesson_progress.get("01-two-leaders");
+    assert_eq!(record.and_then(|record| record.fewest_inputs), None);
+}
