@@ -101,6 +101,22 @@ const RENAMED_CARDS: [(&str, &str, &str); 15] = [
     ("23-handing-over", "campaigns", "stands"),
 ];
 
+/// Each replaced exam question as (exam, former name, name of the question in its place). Stored
+/// answers keep the former name, so they do not count for the new question.
+const REPLACED_QUESTIONS: [(&str, &str, &str); 11] = [
+    ("exam-heart", "disk", "free-votes"),
+    ("exam-heart", "follower", "unannounced"),
+    ("exam-heart", "down", "last-commit"),
+    ("exam-heart", "win", "winners"),
+    ("exam-heart", "longer", "can-arise"),
+    ("exam-heart", "takes", "accepted-prev"),
+    ("exam-heart", "own", "last-winners"),
+    ("exam-wrong", "quorum", "quorum-leaders"),
+    ("exam-wrong", "deposed", "rejoin-term"),
+    ("exam-wrong", "state", "catch-up"),
+    ("exam-etcd", "both", "joint-ack"),
+];
+
 /// A lesson as it was published before the lessons were renumbered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LegacyLesson {
@@ -123,9 +139,9 @@ pub fn lesson(id: &str) -> Option<LegacyLesson> {
 }
 
 /// Returns the current name of the card that was called `name` and is now in `lesson`, or `None` if
-/// the card was not renamed.
+/// the card was neither renamed nor replaced.
 pub fn card(lesson: &str, name: &str) -> Option<&'static str> {
-    let mut all = RENAMED_CARDS.iter();
+    let mut all = RENAMED_CARDS.iter().chain(&REPLACED_QUESTIONS);
     all.find(|(current_lesson, former, _)| *current_lesson == lesson && *former == name)
         .map(|(.., current)| *current)
 }

@@ -128,3 +128,75 @@ fn the_exam_goal_needs_a_value_that_is_committed_while_two_nodes_are_down() {
         "propose 1 d=1\nrun 1s\ncrash 4\ncrash 5\nrun 1s"
     ));
 }
+
+/// Returns the nodes among the first five for which `condition` holds if `commands` run in place of
+/// an exam's question, and the question. `N` stands for the node in both.
+fn nodes_for_which(
+    (exam, question): (&str, &str),
+    commands: &str,
+    condition: &str,
+) -> (String, script::Question) {
+    let script = read(&format!("lessons/{exam}/lesson.raft"));
+    let (before, _) = script
+        .split_once(&format!("ask {question} "))
+        .expect("the exam asks it");
+    // Earlier questions can refer to marks that no longer follow.
+    let before = before.replace("\nask ", "\n# ask ");
+    let holds = |node: &u64| {
+        let [commands, condition] =
+            [commands, condition].map(|it| it.replace('N', &node.to_string()));
+        let run = lesson::run(&format!(
+            "{before}{commands}\nask it choice options=(yes,no) answer={condition}"
+        ));
+        let run = run.unwrap_or_else(|errors| panic!("{question}: {}", errors[0]));
+        run.asks.last().is_some_and(|it| it.is_right("yes"))
+    };
+    let nodes: Vec<_> = (1..=5).filter(holds).collect();
+    let asks = lesson::run(&script).expect("the exam runs").asks;
+    let asked = asks.into_iter().find(|it| &*it.id == question);
+    (
+        script::format_node_set(&nodes),
+        asked.expect("the exam asks it"),
+    )
+}
+
+#[test]
+fn the_stated_answers_of_the_exams_come_true() {
+    // The second campaign has a term in which no node has voted yet.
+    let elect = "campaign N\nstabilize N\ndrop all\ncampaign N\nstabilize";
+    let is_elected = "role(N) == leader";
+    for (question, commands, condition) in [
+        (
+            ("exam-heart", "free-votes"),
+            "crash 3\nrestart 3\ndrop all\ncampaign 5\nstabilize",
+            "vote(N) == 5",
+        ),
+        (
+            ("exam-heart", "winners"),
+            &format!("restart 1\n{elect}"),
+            is_elected,
+        ),
+        (
+            ("exam-heart", "last-winners"),
+            &format!(
+                "crash 1\ncrash 2\ncrash 3\ndrop all\nrestart 1\nrestart 2\nrestart 3\nrestart 5\n{elect}"
+            ),
+            is_elected,
+        ),
+        (
+            ("exam-etcd", "joint-ack"),
+            "propose 2 y=1\nstabilize\nheal\ntick 2\nstabilize 2 N",
+            "committed(2) == 16",
+        ),
+    ] {
+        let (nodes, question) = nodes_for_which(question, commands, condition);
+        assert_eq!(question.right_answer(), Some(nodes), "{}", question.id);
+    }
+    let commands = format!("crash 1\ndrop all\nrestart 1\nisolate 1\n{elect}");
+    let condition = "role(N) == leader && entry(N,2) == \"x=1\"";
+    let question = ("exam-heart", "unannounced");
+    for condition in [is_elected, condition] {
+        let (nodes, question) = nodes_for_which(question, &commands, condition);
+        assert!(nodes == "2,3" && question.is_right("kept"), "{nodes}");
+    }
+}

@@ -260,7 +260,8 @@ fn check_path_cards(query: &str, expected: &str) -> CheckResult {
     let mut shown = shown.into_iter();
     for step in expected.split(' ') {
         let (lesson, cards) = step.split_once('/').ok_or("expected LESSON/CARD")?;
-        for card in cards.split(',').map(|card| format!("{lesson}/{card}")) {
+        for card in cards.split(',') {
+            let card = format!("{lesson}/{}", current_card(lesson, card));
             let is_shown = shown.any(|other| other == card);
             require(is_shown, format!("{card} is missing or out of order"))?;
         }
@@ -294,7 +295,7 @@ fn check_card_names(id: &str, names: &str) -> CheckResult {
     let is_misdirected = |item: &&str| {
         let (former, current) = item.split_once('=').unwrap_or((item, item));
         let found = lesson.find_card(former).map(|index| &lesson.anchors[index]);
-        found.is_none_or(|anchor| anchor.name != current)
+        found.is_none_or(|anchor| anchor.name != current_card(id, current))
     };
     match names.split(' ').find(is_misdirected) {
         None => Ok(()),
@@ -384,4 +385,12 @@ fn check_progress(text: &str, expected: &Expectations) -> CheckResult {
         differing.is_empty(),
         format!("finished lessons differ from expected.txt: {differing:?}"),
     )
+}
+
+/// Returns the name that a released card has now. Only exam questions have been replaced since.
+fn current_card<'a>(lesson: &str, name: &'a str) -> &'a str {
+    let replacement = course::legacy_names::card(lesson, name);
+    replacement
+        .filter(|_| lesson.starts_with("exam-"))
+        .unwrap_or(name)
 }
