@@ -10,12 +10,14 @@
 mod answer;
 pub mod exercise;
 mod fates;
+pub mod figure;
 mod model;
 pub mod parse;
 pub mod proof;
 mod reach;
 pub mod report;
 mod votes;
+pub mod worksheet;
 
 pub use answer::{Denial, EntryFate, EntryOutlook, Reachability, Reason, Solution};
 pub use fates::fates;

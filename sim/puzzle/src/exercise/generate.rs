@@ -2,12 +2,12 @@
 //!
 //! Links and printed worksheets store only a seed, so **the output of this file must not change**.
 //! A different generator needs a new [`VERSION`](super::VERSION). For the same reason, the choice
-//! depends only on facts about the logs, never on which proof or reason the solver prefers.
+//! depends only on facts about the logs, never on the solver's search or its work limit.
 
 use super::{Level, Seed};
 use crate::model::rank;
 use crate::reach::malformed;
-use crate::{EntryFate, EntryOutlook, Index, Puzzle, Reachability, Round, Solution, Term};
+use crate::{EntryFate, EntryOutlook, History, Index, Puzzle, Reachability, Round, Solution, Term};
 use std::ops::RangeInclusive;
 
 /// One exercise in this many has logs that cannot arise.
@@ -82,7 +82,7 @@ pub(super) fn puzzle(seed: Seed, level: Level) -> (Puzzle, Solution) {
     let needs_lost_entry = level == Level::Medium || !random.one_in(3);
     let size = size(level);
     loop {
-        let mut logs = random_run(&mut random, &size, flaw);
+        let (mut logs, history) = random_run(&mut random, &size, flaw);
         if flaw == Some(Flaw::WrongTerm) {
             change_a_term(&mut random, &mut logs);
         }
@@ -90,41 +90,44 @@ pub(super) fn puzzle(seed: Seed, level: Level) -> (Puzzle, Solution) {
             continue;
         }
         let puzzle = Puzzle::from_logs(logs);
-        if malformed(&puzzle).is_some() != (flaw == Some(Flaw::WrongTerm)) {
-            continue;
-        }
-        // The fates are much cheaper than the search for a history, so they filter first.
-        if flaw.is_none() && !is_instructive(&puzzle, level, needs_lost_entry) {
-            continue;
-        }
-        let solution = crate::solve(&puzzle);
-        match (&solution.reachability, flaw) {
-            (Reachability::Reachable(_), None) | (Reachability::Unreachable(_), Some(_)) => {
-                return (puzzle, solution);
+        let is_consistent = malformed(&puzzle).is_none();
+        let is_accepted = match flaw {
+            None => is_instructive(&puzzle, level, needs_lost_entry),
+            Some(Flaw::WrongTerm) => !is_consistent,
+            Some(Flaw::WrongLeader) => is_consistent && has_impossible_election(&puzzle),
+        };
+        if is_accepted {
+            // The solver usually finds a shorter history, and needs no search for either flaw.
+            let mut solution = crate::solve(&puzzle);
+            if flaw.is_none() && solution.reachability == Reachability::Unknown {
+                solution.reachability = Reachability::Reachable(history);
             }
-            _ => {}
+            return (puzzle, solution);
         }
     }
 }
 
-/// Returns the logs after a random run. With [`Flaw::WrongLeader`], any node can win one term.
-fn random_run(random: &mut Random, size: &Size, flaw: Option<Flaw>) -> Vec<Vec<Term>> {
+/// Returns the logs after a random run, and the run. With [`Flaw::WrongLeader`], one term has an
+/// election that any node can win.
+fn random_run(random: &mut Random, size: &Size, flaw: Option<Flaw>) -> (Vec<Vec<Term>>, History) {
     let mut logs: Vec<Vec<Term>> = vec![Vec::new(); size.nodes];
+    let mut history = History::default();
     let terms = random.within(size.terms.clone());
-    let rigged_term = (flaw == Some(Flaw::WrongLeader)).then(|| random.within(2..=terms));
+    let unfair_term = (flaw == Some(Flaw::WrongLeader)).then(|| random.within(2..=terms));
     for term in 1..=terms {
-        let can_win = |&node: &usize| {
-            let voters = logs.iter().filter(|log| rank(log) <= rank(&logs[node]));
-            rigged_term == Some(term) || voters.count() > size.nodes / 2
+        let voters = |candidate: usize| {
+            let grants = |&node: &usize| rank(&logs[node]) <= rank(&logs[candidate]);
+            Vec::from_iter((0..size.nodes).filter(grants))
         };
+        let can_win =
+            |&node: &usize| unfair_term == Some(term) || voters(node).len() > size.nodes / 2;
         let candidates = Vec::from_iter((0..size.nodes).filter(can_win));
         let leader = candidates[random.below(candidates.len())];
         let appended = random.within(usize::from(term == 1)..=MAX_APPENDED);
         let length = logs[leader].len() + appended;
         // The first leader reaches every node, so that no log is empty.
-        let mut prefix = |node| {
-            let is_reached = node != leader && length > 0 && (term == 1 || random.one_in(2));
-            if is_reached {
+        let prefix = |node| {
+            if node != leader && (term == 1 || random.one_in(2)) {
                 random.within(1..=length)
             } else {
                 0
@@ -133,13 +136,35 @@ fn random_run(random: &mut Random, size: &Size, flaw: Option<Flaw>) -> Vec<Vec<T
         let round = Round {
             term: term as Term,
             leader,
-            voters: Vec::new(),
+            voters: voters(leader),
             appended,
-            received: (0..size.nodes).map(&mut prefix).collect(),
+            received: (0..size.nodes).map(prefix).collect(),
         };
         round.apply(&mut logs);
+        history.rounds.push(round);
     }
-    logs
+    (logs, history)
+}
+
+/// Returns whether, at the election of some term, a majority must have been more up to date than
+/// the winner. Older entries that are still there existed at that time, and logs that diverge from
+/// each other were on different nodes.
+fn has_impossible_election(puzzle: &Puzzle) -> bool {
+    let logs = || puzzle.nodes.iter().map(|node| node.log.as_slice());
+    let is_outvoted = |candidate: &[Term], term: Term| {
+        let older = logs().map(|log| &log[..log.partition_point(|&other| other < term)]);
+        let ahead = Vec::from_iter(older.filter(|log| rank(log) > rank(candidate)));
+        let is_own_branch = |&node: &usize| {
+            let branch = ahead[node];
+            let extends = |other: &&[Term]| other.len() > branch.len() && other.starts_with(branch);
+            !ahead[..node].contains(&branch) && !ahead.iter().any(extends)
+        };
+        (0..ahead.len()).filter(is_own_branch).count() >= puzzle.majority()
+    };
+    logs().any(|log| {
+        let mut first_entries = (1..log.len()).filter(|&at| log[at] != log[at - 1]);
+        first_entries.any(|at| is_outvoted(&log[..at], log[at]))
+    })
 }
 
 /// Gives a random entry the term of another random entry.
@@ -188,4 +213,26 @@ fn is_instructive(puzzle: &Puzzle, level: Level, needs_lost_entry: bool) -> bool
         && has(EntryFate::Safe)
         && has(EntryFate::Undecided)
         && has(EntryFate::Lost) == needs_lost_entry
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Level, Random, random_run, rank, size};
+
+    /// A run is the proof of its logs if the solver's search gives up.
+    #[test]
+    fn random_runs_follow_the_model() {
+        for seed in 0..200 {
+            let size = size(Level::Hard);
+            let (expected, history) = random_run(&mut Random(seed), &size, None);
+            let mut logs = vec![Vec::new(); size.nodes];
+            for round in &history.rounds {
+                let grants = |&voter: &usize| rank(&logs[voter]) <= rank(&logs[round.leader]);
+                assert!(round.voters.len() >= 3 && round.voters.contains(&round.leader));
+                assert!(round.voters.iter().all(grants), "seed {seed}");
+                round.apply(&mut logs);
+            }
+            assert_eq!(logs, expected);
+        }
+    }
 }

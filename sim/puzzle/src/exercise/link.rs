@@ -117,8 +117,7 @@ fn invalid(name: &'static str, expected: &'static str) -> LinkError {
 }
 
 fn parameter<'a>(fragment: &'a str, name: &str) -> Option<&'a str> {
-    // A link that was exported from an HTML page has `&amp;` between its parameters.
-    let mut pairs = fragment.split(['&', ';']);
+    let mut pairs = fragment.split('&');
     pairs.find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 

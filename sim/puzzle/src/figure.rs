@@ -1,0 +1,124 @@
+//! Draws the logs of a puzzle as a standalone SVG for print.
+//!
+//! The figure is black and white, and uses only presentation attributes, which every SVG renderer
+//! supports. Each entry shows its term, so the shades of gray only help the eye.
+
+use crate::{Node, Puzzle, Term};
+use etcd_text::Language;
+use std::fmt::Write;
+
+etcd_text::templates! {
+    const INDEX = { en: "index", zh: "索引" };
+}
+
+/// The size of an entry. All lengths are in pixels.
+const CELL_WIDTH: usize = 40;
+const CELL_HEIGHT: usize = 30;
+const ROW_PITCH: usize = CELL_HEIGHT + 8;
+const HEADER_HEIGHT: usize = 24;
+const MARGIN: usize = 8;
+const FONT_SIZE: usize = 16;
+const SMALL_FONT_SIZE: usize = 12;
+
+/// The distance from the top of a row down to the baseline of its text.
+const BASELINE: usize = 21;
+
+/// A generous estimate of the width of an ASCII character. Others count twice.
+const CHAR_WIDTH: usize = 11;
+
+/// The width of the column of labels, in characters, if all labels are shorter.
+const MIN_LABEL_CHARS: usize = 4;
+
+/// The fills of the terms in turn. All are light enough for black text after photocopying.
+const SHADES: [&str; 3] = ["#ffffff", "#e4e4e4", "#c4c4c4"];
+
+/// Returns the logs as an SVG: one row per node, with the term in each entry and indexes on top.
+pub fn svg(puzzle: &Puzzle, language: Language) -> String {
+    let nodes = &puzzle.nodes;
+    let widest = |width: fn(&Node) -> usize| nodes.iter().map(width).max().unwrap_or(0);
+    let columns = widest(|node| node.log.len());
+    let labels = widest(|node| text_width(&node.label)).max(MIN_LABEL_CHARS * CHAR_WIDTH);
+    let digits = text_width(&puzzle.highest_term().to_string());
+    let cell = CELL_WIDTH.max(digits + MARGIN);
+    let (label_end, left) = (MARGIN + labels, 2 * MARGIN + labels);
+    let right = left + columns * cell + MARGIN;
+    let width = right + widest(|node| text_width(&stated(node)));
+    let height = HEADER_HEIGHT + nodes.len() * ROW_PITCH;
+    let mut svg = format!(
+        r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img" font-family="Helvetica, Arial, 'DejaVu Sans', sans-serif" font-size="{FONT_SIZE}" text-anchor="middle" fill="#000000">
+<title>{}</title>
+<rect width="{width}" height="{height}" fill="#ffffff"/>
+"##,
+        escape(&description(puzzle))
+    );
+    let (y, index) = (HEADER_HEIGHT - MARGIN, INDEX.get(language));
+    let small = format!(r#"y="{y}" font-size="{SMALL_FONT_SIZE}""#);
+    let _ = writeln!(
+        svg,
+        r#"<text x="{label_end}" {small} text-anchor="end">{index}</text>"#
+    );
+    for column in 0..columns {
+        let x = left + column * cell + cell / 2;
+        let _ = writeln!(svg, r#"<text x="{x}" {small}>{}</text>"#, column + 1);
+    }
+    for (row, node) in nodes.iter().enumerate() {
+        let top = HEADER_HEIGHT + row * ROW_PITCH;
+        let (y, label) = (top + BASELINE, escape(&node.label));
+        let _ = writeln!(
+            svg,
+            r#"<text x="{label_end}" y="{y}" text-anchor="end" font-weight="bold">{label}</text>"#
+        );
+        for (column, &term) in node.log.iter().enumerate() {
+            let x = left + column * cell;
+            let _ = writeln!(
+                svg,
+                r##"<rect x="{x}" y="{top}" width="{cell}" height="{CELL_HEIGHT}" fill="{}" stroke="#000000"/><text x="{}" y="{y}">{term}</text>"##,
+                shade(term),
+                x + cell / 2
+            );
+        }
+        let stated = stated(node);
+        if !stated.is_empty() {
+            let _ = writeln!(
+                svg,
+                r#"<text x="{right}" y="{y}" text-anchor="start">{stated}</text>"#
+            );
+        }
+    }
+    svg + "</svg>\n"
+}
+
+fn shade(term: Term) -> &'static str {
+    SHADES[(term.saturating_sub(1) % SHADES.len() as Term) as usize]
+}
+
+fn text_width(text: &str) -> usize {
+    let width = |letter: char| if letter.is_ascii() { 1 } else { 2 };
+    text.chars().map(width).sum::<usize>() * CHAR_WIDTH
+}
+
+/// Returns a node's current term and commit index, as far as the puzzle states them.
+fn stated(node: &Node) -> String {
+    let term = node.term.map(|term| format!("term={term}"));
+    let commit = node.commit.map(|commit| format!("commit={commit}"));
+    Vec::from_iter(term.into_iter().chain(commit)).join(" ")
+}
+
+/// Returns the logs as one line of text, for screen readers.
+fn description(puzzle: &Puzzle) -> String {
+    let row = |node: &Node| {
+        let terms = Vec::from_iter(node.log.iter().map(Term::to_string));
+        format!("{}: {}", node.label, terms.join(" "))
+    };
+    Vec::from_iter(puzzle.nodes.iter().map(row)).join(" / ")
+}
+
+/// Escapes text for XML and HTML, and drops the characters that XML forbids.
+pub(crate) fn escape(text: &str) -> String {
+    let is_forbidden = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
+    text.replace(is_forbidden, "")
+        .replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
+        .replace('"', "&quot;")
+}
