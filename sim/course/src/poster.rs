@@ -88,14 +88,6 @@ pub fn svg(lab: &Lab, title: &str) -> String {
     let height = 2 * MARGIN + INDEX_ROW_HEIGHT + LANE_PITCH * nodes.len().max(1) as u64;
     let name = escape(title);
     let mut svg = String::new();
-    push_line!(
-        svg,
-        r#"<svg xmlns="http://www.w3.org/2000/svg" class="{CLASS}" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img" aria-label="{name}">
-<title>{name}</title>
-<style>{}</style>
-<rect class="paper" width="{width}" height="{height}"/>"#,
-        style::sheet()
-    );
     for slot in 0..slots {
         let x = LOG_LEFT + SLOT_PITCH * slot + SLOT_WIDTH / 2;
         push_line!(
@@ -121,8 +113,15 @@ pub fn svg(lab: &Lab, title: &str) -> String {
     for message in lab.messages() {
         draw_entries_in_flight(&mut svg, &nodes, &message, first..first + slots);
     }
-    svg.push_str("</svg>\n");
-    svg
+    let sheet = style::sheet(&svg);
+    format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" class="{CLASS}" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img" aria-label="{name}">
+<title>{name}</title>
+<style>{sheet}</style>
+<rect class="paper" width="{width}" height="{height}"/>
+{svg}</svg>
+"#
+    )
 }
 
 /// Draws the entries of a message at the edge of the receiver's lane, each pointing at its slot.
