@@ -15,3 +15,4 @@ pub(crate) mod swarm;
 pub(crate) mod tell;
 pub(crate) mod trace;
 pub(crate) mod wal;
+pub(crate) mod worksheet;

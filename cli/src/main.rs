@@ -31,7 +31,7 @@ mod table;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
     calls, check, conformance, find, fmt, link, logs, poster, run, serve, solve, swarm, tell,
-    trace, wal,
+    trace, wal, worksheet,
 };
 use error::CliError;
 use outcome::{EXIT_CODES, Outcome};
@@ -70,6 +70,11 @@ enum Command {
     /// The input is the logs as homework prints them. Each answer can be printed as a script that
     /// the simulator plays. See docs/puzzles.md.
     Solve(solve::Options),
+    /// Write a printable worksheet with a different log puzzle per student, and its answer key.
+    ///
+    /// The output directory gets `worksheet.html`, `key.html`, each student's link in `links.csv`,
+    /// and each puzzle as a black-and-white SVG in `figures/`. See docs/teaching.md.
+    Worksheet(worksheet::Options),
     /// Serve the web app on localhost. No internet connection is needed.
     Serve(serve::Options),
     /// Fuzz the simulator with random runs and check every invariant.
@@ -123,6 +128,7 @@ fn dispatch(command: &Command) -> Result<Outcome, CliError> {
         Command::Tell(options) => tell::run(options),
         Command::Calls(options) => calls::run(options),
         Command::Solve(options) => solve::run(options),
+        Command::Worksheet(options) => worksheet::run(options),
         Command::Serve(options) => serve::run(options),
         Command::Swarm(options) => swarm::run(options),
         Command::Find(options) => find::run(options),

@@ -1,4 +1,4 @@
-//! Formats plain-text tables.
+//! Formats tables as plain text and as CSV.
 
 /// Formats rows of equal length as a table. Each column is as wide as its longest cell.
 pub(crate) fn format<Row: AsRef<[String]>>(rows: &[Row]) -> String {
@@ -16,4 +16,26 @@ pub(crate) fn format<Row: AsRef<[String]>>(rows: &[Row]) -> String {
         format!("{}\n", cells.join("  ").trim_end())
     };
     rows.iter().map(line).collect()
+}
+
+/// Formats rows as CSV (RFC 4180). A cell that a spreadsheet would evaluate as a formula gets a
+/// leading apostrophe.
+pub(crate) fn csv<Row: AsRef<[String]>>(rows: &[Row]) -> String {
+    let escape_formula = |cell: &String| {
+        if cell.starts_with(['=', '+', '-', '@']) {
+            format!("'{cell}")
+        } else {
+            cell.clone()
+        }
+    };
+    let mut writer = csv::WriterBuilder::new()
+        .terminator(csv::Terminator::CRLF)
+        .from_writer(Vec::new());
+    for row in rows {
+        writer
+            .write_record(row.as_ref().iter().map(escape_formula))
+            .expect("writing to memory cannot fail");
+    }
+    let bytes = writer.into_inner().expect("writing to memory cannot fail");
+    String::from_utf8(bytes).expect("all cells are UTF-8")
 }

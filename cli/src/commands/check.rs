@@ -19,7 +19,7 @@ pub(crate) struct Options {
     /// `*.txt` and `*.jsonl`. A link is a full URL or just its `#r1.…` fragment.
     #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
     paths: Vec<PathBuf>,
-    /// Replay and grade a file of challenge results. Each line has an optional name and a link.
+    /// Grade a file of challenge results and exercises. Each line has an optional name and a link.
     #[arg(
         long,
         visible_alias = "submissions",

@@ -16,3 +16,4 @@ mod support;
 mod swarm;
 mod trace;
 mod wal;
+mod worksheet;

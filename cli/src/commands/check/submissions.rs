@@ -1,10 +1,12 @@
-//! `raftglass check --links`: replays and grades the challenge results that a class submitted.
+//! `raftglass check --links`: grades the challenge results and exercises that a class submitted.
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::outcome::Outcome;
 use crate::table;
 use course::challenge::{Challenge, challenge_id};
 use course::link::Link;
+use puzzle::exercise::{ExerciseLink, LinkError};
+use puzzle::report::Language;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -46,6 +48,8 @@ struct Row {
     par: String,
     /// The reason for a rejection, or a remark on an accepted submission.
     reason: String,
+    /// The number of correct answers and of questions, if the link has answers to an exercise.
+    score: Option<(usize, usize)>,
 }
 
 /// Grades every link in `file` and prints the grades. Each line holds a link and, optionally, a
@@ -57,13 +61,14 @@ pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outco
     let lines = text.lines().enumerate();
     let filled =
         lines.filter(|(_, line)| !line.chars().all(is_separator) && !line.starts_with("# "));
-    let rows: Vec<Row> = filled
+    let mut rows: Vec<Row> = filled
         .filter(|(at, line)| *at > 0 || !is_header(line))
         .map(|(at, line)| challenges.grade(at + 1, line))
         .collect();
+    note_shared_exercises(&mut rows);
     let output = match format {
         Format::Table => as_table(&rows),
-        Format::Csv => as_csv(&rows),
+        Format::Csv => table::csv(&cells(&rows, format)),
     };
     files::write_output(None, &output)?;
     let all_reached = rows.iter().all(|row| row.grade == Grade::Reached);
@@ -116,7 +121,9 @@ impl Challenges {
 
     /// Grades the submission in one line of the file.
     fn grade(&mut self, line_number: usize, line: &str) -> Row {
-        let (name, link) = name_and_link(line);
+        // A link that was exported from an HTML page has `&amp;` between its parameters.
+        let line = line.replace("&amp;", "&");
+        let (name, link) = name_and_link(&line);
         let mut row = Row {
             name: if name.is_empty() {
                 format!("line {line_number}")
@@ -128,8 +135,13 @@ impl Challenges {
             inputs: String::new(),
             par: String::new(),
             reason: String::new(),
+            score: None,
         };
-        match self.replay(link, &mut row) {
+        let grade = match ExerciseLink::parse(link) {
+            Some(link) => grade_exercise(link, &mut row),
+            None => self.replay(link, &mut row),
+        };
+        match grade {
             Ok(grade) => row.grade = grade,
             Err(reason) => row.reason = reason,
         }
@@ -164,6 +176,56 @@ impl Challenges {
     }
 }
 
+/// Grades the answers to an exercise and fills in `row`. The error is the reason for rejecting the
+/// link.
+fn grade_exercise(link: Result<ExerciseLink, LinkError>, row: &mut Row) -> Result<Grade, String> {
+    let describe = |error: LinkError| error.message(Language::English);
+    let link = link.map_err(describe)?;
+    row.challenge = format!("exercise {} {}", link.seed, link.level.name());
+    let exercise = link.open().map_err(describe)?;
+    let answers = link.answers.ok_or("the link has no answers")?;
+    let grade = exercise.grade(&answers);
+    row.score = Some((grade.correct(), grade.total()));
+    let mut mistakes = Vec::new();
+    if grade.reachable {
+        mistakes.extend((grade.winners == Some(false)).then(|| "winners".to_owned()));
+        let entries = exercise.entries().into_iter().zip(&grade.fates);
+        let wrong = entries.filter(|(_, correct)| !**correct);
+        mistakes.extend(wrong.map(|((index, term), _)| format!("entry {index}:{term}")));
+    } else {
+        mistakes.push("whether the logs can arise".to_owned());
+    }
+    if mistakes.is_empty() {
+        return Ok(Grade::Reached);
+    }
+    row.reason = format!("wrong: {}", mistakes.join(", "));
+    Ok(Grade::NotReached)
+}
+
+/// Points out submissions of the same exercise, because a copied link looks like that. If the whole
+/// class has the same exercise, it was assigned that way.
+fn note_shared_exercises(rows: &mut [Row]) {
+    let mut lines: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (at, row) in rows
+        .iter()
+        .enumerate()
+        .filter(|(_, row)| row.score.is_some())
+    {
+        lines.entry(row.challenge.clone()).or_default().push(at);
+    }
+    if lines.len() < 2 {
+        return;
+    }
+    for group in lines.values().filter(|group| group.len() > 1) {
+        for &at in group {
+            let other = if at == group[0] { group[1] } else { group[0] };
+            let separator = if rows[at].reason.is_empty() { "" } else { "; " };
+            let note = format!("{separator}same exercise as {}", rows[other].name);
+            rows[at].reason += &note;
+        }
+    }
+}
+
 /// Whether a line is a table header rather than a submission.
 fn is_header(line: &str) -> bool {
     let names = ["link", "url", "链接"].map(|name| line.to_lowercase().contains(name));
@@ -178,7 +240,8 @@ fn is_separator(c: char) -> bool {
 /// Splits a line into the student's name and the link, which is empty if there is none. The name is
 /// the text before the link, or else the text after it.
 fn name_and_link(line: &str) -> (String, &str) {
-    let link = line.split(is_separator).find(|word| word.contains("#r"));
+    let is_link = |word: &&str| word.contains("#r") || word.contains("#exercise=");
+    let link = line.split(is_separator).find(is_link);
     let (before, after) = link
         .and_then(|link| line.split_once(link))
         .unwrap_or((line, ""));
@@ -201,9 +264,13 @@ fn sanitize(text: &str) -> String {
 
 const COLUMNS: [&str; 6] = ["who", "challenge", "result", "inputs", "par", "why"];
 
-/// Returns the header and the cells of each row.
-fn cells(rows: &[Row]) -> Vec<[String; 6]> {
-    let mut lines = vec![COLUMNS.map(str::to_owned)];
+/// The position of the `why` column, which stays last in a table because it is long.
+const WHY: usize = COLUMNS.len() - 1;
+
+/// Returns the header and the cells of each row. A `score` column in percent is added only if there
+/// are exercises, and in CSV it comes last, so that the other columns keep their positions.
+fn cells(rows: &[Row], format: Format) -> Vec<Vec<String>> {
+    let mut lines = vec![COLUMNS.map(str::to_owned).to_vec()];
     lines.extend(rows.iter().map(|row| {
         [
             &row.name,
@@ -214,39 +281,33 @@ fn cells(rows: &[Row]) -> Vec<[String; 6]> {
             &row.reason,
         ]
         .map(str::to_owned)
+        .to_vec()
     }));
+    if rows.iter().any(|row| row.score.is_some()) {
+        let column = match format {
+            Format::Table => WHY,
+            Format::Csv => COLUMNS.len(),
+        };
+        let percent =
+            |(correct, total): (usize, usize)| format!("{}%", (100 * correct + total / 2) / total);
+        let scores = rows
+            .iter()
+            .map(|row| row.score.map_or_else(String::new, percent));
+        let scores = ["score".to_owned()].into_iter().chain(scores);
+        for (line, score) in lines.iter_mut().zip(scores) {
+            line.insert(column, score);
+        }
+    }
     lines
 }
 
 /// Formats the rows as an aligned table, followed by the number of goals reached.
 fn as_table(rows: &[Row]) -> String {
-    let mut text = table::format(&cells(rows));
+    let mut text = table::format(&cells(rows, Format::Table));
     let reached = rows
         .iter()
         .filter(|row| row.grade == Grade::Reached)
         .count();
     text.push_str(&format!("{reached} of {} reached their goal\n", rows.len()));
     text
-}
-
-/// Formats the rows as CSV (RFC 4180). A cell that a spreadsheet would evaluate as a formula gets a
-/// leading apostrophe.
-fn as_csv(rows: &[Row]) -> String {
-    let escape_formula = |cell: String| {
-        if cell.starts_with(['=', '+', '-', '@']) {
-            format!("'{cell}")
-        } else {
-            cell
-        }
-    };
-    let mut writer = csv::WriterBuilder::new()
-        .terminator(csv::Terminator::CRLF)
-        .from_writer(Vec::new());
-    for line in cells(rows) {
-        writer
-            .write_record(line.map(escape_formula))
-            .expect("writing to memory cannot fail");
-    }
-    let bytes = writer.into_inner().expect("writing to memory cannot fail");
-    String::from_utf8(bytes).expect("all cells are UTF-8")
 }

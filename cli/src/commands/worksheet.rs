@@ -1,0 +1,148 @@
+//! `raftglass worksheet`: writes one exercise per student, with an answer key.
+use crate::error::CliError;
+use crate::files::{self, PathError};
+use crate::outcome::Outcome;
+use crate::table;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{Args, ValueEnum, value_parser};
+use puzzle::exercise::{Exercise, Level, Seed};
+use puzzle::report::Language;
+use puzzle::worksheet::{self, Sheet};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// The most students in one worksheet. Every level has more distinct puzzles than this.
+const MAX_STUDENTS: u16 = 1000;
+
+/// The page of the web app that shows exercises.
+const PAGE: &str = "puzzle.html";
+
+#[derive(Debug, Args)]
+pub(crate) struct Options {
+    /// A file with one student's name per line.
+    #[arg(required_unless_present = "students")]
+    names: Option<PathBuf>,
+    /// Write this many sheets with a blank for the name, instead of reading names.
+    #[arg(
+        long,
+        value_name = "N",
+        conflicts_with = "names",
+        value_parser = value_parser!(u16).range(1..=i64::from(MAX_STUDENTS))
+    )]
+    students: Option<u16>,
+    /// The directory to write to. It is created if it does not exist.
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// The difficulty.
+    #[arg(long, default_value = "medium", value_parser = level_parser())]
+    level: Level,
+    /// The seed of the first exercise. The others count up from it, skipping repeated puzzles.
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    seed: Seed,
+    /// The URL of the web app. With it, each sheet has a link for answering online.
+    #[arg(long, value_name = "URL")]
+    base: Option<String>,
+    /// The language of the worksheet and the key.
+    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
+    language: LanguageOption,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum LanguageOption {
+    En,
+    Zh,
+}
+
+fn level_parser() -> impl TypedValueParser<Value = Level> {
+    PossibleValuesParser::new(Level::ALL.map(Level::name))
+        .try_map(|name| Level::from_name(&name).ok_or("unknown level"))
+}
+
+/// Generates the exercises and writes all files.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let students = match &options.names {
+        Some(file) => read_names(file)?,
+        None => vec![None; options.students.map_or(0, usize::from)],
+    };
+    let language = match options.language {
+        LanguageOption::En => Language::English,
+        LanguageOption::Zh => Language::Chinese,
+    };
+    let page_url = options.base.as_deref().map(|base| page_url(base, language));
+    let exercises = distinct_exercises(options.seed, options.level);
+    let sheet = |(student, exercise)| Sheet {
+        student,
+        exercise,
+        page_url: page_url.clone(),
+    };
+    let sheets = Vec::from_iter(students.into_iter().zip(exercises).map(sheet));
+    write_files(&options.out, &sheets, language).map_err(CliError::Out)?;
+    let (count, level) = (sheets.len(), options.level.name());
+    let noun = if count == 1 { "exercise" } else { "exercises" };
+    println!(
+        "wrote {count} {level} {noun} to {}: worksheet.html, key.html, links.csv and figures/",
+        options.out.display()
+    );
+    Ok(Outcome::Passed)
+}
+
+fn read_names(file: &Path) -> Result<Vec<Option<String>>, PathError> {
+    let text = files::read(file)?;
+    let names = text.lines().map(str::trim).filter(|name| !name.is_empty());
+    let names = Vec::from_iter(names.map(|name| Some(name.replace('\t', " "))));
+    if names.is_empty() || names.len() > usize::from(MAX_STUDENTS) {
+        let found = names.len();
+        let reason = format!("expected 1 to {MAX_STUDENTS} names, one per line, found {found}");
+        return Err(PathError::new(file, reason));
+    }
+    Ok(names)
+}
+
+/// Returns the URL of the puzzle page, given the URL of the site or of any of its pages.
+fn page_url(base: &str, language: Language) -> String {
+    let base = base.split(['?', '#']).next().unwrap_or_default();
+    let site = match base.rsplit_once('/') {
+        Some((site, page)) if page.ends_with(".html") => site,
+        _ => base.trim_end_matches('/'),
+    };
+    match language {
+        Language::English => format!("{site}/{PAGE}"),
+        Language::Chinese => format!("{site}/{PAGE}?locale=zh"),
+    }
+}
+
+/// Returns the exercises from the seed `first` on, without any whose logs have already occurred,
+/// even in a different order.
+fn distinct_exercises(first: Seed, level: Level) -> impl Iterator<Item = Exercise> {
+    let mut seen = BTreeSet::new();
+    let seeds = (first..=Seed::MAX).chain(0..first);
+    let exercises = seeds.map(move |seed| Exercise::generate(seed, level));
+    exercises.filter(move |exercise| {
+        let mut logs = Vec::from_iter(exercise.puzzle.nodes.iter().map(|node| node.log.clone()));
+        logs.sort();
+        seen.insert(logs)
+    })
+}
+
+fn write_files(dir: &Path, sheets: &[Sheet], language: Language) -> Result<(), PathError> {
+    let figures = dir.join("figures");
+    files::create_dir(dir)?;
+    files::create_dir(&figures)?;
+    let mut links = vec![["name", "exercise", "link"].map(str::to_owned)];
+    for sheet in sheets {
+        let exercise = &sheet.exercise;
+        let (seed, level) = (exercise.seed, exercise.level.name());
+        let svg = puzzle::figure::svg(&exercise.puzzle, language);
+        files::write(&figures.join(format!("{level}-{seed}.svg")), &svg)?;
+        let page = sheet.page_url.as_deref().unwrap_or(PAGE);
+        links.push([
+            sheet.student.clone().unwrap_or_default(),
+            format!("exercise {seed} {level}"),
+            format!("{page}{}", exercise.link(None)),
+        ]);
+    }
+    files::write(&dir.join("links.csv"), &table::csv(&links))?;
+    files::write(&dir.join("key.html"), &worksheet::key(sheets, language))?;
+    let questions = worksheet::questions(sheets, language);
+    files::write(&dir.join("worksheet.html"), &questions)
+}

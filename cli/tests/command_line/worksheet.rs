@@ -1,0 +1,93 @@
+//! `raftglass worksheet`, and grading its exercises with `check --links`.
+use crate::support::{TestDir, assert_like};
+use expect_test::expect;
+use std::collections::BTreeSet;
+
+#[test]
+fn each_student_gets_a_page_a_link_and_a_figure() {
+    let dir = TestDir::new("worksheet-names");
+    dir.write("names.txt", "Ada <b>\r\n\r\nLee, Ben\r\n");
+    let base = "https://example.org/raft/index.html?lesson=01";
+    dir.exits(
+        0,
+        &format!("worksheet names.txt --level easy --seed 2 --base {base} --out a"),
+    );
+    expect![[r#"
+        name,exercise,link
+        Ada <b>,exercise 2 easy,https://example.org/raft/puzzle.html#exercise=2&level=easy&v=1
+        "Lee, Ben",exercise 3 easy,https://example.org/raft/puzzle.html#exercise=3&level=easy&v=1
+    "#]]
+    .assert_eq(&dir.read("a/links.csv").replace('\r', ""));
+    let (questions, key) = (dir.read("a/worksheet.html"), dir.read("a/key.html"));
+    assert_like(
+        &questions,
+        "…Exercise 2 (easy)…Ada &lt;b&gt;…Exercise 3 (easy)…Lee, Ben…",
+    );
+    assert!(questions.contains(&dir.read("a/figures/easy-3.svg")));
+    assert!(!questions.contains("reachable=") && !questions.contains('×'));
+    assert_like(
+        &key,
+        "…Ada &lt;b&gt;…Yes.…n1 (3 votes), n3 (2 votes)…fates=slslu…Lee, Ben…",
+    );
+}
+
+/// The easy level has the fewest puzzles, so it repeats first.
+#[test]
+fn the_largest_class_gets_distinct_puzzles() {
+    let dir = TestDir::new("worksheet-large");
+    dir.exits(
+        0,
+        "worksheet --students 1000 --level easy --seed 4294967000 --out a",
+    );
+    let questions = dir.read("a/worksheet.html");
+    let logs = questions
+        .lines()
+        .filter(|line| line.starts_with("<title>n1:"));
+    assert_eq!(BTreeSet::from_iter(logs).len(), 1000);
+}
+
+#[test]
+fn unusable_options_are_reported() {
+    let dir = TestDir::new("worksheet-errors");
+    dir.write("empty.txt", "\n");
+    for (options, message) in [
+        ("empty.txt --out a", "empty.txt: expected 1 to 1000 names…"),
+        ("--students 0 --out a", "…--students…1..=1000…"),
+        ("--students 1 --level x --out a", "…easy, medium, hard…"),
+        (
+            "--students 1 --out empty.txt",
+            "--out empty.txt: expected a directory…",
+        ),
+    ] {
+        assert_like(&dir.exits(2, &format!("worksheet {options}")).err, message);
+    }
+}
+
+#[test]
+fn submitted_answers_are_graded() {
+    let dir = TestDir::new("worksheet-grades");
+    let line = |name: &str, seed: u32, answers: &str| {
+        format!("{name},https://example.org/puzzle.html#exercise={seed}&level=easy{answers}\n")
+    };
+    let lines = [
+        "Name,Link\n".to_owned(),
+        line(
+            "Ada",
+            2,
+            "&amp;reachable=yes&amp;winners=31&amp;fates=slslu",
+        ),
+        line("Ben", 2, "&reachable=yes&winners=1&fates=slsuu"),
+        line("Chi", 6, "&reachable=no"),
+        line("Dan", 3, "&reachable=no"),
+        line("Eve", 4, "&reachable=yes&winners=13&fates=ss"),
+        line("Fay", 5, ""),
+        line("Gus", 7, "&v=2&reachable=no"),
+    ];
+    dir.write("results.csv", lines.concat());
+    expect![[""]].assert_eq(&dir.exits(1, "check --links results.csv").out);
+    dir.write("results.csv", &lines[1]);
+    assert_eq!(
+        dir.exits(0, "check --links results.csv --csv").out,
+        "who,challenge,result,inputs,par,why,score\r\nAda,exercise 2 easy,reached,,,,100%\r\n"
+    );
+}
