@@ -84,7 +84,17 @@ fn submitted_answers_are_graded() {
         line("Gus", 7, "&v=2&reachable=no"),
     ];
     dir.write("results.csv", lines.concat());
-    expect![[""]].assert_eq(&dir.exits(1, "check --links results.csv").out);
+    expect![[r#"
+        who  challenge        result       inputs  par  score  why
+        Ada  exercise 2 easy  reached                   100%   same exercise as Ben
+        Ben  exercise 2 easy  not reached               71%    wrong: winners, entry 3:1; same exercise as Ada
+        Chi  exercise 6 easy  reached                   100%
+        Dan  exercise 3 easy  not reached               0%     wrong: whether the logs can arise
+        Eve  exercise 4 easy  refused                          the answers do not fit the exercise: part of the link is missing or was changed
+        Fay  exercise 5 easy  refused                          the link has no answers
+        Gus                   refused                          the exercise needs a newer version of Raftglass
+        2 of 7 reached their goal
+    "#]].assert_eq(&dir.exits(1, "check --links results.csv").out);
     dir.write("results.csv", &lines[1]);
     assert_eq!(
         dir.exits(0, "check --links results.csv --csv").out,
