@@ -21,6 +21,7 @@ mod error;
 mod etcd_script;
 mod files;
 mod interrupt;
+mod language;
 mod outcome;
 mod panics;
 mod progress;

@@ -1,6 +1,7 @@
 //! `raftglass solve`: answers a log puzzle, or prints the proof of one answer as a script.
 use crate::error::CliError;
 use crate::files::{self, PathError};
+use crate::language::LanguageOption;
 use crate::outcome::Outcome;
 use clap::{Args, ValueEnum};
 use puzzle::Puzzle;
@@ -39,14 +40,8 @@ enum Format {
     Json,
     /// A script that produces the logs, or the run that another option selects.
     Script,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum LanguageOption {
-    /// English.
-    En,
-    /// Chinese.
-    Zh,
+    /// Only the logs, as a black-and-white figure for print.
+    Svg,
 }
 
 /// Prints the answers. "No" and "unknown" are answers too, so they fail only if a script is wanted.
@@ -62,15 +57,13 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
             ));
         }
     };
-    let language = match options.language {
-        LanguageOption::En => Language::English,
-        LanguageOption::Zh => Language::Chinese,
-    };
+    let language = Language::from(options.language);
     let puzzle = read_puzzle(&options.file, language)?;
     let solution = puzzle::solve(&puzzle);
     let output = match format {
         Format::Text => report::text(&puzzle, &solution, language),
         Format::Json => json::format(&puzzle, &solution, language),
+        Format::Svg => puzzle::figure::svg(&puzzle, language),
         Format::Script => options.run.script(&puzzle, &solution, language)?,
     };
     // Labels come from the input, so they must not be able to control the terminal.

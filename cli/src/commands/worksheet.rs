@@ -1,10 +1,11 @@
 //! `raftglass worksheet`: writes one exercise per student, with an answer key.
 use crate::error::CliError;
 use crate::files::{self, PathError};
+use crate::language::LanguageOption;
 use crate::outcome::Outcome;
 use crate::table;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use clap::{Args, ValueEnum, value_parser};
+use clap::{Args, value_parser};
 use puzzle::exercise::{Exercise, Level, Seed};
 use puzzle::report::Language;
 use puzzle::worksheet::{self, Sheet};
@@ -47,12 +48,6 @@ pub(crate) struct Options {
     language: LanguageOption,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum LanguageOption {
-    En,
-    Zh,
-}
-
 fn level_parser() -> impl TypedValueParser<Value = Level> {
     PossibleValuesParser::new(Level::ALL.map(Level::name))
         .try_map(|name| Level::from_name(&name).ok_or("unknown level"))
@@ -64,10 +59,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         Some(file) => read_names(file)?,
         None => vec![None; options.students.map_or(0, usize::from)],
     };
-    let language = match options.language {
-        LanguageOption::En => Language::English,
-        LanguageOption::Zh => Language::Chinese,
-    };
+    let language = Language::from(options.language);
     let page_url = options.base.as_deref().map(|base| page_url(base, language));
     let exercises = distinct_exercises(options.seed, options.level);
     let sheet = |(student, exercise)| Sheet {

@@ -1,7 +1,24 @@
 //! `raftglass worksheet`, and grading its exercises with `check --links`.
+use crate::docs::regenerate;
 use crate::support::{TestDir, assert_like};
-use expect_test::expect;
+use expect_test::{expect, expect_file};
 use std::collections::BTreeSet;
+
+#[test]
+fn the_teaching_guide_shows_the_current_outputs() {
+    let page = include_str!("../../../docs/teaching.md");
+    let page = regenerate(page, &TestDir::new("teaching-page"), "");
+    expect_file!["../../../docs/teaching.md"].assert_eq(&page);
+}
+
+#[test]
+fn solve_draws_the_same_figure_as_a_worksheet() {
+    let dir = TestDir::new("worksheet-figure");
+    dir.write("logs.txt", "1 2 3 / 1 1 1 / 1 2");
+    dir.exits(0, "worksheet --students 1 --level easy --seed 2 --out a");
+    let figure = dir.exits(0, "solve logs.txt --format svg").out;
+    assert_eq!(figure, dir.read("a/figures/easy-2.svg"));
+}
 
 #[test]
 fn each_student_gets_a_page_a_link_and_a_figure() {
@@ -95,6 +112,7 @@ fn submitted_answers_are_graded() {
         Gus                   refused                          the exercise needs a newer version of Raftglass
         2 of 7 reached their goal
     "#]].assert_eq(&dir.exits(1, "check --links results.csv").out);
+    assert_like(&dir.exits(1, "check #exercise=2").out, "…check --links…");
     dir.write("results.csv", &lines[1]);
     assert_eq!(
         dir.exits(0, "check --links results.csv --csv").out,

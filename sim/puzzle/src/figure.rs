@@ -5,6 +5,7 @@
 
 use crate::{Node, Puzzle, Term};
 use etcd_text::Language;
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 etcd_text::templates! {
@@ -29,12 +30,14 @@ const CHAR_WIDTH: usize = 11;
 /// The width of the column of labels, in characters, if all labels are shorter.
 const MIN_LABEL_CHARS: usize = 4;
 
-/// The fills of the terms in turn. All are light enough for black text after photocopying.
-const SHADES: [&str; 3] = ["#ffffff", "#e4e4e4", "#c4c4c4"];
+/// The gray of the highest term, which is light enough for black text after photocopying.
+const DARKEST_GRAY: usize = 0xb8;
+const WHITE: usize = 0xff;
 
 /// Returns the logs as an SVG: one row per node, with the term in each entry and indexes on top.
 pub fn svg(puzzle: &Puzzle, language: Language) -> String {
     let nodes = &puzzle.nodes;
+    let terms = BTreeSet::from_iter(nodes.iter().flat_map(|node| node.log.iter().copied()));
     let widest = |width: fn(&Node) -> usize| nodes.iter().map(width).max().unwrap_or(0);
     let columns = widest(|node| node.log.len());
     let labels = widest(|node| text_width(&node.label)).max(MIN_LABEL_CHARS * CHAR_WIDTH);
@@ -73,7 +76,7 @@ pub fn svg(puzzle: &Puzzle, language: Language) -> String {
             let _ = writeln!(
                 svg,
                 r##"<rect x="{x}" y="{top}" width="{cell}" height="{CELL_HEIGHT}" fill="{}" stroke="#000000"/><text x="{}" y="{y}">{term}</text>"##,
-                shade(term),
+                shade(term, &terms),
                 x + cell / 2
             );
         }
@@ -88,8 +91,11 @@ pub fn svg(puzzle: &Puzzle, language: Language) -> String {
     svg + "</svg>\n"
 }
 
-fn shade(term: Term) -> &'static str {
-    SHADES[(term.saturating_sub(1) % SHADES.len() as Term) as usize]
+/// Returns the fill of a term, from white for the first of `terms` to gray for the last.
+fn shade(term: Term, terms: &BTreeSet<Term>) -> String {
+    let steps = terms.len().saturating_sub(1).max(1);
+    let gray = WHITE - (WHITE - DARKEST_GRAY) * terms.range(..term).count() / steps;
+    format!("#{gray:02x}{gray:02x}{gray:02x}")
 }
 
 fn text_width(text: &str) -> usize {

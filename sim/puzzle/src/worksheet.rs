@@ -1,6 +1,6 @@
 //! Writes exercises as a printable worksheet and its answer key, each a self-contained HTML file.
 
-use crate::exercise::Exercise;
+use crate::exercise::{Exercise, Level};
 use crate::figure::{self, escape};
 use crate::{EntryFate, Index, Term, report};
 use etcd_text::{Args, Language, Localized};
@@ -9,13 +9,16 @@ etcd_text::templates! {
     const WORKSHEET = { en: "Raft logs: worksheet", zh: "Raft 日志：练习" };
     const KEY = { en: "Raft logs: answer key", zh: "Raft 日志：答案" };
     const EXERCISE = { en: "Exercise {seed} ({level})", zh: "练习 {seed}（{level}）" };
+    const EASY = { en: "easy", zh: "简单" };
+    const MEDIUM = { en: "medium", zh: "中等" };
+    const HARD = { en: "hard", zh: "困难" };
     const NAME = { en: "Name: ", zh: "姓名：" };
     const INTRODUCTION = {
-        en: "The figure shows the logs of a cluster of {nodes} nodes. The number in each entry is its \
-             term. Assume the Raft of the paper with a fixed membership: a new leader need not append \
-             an entry.",
+        en: "The figure shows the logs of a cluster of {nodes} nodes. The number in each entry is \
+             its term. Assume Raft as in the paper, with a fixed membership. A new leader need not \
+             append an entry, so there may have been later terms than those shown.",
         zh: "下图是一个 {nodes} 节点集群的日志，每个条目中的数字是它的任期。\
-             以论文中的 Raft 为准，成员固定：新领导者不一定追加条目。",
+             以论文中的 Raft 为准，成员固定。新领导者不一定追加条目，所以可能有过比图中更高的任期。",
     };
     const YES = { en: "Yes", zh: "能" };
     const NO = { en: "No", zh: "不能" };
@@ -94,8 +97,13 @@ fn document(title: Localized, body: &str, language: Language) -> String {
 }
 
 fn header(exercise: &Exercise, student: &str, language: Language) -> String {
+    let level = match exercise.level {
+        Level::Easy => EASY,
+        Level::Medium => MEDIUM,
+        Level::Hard => HARD,
+    };
     let args = Args::new().text("seed", exercise.seed);
-    let title = EXERCISE.format(language, &args.text("level", exercise.level.name()));
+    let title = EXERCISE.format(language, &args.text("level", level.get(language)));
     format!("<header><h1>{title}</h1><p>{student}</p></header>")
 }
 

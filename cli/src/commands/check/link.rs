@@ -14,6 +14,11 @@ pub(super) fn is_link(text: &str) -> bool {
 /// Replays a link and returns a report. The report is the error if the link is invalid, its script
 /// fails, a goal is not met, or an invariant is violated unexpectedly.
 pub(super) fn check(text: &str) -> Result<String, CliError> {
+    if puzzle::exercise::ExerciseLink::parse(text).is_some() {
+        return Err(CliError::Failed(
+            "link: this is an exercise; put it into a file and run `check --links FILE`".to_owned(),
+        ));
+    }
     let link = Link::parse(text).map_err(|error| CliError::Failed(format!("link: {error}")))?;
     let mut engine = format!("engine {}", link.engine);
     if !link.is_current_engine() {
