@@ -6,7 +6,7 @@ use std::{env, fs};
 use walkdir::WalkDir;
 
 /// The files and directories that the web app is built from.
-const SOURCES: [&str; 13] = [
+const SOURCES: [&str; 14] = [
     "index.html",
     "static",
     "lessons",
@@ -18,6 +18,7 @@ const SOURCES: [&str; 13] = [
     "etcd-text/src",
     "etcd-wal/src",
     "logs-page",
+    "puzzle-page",
     "xtask",
     "Cargo.lock",
 ];

@@ -28,14 +28,15 @@ const OFFLINE: &str = "\n  <meta name=\"offline\" content=\"sw.js\">";
 /// The line of the service worker that is replaced by the list of files.
 const BUILD: &str = "const BUILD = null;";
 
-/// Compiles the modules of the main app and the logs page, and returns their paths. Installs the
-/// WebAssembly target if it is missing. Each module is compiled separately, because cargo would
-/// otherwise unify the features of their common dependencies.
-pub(crate) fn compile() -> Result<[PathBuf; 2]> {
+/// Compiles the modules of the main app, the logs page and the puzzle page, and returns their
+/// paths. Installs the WebAssembly target if it is missing. Each module is compiled separately,
+/// because cargo would otherwise unify the features of their common dependencies.
+pub(crate) fn compile() -> Result<[PathBuf; 3]> {
     page::ensure_target()?;
     Ok([
         page::compile(Profile::Page, page::MODULE)?,
         page::compile(Profile::Page, page::LOGS)?,
+        page::compile(Profile::Page, page::PUZZLE)?,
     ])
 }
 
@@ -86,6 +87,7 @@ fn add_policy(dir: &Path) -> Result<()> {
     for (page, offline) in [
         ("index.html", OFFLINE),
         ("logs.html", ""),
+        ("puzzle.html", ""),
         ("embed.html", ""),
     ] {
         let policy = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{CSP}\">");

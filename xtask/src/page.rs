@@ -26,6 +26,9 @@ pub(crate) const MODULE: &str = "raftglass-web";
 /// The package of the logs page.
 pub(crate) const LOGS: &str = "raftglass-logs";
 
+/// The package of the puzzle page.
+pub(crate) const PUZZLE: &str = "raftglass-puzzle";
+
 /// The recording that the logs page offers as its example.
 const EXAMPLE: &str = "etcd-logs/tests/recordings/paused";
 
@@ -117,7 +120,7 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
             flags += &format!("\x1f--remap-path-prefix={}=", dir.display());
         }
         build.env("CARGO_ENCODED_RUSTFLAGS", flags);
-        // The logs module is not part of a first visit, and its speed matters more.
+        // The other modules are not part of a first visit, and their speed matters more.
         if module == MODULE {
             build.arg("--").args(supported_size_options());
         }
@@ -207,10 +210,10 @@ pub(crate) fn copy_index(dir: &Path) -> Result<()> {
 }
 
 /// Writes the site into `dir` without minifying it, and without posters, policy or service worker.
-/// Adds the HTML in `reload_script` to the app and the logs page.
+/// Adds the HTML in `reload_script` to the app, the logs page and the puzzle page.
 pub(crate) fn build_unpublished(profile: Profile, dir: &Path, reload_script: &str) -> Result<()> {
     fs::create_dir_all(dir.join(APP))?;
-    for name in [MODULE, LOGS] {
+    for name in [MODULE, LOGS, PUZZLE] {
         let bound = bind_if_changed(&compile(profile, name)?)?;
         for file in files_in(&bound)? {
             fs::copy(bound.join(&file), dir.join(&file))?;
@@ -218,7 +221,7 @@ pub(crate) fn build_unpublished(profile: Profile, dir: &Path, reload_script: &st
     }
     copy_static(dir)?;
     copy_index(dir)?;
-    for page in ["index.html", "logs.html"].map(|name| dir.join(name)) {
+    for page in ["index.html", "logs.html", "puzzle.html"].map(|name| dir.join(name)) {
         let html = fs::read_to_string(&page)?;
         fs::write(
             page,

@@ -18,7 +18,7 @@ use crate::page::{self, Profile, files_in, root, target_dir};
 pub(crate) const PORT: u16 = 8080;
 
 /// The files and directories that the web app is built from.
-pub(crate) const SOURCES: [&str; 14] = [
+pub(crate) const SOURCES: [&str; 15] = [
     "Cargo.toml",
     "index.html",
     "static",
@@ -33,6 +33,7 @@ pub(crate) const SOURCES: [&str; 14] = [
     "etcd-text/src",
     "etcd-wal/src",
     "logs-page",
+    "puzzle-page",
 ];
 
 /// A script that reloads the page after the next build, when the server responds to `changed`. It

@@ -125,7 +125,8 @@ pub fn reachability(puzzle: &Puzzle, answer: &Reachability, language: Language) 
     }
 }
 
-fn round(puzzle: &Puzzle, round: &Round, language: Language) -> String {
+/// Describes one term of a history: its election, its new entries and their replication.
+pub fn round(puzzle: &Puzzle, round: &Round, language: Language) -> String {
     let mut args = Args::new()
         .text("term", round.term)
         .text("leader", &puzzle.nodes[round.leader].label)
@@ -252,7 +253,7 @@ pub fn fate(fate: EntryFate, language: Language) -> &'static str {
 }
 
 /// Returns the labels of nodes as a list, such as "n1, n2 and n3".
-fn labels(puzzle: &Puzzle, nodes: impl Iterator<Item = usize>, language: Language) -> String {
+pub fn labels(puzzle: &Puzzle, nodes: impl Iterator<Item = usize>, language: Language) -> String {
     let labels = Vec::from_iter(nodes.map(|node| puzzle.nodes[node].label.as_str()));
     match labels.split_last() {
         Some((last, first)) if !first.is_empty() => {

@@ -1,0 +1,151 @@
+//! The root component, which connects the state to the browser.
+
+use crate::browser::{self, Options};
+use crate::link::Proof;
+use crate::state::{Action, Edit, Notice, State};
+use crate::{templates, view};
+use etcd_text::Language;
+use puzzle::Reachability;
+use puzzle::exercise::{ExerciseLink, Level};
+use yew::{Component, Context, Html};
+
+const SELECTED_CELL: &str = ".puzzle-cell.is-selected input";
+const GRADE: &str = "[data-name=grade]";
+
+/// A row of controls that a button opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Panel {
+    NewPuzzle,
+    Share,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Message {
+    Apply(Action),
+    /// Applies the action, then focuses the selected cell.
+    ApplyAndFocus(Action),
+    Toggle(Panel),
+    NewExercise(Level),
+    Play(Proof),
+    /// Copies the field with this `data-name`.
+    Copy(&'static str),
+    SetLanguage(Language),
+}
+
+pub(crate) struct Page {
+    pub state: State,
+    pub options: Options,
+    pub panel: Option<Panel>,
+    /// The `data-name` of the field that was just copied.
+    pub copied: Option<&'static str>,
+    /// The selector of the element to focus after the next render.
+    focus: Option<&'static str>,
+}
+
+impl Page {
+    fn apply(&mut self, action: Action) {
+        match action {
+            Action::Load(_) => self.panel = None,
+            Action::Submit => self.focus = Some(GRADE),
+            // The field has become another entry or the empty cell.
+            Action::Edit(Edit::SetTerm(ref text)) if text.trim().is_empty() => {
+                self.focus = Some(SELECTED_CELL);
+            }
+            _ => {}
+        }
+        let before = self.state.fragment();
+        self.state.apply(action);
+        if self.state.fragment() != before {
+            self.update_url();
+        }
+    }
+
+    fn update_url(&self) {
+        browser::replace_url(&self.own_url());
+    }
+
+    fn own_url(&self) -> String {
+        if self.options.is_embedded {
+            self.options.embed_url(&self.state.fragment())
+        } else {
+            self.options.url("", &self.state.fragment())
+        }
+    }
+
+    /// Opens a run in the main app. An embed uses a new tab, because its iframe is too small.
+    fn play(&self, proof: Proof) -> Result<(), etcd_text::Localized> {
+        let analysis = self.state.visible_answers().ok_or(templates::FIX_TEXT)?;
+        let failure = match analysis.solution.reachability {
+            Reachability::Unreachable(_) => templates::CANNOT_RUN,
+            _ => templates::NO_RUN,
+        };
+        let fragment = proof.fragment(&analysis.puzzle).ok_or(failure)?;
+        let url = self.options.url(view::MAIN_APP, &fragment);
+        let opened = if self.options.is_embedded {
+            browser::open_tab(&url)
+        } else {
+            browser::navigate(&url)
+        };
+        opened.ok_or(templates::TAB_BLOCKED)
+    }
+}
+
+impl Component for Page {
+    type Message = Message;
+    type Properties = ();
+
+    fn create(_: &Context<Self>) -> Self {
+        Self {
+            state: State::open(&browser::fragment()),
+            options: Options::read(),
+            panel: None,
+            copied: None,
+            focus: None,
+        }
+    }
+
+    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
+        self.copied = None;
+        match message {
+            Message::Apply(action) => self.apply(action),
+            Message::ApplyAndFocus(action) => {
+                self.apply(action);
+                self.focus = Some(SELECTED_CELL);
+            }
+            Message::Toggle(panel) => self.panel = (self.panel != Some(panel)).then_some(panel),
+            Message::NewExercise(level) => {
+                let link = ExerciseLink {
+                    seed: browser::random_seed(),
+                    level,
+                    answers: None,
+                };
+                self.state = State::open(&link.to_string());
+                self.panel = None;
+                // Undo does not reach across exercises, so Back returns to the previous puzzle.
+                browser::push_url(&self.own_url());
+            }
+            Message::Play(proof) => self.state.notice = self.play(proof).err().map(Notice::Text),
+            Message::Copy(name) => match browser::copy(&format!("[data-name={name}]")) {
+                Some(()) => self.copied = Some(name),
+                None => self.state.notice = Some(Notice::Text(templates::COPY_FAILED)),
+            },
+            Message::SetLanguage(language) => {
+                self.options.set_language(language);
+                self.update_url();
+            }
+        }
+        true
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        view::View::new(self, context.link()).render()
+    }
+
+    fn rendered(&mut self, context: &Context<Self>, _: bool) {
+        let title = view::View::new(self, context.link()).title();
+        browser::set_title(&format!("{title} · Raftglass"), self.options.language);
+        if let Some(selector) = self.focus.take() {
+            browser::focus(selector);
+        }
+    }
+}

@@ -1,0 +1,270 @@
+//! The state of the page and the actions that change it. Nothing here needs a browser.
+
+mod edit;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use edit::{Cell, Edit, Field};
+
+use crate::{analysis::Analysis, link, templates};
+use etcd_text::Localized;
+use puzzle::exercise::{Answers, Exercise, ExerciseLink, LinkError};
+use puzzle::parse::{Note, ParseError, parse};
+use puzzle::{EntryFate, Puzzle};
+
+/// The logs that the page opens with: an entry on a majority that can still be lost.
+const EXAMPLE: &str = "n1: 1 2 2\nn2: 1 2\nn3: 1 2\nn4: 1\nn5: 1 3";
+
+/// The name and the text of each puzzle that *New puzzle* offers.
+pub(crate) const PRESETS: [(Localized, &str); 3] = [
+    (templates::EMPTY_LOGS, "n1: -\nn2: -\nn3: -"),
+    (
+        templates::FIGURE_7,
+        "leader: 1 1 1 4 4 5 5 6 6 6\na: 1 1 1 4 4 5 5 6 6\nb: 1 1 1 4\n\
+         c: 1 1 1 4 4 5 5 6 6 6 6\nd: 1 1 1 4 4 5 5 6 6 6 7 7\ne: 1 1 1 4 4 4 4\n\
+         f: 1 1 1 2 2 2 3 3 3 3 3",
+    ),
+    (
+        templates::FIGURE_8,
+        "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3",
+    ),
+];
+
+/// The number of edits that can be undone.
+const UNDO_LIMIT: usize = 200;
+
+/// An exercise and the student's answers so far.
+#[derive(Debug)]
+pub(crate) struct Attempt {
+    pub exercise: Exercise,
+    pub answers: Answers,
+    /// Whether the answers are final, so that the solution can be shown.
+    pub is_submitted: bool,
+}
+
+impl Attempt {
+    /// Returns whether every question has an answer. Some node can always win an election.
+    pub(crate) fn is_complete(&self) -> bool {
+        let answers = &self.answers;
+        answers.reachable.is_some_and(|reachable| {
+            !reachable
+                || !answers.winners.is_empty() && !answers.fates.contains(&EntryFate::Unknown)
+        })
+    }
+
+    fn answer(&mut self, answer: Answer) {
+        let answers = &mut self.answers;
+        match answer {
+            Answer::Reachable(reachable) => answers.reachable = Some(reachable),
+            Answer::ToggleWinner(node) if answers.winners.contains(&node) => {
+                answers.winners.retain(|&other| other != node);
+            }
+            Answer::ToggleWinner(node) => answers.winners.push(node),
+            Answer::Outlook(entry, fate) => answers.fates[entry] = fate,
+        }
+    }
+}
+
+/// A student's answer to one question.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Answer {
+    Reachable(bool),
+    ToggleWinner(usize),
+    /// The fate of the entry at this position of [`Exercise::entries`].
+    Outlook(usize, EntryFate),
+}
+
+/// A message about the last action.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Notice {
+    Text(Localized),
+    BadExercise(LinkError),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Action {
+    /// Replaces the text after a keystroke in the text box.
+    Type(String),
+    /// Replaces the text as a whole, and leaves any exercise.
+    Load(String),
+    Edit(Edit),
+    Select(Cell),
+    Undo,
+    Answer(Answer),
+    Submit,
+}
+
+#[derive(Debug)]
+pub(crate) struct State {
+    /// The content of the text box, exactly as it was typed.
+    pub text: String,
+    /// How the text was read, or why it is not a puzzle.
+    pub reading: Result<Vec<Note>, ParseError>,
+    /// The last valid puzzle, which has at least one node.
+    pub analysis: Analysis,
+    pub selected: Cell,
+    pub attempt: Option<Attempt>,
+    pub notice: Option<Notice>,
+    /// Earlier texts, the latest last.
+    undo: Vec<String>,
+    /// Whether the last action was a keystroke in the text box. A run of them is undone at once.
+    is_typing: bool,
+}
+
+impl State {
+    /// Returns the state for a URL fragment, which is empty or starts with `#`.
+    pub(crate) fn open(fragment: &str) -> Self {
+        let mut state = Self {
+            text: String::new(),
+            reading: Ok(Vec::new()),
+            analysis: Analysis::new(Puzzle::from_logs([Vec::new()])),
+            selected: Cell { node: 0, index: 1 },
+            attempt: None,
+            notice: None,
+            undo: Vec::new(),
+            is_typing: false,
+        };
+        let text = link::decode(fragment).unwrap_or_else(|| match open_exercise(fragment) {
+            Some(Ok(attempt)) => edit::to_text(&state.attempt.insert(attempt).exercise.puzzle),
+            Some(Err(error)) => {
+                state.notice = Some(Notice::BadExercise(error));
+                EXAMPLE.to_owned()
+            }
+            None => {
+                state.notice = (fragment.len() > 1).then_some(Notice::Text(templates::BAD_LINK));
+                EXAMPLE.to_owned()
+            }
+        });
+        state.set_text(text);
+        state.select_notable_entry();
+        state
+    }
+
+    /// Returns the URL fragment that restores this state.
+    pub(crate) fn fragment(&self) -> String {
+        self.attempt.as_ref().map_or_else(
+            || link::encode(&self.text),
+            |attempt| {
+                let answers = attempt.is_submitted.then_some(&attempt.answers);
+                attempt.exercise.link(answers).to_string()
+            },
+        )
+    }
+
+    pub(crate) fn puzzle(&self) -> &Puzzle {
+        &self.analysis.puzzle
+    }
+
+    /// Returns the answers, unless the text has an error or a student is still answering.
+    pub(crate) fn visible_answers(&self) -> Option<&Analysis> {
+        (self.reading.is_ok() && !self.is_asking()).then_some(&self.analysis)
+    }
+
+    /// Returns whether a student is still answering an exercise.
+    pub(crate) fn is_asking(&self) -> bool {
+        self.attempt.as_ref().is_some_and(|it| !it.is_submitted)
+    }
+
+    pub(crate) fn can_undo(&self) -> bool {
+        !self.undo.is_empty()
+    }
+
+    pub(crate) fn apply(&mut self, action: Action) {
+        let was_typing = std::mem::replace(&mut self.is_typing, matches!(action, Action::Type(_)));
+        self.notice = None;
+        match action {
+            Action::Type(text) => {
+                if !was_typing {
+                    self.remember();
+                }
+                self.set_text(text);
+                self.select_notable_entry();
+            }
+            Action::Load(text) => {
+                self.attempt = None;
+                self.remember();
+                self.set_text(text);
+                self.select_notable_entry();
+            }
+            Action::Edit(edit) if self.attempt.is_none() => self.edit(&edit),
+            Action::Edit(_) => {}
+            Action::Select(cell) => self.selected = cell.within(self.puzzle()),
+            Action::Undo => {
+                if let Some(text) = self.undo.pop() {
+                    self.set_text(text);
+                }
+            }
+            Action::Answer(answer) => {
+                if let Some(attempt) = self.attempt.as_mut().filter(|it| !it.is_submitted) {
+                    attempt.answer(answer);
+                }
+            }
+            Action::Submit => match &mut self.attempt {
+                Some(attempt) if attempt.is_complete() => {
+                    attempt.is_submitted = true;
+                    self.select_notable_entry();
+                }
+                _ => self.notice = Some(Notice::Text(templates::INCOMPLETE)),
+            },
+        }
+    }
+
+    fn edit(&mut self, edit: &Edit) {
+        let mut puzzle = self.puzzle().clone();
+        match edit.apply(&mut puzzle, self.selected) {
+            Ok(selected) => {
+                self.selected = selected.within(&puzzle);
+                if puzzle != *self.puzzle() {
+                    self.remember();
+                    self.text = edit::to_text(&puzzle);
+                    self.reading = Ok(Vec::new());
+                    self.analysis = Analysis::new(puzzle);
+                }
+            }
+            Err(message) => self.notice = Some(Notice::Text(message)),
+        }
+    }
+
+    fn remember(&mut self) {
+        if self.undo.len() == UNDO_LIMIT {
+            self.undo.remove(0);
+        }
+        self.undo.push(self.text.clone());
+    }
+
+    fn set_text(&mut self, text: String) {
+        self.reading = parse(&text).map(|parsed| {
+            if parsed.puzzle != self.analysis.puzzle {
+                self.analysis = Analysis::new(parsed.puzzle);
+            }
+            parsed.notes
+        });
+        self.text = text;
+        self.selected = self.selected.within(self.puzzle());
+    }
+
+    fn select_notable_entry(&mut self) {
+        let notable = self.visible_answers().and_then(Analysis::notable_entry);
+        if let Some(entry) = notable {
+            let node = self.analysis.holders(entry.index, entry.term)[0];
+            let index = entry.index;
+            self.selected = Cell { node, index }.within(self.puzzle());
+        }
+    }
+}
+
+/// Returns `None` if the fragment is not an exercise.
+fn open_exercise(fragment: &str) -> Option<Result<Attempt, LinkError>> {
+    Some(ExerciseLink::parse(fragment)?.and_then(|link| {
+        let exercise = link.open()?;
+        let is_submitted = link.answers.is_some();
+        let mut answers = link.answers.unwrap_or_default();
+        let entries = exercise.entries().len();
+        answers.fates.resize(entries, EntryFate::Unknown);
+        Ok(Attempt {
+            exercise,
+            answers,
+            is_submitted,
+        })
+    }))
+}

@@ -1,0 +1,133 @@
+//! The edits that the diagram makes to a puzzle, and the text that they produce.
+
+use crate::templates;
+use etcd_text::Localized;
+use puzzle::{Index, MAX_ENTRIES, MAX_NODES, Node, Puzzle, Term};
+
+/// The position of an entry, or of the empty cell after a log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Cell {
+    pub node: usize,
+    pub index: Index,
+}
+
+impl Cell {
+    /// Returns the nearest cell that the diagram shows.
+    pub(crate) fn within(self, puzzle: &Puzzle) -> Self {
+        let node = self.node.min(puzzle.nodes.len() - 1);
+        let last = MAX_ENTRIES.min(puzzle.nodes[node].log.len() + 1);
+        let index = self.index.clamp(1, last);
+        Self { node, index }
+    }
+}
+
+/// A value that a node can state besides its log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Field {
+    Term,
+    Commit,
+}
+
+/// A change to the selected cell or its node.
+#[derive(Clone, Debug)]
+pub(crate) enum Edit {
+    /// Sets the term to the typed text. Empty text removes the entry.
+    SetTerm(String),
+    /// Adds to the term.
+    Step(i64),
+    /// Adds an entry with the term of the last one, if the cell is empty.
+    Append,
+    /// Removes the entry, or the last entry if the cell is empty.
+    RemoveEntry,
+    /// Sets a field to the typed text. Empty text leaves it unstated.
+    SetField(Field, String),
+    AddNode,
+    RemoveNode,
+}
+
+impl Edit {
+    /// Changes `puzzle` and returns the cell to select, or the message for a rejected edit.
+    pub(super) fn apply(&self, puzzle: &mut Puzzle, cell: Cell) -> Result<Cell, Localized> {
+        let count = puzzle.nodes.len();
+        let node = &mut puzzle.nodes[cell.node];
+        let is_empty = cell.index > node.log.len();
+        match self {
+            Self::SetTerm(text) => match number(text).ok_or(templates::BAD_TERM)? {
+                None => return Self::RemoveEntry.apply(puzzle, cell),
+                Some(0) => return Err(templates::BAD_TERM),
+                Some(term) if is_empty => node.log.push(term.into()),
+                Some(term) => node.log[cell.index - 1] = term.into(),
+            },
+            Self::Step(_) | Self::Append if is_empty => {
+                node.log.push(node.log.last().copied().unwrap_or(1));
+            }
+            Self::Append => {}
+            Self::Step(step) => {
+                let term = &mut node.log[cell.index - 1];
+                *term = term.saturating_add_signed(*step).clamp(1, u32::MAX.into());
+            }
+            Self::RemoveEntry if is_empty => drop(node.log.pop()),
+            // The next entry or the empty cell moves here, so typing again replaces the entry.
+            Self::RemoveEntry => drop(node.log.remove(cell.index - 1)),
+            Self::SetField(field, text) => {
+                let value = number(text).ok_or(templates::BAD_NUMBER)?;
+                match field {
+                    Field::Term => node.term = value.map(Term::from),
+                    Field::Commit => node.commit = value.map(|index| index as Index),
+                }
+            }
+            Self::AddNode if count >= MAX_NODES => return Err(templates::TOO_MANY_NODES),
+            Self::AddNode => {
+                let label = next_label(puzzle);
+                puzzle.nodes.push(Node {
+                    label,
+                    ..Node::default()
+                });
+                return Ok(Cell {
+                    node: count,
+                    index: 1,
+                });
+            }
+            Self::RemoveNode if count == 1 => return Err(templates::LAST_NODE),
+            Self::RemoveNode => drop(puzzle.nodes.remove(cell.node)),
+        }
+        Ok(cell)
+    }
+}
+
+/// Reads a field: `Some(None)` if it is empty, and `None` if it is not a number.
+fn number(text: &str) -> Option<Option<u32>> {
+    match text.trim() {
+        "" => Some(None),
+        digits => digits.parse().ok().map(Some),
+    }
+}
+
+/// Returns an unused label that continues the user's numbering, such as `S4` after `S3`.
+fn next_label(puzzle: &Puzzle) -> String {
+    let last = puzzle.nodes.last().map_or("", |node| &node.label);
+    let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());
+    let stem = if stem == last { "n" } else { stem };
+    (puzzle.nodes.len() + 1..)
+        .map(|number| format!("{stem}{number}"))
+        .find(|label| puzzle.nodes.iter().all(|node| node.label != *label))
+        .unwrap_or_default()
+}
+
+/// Returns text that the parser reads as `puzzle`.
+pub(super) fn to_text(puzzle: &Puzzle) -> String {
+    // The parser reads `112` as three entries if no log has a second number, but never `0112`.
+    let is_ambiguous = puzzle.nodes.iter().all(|node| node.log.len() <= 1);
+    let line = |node: &Node| {
+        let mut line = format!("{}:", node.label);
+        for &term in &node.log {
+            let zero = if is_ambiguous && term > 99 { "0" } else { "" };
+            line += &format!(" {zero}{term}");
+        }
+        line.extend(node.log.is_empty().then_some(" -"));
+        line.extend(node.term.map(|term| format!(" term={term}")));
+        line.extend(node.commit.map(|index| format!(" commit={index}")));
+        line
+    };
+    Vec::from_iter(puzzle.nodes.iter().map(line)).join("\n")
+}

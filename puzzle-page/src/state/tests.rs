@@ -1,0 +1,93 @@
+//! Tests editing, undo, links and exercises without a browser.
+
+use super::*;
+use puzzle::Reachability;
+
+fn open(text: &str) -> State {
+    State::open(&link::encode(text))
+}
+
+fn edit(state: &mut State, node: usize, index: usize, edit: Edit) {
+    state.apply(Action::Select(Cell { node, index }));
+    state.apply(Action::Edit(edit));
+}
+
+#[test]
+fn edits_rewrite_the_text_and_can_be_undone() {
+    let mut state = open("S1 [1, 2] / S2 [1]");
+    edit(&mut state, 1, 2, Edit::SetTerm("3".into()));
+    edit(&mut state, 0, 3, Edit::Append);
+    edit(&mut state, 0, 1, Edit::SetTerm(String::new()));
+    edit(&mut state, 0, 2, Edit::Step(1));
+    edit(&mut state, 1, 1, Edit::SetField(Field::Term, "4".into()));
+    edit(&mut state, 0, 1, Edit::AddNode);
+    assert_eq!(state.text, "S1: 2 3\nS2: 1 3 term=4\nS3: -");
+    while state.can_undo() {
+        state.apply(Action::Undo);
+    }
+    assert_eq!(state.text, "S1 [1, 2] / S2 [1]");
+}
+
+#[test]
+fn the_link_restores_an_edited_puzzle() {
+    for text in [
+        "1 / 1",
+        "(a) 1\n(b) -",
+        "Server 1: 1 commit=1",
+        "a: 1/a: 1",
+        "节点1：1",
+    ] {
+        let mut state = open(text);
+        edit(&mut state, 0, 1, Edit::SetTerm("112".into()));
+        assert_eq!(state.puzzle().nodes[0].log, [112]);
+        assert_eq!(State::open(&state.fragment()).puzzle(), state.puzzle());
+    }
+}
+
+#[test]
+fn a_rejected_edit_changes_nothing_and_says_why() {
+    let terms = ["x", "0", "-1", "4294967296"].map(|text| Edit::SetTerm(text.into()));
+    for rejected in terms.into_iter().chain([Edit::RemoveNode]) {
+        let mut state = open("1 2");
+        edit(&mut state, 0, 1, rejected);
+        assert!(state.notice.is_some() && state.text == "1 2");
+    }
+}
+
+#[test]
+fn invalid_text_is_kept_and_has_no_answers() {
+    let mut state = open("1 2");
+    state.apply(Action::Type("1 2\n1 x".into()));
+    assert_eq!(state.reading.as_ref().map_err(|it| it.line).err(), Some(2));
+    assert!(state.visible_answers().is_none());
+    assert_eq!(State::open(&state.fragment()).text, "1 2\n1 x");
+}
+
+#[test]
+fn raft_can_produce_every_preset() {
+    for text in PRESETS.map(|(_, text)| text).into_iter().chain([EXAMPLE]) {
+        let state = open(text);
+        assert_eq!(state.reading, Ok(Vec::new()));
+        let reachability = &state.analysis.solution.reachability;
+        assert!(matches!(reachability, Reachability::Reachable(_)), "{text}");
+    }
+}
+
+#[test]
+fn an_exercise_shows_its_solution_only_after_the_answers_are_final() {
+    let mut state = State::open("#exercise=7&level=easy");
+    state.apply(Action::Submit);
+    assert!(state.visible_answers().is_none() && state.notice.is_some());
+    state.apply(Action::Answer(Answer::Reachable(false)));
+    state.apply(Action::Submit);
+    state.apply(Action::Answer(Answer::Reachable(true)));
+    assert!(state.fragment().ends_with("&reachable=no"));
+    assert!(State::open(&state.fragment()).visible_answers().is_some());
+}
+
+#[test]
+fn an_invalid_link_is_reported() {
+    for fragment in ["#exercise=x", "#other"] {
+        assert!(State::open(fragment).notice.is_some(), "{fragment}");
+    }
+}

@@ -1,0 +1,261 @@
+//! The text of the page in English and Chinese. `puzzle::report` has the solver's sentences.
+
+etcd_text::templates! {
+    pub(crate) const TITLE = { en: "Edit logs", zh: "编辑日志" };
+    pub(crate) const PUZZLE = { en: "Raft log puzzle", zh: "Raft 日志题" };
+    pub(crate) const LOGS = { en: "Logs", zh: "日志" };
+    pub(crate) const INDEX = { en: "index", zh: "索引" };
+    pub(crate) const HINT = {
+        en: "Click a cell and type its term. Space moves on, and Backspace removes an entry.",
+        zh: "点击单元格并输入任期。空格键移到下一格，退格键删除条目。",
+    };
+    pub(crate) const EXERCISE_HINT = {
+        en: "Each cell is a log entry, and its number is the entry’s term.",
+        zh: "每个单元格是一个日志条目，数字是它的任期。",
+    };
+    pub(crate) const UNDO = { en: "Undo", zh: "撤销" };
+    pub(crate) const ADD_NODE = { en: "Add node", zh: "添加节点" };
+    pub(crate) const NEW_PUZZLE = { en: "New puzzle", zh: "新题目" };
+    pub(crate) const RUN = { en: "Run from here", zh: "从这里运行" };
+    pub(crate) const START_FROM = { en: "Start from", zh: "起点" };
+    pub(crate) const EMPTY_LOGS = { en: "Empty logs", zh: "空日志" };
+    pub(crate) const FIGURE_7 = { en: "Figure 7 of the paper", zh: "论文图 7" };
+    pub(crate) const FIGURE_8 = { en: "Figure 8 (c)", zh: "论文图 8 (c)" };
+    pub(crate) const EXERCISE = { en: "Exercise", zh: "练习" };
+    pub(crate) const EASY = { en: "Easy", zh: "简单" };
+    pub(crate) const MEDIUM = { en: "Medium", zh: "中等" };
+    pub(crate) const HARD = { en: "Hard", zh: "困难" };
+    pub(crate) const SHARE = { en: "Share", zh: "分享" };
+    pub(crate) const LINK = { en: "Link", zh: "链接" };
+    pub(crate) const EMBED = { en: "Embed", zh: "嵌入" };
+    pub(crate) const COPY = { en: "Copy", zh: "复制" };
+    pub(crate) const COPIED = { en: "Copied", zh: "已复制" };
+    pub(crate) const OPEN_FULL_PAGE = {
+        en: "Open in Raftglass ↗",
+        zh: "在 Raftglass 中打开 ↗",
+    };
+    pub(crate) const SELECTED_ENTRY = { en: "Selected entry", zh: "选中的条目" };
+    pub(crate) const LOWER_TERM = { en: "Term −1", zh: "任期 −1" };
+    pub(crate) const RAISE_TERM = { en: "Term +1", zh: "任期 +1" };
+    pub(crate) const REMOVE_ENTRY = { en: "Remove entry", zh: "删除条目" };
+    pub(crate) const REMOVE_NODE = { en: "Remove node", zh: "删除节点" };
+    pub(crate) const CURRENT_TERM = { en: "Current term", zh: "当前任期" };
+    pub(crate) const COMMIT_INDEX = { en: "Commit index", zh: "提交索引" };
+    pub(crate) const UNSTATED = { en: "any", zh: "不限" };
+    pub(crate) const STATED_TERM = { en: "term {value}", zh: "任期 {value}" };
+    pub(crate) const STATED_COMMIT = { en: "commit {value}", zh: "提交 {value}" };
+    pub(crate) const MORE_ENTRIES = {
+        en: "{value} more not shown",
+        zh: "另有 {value} 个未显示",
+    };
+    pub(crate) const CELL = {
+        en: "Term of entry {index} on {node}[, {fate}]",
+        zh: "{node} 的条目 {index} 的任期[，{fate}]",
+    };
+    pub(crate) const NEW_CELL = {
+        en: "Add entry {index} to {node}",
+        zh: "为 {node} 添加条目 {index}",
+    };
+    pub(crate) const CAN_WIN = { en: "Can win", zh: "可以当选" };
+    pub(crate) const CANNOT_WIN = { en: "Cannot win", zh: "无法当选" };
+    pub(crate) const AT_MOST = {
+        en: "at most {votes} of {total} {total|vote|votes}",
+        zh: "最多得 {votes} 票，共 {total} 票",
+    };
+    pub(crate) const DENIED_LEADER = { en: "Cannot have voted", zh: "不可能投过票" };
+    pub(crate) const TEXT_LABEL = {
+        en: "Or type or paste the logs, one per line",
+        zh: "也可以输入或粘贴日志，每行一份",
+    };
+    pub(crate) const NOTE = {
+        en: "Line {line}: {cause}.",
+        zh: "第 {line} 行：{cause}。",
+    };
+    pub(crate) const ERROR = {
+        en: "Line {line}, column {column}: {cause}.",
+        zh: "第 {line} 行第 {column} 列：{cause}。",
+    };
+
+    pub(crate) const YES = { en: "Yes.", zh: "能。" };
+    pub(crate) const NO = { en: "No.", zh: "不能。" };
+    pub(crate) const INITIAL = {
+        en: "Every cluster starts with empty logs.",
+        zh: "集群启动时日志都是空的。",
+    };
+    pub(crate) const NOT_BEFORE = {
+        en: "Yes, but not before term {term}.",
+        zh: "能，但不早于任期 {term}。",
+    };
+    pub(crate) const LATER_LEADER = {
+        en: "No run that ends in term {earlier} produces them. They need a later leader, although \
+             no log has an entry of its term.",
+        zh: "在任期 {earlier} 内结束的运行都无法产生这些日志。还需要一个更晚的领导者，尽管日志中没有它任期内的条目。",
+    };
+    pub(crate) const NO_OTHER_ANSWERS = {
+        en: "Raft’s guarantees do not apply to these logs, so the other questions have no answer.",
+        zh: "Raft 的保证不适用于这些日志，因此其余问题没有答案。",
+    };
+    pub(crate) const PLAY_HOW = { en: "Play how", zh: "播放产生过程" };
+    pub(crate) const HISTORY = { en: "Read it term by term", zh: "按任期阅读" };
+    pub(crate) const WHO_WINS = {
+        en: "Who can win the next election?",
+        zh: "谁能赢得下一次选举？",
+    };
+    pub(crate) const WINNERS = { en: "{nodes}.", zh: "{nodes}。" };
+    pub(crate) const VOTES = { en: "Votes", zh: "投票" };
+    pub(crate) const CANDIDATE_VOTER = { en: "candidate ╲ voter", zh: "候选人 ╲ 投票者" };
+    pub(crate) const PLAY = { en: "Play", zh: "播放" };
+    pub(crate) const ORDER = {
+        en: "Least to most up to date (by last term, then length): ",
+        zh: "日志从旧到新（先比最后的任期，再比长度）：",
+    };
+    pub(crate) const OWN_VOTE = {
+        en: "{candidate} votes for itself.",
+        zh: "{candidate} 投票给自己。",
+    };
+    pub(crate) const GRANTED_BY_TERM = {
+        en: "{voter} grants its vote because {candidate}’s last term is higher.",
+        zh: "{voter} 同意投票，因为 {candidate} 最后的任期更高。",
+    };
+    pub(crate) const GRANTED_BY_LENGTH = {
+        en: "{voter} grants its vote because {candidate} has the same last term and a log that is \
+             at least as long.",
+        zh: "{voter} 同意投票，因为 {candidate} 最后的任期相同，且日志不比它的短。",
+    };
+    pub(crate) const DENIED_BY_TERM = {
+        en: "{voter} denies its vote because {candidate}’s last term is lower.",
+        zh: "{voter} 拒绝投票，因为 {candidate} 最后的任期更低。",
+    };
+    pub(crate) const DENIED_BY_LENGTH = {
+        en: "{voter} denies its vote because {candidate} has the same last term but a shorter \
+             log.",
+        zh: "{voter} 拒绝投票，因为 {candidate} 最后的任期相同，但日志更短。",
+    };
+    pub(crate) const ENTRY = {
+        en: "Entry {index} of term {term}",
+        zh: "任期 {term} 的条目 {index}",
+    };
+    pub(crate) const SAFE = { en: "It is safe.", zh: "它是安全的。" };
+    pub(crate) const SAFE_REASON = {
+        en: "Every leader that can ever be elected has it.",
+        zh: "今后可能当选的领导者都有这个条目。",
+    };
+    pub(crate) const ON_MAJORITY = {
+        en: "It is on a majority, but can still be lost.",
+        zh: "它已在多数派上，但仍可能丢失。",
+    };
+    pub(crate) const UNDECIDED = {
+        en: "It can still be committed or lost.",
+        zh: "它可能被提交，也可能丢失。",
+    };
+    pub(crate) const UNDECIDED_REASON = {
+        en: "It can be overwritten after electing {rivals}, or committed after electing \
+             {keepers}.",
+        zh: "{rivals} 当选后可以覆盖它；{keepers} 当选后可以提交它。",
+    };
+    pub(crate) const THEN = { en: ", then ", zh: "、" };
+    pub(crate) const LOST = { en: "It will be lost.", zh: "它必将丢失。" };
+    pub(crate) const LOST_REASON = {
+        en: "No leader that can ever be elected has it.",
+        zh: "今后可能当选的领导者都没有这个条目。",
+    };
+    pub(crate) const UNKNOWN = { en: "Its fate is unknown.", zh: "它的结局未知。" };
+    pub(crate) const UNKNOWN_REASON = {
+        en: "The puzzle is beyond the solver’s limits.",
+        zh: "题目超出了求解器的限制。",
+    };
+    pub(crate) const PLAY_LOST = { en: "Play it being lost", zh: "播放丢失过程" };
+    pub(crate) const PLAY_COMMITTED = { en: "Play it being committed", zh: "播放提交过程" };
+    pub(crate) const LEGEND = {
+        en: "Select any entry to see why it is {fates}.",
+        zh: "选中任意条目可查看其结局的原因：{fates}。",
+    };
+
+    pub(crate) const EXERCISE_TITLE = {
+        en: "Exercise {seed} · {level}",
+        zh: "练习 {seed} · {level}",
+    };
+    pub(crate) const CHOOSE_YES = { en: "Yes", zh: "能" };
+    pub(crate) const CHOOSE_NO = { en: "No", zh: "不能" };
+    pub(crate) const SELECT_ALL = {
+        en: "Select every node that can win.",
+        zh: "请选出所有可以当选的节点。",
+    };
+    pub(crate) const WHICH_FATES = {
+        en: "What can become of each entry?",
+        zh: "每个日志条目的结局可能是什么？",
+    };
+    pub(crate) const FATES = {
+        en: "An entry is safe if every possible future leader has it, lost if none has it, and \
+             otherwise undecided.",
+        zh: "今后可能当选的领导者都有的条目是安全的，都没有的条目必将丢失，其余条目未定。",
+    };
+    pub(crate) const SUBMIT = { en: "Check answers", zh: "检查答案" };
+    pub(crate) const ANSWERS_ARE_FINAL = {
+        en: "Checking makes your answers final. You then see the proofs and get a link to hand \
+             in.",
+        zh: "检查后答案不能再修改。随后会显示证明和用于交作业的链接。",
+    };
+    pub(crate) const YOUR_ANSWERS = { en: "Your answers", zh: "你的答案" };
+    pub(crate) const SCORE = {
+        en: "{correct} of {total} correct.",
+        zh: "共 {total} 题，答对 {correct} 题。",
+    };
+    pub(crate) const MISTAKE = {
+        en: "Your answer: {given}. Correct: {correct}.",
+        zh: "你的答案：{given}。正确答案：{correct}。",
+    };
+    pub(crate) const HAND_IN = { en: "Link to hand in", zh: "交作业的链接" };
+    pub(crate) const ANOTHER = { en: "Try another exercise", zh: "再做一题" };
+
+    pub(crate) const BAD_TERM = {
+        en: "A term is a whole number from 1 to 4294967295.",
+        zh: "任期是 1 到 4294967295 之间的整数。",
+    };
+    pub(crate) const BAD_NUMBER = {
+        en: "Enter a whole number, or leave the field empty.",
+        zh: "请输入整数，或者留空。",
+    };
+    pub(crate) const TOO_MANY_NODES = {
+        en: "The solver supports at most {nodes} nodes.",
+        zh: "求解器最多支持 {nodes} 个节点。",
+    };
+    pub(crate) const LAST_NODE = {
+        en: "A cluster needs at least one node.",
+        zh: "集群至少需要一个节点。",
+    };
+    pub(crate) const BAD_LINK = {
+        en: "This link is not a puzzle, so the page shows an example. A puzzle link has #logs= or \
+             #exercise=.",
+        zh: "此链接不是日志题，因此页面显示的是示例。日志题的链接含有 #logs= 或 #exercise=。",
+    };
+    pub(crate) const BAD_EXERCISE = {
+        en: "The exercise cannot be opened: {cause}. The page shows an example instead.",
+        zh: "无法打开练习：{cause}。页面显示的是示例。",
+    };
+    pub(crate) const INCOMPLETE = {
+        en: "Answer every question before you check.",
+        zh: "请先回答所有问题，再检查答案。",
+    };
+    pub(crate) const FIX_TEXT = {
+        en: "Correct the error in the text first.",
+        zh: "请先改正文本中的错误。",
+    };
+    pub(crate) const CANNOT_RUN = {
+        en: "The simulator cannot start from these logs. The first answer says what is wrong.",
+        zh: "模拟器无法从这些日志启动。原因见第一个问题的答案。",
+    };
+    pub(crate) const NO_RUN = {
+        en: "This run is too large for the simulator. Use at most {nodes} nodes, and lower terms \
+             or shorter logs.",
+        zh: "这次运行超出了模拟器的限制。请使用不超过 {nodes} 个节点，并降低任期或缩短日志。",
+    };
+    pub(crate) const TAB_BLOCKED = {
+        en: "The browser blocked the new tab. Allow pop-ups for this page.",
+        zh: "浏览器拦截了新标签页。请允许此页面打开弹出窗口。",
+    };
+    pub(crate) const COPY_FAILED = {
+        en: "The browser did not allow copying. Copy the selected text yourself.",
+        zh: "浏览器不允许复制。请手动复制选中的文本。",
+    };
+}

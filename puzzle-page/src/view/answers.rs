@@ -1,0 +1,216 @@
+//! The three answers, each with the buttons that play its proofs.
+
+use super::{View, diagram::fate_style, paragraphs};
+use crate::analysis::Analysis;
+use crate::link::Proof;
+use crate::page::Message;
+use crate::templates as text;
+use etcd_text::{Args, Localized};
+use puzzle::{Election, EntryFate, EntryOutlook, History, Reachability, Vote, report};
+use yew::{Html, html};
+
+impl View<'_> {
+    pub(super) fn answers(&self, analysis: &Analysis) -> Html {
+        html! {
+            <>
+                { self.reachability(analysis) }
+                if !analysis.solution.elections.is_empty() {
+                    { self.elections(analysis) }
+                }
+                { for self.selected_entry(analysis).map(|entry| self.entry(analysis, entry)) }
+            </>
+        }
+    }
+
+    fn reachability(&self, analysis: &Analysis) -> Html {
+        let (puzzle, answer) = (&analysis.puzzle, &analysis.solution.reachability);
+        let (verdict, body) = match answer {
+            Reachability::Reachable(history) => self.origin(analysis, history),
+            Reachability::Unreachable(reason) => {
+                let reason = report::reason(puzzle, reason, self.language);
+                let body = format!("{reason}\n{}", self.text(text::NO_OTHER_ANSWERS));
+                (self.text(text::NO).to_owned(), paragraphs(&body))
+            }
+            Reachability::Unknown => (
+                report::reachability(puzzle, answer, self.language),
+                Html::default(),
+            ),
+        };
+        let question = report::reachability_question(self.language);
+        section("reachability", question, &verdict, body)
+    }
+
+    /// Returns the verdict and the explanation for logs that Raft can produce.
+    fn origin(&self, analysis: &Analysis, history: &History) -> (String, Html) {
+        let yes = self.text(text::YES).to_owned();
+        if history.rounds.is_empty() {
+            return (yes, paragraphs(self.text(text::INITIAL)));
+        }
+        let later = analysis.not_before.map(|term| {
+            let args = || Args::new().text("term", term).text("earlier", term - 1);
+            [text::NOT_BEFORE, text::LATER_LEADER].map(|it| self.format(it, args()))
+        });
+        let [verdict, explanation] = later.unwrap_or([yes, String::new()]);
+        let round = |round| {
+            html! { <li>{ report::round(&analysis.puzzle, round, self.language) }</li> }
+        };
+        let body = html! {
+            <>
+                { paragraphs(&explanation) }
+                <div class="puzzle-origin">
+                    { self.play("play-origin", text::PLAY_HOW, Proof::Origin) }
+                    <details data-name="history">
+                        <summary>{ self.text(text::HISTORY) }</summary>
+                        <ol>{ for history.rounds.iter().map(round) }</ol>
+                    </details>
+                </div>
+            </>
+        };
+        (verdict, body)
+    }
+
+    fn elections(&self, analysis: &Analysis) -> Html {
+        let elections = &analysis.solution.elections;
+        let winners = elections.iter().filter(|election| election.wins);
+        let winners = Args::new().text("nodes", self.labels(winners.map(|it| it.candidate)));
+        let equals = |group: Vec<usize>| {
+            Vec::from_iter(group.into_iter().map(|node| self.label(node))).join(" = ")
+        };
+        let order = Vec::from_iter(analysis.ranking().into_iter().map(equals)).join(" < ");
+        let voter = |it: &Election| html! { <th scope="col">{ self.label(it.candidate) }</th> };
+        let body = html! {
+            <>
+                <div class="puzzle-votes" tabindex="0" role="group"
+                    aria-label={self.text(text::VOTES)}>
+                    <table>
+                        <tr>
+                            <th scope="col">{ self.text(text::CANDIDATE_VOTER) }</th>
+                            { for elections.iter().map(voter) }
+                            <td />
+                        </tr>
+                        { for elections.iter().map(|election| self.election(election)) }
+                    </table>
+                </div>
+                <p data-name="order">{ self.text(text::ORDER) }<b>{ order }</b></p>
+            </>
+        };
+        let verdict = self.format(text::WINNERS, winners);
+        section("elections", self.text(text::WHO_WINS), &verdict, body)
+    }
+
+    fn election(&self, election: &Election) -> Html {
+        let candidate = self.label(election.candidate);
+        let vote = |(voter, vote): (usize, &Vote)| {
+            let reason = match vote {
+                Vote::Own => text::OWN_VOTE,
+                Vote::GrantedByTerm => text::GRANTED_BY_TERM,
+                Vote::GrantedByLength => text::GRANTED_BY_LENGTH,
+                Vote::DeniedByTerm => text::DENIED_BY_TERM,
+                Vote::DeniedByLength => text::DENIED_BY_LENGTH,
+            };
+            let args = Args::new().text("candidate", candidate);
+            let reason = self.format(reason, args.text("voter", self.label(voter)));
+            let (class, symbol) = if vote.is_granted() {
+                ("", "✓")
+            } else {
+                ("is-bad", "✗")
+            };
+            html! {
+                <td {class} title={reason.clone()}>
+                    <span role="img" aria-label={reason}>{ symbol }</span>
+                </td>
+            }
+        };
+        html! {
+            <tr>
+                <th scope="row">{ candidate }</th>
+                { for election.votes.iter().enumerate().map(vote) }
+                <td>
+                    if election.wins {
+                        { self.play("play-election", text::PLAY, Proof::Election(election.candidate)) }
+                    }
+                </td>
+            </tr>
+        }
+    }
+
+    /// Returns the selected entry, or the last entry of its log if the empty cell is selected.
+    fn selected_entry<'a>(&self, analysis: &'a Analysis) -> Option<&'a EntryOutlook> {
+        let cell = self.state.selected;
+        let entry = analysis.outlook(cell.node, cell.index);
+        let entry = entry.or_else(|| analysis.outlook(cell.node, cell.index - 1));
+        entry.or_else(|| analysis.notable_entry())
+    }
+
+    fn entry(&self, analysis: &Analysis, entry: &EntryOutlook) -> Html {
+        let (index, term) = (entry.index, entry.term);
+        let on_majority = analysis.holders(index, term).len() >= analysis.puzzle.majority();
+        let (verdict, explanation) = match entry.fate {
+            EntryFate::Safe => (text::SAFE, text::SAFE_REASON),
+            EntryFate::Undecided if on_majority => (text::ON_MAJORITY, text::UNDECIDED_REASON),
+            EntryFate::Undecided => (text::UNDECIDED, text::UNDECIDED_REASON),
+            EntryFate::Lost => (text::LOST, text::LOST_REASON),
+            EntryFate::Unknown => (text::UNKNOWN, text::UNKNOWN_REASON),
+        };
+        let leaders = |history: &Option<History>| {
+            let rounds = history.iter().flat_map(|history| &history.rounds);
+            Vec::from_iter(rounds.map(|round| self.label(round.leader))).join(self.text(text::THEN))
+        };
+        let args = Args::new().text("keepers", leaders(&entry.committed));
+        let args = args.text("rivals", leaders(&entry.overwritten));
+        let legend = [EntryFate::Safe, EntryFate::Undecided, EntryFate::Lost].map(|fate| {
+            format!(
+                "{} {}",
+                fate_style(fate).1,
+                report::fate(fate, self.language)
+            )
+        });
+        let body = html! {
+            <>
+                <p>{ self.format(explanation, args) }</p>
+                <p class="puzzle-plays">
+                    if entry.overwritten.is_some() {
+                        { self.play("play-lost", text::PLAY_LOST, Proof::Overwritten(index, term)) }
+                    }
+                    if entry.committed.is_some() {
+                        { self.play("play-committed", text::PLAY_COMMITTED,
+                            Proof::Committed(index, term)) }
+                    }
+                </p>
+                <p class="puzzle-legend">
+                    { self.format(text::LEGEND, Args::new().text("fates", legend.join(" · "))) }
+                </p>
+            </>
+        };
+        section(
+            "entry",
+            &self.entry_name(index, term),
+            self.text(verdict),
+            body,
+        )
+    }
+
+    pub(super) fn entry_name(&self, index: puzzle::Index, term: puzzle::Term) -> String {
+        self.format(
+            text::ENTRY,
+            Args::new().text("index", index).text("term", term),
+        )
+    }
+
+    fn play(&self, name: &'static str, label: Localized, proof: Proof) -> Html {
+        html! {
+            <button type="button" class="puzzle-link" data-name={name}
+                onclick={self.send(Message::Play(proof))}>{ self.text(label) }</button>
+        }
+    }
+}
+
+fn section(name: &'static str, question: &str, verdict: &str, body: Html) -> Html {
+    html! {
+        <section class="puzzle-answer" data-name={name}>
+            <h2>{ question }</h2>
+            <p class="puzzle-verdict" aria-live="polite">{ verdict }</p>
+            { body }
+        </section>
+    }
+}

@@ -1,0 +1,219 @@
+//! The logs as rows of cells. Each cell is a text field, so phones show their numeric keyboard.
+
+use super::View;
+use crate::browser;
+use crate::page::Message;
+use crate::state::{Action, Cell, Edit};
+use crate::templates as text;
+use etcd_text::Args;
+use puzzle::{EntryFate, Index, MAX_ENTRIES, report};
+use web_sys::HtmlInputElement;
+use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
+
+/// The fewest columns that the diagram has, so that cells keep their size while short logs grow.
+const MIN_COLUMNS: Index = 6;
+
+/// With more columns than this, the labels and the gaps shrink.
+const ROOMY_COLUMNS: Index = 8;
+
+/// The most characters that fit into the circle of a node.
+const SHORT_LABEL: usize = 3;
+
+/// The number of term colors in `pictures.css`.
+const HUES: u64 = 8;
+
+/// Returns the CSS class of a fate, and the symbol that replaces its name in a narrow cell.
+pub(super) fn fate_style(fate: EntryFate) -> (&'static str, &'static str) {
+    match fate {
+        EntryFate::Safe => ("is-safe", "✓"),
+        EntryFate::Undecided => ("is-undecided", "?"),
+        EntryFate::Lost => ("is-lost", "✗"),
+        EntryFate::Unknown => ("is-unknown", "…"),
+    }
+}
+
+impl View<'_> {
+    pub(super) fn diagram(&self) -> Html {
+        let nodes = &self.state.puzzle().nodes;
+        let longest = nodes.iter().map(|node| node.log.len()).max().unwrap_or(0);
+        let columns = (longest + 1).clamp(MIN_COLUMNS, MAX_ENTRIES);
+        let heading = |index| html! { <span class="puzzle-slot">{ index }</span> };
+        html! {
+            <div class={classes!("puzzle-scroll", (columns > ROOMY_COLUMNS).then_some("is-dense"))}>
+                <div class="puzzle-rows">
+                    <div class="puzzle-row is-heading" aria-hidden="true">
+                        <span class="puzzle-node">{ self.text(text::INDEX) }</span>
+                        { for (1..=columns).map(heading) }
+                    </div>
+                    { for (0..nodes.len()).map(|node| self.row(node, columns)) }
+                </div>
+            </div>
+        }
+    }
+
+    fn row(&self, node: usize, columns: Index) -> Html {
+        let stated = &self.state.puzzle().nodes[node];
+        let cells = stated.log.len() + usize::from(self.state.attempt.is_none());
+        let slot = |index| {
+            if index <= cells {
+                self.cell(Cell { node, index })
+            } else {
+                html! { <span class="puzzle-slot" /> }
+            }
+        };
+        let hidden = stated.log.len().checked_sub(columns).filter(|it| *it > 0);
+        let details = [
+            (text::STATED_TERM, stated.term),
+            (text::STATED_COMMIT, stated.commit.map(|it| it as u64)),
+            (text::MORE_ENTRIES, hidden.map(|it| it as u64)),
+        ];
+        let details = details.into_iter().filter_map(|(template, value)| {
+            Some(self.format(template, Args::new().count("value", value?)))
+        });
+        let details = Vec::from_iter(details).join(" · ");
+        let is_long = stated.label.chars().count() > SHORT_LABEL;
+        html! {
+            <div class="puzzle-row" data-name="log" role="group" aria-label={stated.label.clone()}>
+                <div class="puzzle-node">
+                    <span class={classes!("puzzle-label", is_long.then_some("is-long"))}
+                        title={stated.label.clone()}>
+                        <span>{ &stated.label }</span>
+                    </span>
+                    <span class="puzzle-status">
+                        { self.status(node) }
+                        <small>{ details }</small>
+                    </span>
+                </div>
+                { for (1..=columns).map(slot) }
+            </div>
+        }
+    }
+
+    /// Renders whether a node can win, or its part in an impossible election.
+    fn status(&self, node: usize) -> Html {
+        let Some(analysis) = self.state.visible_answers() else {
+            return Html::default();
+        };
+        let Some(election) = analysis.solution.elections.get(node) else {
+            return html! {
+                if analysis.has_denied(node) {
+                    <b class="is-bad">{ self.text(text::DENIED_LEADER) }</b>
+                }
+            };
+        };
+        let verdict = if election.wins {
+            text::CAN_WIN
+        } else {
+            text::CANNOT_WIN
+        };
+        let args = Args::new().text("votes", election.voters().len());
+        let args = args.count("total", election.votes.len() as u64);
+        html! {
+            <>
+                <b>{ self.text(verdict) }</b>
+                <small class="puzzle-tally">{ self.format(text::AT_MOST, args) }</small>
+            </>
+        }
+    }
+
+    fn cell(&self, cell: Cell) -> Html {
+        let Cell { node, index } = cell;
+        let term = self.state.puzzle().nodes[node].log.get(index - 1);
+        let analysis = self.state.visible_answers();
+        let fate = analysis.and_then(|it| Some(it.outlook(node, index)?.fate));
+        let is_blamed = analysis.is_some_and(|it| it.is_blamed(node, index));
+        let is_selected = cell == self.state.selected;
+        let class = classes!(
+            "puzzle-slot",
+            "puzzle-cell",
+            term.map_or("is-empty".to_owned(), |it| format!(
+                "term-{}",
+                (it - 1) % HUES + 1
+            )),
+            fate.map(|fate| fate_style(fate).0),
+            is_blamed.then_some("is-blamed"),
+            is_selected.then_some("is-selected"),
+        );
+        let mut args = Args::new()
+            .text("node", self.label(node))
+            .text("index", index);
+        if let Some(fate) = fate {
+            args = args.text("fate", report::fate(fate, self.language));
+        }
+        let label = self.format(term.map_or(text::NEW_CELL, |_| text::CELL), args);
+        let oninput = self.scope.callback(|event: InputEvent| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            Message::Apply(Action::Edit(Edit::SetTerm(input.value())))
+        });
+        let select = Action::Select(cell);
+        let onclick = self.scope.batch_callback(move |_| {
+            let append = Message::ApplyAndFocus(Action::Edit(Edit::Append));
+            vec![Message::Apply(Action::Select(cell)), append]
+        });
+        html! {
+            <span {class}>
+                <input value={term.map(u64::to_string).unwrap_or_default()} placeholder="+"
+                    data-name={format!("cell-{}-{index}", node + 1)} aria-label={label}
+                    inputmode="numeric" autocomplete="off" size="1"
+                    readonly={self.state.attempt.is_some()}
+                    tabindex={if is_selected { "0" } else { "-1" }}
+                    onfocus={self.send(Message::Apply(select))} {onclick} {oninput}
+                    onkeydown={self.on_key(cell)} onpaste={self.on_paste()} />
+                if let Some(fate) = fate {
+                    <small aria-hidden="true" data-symbol={fate_style(fate).1}>
+                        <span>{ report::fate(fate, self.language) }</span>
+                    </small>
+                }
+            </span>
+        }
+    }
+
+    fn on_key(&self, cell: Cell) -> Callback<KeyboardEvent> {
+        let nodes = &self.state.puzzle().nodes;
+        let is_empty = cell.index > nodes[cell.node].log.len();
+        // An exercise has no empty cells to move to.
+        let spare = usize::from(self.state.attempt.is_none());
+        let ends = [cell.node.saturating_sub(1), cell.node, cell.node + 1]
+            .map(|node| node.min(nodes.len() - 1))
+            .map(|node| (node, nodes[node].log.len() + spare));
+        self.scope.batch_callback(move |event: KeyboardEvent| {
+            let [above, here, below] = ends;
+            let go = |(node, end): (usize, Index), index: Index| {
+                let index = index.min(end);
+                Action::Select(Cell { node, index })
+            };
+            let is_command = event.ctrl_key() || event.meta_key();
+            let action = match event.key().as_str() {
+                "z" if is_command => Action::Undo,
+                _ if is_command || event.alt_key() => return None,
+                "ArrowLeft" => go(here, cell.index - 1),
+                "ArrowRight" | " " | "," => go(here, cell.index + 1),
+                "ArrowUp" => go(above, cell.index),
+                "ArrowDown" => go(below, cell.index),
+                "Home" => go(here, 1),
+                "End" => go(here, Index::MAX),
+                "Enter" | "/" => go(below, 1),
+                "+" => Action::Edit(Edit::Step(1)),
+                "-" => Action::Edit(Edit::Step(-1)),
+                "Backspace" if is_empty => Action::Edit(Edit::RemoveEntry),
+                "Delete" if !is_empty => Action::Edit(Edit::RemoveEntry),
+                _ => return None,
+            };
+            event.prevent_default();
+            Some(Message::ApplyAndFocus(action))
+        })
+    }
+
+    /// Reads anything but a single term as a whole puzzle.
+    fn on_paste(&self) -> Callback<Event> {
+        let is_editable = self.state.attempt.is_none();
+        self.scope.batch_callback(move |event: Event| {
+            let text = browser::pasted_text(&event)?;
+            let is_term = text.trim().chars().all(|c| c.is_ascii_digit());
+            (is_editable && !is_term).then(|| {
+                event.prevent_default();
+                Message::ApplyAndFocus(Action::Load(text))
+            })
+        })
+    }
+}
