@@ -79,6 +79,10 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 if vm.can_show_solution {
                     <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text(keys::LESSON_SHOW) }</button>
                 }
+                // This button is outside the text, which scrolls, so that it is always visible.
+                if let Some(submit) = vm.question.as_ref().and_then(|question| question.submit.as_ref()) {
+                    { Button::new("send", submit.label.clone(), "", Study::Answer(submit.value.clone())).primary(true).render(dispatch) }
+                }
                 if let Some(next) = &vm.next {
                     { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(Direction::Next)).primary(true).render(dispatch) }
                 }
@@ -167,9 +171,6 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
                 <p class="note">{ props.text(keys::LESSON_SELECT_ALL) }</p>
             }
             { for options.map(option) }
-            if let Some(submit) = &vm.submit {
-                { Button::new("send", submit.label.clone(), "", Study::Answer(submit.value.clone())).render(&props.dispatch) }
-            }
             if let Some(answer) = &vm.answer {
                 <p><strong>{ answer.clone() }</strong></p>
             }

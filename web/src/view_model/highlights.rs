@@ -7,8 +7,10 @@ use script::{AnswerKind, Datum};
 /// The meaning of a highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonHighlight {
-    /// The entry that the card is about, or a node that is selected for an answer.
+    /// The entry that the card is about.
     Focus,
+    /// A node that is selected for an answer that is not submitted yet.
+    Picked,
     /// The correct answer.
     Correct,
     /// The learner's answer, if it is incorrect.
@@ -19,7 +21,7 @@ impl LessonHighlight {
     /// Returns the CSS class.
     pub(crate) fn class(self) -> &'static str {
         match self {
-            Self::Focus => "highlight--focus",
+            Self::Focus | Self::Picked => "highlight--focus",
             Self::Correct => "highlight--correct",
             Self::Incorrect => "highlight--incorrect",
         }
@@ -29,6 +31,7 @@ impl LessonHighlight {
     pub(crate) fn symbol(self) -> &'static str {
         match self {
             Self::Focus => "",
+            Self::Picked => "•",
             Self::Correct => "✓",
             Self::Incorrect => "✗",
         }
@@ -64,7 +67,9 @@ impl LessonHighlights {
         let Some(given) = lesson.given_answer() else {
             highlights.asks_index = question.kind == AnswerKind::Index;
             let picked = lesson.picked_nodes.iter();
-            highlights.nodes = picked.map(|node| (*node, LessonHighlight::Focus)).collect();
+            highlights.nodes = picked
+                .map(|node| (*node, LessonHighlight::Picked))
+                .collect();
             return highlights;
         };
         let right = match &question.right {
