@@ -1,6 +1,7 @@
 //! Whether Raft can produce a set of logs.
 
 mod dead_ends;
+mod queue;
 mod reasons;
 mod search;
 mod tree;

@@ -298,8 +298,19 @@ fn an_entry_cannot_spread_if_its_only_holder_can_never_win() {
 
 #[test]
 fn a_search_that_reaches_the_work_limit_is_unknown() {
-    let puzzle = logs("1 1 8 / 4 / 4 4 / 4 / 1 1 / 4 4 / 3");
+    let puzzle = logs("2 3 / 2 5 5 / 4 7 7 / 4 7 7 / 1 / 4 4 / 1");
     assert_eq!(reachability(&puzzle), Reachability::Unknown);
+}
+
+#[test]
+fn many_branches_in_a_large_cluster_do_not_exhaust_the_work_limit() {
+    for text in [
+        "1 1 8 / 4 / 4 4 / 4 / 1 1 / 4 4 / 3",
+        "4 6 / / 5 7 / 8 / 5 7 / 8 / 3",
+        "1 8 / 3 6 / 2 / 2 2 5 / 3 / 2 / 3",
+    ] {
+        assert_eq!(reason(&logs(text)), None, "{text}");
+    }
 }
 
 /// Clusters of this size are beyond an exhaustive model, but a random run is reachable by

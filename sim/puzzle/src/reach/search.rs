@@ -1,6 +1,7 @@
 //! A best-first search over rounds. [`super::reachability`] argues why it is complete.
 
 use super::dead_ends::narrow;
+use super::queue::{Priority, Queue};
 use super::tree::{EMPTY, LogId, LogSet, Tree, members};
 use crate::{MAX_NODES, Term};
 
@@ -9,6 +10,9 @@ const STATE_WORK: usize = 64;
 
 /// The work of narrowing a state, for each log of the tree.
 const NARROWING_WORK: usize = 8;
+
+/// The work that a search spends on finding a short history, before it accepts any history.
+const SHORT_HISTORY_WORK: usize = 1_000_000;
 
 /// A set of nodes, with one bit per node.
 pub(super) type NodeSet = u16;
@@ -71,8 +75,7 @@ pub(super) struct Search<'a> {
     tree: &'a Tree<'a>,
     work: &'a mut usize,
     states: Vec<State>,
-    /// The states to expand, by cost. Within a cost the newest is first, so the search goes deep.
-    queue: Vec<Vec<usize>>,
+    queue: Queue,
     /// The states that have been expanded, by [`Self::group`].
     expanded: Vec<Vec<State>>,
 }
@@ -84,7 +87,7 @@ impl<'a> Search<'a> {
             tree,
             work,
             states: Vec::new(),
-            queue: Vec::new(),
+            queue: Queue::default(),
             expanded,
         }
     }
@@ -97,7 +100,8 @@ impl<'a> Search<'a> {
             start.uninformed |= NodeSet::from(goal.committed != EMPTY) << node;
         }
         self.push(start);
-        while let Some(id) = self.queue.iter_mut().find_map(Vec::pop) {
+        let initial_work = *self.work;
+        while let Some(id) = self.queue.pop() {
             let mut state = self.states[id];
             if self.is_goal(&state) {
                 return Outcome::Found(self.path(id));
@@ -110,6 +114,9 @@ impl<'a> Search<'a> {
             }
             if *self.work == 0 {
                 return Outcome::Unknown;
+            }
+            if initial_work - *self.work > SHORT_HISTORY_WORK {
+                self.queue.take_turns(self.tree.terms.len() + 1);
             }
         }
         Outcome::Exhausted
@@ -157,13 +164,13 @@ impl<'a> Search<'a> {
         position.is_some()
     }
 
-    /// Queues a state, unless it cannot lead to the puzzle. Its cost only orders the search.
+    /// Queues a state, unless it cannot lead to the puzzle.
     fn push(&mut self, state: State) {
         self.spend(STATE_WORK);
         let tree = self.tree;
         let later = &tree.terms[state.level..];
         let anywhere = state.logs.iter().fold(0, |all, logs| all | logs);
-        let mut cost = state.detours;
+        let mut waiting = 0;
         for (node, goal) in tree.goals.iter().enumerate() {
             let written = goal.written[state.level];
             let is_missing = state.logs[node] >> written & 1 == 0;
@@ -177,14 +184,16 @@ impl<'a> Search<'a> {
             {
                 return;
             }
-            cost += usize::from(
+            waiting += usize::from(
                 is_missing && !later.iter().any(|term| tree.contains(term.base, written)),
             );
         }
-        if self.queue.len() <= cost {
-            self.queue.resize(cost + 1, Vec::new());
-        }
-        self.queue[cost].push(self.states.len());
+        let priority = Priority {
+            level: state.level,
+            waiting,
+            detours: state.detours,
+        };
+        self.queue.push(self.states.len(), priority);
         self.states.push(state);
     }
 
