@@ -3,6 +3,7 @@ use crate::{Node, Puzzle};
 use row::Row;
 
 mod header;
+mod notation;
 mod row;
 mod token;
 
@@ -47,6 +48,12 @@ pub enum Reading {
     EmptyLog(String),
     /// A label was used twice, so the later log got this label.
     Renamed(String),
+    /// Entries such as `1:x` were read as a term and a command, and the command was ignored.
+    Commands,
+    /// Entries such as `3.2` were read as an index and then a term.
+    IndexThenTerm,
+    /// Entries such as `2.3` were read as a term and then an index.
+    TermThenIndex,
 }
 
 /// Why a text is not a puzzle.
@@ -92,6 +99,15 @@ pub enum Cause {
         /// The index in the header.
         found: u64,
     },
+    /// An entry is a pair of numbers, but the indexes do not count from 1.
+    WrongPair {
+        /// The index that belongs there.
+        expected: u64,
+        /// The pair.
+        found: String,
+    },
+    /// A header has a column for `term` or `commit`, but the cells have no separators.
+    UnclearColumn(String),
 }
 
 /// Reads a puzzle. `docs/puzzles.md` lists the accepted forms.
@@ -111,8 +127,9 @@ pub fn parse(text: &str) -> Result<Parsed, ParseError> {
         return Err(at_start(Cause::TooLong));
     }
     let mut notes = Vec::new();
-    let mut lines = token::lines(text);
+    let mut lines = header::spreadsheet(text).unwrap_or_else(|| token::lines(text));
     let columns = header::take_named(&mut lines, &mut notes)?;
+    notation::reduce(&mut lines, &mut notes)?;
     let mut rows = Vec::new();
     for line in &lines {
         row::read_line(line, &columns, &mut rows)?;

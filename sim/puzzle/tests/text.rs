@@ -43,6 +43,14 @@ fn reads_logs_without_labels() {
             "１，１、２；【１】；—",
             "# Question 3\n```\n1 1 2 # the leader\n1 - -\n- - -\n```",
             "index 1 2 3\n1 1 2\n1\n-",
+            "`1 1 2`, `1` and `-`.",
+            "`1`, `1`, `2` / `1` / `-`",
+            "\u{200e}1\u{a0}1\u{202f}2\u{2028}1\u{b}\u{2011}",
+            "T1 T1 T2\nt1\n-",
+            "[T1, T1, T2] [T1] []",
+            "term1 term1 term2 / term1 / -",
+            "[term 1] [term 1] [term 2]\n[term 1]\n[]",
+            "(term=1), (term=1), (term=2)\n(term=1)\n-",
         ],
     );
 }
@@ -60,6 +68,10 @@ fn reads_labels_headers_and_tables() {
             "S1 `1 2 2`, S2 `1 2`, S3 `-`",
             "- **S1**: 1 2 2\n- **S2**: 1 2\n- **S3**: -",
             "索引：1 2 3\nS1：1，2，2\nS2：1，2\nS3：空",
+            "S1: T1 T2 T2, S2: T1 T2, S3: -",
+            "| S1 | T1 | T2 | T2 |\n| S2 | T1 | T2 | |\n| S3 | | | |",
+            "Server\t1\t2\t3\nS1\t1\t2\t2\nS2\t1\t2\t\nS3\t\t\t",
+            "index\t1\t2\t3\nS1\t\t1\t2\t2\nS2\t\t1\t2\nS3\t\t-",
             "log index: 1 2 3\nS1: 1 2 2\nS2: 1 2\nS3: -",
             "| Server | 1 | 2 | 3 |\n|:--|-|-|-|\n| S1 | 1 | 2 | 2 |\n| S2 | 1 | 2 | |\n| S3 | | | |",
             "| node | log |\n|---|---|\n| S1 | 1 2 2 |\n| S2 | [1, 2] |\n| S3 | - |",
@@ -78,6 +90,11 @@ fn keeps_labels() {
         ("Server 1 1 2\nServer 2: 1", "Server 1: 1 2 / Server 2: 1"),
         ("| Server 1 | 1 | 2 |", "Server 1: 1 2"),
         ("1: 1 2\n2. 1 1", "1: 1 2 / 2: 1 1"),
+        ("T1 1 2\nT2 -", "T1: 1 2 / T2:"),
+        ("T1: T1 T2\nS2 (T3): T1", "T1: 1 2 / S2 (T3): 1"),
+        ("（a）1 2（b）1", "(a): 1 2 / (b): 1"),
+        ("Server 1(leader): 1", "Server 1(leader): 1"),
+        ("1:1 2\n2:-", "1: 1 2 / 2:"),
         ("(1, 2)\n(1)", "n1: 1 2 / n2: 1"),
     ] {
         assert_all_read_as(expected, &[text]);
@@ -94,6 +111,10 @@ fn reads_terms_and_commit_indexes() {
             "n1 1 2 term: 3 commit: 2 / 1",
             "n1: [1, 2] (currentTerm = 3, commitIndex = 2)\nn2: [1]",
             "n1 (term 3, commit 2): 1 2\nn2: 1",
+            "n1: T1 T2 term=3 commit=2\nn2: T1",
+            "n1: [term 1] [term 2] term=3 commit=2\nn2: [term 1]",
+            "n1: 1 2 [term 3] commit=2\nn2: 1",
+            "node\tterm\tcommit\tlog\nn1\t3\t2\t1 2\nn2\t\t\t1",
             "n1: term=3 commit=2 log=[1,2]\nn2: 1",
             "| node | term | log | commit |\n|-|-|-|-|\n| n1 | 3 | 1 2 | 2 |\n| n2 | | 1 | - |",
         ],
@@ -120,8 +141,36 @@ fn says_how_ambiguous_text_was_read() {
 }
 
 #[test]
+fn reads_entries_with_commands_or_indexes() {
+    for (text, reading) in [
+        ("1:x 1:y 3:z\n2:x", Reading::Commands),
+        ("n1: [1:x=1, 1:y←2, 3:z=3], n2: [2:x=4]", Reading::Commands),
+        ("1(x) 1(y=2) 3(set z 3) / 2(x)", Reading::Commands),
+        (
+            "[(1, x), (1, \"y=2\"), (3, z)]\n[(2, x)]",
+            Reading::Commands,
+        ),
+        ("T1:x T1(y) T3:z / T2:x", Reading::Commands),
+        ("| n1 | 1:x | 1:y | 3:z |\n| n2 | 2:x |", Reading::Commands),
+        ("1.1 2.1 3.3\n1.2", Reading::IndexThenTerm),
+        ("n1: (1,1) (2,1) (3,3)\nn2: (1,2)", Reading::IndexThenTerm),
+        ("1.1, 1.2, 3.3 / 2.1.", Reading::TermThenIndex),
+        ("⟨1,1⟩⟨1,2⟩⟨3,3⟩; ⟨2,1⟩", Reading::TermThenIndex),
+    ] {
+        let expected = ("n1: 1 1 3 / n2: 2".to_owned(), vec![reading]);
+        assert_eq!(read(text), expected, "{text}");
+    }
+    let (logs, _) = read("disk 1 1: 1:x=1 2: term=3");
+    assert_eq!(logs, "disk 1: 1 1 2 term=3");
+}
+
+#[test]
 fn errors_name_the_position_and_the_cause() {
     let not_a_term = |text: &str| Cause::NotATerm(text.to_owned());
+    let wrong_pair = |expected, found: &str| Cause::WrongPair {
+        expected,
+        found: found.to_owned(),
+    };
     let (expected, found) = (1, 20);
     for (text, line, column, cause) in [
         (" \n# nothing", 1, 1, Cause::NoLogs),
@@ -129,7 +178,17 @@ fn errors_name_the_position_and_the_cause() {
         ("a: 1 a 3", 1, 6, not_a_term("a")),
         ("term 1 1 2", 1, 8, Cause::EntryAfterField("1".into())),
         ("1 -2", 1, 3, not_a_term("-2")),
-        ("1.1 2.1", 1, 1, not_a_term("1.1")),
+        ("1.1 2 2", 1, 1, not_a_term("1.1")),
+        ("a: 1(2) 2(2)", 1, 4, not_a_term("1(2)")),
+        ("a: 1 2 T3", 1, 8, not_a_term("T3")),
+        ("1.1 3.1", 1, 5, wrong_pair(2, "3.1")),
+        ("(1,1) (2,1)\n(2,1)", 2, 1, wrong_pair(1, "(2,1)")),
+        (
+            "node term log\na 2 1",
+            1,
+            6,
+            Cause::UnclearColumn("term".into()),
+        ),
         ("1 2 ...", 1, 5, not_a_term("...")),
         ("| S1 | 1 | x |", 1, 12, not_a_term("x")),
         ("1 0", 1, 3, Cause::TermZero),
@@ -161,9 +220,9 @@ fn errors_name_the_position_and_the_cause() {
 
 #[test]
 fn random_text_gives_an_error_or_a_complete_report() {
-    const PARTS: [&str; 24] = [
+    const PARTS: [&str; 29] = [
         "1 ", "1 ", "2 ", "2 ", "3 ", "0", "\n", "\n", "/", "|", ":", "=", "[", "]", "(", ")", "-",
-        ",", ".", "#", "S1 ", "term=", "commit=", "索引 ",
+        ",", ".", "#", "S1 ", "term=", "commit=", "索引 ", "T1", "x", "`", "\t", "1",
     ];
     let mut state = 1_u64;
     let mut next = |bound: usize| {
@@ -173,7 +232,7 @@ fn random_text_gives_an_error_or_a_complete_report() {
         (state >> 33) as usize % bound
     };
     let mut reports = 0;
-    for _ in 0..3_000 {
+    for _ in 0..5_000 {
         let text = String::from_iter((0..next(12)).map(|_| PARTS[next(PARTS.len())]));
         let Ok(parsed) = parse(&text) else { continue };
         let solution = solve(&parsed.puzzle);

@@ -1,6 +1,6 @@
 //! Recognizes the header row above the logs.
 use super::row::{Field, NODE_WORDS, Row};
-use super::token::{Line, Token};
+use super::token::{self, Line, Token};
 use super::{Cause, Note, ParseError, Reading};
 
 /// The words that mark a row as a header of indexes.
@@ -32,6 +32,25 @@ pub(super) enum Column {
     Field(Field),
 }
 
+/// Returns the lines of cells that were copied from a spreadsheet, with `|` in place of each tab.
+///
+/// This needs a header that starts with a heading such as `node`. Elsewhere, tabs can be padding.
+pub(super) fn spreadsheet(text: &str) -> Option<Vec<Line>> {
+    if text.contains('|') || !text.contains('\t') {
+        return None;
+    }
+    let lines = token::lines(&text.replace('\t', "|"));
+    let header = lines.first().filter(|line| is_header(line))?;
+    let has_cells = header.tokens.iter().any(|token| token.is("|"));
+    let has_headings =
+        (header.tokens.iter()).any(|word| word.is_in(NODE_WORDS) || Field::named(word).is_some());
+    let numbers = header.tokens.iter().filter(|token| token.is_number());
+    let counts = (1..)
+        .zip(numbers)
+        .all(|(index, it)| it.number() == Ok(index));
+    (has_cells && has_headings && counts).then_some(lines)
+}
+
 /// Removes the first line if its words mark it as a header, and returns its columns.
 pub(super) fn take_named(
     lines: &mut Vec<Line>,
@@ -52,6 +71,12 @@ pub(super) fn take_named(
         if found != expected {
             return Err(token.error(Cause::WrongIndex { expected, found }));
         }
+    }
+    if !tokens.iter().any(|token| token.is("|"))
+        && let Some(word) = tokens.iter().find(|word| Field::named(word).is_some())
+        && tokens.len() > 1
+    {
+        return Err(word.error(Cause::UnclearColumn(word.text.clone())));
     }
     let columns = cells(tokens).enumerate().map(column).collect();
     lines.remove(0);

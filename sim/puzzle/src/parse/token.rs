@@ -4,6 +4,11 @@ use super::{Cause, ParseError};
 /// The characters that are a token by themselves.
 const PUNCTUATION: &str = ",:=|[](){}/;";
 
+/// The characters that end a line. Word processors and PDF viewers produce the rarer ones.
+const LINE_BREAKS: [char; 7] = [
+    '\n', '\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}',
+];
+
 /// The distance from a full-width character to its ASCII counterpart.
 const FULL_WIDTH_OFFSET: u32 = 0xFEE0;
 
@@ -47,6 +52,19 @@ impl Token {
     pub(super) fn number(&self) -> Result<u64, ParseError> {
         let number = self.text.parse::<u32>().map(u64::from);
         number.map_err(|_| self.error(Cause::TooLarge(self.text.clone())))
+    }
+
+    /// Returns whether `next` follows without a space.
+    pub(super) fn touches(&self, next: &Self) -> bool {
+        self.column + self.text.chars().count() == next.column
+    }
+
+    /// Returns another token at the same position.
+    pub(super) fn with_text(&self, text: &str) -> Self {
+        Self {
+            text: text.to_owned(),
+            ..*self
+        }
     }
 
     /// Returns one token per character.
@@ -94,11 +112,11 @@ pub(super) struct Line {
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     let text = text.replace("\r\n", "\n");
-    for (number, line) in (1..).zip(text.split(['\n', '\r'])) {
+    for (number, line) in (1..).zip(text.split(LINE_BREAKS)) {
         if line.trim_start().starts_with("```") {
             continue;
         }
-        let line: String = line.chars().map(normalize).collect();
+        let line: String = separate_code_spans(line).chars().map(normalize).collect();
         if is_border(&line) {
             if let Some(last) = lines.last_mut() {
                 last.is_underlined = true;
@@ -126,6 +144,31 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
     lines
 }
 
+/// Puts `;` between logs that only Markdown's code spans separate, and keeps every column.
+fn separate_code_spans(line: &str) -> String {
+    let parts = Vec::from_iter(line.split('`'));
+    let mut spans = parts.iter().skip(1).step_by(2);
+    let is_log = |span: &&str| {
+        span.chars()
+            .all(|c| c.is_ascii_digit() || " ,-".contains(c))
+    };
+    // If each span is one number, the spans can be the entries of one log.
+    if !spans.clone().all(is_log) || !spans.any(|span| span.trim().contains([' ', ','])) {
+        return line.to_owned();
+    }
+    let mut text = parts[0].to_owned();
+    for (position, part) in parts.iter().enumerate().skip(1) {
+        let word = part.trim_matches(|c: char| c.is_whitespace() || ",，、".contains(c));
+        if position % 2 == 0 && position + 1 < parts.len() && ["", "and", "和"].contains(&word) {
+            text.push(';');
+            text.extend(part.chars().map(|_| ' '));
+        } else {
+            text.extend(["`", part]);
+        }
+    }
+    text
+}
+
 /// Replaces a character with its plain ASCII counterpart, or with a space if it is decoration.
 fn normalize(c: char) -> char {
     let c = match c {
@@ -138,8 +181,14 @@ fn normalize(c: char) -> char {
         '【' => '[',
         '】' => ']',
         '│' | '┃' | '║' => '|',
-        '–' | '—' | '−' | '∅' | '─'..='╿' => '-',
-        '*' | '`' | '"' | '“' | '”' | '•' | '\u{feff}' | '\u{200b}' => ' ',
+        '⟨' | '〈' => '(',
+        '⟩' | '〉' => ')',
+        '‐'..='―' | '−' | '∅' | '─'..='╿' => '-',
+        '*' | '`' | '"' | '“' | '”' | '•' => ' ',
+        // Invisible characters: a byte order mark, joiners, direction marks and a DOS end of file.
+        '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}' | '\u{1a}' => {
+            ' '
+        }
         _ => c,
     }
 }

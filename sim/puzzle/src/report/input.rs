@@ -54,6 +54,31 @@ etcd_text::templates! {
              from its first entry",
         zh: "表头此处应为索引 {expected}，实际是 `{found}`。请从第一个条目起写出完整的日志",
     };
+    const WRONG_PAIR = {
+        en: "expected an entry with index {expected}, found `{text}`. Write each log in full, with \
+             the index and the term in the same order in every entry",
+        zh: "此处应为索引 {expected} 的条目，实际是 `{text}`。请写出完整的日志，\
+             并让每个条目中索引和任期的顺序保持一致",
+    };
+    const UNCLEAR_COLUMN = {
+        en: "the column `{text}` cannot be told apart from the entries. Separate the cells with \
+             `|` or tabs, or remove the header and write `{text}=2` after each log",
+        zh: "无法区分 `{text}` 列和日志条目。请用 `|` 或制表符分隔单元格，\
+             或删除表头并在每份日志后写上 `{text}=2`",
+    };
+    const COMMANDS = {
+        en: "the number before each command was read as the entry's term. Commands do not affect \
+             the answers",
+        zh: "每条命令前的数字被当作该条目的任期。命令不影响答案",
+    };
+    const INDEX_THEN_TERM = {
+        en: "each pair of numbers was read as the index and then the term of one entry",
+        zh: "每对数字被当作一个条目：索引在前，任期在后",
+    };
+    const TERM_THEN_INDEX = {
+        en: "each pair of numbers was read as the term and then the index of one entry",
+        zh: "每对数字被当作一个条目：任期在前，索引在后",
+    };
     const HEADER = {
         en: "this row was read as a header of indexes. If it is a log, give it a label",
         zh: "这一行被当作索引表头。如果它是日志，请给它加上标签",
@@ -95,6 +120,11 @@ pub fn error(cause: &Cause, language: Language) -> String {
         Cause::NotATerm(text) => (NOT_A_TERM, args.text("text", text)),
         Cause::TermZero => (TERM_ZERO, args),
         Cause::TooLarge(text) => (TOO_LARGE, args.text("text", text).text("limit", u32::MAX)),
+        Cause::WrongPair { expected, found } => (
+            WRONG_PAIR,
+            args.text("expected", expected).text("text", found),
+        ),
+        Cause::UnclearColumn(text) => (UNCLEAR_COLUMN, args.text("text", text)),
         Cause::Gap => (GAP, args),
         Cause::MissingValue(text) => (MISSING_VALUE, args.text("text", text)),
         Cause::RepeatedField(text) => (REPEATED_FIELD, args.text("text", text)),
@@ -115,6 +145,9 @@ pub fn note(reading: &Reading, language: Language) -> String {
         Reading::Header => (HEADER, args),
         Reading::Log => (LOG, args),
         Reading::IndexesFromOne => (INDEXES_FROM_ONE, args),
+        Reading::Commands => (COMMANDS, args),
+        Reading::IndexThenTerm => (INDEX_THEN_TERM, args),
+        Reading::TermThenIndex => (TERM_THEN_INDEX, args),
         Reading::Digits => (DIGITS, args),
         Reading::WholeNumbers => (WHOLE_NUMBERS, args),
         Reading::EmptyLog(label) => (EMPTY_LOG, args.text("text", label)),
