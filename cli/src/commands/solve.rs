@@ -18,6 +18,14 @@ const STDIN_NAME: &str = "<stdin>";
 /// How much of standard input is read. It exceeds the parser's limit even in UTF-16.
 const MAX_STDIN_BYTES: u64 = 4 * puzzle::parse::MAX_BYTES as u64;
 
+etcd_text::templates! {
+    const SCRIPT_ONLY = {
+        en: "--elect, --commit, --overwrite and --start print a script, so remove --format",
+        zh: "--elect、--commit、--overwrite 和 --start 输出的是脚本，请去掉 --format",
+    };
+    const NOTE = { en: "note: ", zh: "提示：" };
+}
+
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// A file with one log per line, such as `n1: 1 1 2`, or `-` for standard input.
@@ -46,18 +54,16 @@ enum Format {
 
 /// Prints the answers. "No" and "unknown" are answers too, so they fail only if a script is wanted.
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let language = Language::from(options.language);
     let format = match (options.format, options.run.is_set()) {
         (None, false) => Format::Text,
         (None | Some(Format::Script), true) => Format::Script,
         (Some(format), false) => format,
         (Some(_), true) => {
-            return Err(CliError::Usage(
-                "--elect, --commit, --overwrite and --start print a script, so remove --format"
-                    .to_owned(),
-            ));
+            let message = SCRIPT_ONLY.get(language);
+            return Err(CliError::Usage((*message).to_owned()));
         }
     };
-    let language = Language::from(options.language);
     let puzzle = read_puzzle(&options.file, language)?;
     let solution = puzzle::solve(&puzzle);
     let output = match format {
@@ -85,7 +91,8 @@ fn read_puzzle(path: &Path, language: Language) -> Result<Puzzle, CliError> {
     })?;
     for note in &parsed.notes {
         let message = report::note(&note.reading, language);
-        eprintln!("{name}:{}: note: {message}", note.line);
+        let message = cluster::observe::escape_control_chars(message.into());
+        eprintln!("{name}:{}: {}{message}", note.line, NOTE.get(language));
     }
     Ok(parsed.puzzle)
 }

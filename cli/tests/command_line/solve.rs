@@ -76,8 +76,8 @@ fn a_run_that_does_not_exist_is_explained() {
         (2, "logs --elect S4", "…one of S1, S2, S3, found `S4`\n"),
         (1, "logs --overwrite 1", "entry 1 of term 1 is safe…"),
         (1, "lost --commit 1:1", "entry 1 of term 1 is lost…"),
-        (2, "logs --commit 3", "…3:2 or 3:3\n"),
-        (2, "logs --commit 9", "no log has an entry at index 9…"),
+        (2, "logs --commit 3", "--commit: …3:2, 3:3, found `3`\n"),
+        (2, "logs --commit 9", "…no log has an entry at index 9…"),
         (2, "logs --commit x", "…expected an index…"),
         (2, "logs --start --format json", "…remove --format\n"),
         (2, "logs --start --elect 1", "…cannot be used with…"),
@@ -88,12 +88,27 @@ fn a_run_that_does_not_exist_is_explained() {
         ),
         (1, "typo", "typo:2:3: expected a number, found `x`…"),
         (1, "typo --language zh", "typo:2:3: 此处应为数字…"),
+        (1, "impossible --start", "…No. Terms never decrease…"),
+        (1, "logs --elect S3 --language zh", "S3 无法赢得…"),
+        (2, "logs --elect S4 --language zh", "…S1、S2、S3 之一…"),
+        (1, "logs --overwrite 1 --language zh", "…是安全的…"),
+        (1, "lost --commit 1:1 --language zh", "…必将丢失…"),
+        (2, "logs --commit x --language zh", "--commit：应为索引…"),
         (2, "missing", "missing: …"),
     ] {
         let printed = dir.exits(code, &format!("solve {arguments}"));
         assert_like(&printed.err, message);
         assert_eq!(printed.out, "");
     }
+}
+
+#[test]
+fn impossible_logs_start_with_a_warning() {
+    let dir = TestDir::new("solve-start");
+    dir.write("logs", "1 1 3 / 1 2 3 / -");
+    let printed = dir.exits(0, "solve logs --start");
+    assert_like(&printed.err, "warning: Raft cannot produce…Log Matching…");
+    assert_like(&printed.out, "…disk 2 1:a=1 2:b=1 3:c=1 term=3…");
 }
 
 #[test]

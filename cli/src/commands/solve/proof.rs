@@ -1,8 +1,46 @@
 //! Selects the run that `raftglass solve` prints as a script, or says why there is no such run.
 use crate::error::CliError;
 use clap::Args;
+use etcd_text::Args as Values;
 use puzzle::report::{self, Language};
 use puzzle::{EntryFate, EntryOutlook, Index, Puzzle, Reachability, Solution, Term, proof};
+
+etcd_text::templates! {
+    const CANNOT_WIN = {
+        en: "{node} cannot win the next election: it gets {votes} of the {majority} votes that it \
+             needs",
+        zh: "{node} 无法赢得下一次选举：它需要 {majority} 票，但只能得到 {votes} 票",
+    };
+    const LOST = {
+        en: "entry {index} of term {term} is lost, so no run commits it",
+        zh: "任期 {term} 的条目 {index} 必将丢失，因此没有任何运行能提交它",
+    };
+    const SAFE = {
+        en: "entry {index} of term {term} is safe, so no run overwrites it",
+        zh: "任期 {term} 的条目 {index} 是安全的，因此没有任何运行能覆盖它",
+    };
+    const BEYOND_LIMITS = {
+        en: "no such run was found within the limits (docs/puzzles.md)",
+        zh: "在限制范围内没有找到这样的运行（见 docs/puzzles.md）",
+    };
+    const UNEXPECTED = {
+        en: "{option}: expected one of {choices}, found `{text}`",
+        zh: "{option}：应为 {choices} 之一，实际是 `{text}`",
+    };
+    const NOT_AN_ENTRY = {
+        en: "{option}: expected an index, or an index and a term such as `3:2`, found `{text}`",
+        zh: "{option}：应为索引，或索引和任期（例如 `3:2`），实际是 `{text}`",
+    };
+    const NO_ENTRY = {
+        en: "{option}: no log has an entry at index {index}",
+        zh: "{option}：没有任何日志在索引 {index} 处有条目",
+    };
+    const IMPOSSIBLE_START = {
+        en: "warning: Raft cannot produce these logs, so the run can violate safety properties. \
+             {reason}",
+        zh: "警告：Raft 不可能产生这些日志，因此这次运行可能违反安全性。{reason}",
+    };
+}
 
 #[derive(Debug, Args)]
 #[group(multiple = false)]
@@ -11,38 +49,20 @@ pub(super) struct Selection {
     #[arg(long, value_name = "NODE")]
     elect: Option<String>,
     /// Print a run in which this entry is committed.
-    #[arg(long, value_name = "INDEX[:TERM]", value_parser = parse_entry)]
-    commit: Option<EntryName>,
+    #[arg(long, value_name = "INDEX[:TERM]")]
+    commit: Option<String>,
     /// Print a run in which this entry is overwritten.
-    #[arg(long, value_name = "INDEX[:TERM]", value_parser = parse_entry)]
-    overwrite: Option<EntryName>,
+    #[arg(long, value_name = "INDEX[:TERM]")]
+    overwrite: Option<String>,
     /// Print a script that only starts a cluster with the logs, for you to continue.
     #[arg(long)]
     start: bool,
 }
 
-/// An entry. The term can be left out if the logs have only one entry at the index.
-#[derive(Clone, Copy, Debug)]
-struct EntryName {
-    index: Index,
-    term: Option<Term>,
-}
-
-fn parse_entry(text: &str) -> Result<EntryName, &'static str> {
-    let invalid = |_| "expected an index, or an index and a term such as `3:2`";
-    let (index, term) = text
-        .split_once(':')
-        .map_or((text, None), |(a, b)| (a, Some(b)));
-    Ok(EntryName {
-        index: index.parse().map_err(invalid)?,
-        term: term.map(str::parse).transpose().map_err(invalid)?,
-    })
-}
-
 impl Selection {
     /// Returns whether an option selects a run.
     pub(super) fn is_set(&self) -> bool {
-        self.start || self.elect.is_some() || self.commit.or(self.overwrite).is_some()
+        self.start || self.elect.is_some() || self.commit.is_some() || self.overwrite.is_some()
     }
 
     /// Returns the selected run, which by default is the run that produces the logs.
@@ -52,6 +72,16 @@ impl Selection {
         solution: &Solution,
         language: Language,
     ) -> Result<String, CliError> {
+        if self.start
+            && let Some(script) = proof::start(puzzle)
+        {
+            if let Reachability::Unreachable(reason) = &solution.reachability {
+                let values = Values::new().text("reason", report::reason(puzzle, reason, language));
+                let warning = IMPOSSIBLE_START.format(language, &values);
+                eprintln!("{}", cluster::observe::escape_control_chars(warning.into()));
+            }
+            return Ok(script);
+        }
         let has_run = match solution.reachability {
             Reachability::Reachable(_) => true,
             Reachability::Unreachable(_) => false,
@@ -63,38 +93,41 @@ impl Selection {
             return Err(CliError::Failed(format!("{question}\n{answer}")));
         }
         let script = if let Some(name) = &self.elect {
-            let node = find_node(puzzle, name)?;
+            let node = find_node(puzzle, name, language)?;
             let election = &solution.elections[node];
             if !election.wins {
-                return Err(CliError::Failed(format!(
-                    "{} cannot win the next election: it gets {} of the {} votes that it needs",
-                    puzzle.nodes[node].label,
-                    election.voters().len(),
-                    puzzle.majority(),
-                )));
+                let values = Values::new()
+                    .text("node", &puzzle.nodes[node].label)
+                    .text("votes", election.voters().len())
+                    .text("majority", puzzle.majority());
+                return Err(CliError::Failed(CANNOT_WIN.format(language, &values)));
             }
             proof::election(puzzle, node)
-        } else if let Some(name) = self.commit {
-            let entry = find_entry(solution, name)?;
-            reject_fate(entry, EntryFate::Lost, "is lost, so no run commits it")?;
+        } else if let Some(name) = &self.commit {
+            let entry = find_entry(solution, "--commit", name, language)?;
+            if entry.fate == EntryFate::Lost {
+                return Err(CliError::Failed(
+                    LOST.format(language, &entry_values(entry)),
+                ));
+            }
             proof::committed(puzzle, entry.index, entry.term)
-        } else if let Some(name) = self.overwrite {
-            let entry = find_entry(solution, name)?;
-            reject_fate(entry, EntryFate::Safe, "is safe, so no run overwrites it")?;
+        } else if let Some(name) = &self.overwrite {
+            let entry = find_entry(solution, "--overwrite", name, language)?;
+            if entry.fate == EntryFate::Safe {
+                return Err(CliError::Failed(
+                    SAFE.format(language, &entry_values(entry)),
+                ));
+            }
             proof::overwritten(puzzle, entry.index, entry.term)
-        } else if self.start {
-            proof::start(puzzle)
         } else {
             proof::origin(puzzle)
         };
-        script.ok_or_else(|| {
-            CliError::Failed("no such run was found within the limits (docs/puzzles.md)".to_owned())
-        })
+        script.ok_or_else(|| CliError::Failed(BEYOND_LIMITS.format(language, &Values::new())))
     }
 }
 
 /// Finds a node by its label, with or without parentheses, or else by its number.
-fn find_node(puzzle: &Puzzle, name: &str) -> Result<usize, CliError> {
+fn find_node(puzzle: &Puzzle, name: &str, language: Language) -> Result<usize, CliError> {
     let labels = Vec::from_iter(puzzle.nodes.iter().map(|node| node.label.as_str()));
     let exact = labels.iter().position(|label| *label == name);
     let is_like = |label: &&str| label.trim_matches(['(', ')']).eq_ignore_ascii_case(name);
@@ -103,41 +136,47 @@ fn find_node(puzzle: &Puzzle, name: &str) -> Result<usize, CliError> {
         .or_else(|| labels.iter().position(is_like))
         .or(numbered);
     node.ok_or_else(|| {
-        let labels = labels.join(", ");
-        CliError::Usage(format!("--elect: expected one of {labels}, found `{name}`"))
+        let values = Values::new().text("option", "--elect").text("text", name);
+        let values = values.text("choices", labels.join(language.list_separator()));
+        CliError::Usage(UNEXPECTED.format(language, &values))
     })
 }
 
-fn find_entry(solution: &Solution, name: EntryName) -> Result<&EntryOutlook, CliError> {
-    let EntryName { index, term } = name;
+/// Finds the entry `INDEX:TERM`. The term can be left out if the logs have one entry at the index.
+fn find_entry<'a>(
+    solution: &'a Solution,
+    option: &str,
+    name: &str,
+    language: Language,
+) -> Result<&'a EntryOutlook, CliError> {
+    let values = Values::new().text("option", option).text("text", name);
+    let Some((index, term)) = parse_entry(name) else {
+        return Err(CliError::Usage(NOT_AN_ENTRY.format(language, &values)));
+    };
     let at_index = Vec::from_iter(solution.entries.iter().filter(|entry| entry.index == index));
     let found = match (term, &at_index[..]) {
         (_, []) => {
-            return Err(CliError::Usage(format!(
-                "no log has an entry at index {index}"
-            )));
+            let values = values.text("index", index);
+            return Err(CliError::Usage(NO_ENTRY.format(language, &values)));
         }
         (None, [only]) => Some(only),
         _ => at_index.iter().find(|entry| Some(entry.term) == term),
     };
     found.copied().ok_or_else(|| {
-        let names = at_index
-            .iter()
-            .map(|entry| format!("{index}:{}", entry.term));
-        let names = Vec::from_iter(names).join(" or ");
-        CliError::Usage(format!(
-            "expected one of the entries at index {index}: {names}"
-        ))
+        let names = Vec::from_iter(at_index.iter().map(|it| format!("{index}:{}", it.term)));
+        let values = values.text("choices", names.join(language.list_separator()));
+        CliError::Usage(UNEXPECTED.format(language, &values))
     })
 }
 
-/// Fails with `consequence` if the entry has this fate.
-fn reject_fate(entry: &EntryOutlook, fate: EntryFate, consequence: &str) -> Result<(), CliError> {
-    if entry.fate != fate {
-        return Ok(());
-    }
-    let (index, term) = (entry.index, entry.term);
-    Err(CliError::Failed(format!(
-        "entry {index} of term {term} {consequence}"
-    )))
+fn parse_entry(text: &str) -> Option<(Index, Option<Term>)> {
+    Some(match text.split_once([':', '：']) {
+        Some((index, term)) => (index.parse().ok()?, Some(term.parse().ok()?)),
+        None => (text.parse().ok()?, None),
+    })
+}
+
+fn entry_values(entry: &EntryOutlook) -> Values {
+    let values = Values::new().text("index", entry.index);
+    values.text("term", entry.term)
 }
