@@ -127,7 +127,7 @@ pub fn parse(text: &str) -> Result<Parsed, ParseError> {
         return Err(at_start(Cause::TooLong));
     }
     let mut notes = Vec::new();
-    let mut lines = header::spreadsheet(text).unwrap_or_else(|| token::lines(text));
+    let mut lines = header::table_lines(text);
     let columns = header::take_named(&mut lines, &mut notes)?;
     notation::reduce(&mut lines, &mut notes)?;
     let mut rows = Vec::new();

@@ -21,6 +21,11 @@ const HEADINGS: &[&str] = &[
     "log", "logs", "entry", "entries", "terms", "name", "id", "current", "日志",
 ];
 
+/// The words that form a title together with a number.
+const TITLES: &[&str] = &[
+    "question", "problem", "exercise", "figure", "问题", "习题", "图",
+];
+
 /// Fewer consecutive numbers than this are too common a log to deserve a note.
 const MIN_AMBIGUOUS_HEADER: usize = 5;
 
@@ -32,23 +37,64 @@ pub(super) enum Column {
     Field(Field),
 }
 
-/// Returns the lines of cells that were copied from a spreadsheet, with `|` in place of each tab.
-///
-/// This needs a header that starts with a heading such as `node`. Elsewhere, tabs can be padding.
-pub(super) fn spreadsheet(text: &str) -> Option<Vec<Line>> {
-    if text.contains('|') || !text.contains('\t') {
+/// Returns the lines of a text, without a title. Cells from a spreadsheet are separated by `|`.
+pub(super) fn table_lines(text: &str) -> Vec<Line> {
+    let mut separators = ['\t', ',', ';'].into_iter();
+    let cells = separators.find_map(|separator| spreadsheet(text, separator));
+    cells.unwrap_or_else(|| without_title(text))
+}
+
+/// Drops a first line such as `Question 3`, which would be a log with one entry.
+fn without_title(text: &str) -> Vec<Line> {
+    let mut lines = token::lines(text);
+    if let Some([word, number, rest @ ..]) = lines.first().map(|line| &line.tokens[..])
+        && word.is_in(TITLES)
+        && number.is_number()
+        && rest.iter().all(|token| token.is(":"))
+    {
+        lines.remove(0);
+    }
+    lines
+}
+
+/// Reads `separator` as `|` if that gives a table with a heading such as `node`. Without one, tabs
+/// can be padding, and commas and semicolons have other meanings.
+fn spreadsheet(text: &str, separator: char) -> Option<Vec<Line>> {
+    if text.contains('|') || !text.contains(separator) {
         return None;
     }
-    let lines = token::lines(&text.replace('\t', "|"));
-    let header = lines.first().filter(|line| is_header(line))?;
-    let has_cells = header.tokens.iter().any(|token| token.is("|"));
-    let has_headings =
-        (header.tokens.iter()).any(|word| word.is_in(NODE_WORDS) || Field::named(word).is_some());
-    let numbers = header.tokens.iter().filter(|token| token.is_number());
-    let counts = (1..)
+    let mut is_quoted = false;
+    let table = String::from_iter(text.chars().map(|c| {
+        is_quoted ^= c == '"';
+        if c == separator && !is_quoted { '|' } else { c }
+    }));
+    let lines = without_title(&table);
+    let header = &lines.first().filter(|line| is_header(line))?.tokens;
+    let width = cells(header).count();
+    let fits = |line: &Line| cells(&line.tokens).skip(width).all(<[Token]>::is_empty);
+    let is_heading = |word: &Token| word.is_in(NODE_WORDS) || Field::named(word).is_some();
+    let is_table = width > 1 && header.iter().any(is_heading) && lines.iter().all(fits);
+    (is_table && counts_from_one(header)).then_some(lines)
+}
+
+fn counts_from_one(tokens: &[Token]) -> bool {
+    let numbers = tokens.iter().filter(|token| token.is_number());
+    (1..)
         .zip(numbers)
-        .all(|(index, it)| it.number() == Ok(index));
-    (has_cells && has_headings && counts).then_some(lines)
+        .all(|(index, it)| it.number() == Ok(index))
+}
+
+/// Returns whether the first line is like `Server 1 2 3`, but no `Server 2` follows.
+fn has_corner_heading(lines: &[Line]) -> bool {
+    let [first, others @ ..] = lines else {
+        return false;
+    };
+    let has_own_label = |line: &Line| line.tokens[0].is_word() && !line.tokens[0].is_in(NODE_WORDS);
+    matches!(&first.tokens[..], [word, indexes @ ..]
+        if word.is_in(NODE_WORDS) && indexes.len() > 1 && indexes.iter().all(Token::is_number))
+        && counts_from_one(&first.tokens)
+        && !others.is_empty()
+        && others.iter().all(has_own_label)
 }
 
 /// Removes the first line if its words mark it as a header, and returns its columns.
@@ -56,7 +102,8 @@ pub(super) fn take_named(
     lines: &mut Vec<Line>,
     notes: &mut Vec<Note>,
 ) -> Result<Vec<Column>, ParseError> {
-    let Some(Line { tokens, .. }) = lines.first().filter(|line| is_header(line)) else {
+    let is_named = |line: &&Line| is_header(line) || has_corner_heading(lines);
+    let Some(Line { tokens, .. }) = lines.first().filter(is_named) else {
         return Ok(Vec::new());
     };
     let mut indexes = tokens.iter().filter(|token| token.is_number()).peekable();
