@@ -48,6 +48,16 @@ fn each_student_gets_a_page_a_link_and_a_figure() {
     );
 }
 
+#[test]
+fn the_key_explains_why_logs_cannot_arise() {
+    let dir = TestDir::new("worksheet-impossible");
+    dir.exits(0, "worksheet --students 1 --level hard --seed 5 --out a");
+    let key = dir.read("a/key.html");
+    assert_like(&key, "…No. …term 4…<code>1 2 2 2</code>…");
+    assert!(!key.contains("<table>"));
+    assert_like(&dir.read("a/worksheet.html"), "…<h2>3. …<table>…");
+}
+
 /// The easy level has the fewest puzzles, so it repeats first.
 #[test]
 fn the_largest_class_gets_distinct_puzzles() {

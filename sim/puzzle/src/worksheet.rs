@@ -43,7 +43,7 @@ etcd_text::templates! {
     const INDEX = { en: "index", zh: "索引" };
     const TERM = { en: "term", zh: "任期" };
     const ONLINE = { en: "Answer online: ", zh: "在线作答：" };
-    const PROOFS = { en: "Play the proofs", zh: "播放证明" };
+    const SOLUTION = { en: "Open the solution", zh: "打开解答" };
     const VOTES = { en: "{node} ({count} votes)", zh: "{node}（{count} 票）" };
 }
 
@@ -148,7 +148,7 @@ fn key_section(sheet: &Sheet, language: Language) -> String {
     let (puzzle, solution, key) = (&exercise.puzzle, &exercise.solution, exercise.key());
     let reachability = report::reachability(puzzle, &solution.reachability, language);
     let mut answers = heading(1, report::reachability_question(language));
-    answers.extend(reachability.lines().map(|line| paragraph(&escape(line))));
+    answers.extend(reachability.lines().map(|line| paragraph(&with_code(line))));
     if key.reachable == Some(true) {
         let winners = key.winners.iter().map(|&node| {
             let args = Args::new().text("node", &puzzle.nodes[node].label);
@@ -163,7 +163,10 @@ fn key_section(sheet: &Sheet, language: Language) -> String {
     }
     if let Some(page) = &sheet.page_url {
         let url = escape(&format!("{page}{}", exercise.link(Some(&key))));
-        answers += &paragraph(&format!(r#"<a href="{url}">{}</a>"#, PROOFS.get(language)));
+        answers += &paragraph(&format!(
+            r#"<a href="{url}">{}</a>"#,
+            SOLUTION.get(language)
+        ));
     }
     let student = escape(sheet.student.as_deref().unwrap_or_default());
     format!(
@@ -191,6 +194,15 @@ fn fate_table(
         rows += &row(name, &|entry| mark(entry, fate).to_owned());
     }
     format!("<table>\n{rows}</table>")
+}
+
+/// Escapes a line of the report, and turns its backticks into `code` elements.
+fn with_code(line: &str) -> String {
+    let part = |(at, text): (usize, &str)| match at % 2 {
+        0 => escape(text),
+        _ => format!("<code>{}</code>", escape(text)),
+    };
+    line.split('`').enumerate().map(part).collect()
 }
 
 fn heading(number: usize, question: &str) -> String {
