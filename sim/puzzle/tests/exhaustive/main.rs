@@ -46,6 +46,13 @@ fn is_reachable(puzzle: &Puzzle) -> bool {
     matches!(answer, Reachability::Reachable(_))
 }
 
+/// Returns whether an entry can be committed, but not by the next leader.
+fn needs_several_elections(state: &State) -> bool {
+    let entries = puzzle::fates(&to_puzzle(state));
+    let mut histories = entries.iter().flat_map(|entry| &entry.committed);
+    histories.any(|history| history.rounds.len() > 1)
+}
+
 #[test]
 fn reachability_agrees() {
     let mut rng = Prng::new(1);
@@ -83,6 +90,15 @@ fn reachability_with_terms_and_commit_indexes_agrees() {
             last_terms: Some(last_terms.clone()),
         };
         let states = search.states_after(nodes, last_terms[0]);
+        // Random logs rarely need every stated term, so each state of the model is tried too.
+        for state in &states {
+            let mut puzzle = to_puzzle(state);
+            for ((node, found), term) in puzzle.nodes.iter_mut().zip(state).zip(&last_terms) {
+                node.term = Some(u64::from(*term));
+                node.commit = Some(found.commit);
+            }
+            assert!(is_reachable(&puzzle), "{puzzle:?}");
+        }
         for _ in 0..500 {
             let state = random_state(&mut rng, nodes, max_len);
             let mut puzzle = to_puzzle(&state);
@@ -107,6 +123,7 @@ fn reachability_with_terms_and_commit_indexes_agrees() {
 fn elections_and_fates_agree() {
     let mut rng = Prng::new(3);
     let mut fates = Vec::new();
+    let mut rare_cases = 0;
     for (nodes, max_len) in SIZES {
         // A longer log would not help: an entry beyond the end of every log truncates nothing.
         let search = Search {
@@ -114,14 +131,18 @@ fn elections_and_fates_agree() {
             last_terms: None,
         };
         let states = std::iter::repeat_with(|| random_state(&mut rng, nodes, max_len));
-        for state in states.filter(|it| is_reachable(&to_puzzle(it))).take(8) {
-            let solution = puzzle::solve(&to_puzzle(&state));
+        let states = Vec::from_iter(states.take(2_000).filter(|it| is_reachable(&to_puzzle(it))));
+        let rare = states.iter().filter(|it| needs_several_elections(it));
+        let rare = Vec::from_iter(rare.take(2));
+        rare_cases += rare.len();
+        for state in states.iter().take(6).chain(rare) {
+            let solution = puzzle::solve(&to_puzzle(state));
             let winners = solution.elections.iter().filter(|election| election.wins);
             let winners: Vec<usize> = winners.map(|election| election.candidate).collect();
-            assert_eq!(winners, search.electable(&state, u8::MAX), "{state:?}");
+            assert_eq!(winners, search.electable(state, u8::MAX), "{state:?}");
 
             let mut leaders = BTreeSet::new();
-            for later in search.with_later_terms(BTreeSet::from([sorted(&state)]), LAST_TERM) {
+            for later in search.with_later_terms(BTreeSet::from([sorted(state)]), LAST_TERM) {
                 leaders.extend(
                     search
                         .electable(&later, u8::MAX)
@@ -142,6 +163,7 @@ fn elections_and_fates_agree() {
             }
         }
     }
+    assert!(rare_cases > 0, "no fate depends on a later election");
     for fate in [EntryFate::Safe, EntryFate::Undecided, EntryFate::Lost] {
         assert!(fates.contains(&fate), "no entry is {fate:?}");
     }
