@@ -72,7 +72,7 @@ const start = async () => {
     timer = setTimeout(() => stalled.abort(new Error('the download stalled')), TIMEOUT);
   };
   restartTimer();
-  const [{ default: init, mount, needs, learn, length }, response] = await Promise.all([
+  const [{ default: init, mount, needs, learn, setSolver, length }, response] = await Promise.all([
     import(`${BASE}raftglass-web.js`),
     fetch(`${BASE}raftglass-web_bg.wasm`, { signal: stalled.signal }),
   ]);
@@ -92,7 +92,20 @@ const start = async () => {
   // Set the type ourselves: some servers send the module as text.
   await init({ module_or_path: new Response(counted, { headers: { 'Content-Type': 'application/wasm' } }) });
   clearTimeout(timer);
+  setSolver(checkLogs);
   return { mount, needs, learn };
+};
+
+let solver;
+
+/** Resolves to the reason why Raft cannot produce a puzzle's logs, or to ''. The first call loads the puzzle page's module. */
+const checkLogs = async (logs, locale) => {
+  solver ??= import(`${BASE}raftglass-puzzle.js`).then(async (module) => {
+    await module.default();
+    return module;
+  });
+  solver.catch(() => { solver = undefined; }); // allow another attempt
+  return (await solver).checkLogs(logs, locale);
 };
 
 /** The keys that are kept: those that a page has a use for, and that the browser has none for outside of it. */

@@ -20,6 +20,8 @@ const MARGIN = '300px';
 
 /** The height of an element, px, if the host page sets none and its content needs no more. */
 const HEIGHT = 480;
+/** The height of a puzzle, px, until its page reports one. */
+const PUZZLE_HEIGHT = 720;
 /** A change of the width up to this one, px, is a scroll bar of the host page that comes or goes. */
 const SCROLL_BAR = 20;
 
@@ -42,7 +44,7 @@ const GONE = failure('gone', 'the element was removed from the page');
 const STILL_SHOWN = ['option-wrong', 'link-of-another-engine'];
 
 export class RaftGlass extends HTMLElement {
-  static observedAttributes = [...NAMES, 'loading'];
+  static observedAttributes = [...NAMES, 'loading', 'puzzle'];
 
   #root = this.attachShadow({ mode: 'open' });
   #handle;
@@ -86,6 +88,7 @@ export class RaftGlass extends HTMLElement {
       changes.disconnect();
       size.disconnect();
     });
+    addEventListener('message', (event) => this.#onPuzzleMessage(event), { signal });
     if (this.getAttribute('loading') === 'eager') this.#start();
   }
 
@@ -96,6 +99,12 @@ export class RaftGlass extends HTMLElement {
 
   attributeChangedCallback(name, before, now) {
     if (before === now) return;
+    if (name === 'puzzle' || (this.hasAttribute('puzzle') && ['theme', 'locale'].includes(name))) {
+      if (!this.#observer) return;
+      this.#unmount();
+      this.connectedCallback();
+      return;
+    }
     if (name === 'loading') {
       if (now === 'eager' && this.isConnected) this.#start();
       return;
@@ -141,7 +150,7 @@ export class RaftGlass extends HTMLElement {
     // It gives the element its height, unless the host page does.
     const room = document.createElement('div');
     room.className = 'raftglass-room';
-    room.style.height = `${HEIGHT}px`;
+    room.style.height = `${this.hasAttribute('puzzle') ? PUZZLE_HEIGHT : HEIGHT}px`;
     const stage = document.createElement('div');
     stage.className = 'raftglass-stage';
     // The colour of the page's text has changed, at once or in a transition.
@@ -176,7 +185,7 @@ export class RaftGlass extends HTMLElement {
   #poster() {
     const attributes = NAMES.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
     const src = poster(Object.fromEntries(attributes));
-    if (!src) return [];
+    if (!src || this.hasAttribute('puzzle')) return [];
     const picture = new Image();
     picture.alt = '';
     picture.loading = 'lazy';
@@ -215,6 +224,7 @@ export class RaftGlass extends HTMLElement {
   async #start() {
     if (this.#started) return;
     this.#started = true;
+    if (this.hasAttribute('puzzle')) return this.#showPuzzle();
     if (this.#hasFailed) {
       this.#hasFailed = false;
       this.#draw();
@@ -228,7 +238,7 @@ export class RaftGlass extends HTMLElement {
         options = this.#options();
         program = await load(options, onProgress);
       } while (JSON.stringify(this.#options()) !== JSON.stringify(options));
-      if (!this.isConnected || !this.#started) return;
+      if (!this.isConnected || !this.#started || this.#handle || this.hasAttribute('puzzle')) return;
       this.#handle = program.mount(this.#stage(), options, (name, detail) => this.#emit(name, detail));
       this.#rest();
     } catch (error) {
@@ -239,6 +249,29 @@ export class RaftGlass extends HTMLElement {
       this.#hasFailed = true;
       this.#started = false;
     }
+  }
+
+  /** Shows the puzzle page in an iframe. It is a separate module, so the app is not loaded. */
+  #showPuzzle() {
+    const url = new URL('../puzzle.html', BASE);
+    url.search = `embed&${new URLSearchParams({ locale: this.#chinese() ? 'zh' : 'en', theme: this.#theme() })}`;
+    url.hash = `logs=${encodeURIComponent(this.getAttribute('puzzle'))}`;
+    const frame = document.createElement('iframe');
+    frame.title = this.#chinese() ? 'Raftglass：日志谜题' : 'Raftglass: log puzzle';
+    frame.allow = 'clipboard-write';
+    frame.src = url.href;
+    frame.addEventListener('load', () => this.#emit('ready', { version: 1 }), { once: true });
+    this.#pressKept();
+    this.#root.querySelector('.raftglass-poster')?.remove();
+    this.#stage().replaceChildren(frame);
+  }
+
+  /** Follows the height that the puzzle page reports. */
+  #onPuzzleMessage({ source, data }) {
+    if (!source || source !== this.#root.querySelector('iframe')?.contentWindow) return;
+    if (data?.type !== 'resize' || !Number.isFinite(data.height)) return;
+    this.#root.querySelector('.raftglass-room').style.height = `${data.height}px`;
+    this.#emit('resize', { height: data.height });
   }
 
   /** What was asked for is there: takes the poster away, and carries out the keys that were pressed on it. */
@@ -320,6 +353,7 @@ export class RaftGlass extends HTMLElement {
       this.#ready = deferred();
       this.#api = undefined;
     }
+    if (this.#root.querySelector('iframe')) this.#ready = deferred();
     this.#started = false;
     this.#gone.resolve(GONE);
     this.#gone = deferred();
@@ -343,6 +377,7 @@ export class RaftGlass extends HTMLElement {
   async #call(name, argument) {
     const ready = await this.#ready.promise;
     if (!ready.ok) return ready;
+    if (this.hasAttribute('puzzle')) return failure('no-run', `${name}: the element shows a puzzle, not a run`);
     if (!this.#handle) return GONE;
     return this.#handle.call(name, argument);
   }
@@ -354,6 +389,7 @@ export class RaftGlass extends HTMLElement {
     if (unknown !== undefined) return failure('argument-wrong', `load: unknown option ${unknown.slice(0, 40)}: expected one of ${NAMES.join(', ')}`);
     const load = this.#load += 1;
     this.#problem = undefined;
+    this.removeAttribute('puzzle');
     for (const name of RUN_ATTRIBUTES) if (!(name in options)) this.removeAttribute(name);
     for (const [name, value] of Object.entries(options)) {
       if (value === false || value === null || value === undefined) this.removeAttribute(name);

@@ -20,6 +20,7 @@ mod commands;
 mod error;
 mod etcd_script;
 mod files;
+mod initial_logs;
 mod interrupt;
 mod language;
 mod outcome;

@@ -1,6 +1,7 @@
 //! Plays script files and reports their results, for all commands.
 use crate::error::CliError;
 use crate::files::{self, PathError};
+use crate::initial_logs;
 use cluster::event::Violation;
 use script::{self, OpenOptions, Run, ScriptError};
 use std::path::Path;
@@ -21,7 +22,7 @@ pub(crate) fn read_and_play(file: &Path) -> Result<(String, Run, Option<ScriptEr
     let source = files::read(file)?;
     match script::play_until_error(&source, &OpenOptions::default()) {
         Ok((run, failure)) => {
-            print_warnings(file, &run);
+            print_warnings(file, &source, &run);
             Ok((source, run, failure))
         }
         Err(errors) => Err(CliError::Failed(format_errors(file, &errors))),
@@ -37,8 +38,9 @@ pub(crate) fn check_completed(file: &Path, failure: Option<ScriptError>) -> Resu
 }
 
 /// Prints the warnings of a run to stderr, in line order.
-pub(crate) fn print_warnings(file: &Path, run: &Run) {
+pub(crate) fn print_warnings(file: &Path, source: &str, run: &Run) {
     let mut warnings = [&run.remarks[..], &run.departures].concat();
+    warnings.extend(initial_logs::located_warning(source, run));
     warnings.sort_by_key(ScriptError::line);
     if !warnings.is_empty() {
         eprintln!("{}", format_lines(file, "warning: ", &warnings));
@@ -64,13 +66,19 @@ fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
 
 /// Fails if the run has a violation that its script does not expect.
 pub(crate) fn check_violations(file: &Path, run: &Run) -> Result<(), CliError> {
-    run.unexpected_violation().map_or(Ok(()), |violation| {
-        Err(CliError::Failed(format!(
-            "{}: {}",
-            file.display(),
-            describe_violation(violation)
-        )))
-    })
+    match describe_unexpected_violation(run) {
+        None => Ok(()),
+        Some(text) => Err(CliError::Failed(format!("{}: {text}", file.display()))),
+    }
+}
+
+/// Describes the violation that the run's script does not expect, if there is one.
+pub(crate) fn describe_unexpected_violation(run: &Run) -> Option<String> {
+    let mut text = describe_violation(run.unexpected_violation()?);
+    if initial_logs::warning(run).is_some() {
+        text += " (the run starts from impossible logs, so this is not a fault in Raft)";
+    }
+    Some(text)
 }
 
 /// Describes a violation with its evidence.

@@ -216,6 +216,11 @@ pub(crate) enum Run {
     OpenSource(String),
     /// Nothing could be fetched from this URL.
     SourceMissing(String),
+    /// The solver has found that Raft cannot produce the puzzle `logs`.
+    ImpossibleLogs {
+        logs: String,
+        reason: String,
+    },
     /// Opens the comparison panel and replays the latest backoff under each probe strategy.
     CompareStrategies,
     /// Shows the branch with this index next to the current run. `None` ends the comparison.

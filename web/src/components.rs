@@ -24,6 +24,7 @@ pub(crate) mod present;
 pub(crate) mod presenter_controls;
 pub(crate) mod progress;
 pub(crate) mod props;
+pub(crate) mod puzzle;
 pub(crate) mod quorum;
 pub(crate) mod requests;
 pub(crate) mod rich_text;

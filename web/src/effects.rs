@@ -11,6 +11,7 @@ pub(crate) mod lesson_progress;
 pub(crate) mod lessons;
 pub(crate) mod prefs;
 pub(crate) mod saved_runs;
+pub(crate) mod solver;
 pub(crate) mod speaker;
 
 use crate::store::prefs::Motion;

@@ -30,4 +30,5 @@ mod test_support;
 #[cfg(test)]
 mod tests;
 
+pub use effects::solver::set_solver;
 pub use host::mount::{Handle, learn, mount, needs};

@@ -21,6 +21,7 @@ pub(crate) mod history;
 pub(crate) mod inspection;
 pub(crate) mod lesson;
 pub(crate) mod lesson_progress;
+pub(crate) mod log_check;
 pub(crate) mod notice;
 pub(crate) mod options;
 pub(crate) mod partition;

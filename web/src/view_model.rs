@@ -25,6 +25,7 @@ pub(crate) mod node_tree;
 pub(crate) mod notices;
 pub(crate) mod playback_controls;
 pub(crate) mod progress;
+pub(crate) mod puzzle;
 pub(crate) mod quorum;
 pub(crate) mod requests;
 pub(crate) mod run_to;

@@ -110,7 +110,7 @@ fn check_file(file: &Path) -> Result<String, CliError> {
     for print in &run.prints {
         println!("{}:{print}", file.display());
     }
-    print_warnings(file, &run);
+    print_warnings(file, &source, &run);
     check_completed(file, failure)?;
     if let Some(recording) = run.timeline.lab().recording() {
         return check_trace(file, recording);

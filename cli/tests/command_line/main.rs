@@ -4,6 +4,7 @@ mod calls;
 mod docs;
 mod files;
 mod find;
+mod initial_logs;
 mod lessons;
 mod link;
 mod logs;

@@ -36,6 +36,7 @@ mod show;
 
 mod compat;
 mod format;
+mod initial_logs;
 mod inspector_cue;
 mod kind;
 pub mod library;
@@ -50,6 +51,7 @@ pub use commands::{format_input as command_text, reset, settings};
 pub use compat::{Ask, Kind, Look, NoText, act, fresh, play_on, similar};
 pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
 pub use format::{format, without_aliases};
+pub use initial_logs::{InitialLogs, puzzle_row};
 pub use inspector_cue::{CallSelector, InspectorCue, inspector_cues};
 pub use kind::{ScriptKind, is_scenario, kind_of};
 pub use player::MARK_LIMIT;

@@ -125,7 +125,7 @@ impl ArgType {
             Self::Key => "a key such as x",
             Self::Payload => "a command such as x=1",
             Self::Entry => {
-                "an entry such as 2:x=1 (term and command) or 2+v4 (term and membership change)"
+                "an entry such as 2 (a term), 2:x=1 (with a command) or 2+v4 (a membership change)"
             }
             Self::Name => "a name",
             Self::Choices => "choices such as (yes,no)",

@@ -6,6 +6,7 @@ use raft_core::StateType;
 mod aliases;
 mod conditions;
 mod errors;
+mod initial_logs;
 mod language;
 #[path = "../../tests/recorded_errors.rs"]
 mod recorded_errors;

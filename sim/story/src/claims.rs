@@ -190,6 +190,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::BrokenCause
         | Sentence::BrokenDisk
         | Sentence::BrokenNext
+        | Sentence::BrokenStart
         | Sentence::Change
         | Sentence::ChangeApplied
         | Sentence::ChangeAppliedAt

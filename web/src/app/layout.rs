@@ -17,7 +17,7 @@ use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::segmented_control::segmented_control;
 use crate::components::{
-    client, header, legend, logs, network_diagram, node, notices, playback_controls, start,
+    client, header, legend, logs, network_diagram, node, notices, playback_controls, puzzle, start,
     timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
@@ -210,6 +210,18 @@ impl Layout<'_> {
         header::disabled_rules_warning(warning.as_deref(), self.locale)
     }
 
+    fn impossible_logs_warning(&self) -> Html {
+        let warning = view_model::puzzle::warning(self.store);
+        warning.map_or_else(Html::default, |vm| puzzle::warning(vm, self.locale))
+    }
+
+    /// Renders the link that opens the current logs in the editor.
+    fn edit_logs(&self) -> Html {
+        let text = self.store.text(keys::PUZZLE_EDIT);
+        let link = |url| puzzle::link("button edit-logs", "edit-logs", url, text);
+        view_model::puzzle::edit_url(self.store).map_or_else(Html::default, link)
+    }
+
     fn notices(&self) -> Html {
         let vm = view_model::notices::notices(self.store);
         memo(self.props(vm), notices::notices)
@@ -247,9 +259,11 @@ impl Layout<'_> {
                 if !in_lesson {
                     <div class={self.toolbar_classes()}>
                         { self.node() }
+                        if self.has_editor_in_toolbar() { { self.edit_logs() } }
                         { memo(self.props(view_model::client::client(self.store)), client::client) }
                     </div>
                 }
+                { self.impossible_logs_warning() }
                 { self.logs() }
                 // The actions take the place of the legend, so that the logs keep their size.
                 { node_actions.unwrap_or_else(|| self.legend_line()) }
@@ -264,6 +278,7 @@ impl Layout<'_> {
             <div class="marks-line">
                 { memo(self.logs.legend.clone(), legend::line) }
                 if store.has_node_toolbar() && !store.view.is_small() {
+                    if !self.has_editor_in_toolbar() { { self.edit_logs() } }
                     // A lesson chooses its own view.
                     if self.card.is_none() {
                         { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store), self.dispatch) }
@@ -287,13 +302,23 @@ impl Layout<'_> {
     /// Returns the classes that fit the toolbar to its width. They do not depend on the buttons
     /// that are shown, because the logs would then move when the selection changes.
     fn toolbar_classes(&self) -> Classes {
-        let view = &self.store.view;
-        let width = view.sizes.logs.width / view.type_scale();
+        let width = self.toolbar_width();
         classes!(
             "sheet-bar",
             (width < ROOMY_TOOLBAR_WIDTH).then_some("is-tight"),
             (width < ONE_ROW_TOOLBAR_WIDTH).then_some("has-two-rows"),
         )
+    }
+
+    /// Returns the width of the toolbar at the default text size.
+    fn toolbar_width(&self) -> f64 {
+        self.store.view.sizes.logs.width / self.store.view.type_scale()
+    }
+
+    /// Returns whether *Edit logs* is in the toolbar. A toolbar with one row has no room for it, so
+    /// it is then beside the legend, which small pages do not have.
+    fn has_editor_in_toolbar(&self) -> bool {
+        self.store.view.is_small() || self.toolbar_width() < ONE_ROW_TOOLBAR_WIDTH
     }
 
     /// Returns whether the current lesson card is the task.

@@ -21,6 +21,20 @@ impl App {
         for effect in effects {
             self.perform(ctx, effect);
         }
+        self.check_initial_logs();
+    }
+
+    /// Asks the solver about the logs of the run's `disk` lines, unless it has been asked already.
+    fn check_initial_logs(&mut self) {
+        let Some(logs) = self.store.take_unchecked_logs() else {
+            return;
+        };
+        let (tag, dispatch) = (self.store.locale().tag(), self.dispatch.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            if let Some(reason) = effects::solver::why_impossible(&logs, tag).await {
+                dispatch.emit(Run::ImpossibleLogs { logs, reason }.into());
+            }
+        });
     }
 
     /// Fetches an asset that an action needs, then dispatches the action. Shows a notice if the

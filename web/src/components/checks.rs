@@ -19,6 +19,7 @@ pub(crate) fn checks(props: &Props) -> Html {
                     <li><strong>{ props.text(keys::CHECKS_BROKEN) }</strong>{ " " }{ violation.clone() }</li>
                 }) }</ul>
             }
+            if vm.has_initial_logs { <p class="note">{ props.text(keys::CHECKS_INITIAL_LOGS) }</p> }
         </section>
     }
 }

@@ -3,6 +3,7 @@ use super::button::Button;
 use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
+use super::puzzle;
 use crate::action::{Action, Export, Run};
 use crate::effects::dropped::DroppedFile;
 use crate::i18n::keys;
@@ -18,6 +19,22 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
     });
     let onchange = on_files_picked(files);
     let area = NodeRef::default();
+    let open = match vm.puzzle_url.clone() {
+        Some(url) => puzzle::link(
+            "button go",
+            "open-puzzle",
+            url,
+            props.text(keys::PUZZLE_OPEN),
+        ),
+        None => Button::new(
+            "open-script",
+            props.text(keys::SCRIPT_OPEN),
+            "",
+            Run::OpenScript,
+        )
+        .primary(true)
+        .render(&props.dispatch),
+    };
     let panel = html! {
         <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text(keys::SCRIPT_TITLE)}>
             { props.panel_header(props.text(keys::SCRIPT_TITLE)) }
@@ -33,7 +50,7 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
                 </div>
             }
             <div class="deeds">
-                { Button::new("open-script", props.text(keys::SCRIPT_OPEN), "", Run::OpenScript).primary(true).render(&props.dispatch) }
+                { open }
                 { Button::new("take-script", props.text(keys::SCRIPT_TAKE), "", Run::CopyRunToScript).render(&props.dispatch) }
                 { Button::new("save-script", props.text(keys::SCRIPT_SAVE), "", Export::Script).render(&props.dispatch) }
                 <label class="button file">{ props.text(keys::SCRIPT_FILE) }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>

@@ -4,6 +4,7 @@ use super::calls::CallsState;
 use super::commands::CausedRejection;
 use super::compare::Comparison;
 use super::history::UndoStack;
+use super::log_check::LogCheck;
 use super::options::Options;
 use super::progress_changes::ProgressChanges;
 use super::recent::RecentSteps;
@@ -18,6 +19,7 @@ pub(crate) struct RunState {
     pub number: u32,
     pub timeline: Timeline,
     pub setup: Setup,
+    pub log_check: LogCheck,
     pub undo_stack: UndoStack,
     pub recent: RecentSteps,
     pub calls: CallsState,
@@ -58,6 +60,7 @@ impl RunState {
     pub(crate) fn new(setup: Setup, timeline: Timeline) -> Self {
         RunState {
             number: 0,
+            log_check: LogCheck::new(&setup.source, timeline.lab()),
             timeline,
             setup,
             undo_stack: UndoStack::default(),

@@ -240,6 +240,7 @@ impl Store {
                 let args = vec![("address", url)];
                 self.notify_error(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args)
             }
+            Run::ImpossibleLogs { logs, reason } => self.on_impossible_logs(logs, reason),
             Run::CompareStrategies => self.compare_strategies(),
             Run::CompareBranch(branch) => self.compare_branch(branch),
         }

@@ -10,6 +10,8 @@ pub(crate) struct ChecksVm {
     pub violations: Vec<String>,
     /// The names of the checked invariants.
     pub checked: Vec<String>,
+    /// Whether a custom script set the initial logs, so that the checks miss how they arose.
+    pub has_initial_logs: bool,
 }
 
 /// Returns the translated name of an invariant, or `name` itself if there is no translation.
@@ -27,6 +29,7 @@ pub(crate) fn checks(store: &Store) -> ChecksVm {
         .map(|each| describe_violation(store, each));
     ChecksVm {
         violations: violations.collect(),
+        has_initial_logs: store.run.log_check.logs != ::script::InitialLogs::Empty,
         checked: lab.checked_invariants().into_iter().map(name).collect(),
     }
 }

@@ -33,6 +33,8 @@ pub(crate) struct ScriptPanelVm {
     pub problem: Option<String>,
     /// The lines around the error.
     pub lines: Vec<SourceLineVm>,
+    /// The URL that opens the text as a puzzle, if it looks like logs rather than a script.
+    pub puzzle_url: Option<String>,
 }
 
 /// A line of a script near an error.
@@ -134,6 +136,7 @@ pub(crate) fn panel(store: &Store) -> ScriptPanelVm {
     let error = error.as_ref();
     ScriptPanelVm {
         text: text.clone(),
+        puzzle_url: super::puzzle::draft_url(store),
         lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
         problem: error.map(|error| describe_error(store, error)),
     }

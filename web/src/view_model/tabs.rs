@@ -106,6 +106,7 @@ fn safety_summary(store: &Store) -> SummaryVm {
         .recording()
         .is_some_and(|trace| trace.has_likely_typos());
     let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
+        (0, _) if store.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
         (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
         (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
         (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),

@@ -23,6 +23,10 @@ pub(crate) fn describe_state(store: &Store) -> String {
     if let Some(warning) = super::settings::disabled_rules_warning(store) {
         text.push_str(&format!("{warning}\n"));
     }
+    if let Some(warning) = super::puzzle::warning(store) {
+        let title = store.text(keys::PUZZLE_IMPOSSIBLE);
+        text.push_str(&format!("{title} {}\n", warning.text));
+    }
     let headline = narration::headline(store);
     if !headline.is_empty() {
         text.push_str(&format!("{headline}\n"));

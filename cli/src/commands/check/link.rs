@@ -1,6 +1,7 @@
 //! `raftglass check` for links.
 use crate::error::CliError;
-use crate::script::{describe_violation, summary};
+use crate::initial_logs;
+use crate::script::{describe_unexpected_violation, summary};
 use course::link::{ENGINE, Link};
 use script::{OpenOptions, ScriptError};
 use std::path::Path;
@@ -35,11 +36,12 @@ pub(super) fn check(text: &str) -> Result<String, CliError> {
         None => String::new(),
     };
     let mut lines = vec![format!("link: {engine}, {}{at}", summary(&run))];
+    lines.extend(initial_logs::warning(&run).map(|text| format!("  warning: {text}")));
     let departures = run.departures.iter();
     lines.extend(departures.map(|error| format!("  the replay diverges: {error}")));
     let plays =
         run.departures.is_empty() || script::play(&link.script, &OpenOptions::default()).is_ok();
-    let violation = run.unexpected_violation().map(describe_violation);
+    let violation = describe_unexpected_violation(&run);
     let mut met = 0;
     for goal in &run.goals {
         lines.push(match goal.first_reached(&mut run.timeline) {

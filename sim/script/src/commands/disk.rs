@@ -6,7 +6,7 @@ use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::value::Value;
 use cluster::{ClusterConfig, Disk};
 use raft_core::raftpb::{IntoConfChangeEntry, conf_changes_from_str};
-use raft_core::{ConfChangeV2, ConfState, Entry, HardState, Index, SnapshotMetadata};
+use raft_core::{ConfChangeV2, ConfState, Entry, HardState, Index, SnapshotMetadata, Term};
 
 const TERM: ArgType = ArgType::Number("a term");
 const INDEX: ArgType = ArgType::Number("an index");
@@ -14,12 +14,15 @@ const INDEX: ArgType = ArgType::Number("an index");
 /// Maximum snapshot index. It leaves enough room that a growing log cannot overflow.
 const MAX_SNAPSHOT: Index = 1 << 62;
 
+/// The number of keys that default commands use, `a` to `z`.
+const LETTERS: Term = 26;
+
 pub(super) const DISK: CommandSpec = spec(
     "disk",
     &[
         NODE,
         arg("entries", ArgType::Entry, ArgSyntax::Variadic, Some("none"))
-            .describe("the log entries, each written as `TERM:COMMAND` or `TERM+CHANGES`"),
+            .describe("the log entries, each written as `TERM`, `TERM:COMMAND` or `TERM+CHANGES`"),
         named("term", TERM, "the term of the last entry").describe("the node's current term"),
         named("vote", ArgType::Node, "no vote")
             .describe("the candidate that the node voted for in this term"),
@@ -67,6 +70,15 @@ pub(crate) fn add_disk(args: &Args<'_>, config: &mut ClusterConfig) -> ParseResu
         parse_entry(text, index + 1 + position as Index).ok_or_else(invalid)
     });
     let entries: Vec<Entry> = entries.collect::<ParseResult<_>>()?;
+    let mut previous = number("snapshot-term").max(1);
+    for (position, entry) in entries.iter().enumerate() {
+        if entry.term < previous {
+            let offset = args.statement.value_offset("entries", position);
+            let expected = "terms that are at least 1 and never decrease";
+            return Err(SyntaxError::new(offset, expected));
+        }
+        previous = entry.term;
+    }
     let last_term = entries
         .last()
         .map_or(number("snapshot-term"), |entry| entry.term);
@@ -103,10 +115,19 @@ pub(crate) fn add_disk(args: &Args<'_>, config: &mut ClusterConfig) -> ParseResu
     Ok(())
 }
 
-/// Parses `TERM:COMMAND` or `TERM+CHANGES` into the log entry at `index`.
+/// Returns the command of an entry that is given only by its term, such as `b=3` for term 2 at
+/// index 3. It is the same in every log, and it keeps the entry from looking like a no-op.
+fn default_command(term: Term, index: Index) -> String {
+    let key = char::from(b'a' + (term.saturating_sub(1) % LETTERS) as u8);
+    format!("{key}={index}")
+}
+
+/// Parses `TERM`, `TERM:COMMAND` or `TERM+CHANGES` into the log entry at `index`.
 fn parse_entry(text: &str, index: Index) -> Option<Entry> {
-    let (term, content) = text.split_at(text.find([':', '+'])?);
+    let (term, content) = text.split_at(text.find([':', '+']).unwrap_or(text.len()));
+    let term = term.parse().ok()?;
     let entry = match content.strip_prefix('+') {
+        None if content.is_empty() => Entry::normal(default_command(term, index).as_bytes()),
         None => Entry::normal(&content.as_bytes()[1..]),
         Some(changes) => {
             let changes = conf_changes_from_str(changes).ok()?;
@@ -119,7 +140,7 @@ fn parse_entry(text: &str, index: Index) -> Option<Entry> {
         }
     };
     Some(Entry {
-        term: term.parse().ok()?,
+        term,
         index,
         ..entry
     })

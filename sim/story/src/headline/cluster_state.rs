@@ -142,8 +142,12 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let args = typed_args![leader = Node(leader.id), term = leader.term];
     if let ([], [violation, ..]) = (&behind[..], step.lab.violations()) {
         let rule = Arg::invariant(violation.invariant);
-        let draft =
-            Draft::new(Sentence::QuietBroken, typed_args![rule]).suggest(Sentence::QuietBrokenNext);
+        let draft = Draft::new(Sentence::QuietBroken, typed_args![rule])
+            .reason_if(
+                super::violations::has_initial_logs(step),
+                Sentence::BrokenStart,
+            )
+            .suggest(Sentence::QuietBrokenNext);
         return Some(Draft {
             is_violation: true,
             ..draft

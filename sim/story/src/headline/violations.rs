@@ -34,7 +34,7 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
 }
 
 /// Adds the cause of a violation: a rule that was switched off or a disk that was lost, if a replay
-/// without it does not violate `invariant`.
+/// without it does not violate `invariant`. Otherwise points to the initial logs, if there are any.
 fn with_cause(step: &StepContext, invariant: &str, draft: Draft) -> Draft {
     let is_prevented = |remedy, is_cause: &dyn Fn(&Input) -> bool| {
         let replay = step.replay_without(remedy, is_cause);
@@ -53,7 +53,12 @@ fn with_cause(step: &StepContext, invariant: &str, draft: Draft) -> Draft {
             return draft.with_args(args).reason(Sentence::BrokenDisk);
         }
     }
-    draft
+    draft.reason_if(has_initial_logs(step), Sentence::BrokenStart)
+}
+
+/// Returns whether the script set a node's initial state, which Raft might be unable to reach.
+pub(super) fn has_initial_logs(step: &StepContext) -> bool {
+    step.lab.config().is_some_and(|it| !it.disks.is_empty())
 }
 
 /// Refers to a committed entry by its data, or by its index if it has no data.

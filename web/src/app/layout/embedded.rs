@@ -28,6 +28,7 @@ impl Layout<'_> {
             <>
                 { self.notices() }
                 { self.disabled_rules_warning() }
+                { self.impossible_logs_warning() }
                 <div class="bench">
                     if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
                     if self.shows(Pane::Logs) { { self.logs() } }

@@ -21,6 +21,7 @@ impl Layout<'_> {
                 if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store) }</h1> }
                 { self.notices() }
                 { self.disabled_rules_warning() }
+                { self.impossible_logs_warning() }
                 <div class="bench">
                     { self.logs() }
                     if self.has_card_tabs() { { self.tabs() } } else { { for self.selected_message() } }

@@ -54,6 +54,9 @@ pub(super) const CHECKS: Checks = &[
         let loss = Input::Node(j.id("cause"), NodeInput::LoseDisk);
         j.is_avoided_in(&j.oracle.replay(&[], |input| *input != loss))
     }),
+    (&[S::BrokenStart], |j| {
+        j.oracle.lab.config().is_some_and(|it| !it.disks.is_empty())
+    }),
     (&[S::LostApplied], |j| {
         happened!(j, Log(LogEvent::Applied { node, index, .. })
             if *node == j.id("node") && j.committed_value(|at, _| at == *index))

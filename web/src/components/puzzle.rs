@@ -1,0 +1,22 @@
+//! The link to the log editor, and the warning about initial logs that Raft cannot produce.
+use crate::i18n::{Locale, keys};
+use crate::view_model::puzzle::WarningVm;
+use yew::prelude::*;
+
+/// Renders a link to the puzzle page.
+pub(crate) fn link(class: &'static str, name: &'static str, url: String, text: String) -> Html {
+    html! { <a {class} data-name={name} href={url}>{ text }</a> }
+}
+
+/// Renders the warning. It cannot be dismissed, because it applies to every step of the run.
+pub(crate) fn warning(vm: WarningVm, locale: Locale) -> Html {
+    let text = |key| locale.get(key).into_owned();
+    let link = vm
+        .url
+        .map(|url| link("", "edit-initial-logs", url, text(keys::PUZZLE_FIX)));
+    html! {
+        <p class="impossible-logs" data-name="impossible-logs" role="alert" tabindex="0">
+            <strong>{ text(keys::PUZZLE_IMPOSSIBLE) }</strong>{ " " }{ vm.text.replace('`', "") }{ " " }{ for link }
+        </p>
+    }
+}

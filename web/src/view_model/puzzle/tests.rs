@@ -1,0 +1,113 @@
+//! Tests of the links to the puzzle page and of the warning about impossible logs.
+use super::*;
+use crate::action::{Run, View};
+use crate::i18n::Locale;
+use crate::store::prefs::Tab;
+use crate::view_model::tabs;
+
+const FALSE_COMMIT: &str = "cluster nodes=5 clock=off\ndisk 1 1 2 commit=2\ndisk 2 1 2 commit=2\n\
+                            disk 3 1 2 commit=2\ndisk 4 1 3\ndisk 5 1\n";
+
+fn page_with(script: &str) -> Store {
+    let mut store = Store::with_options(&[("keys", "page")]);
+    store.open_script_text(script);
+    assert_eq!(store.view.script.error, None);
+    store
+}
+
+fn answer(store: &mut Store, logs: String) {
+    let reason = "The reason.".to_owned();
+    store.reduce(Run::ImpossibleLogs { logs, reason });
+}
+
+#[test]
+fn edit_logs_opens_the_logs_of_the_voters() {
+    let store = page_with("cluster voters=(1,2) learners=3\ndisk 1 1 2\ndisk 3 1");
+    assert_eq!(
+        edit_url(&store).unwrap(),
+        "puzzle.html?locale=en&theme=auto#logs=n1:%201%202%0An2:%20-"
+    );
+    assert_eq!(edit_url(&Store::fresh()), None, "the app is not the page");
+}
+
+#[test]
+fn compacted_and_long_logs_start_at_a_later_index() {
+    let store = page_with("cluster\ndisk 1 3 snapshot=2 snapshot-term=1\ndisk 2 1 1 2 2\ndisk 3 1");
+    assert_eq!(
+        current_logs(&store),
+        "# Entries before index 3 of the run are left out.\nn1: 3\nn2: 2 2\nn3: -\n"
+    );
+    let store = page_with(&format!("cluster nodes=1\ndisk 1{}", " 1".repeat(70)));
+    let row = format!("index 7 of the run are left out.\nn1:{}\n", " 1".repeat(64));
+    assert!(current_logs(&store).ends_with(&row));
+}
+
+#[test]
+fn homework_is_told_apart_from_scripts() {
+    for logs in [
+        "S1: 1 1 1 1",
+        "1122 / 112",
+        "# Question four, from the exam\nleader: 1 2 term=3 commit=2",
+        "| node | 1 | 2 |\n|----|----|----|\n| a | 1 | 1 |",
+        "节点１：１，２",
+    ] {
+        assert!(looks_like_logs(logs), "{logs}");
+    }
+    for other in [
+        "",
+        "cluster nodes=3\ndisk 1 1 1 2 2",
+        "clustr nodes=3 seed=1",
+        "add-nodes 3 voters=(1,2,3) index=2",
+    ] {
+        assert!(!looks_like_logs(other), "{other}");
+    }
+}
+
+#[test]
+fn only_custom_logs_are_checked_and_once_per_language() {
+    assert_eq!(
+        Store::with_scenario("stale-tail").take_unchecked_logs(),
+        None
+    );
+    assert_eq!(page_with("cluster").take_unchecked_logs(), None);
+    let mut store = page_with(FALSE_COMMIT);
+    assert!(store.take_unchecked_logs().is_some());
+    assert_eq!(store.take_unchecked_logs(), None);
+    store.reduce(View::Locale(Locale::from_tag("zh").unwrap()));
+    assert!(store.take_unchecked_logs().is_some());
+}
+
+#[test]
+fn impossible_logs_replace_the_all_clear_with_a_warning() {
+    let mut store = page_with(FALSE_COMMIT);
+    let logs = store.take_unchecked_logs().unwrap();
+    answer(&mut store, "n1: 1".to_owned());
+    assert_eq!(warning(&store), None, "the answer is for another run");
+    answer(&mut store, logs);
+    assert_eq!(warning(&store).unwrap().text, "The reason.");
+    let summary = &tabs::summaries(&store, Tab::Safety)[0];
+    assert_eq!(summary.text, "the initial logs are impossible");
+}
+
+#[test]
+fn a_violation_after_impossible_logs_is_not_blamed_on_raft() {
+    let mut store = page_with(&format!("{FALSE_COMMIT}campaign 4\nstabilize"));
+    let logs = store.take_unchecked_logs().unwrap();
+    answer(&mut store, logs);
+    assert!(
+        warning(&store)
+            .unwrap()
+            .text
+            .contains("not a fault in Raft")
+    );
+}
+
+#[test]
+fn different_commands_need_no_solver() {
+    let store = page_with("cluster\ndisk 1 1:x=1\ndisk 2 1:x=2");
+    let text = warning(&store).unwrap().text;
+    assert!(
+        text.starts_with("n1 and n2 have different commands"),
+        "{text}"
+    );
+}
