@@ -1,7 +1,7 @@
 //! Checks whether Raft can produce the logs that a script's `disk` lines set.
 use puzzle::Reachability;
 use puzzle::report::{self, Language};
-use script::{InitialLogs, Run, ScriptError};
+use script::{InitialLogs, OpenOptions, Run, ScriptError};
 use story::i18n::Locale;
 use story::keys;
 
@@ -33,7 +33,17 @@ pub(crate) fn warning(run: &Run) -> Option<String> {
 
 /// Returns the [`warning`] at the first `disk` line of `source`, the script of the run.
 pub(crate) fn located_warning(source: &str, run: &Run) -> Option<ScriptError> {
+    Some(ScriptError::new(first_disk_line(source)?, warning(run)?))
+}
+
+/// Like [`located_warning`], but plays the script first if it has a `disk` line.
+pub(crate) fn script_warning(source: &str) -> Option<ScriptError> {
+    first_disk_line(source)?;
+    let (run, _) = script::play_until_error(source, &OpenOptions::default()).ok()?;
+    located_warning(source, &run)
+}
+
+fn first_disk_line(source: &str) -> Option<usize> {
     let is_disk = |line: &str| line.split_whitespace().next() == Some("disk");
-    let line = source.lines().position(is_disk).map_or(1, |at| at + 1);
-    warning(run).map(|text| ScriptError::new(line, text))
+    source.lines().position(is_disk).map(|at| at + 1)
 }

@@ -53,7 +53,7 @@ pub(crate) fn format_errors(file: &Path, errors: &[ScriptError]) -> String {
 }
 
 /// Formats errors like [`format_errors`], with `kind`, such as `warning: `, before each reason.
-fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
+pub(crate) fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
     let line = |error: &ScriptError| {
         let column = error
             .column()

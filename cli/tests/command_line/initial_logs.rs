@@ -70,6 +70,14 @@ fn a_violation_after_impossible_logs_is_not_blamed_on_raft() {
     assert_like(&checked, &format!("…warning: {WARNING}{excuse}"));
 }
 
+#[test]
+fn the_script_of_a_lesson_is_checked() {
+    let dir = TestDir::new("initial-logs-lesson");
+    dir.write("mine/lesson.raft", FALSE_COMMIT);
+    let err = crate::support::stderr(&dir.run("check mine"));
+    assert_like(&err, &format!("…lesson.raft:2: warning: {WARNING}…"));
+}
+
 /// The web app does not check built-in scenarios, so that its start page needs no solver.
 #[test]
 fn built_in_scenarios_start_from_possible_logs() {

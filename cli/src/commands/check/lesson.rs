@@ -1,7 +1,8 @@
 //! `raftglass check` for lessons and challenges.
 use crate::error::CliError;
 use crate::files::{self, PathError};
-use crate::script::counted;
+use crate::initial_logs;
+use crate::script::{counted, format_lines};
 use course::lesson::{self, Kind, Report};
 use std::path::Path;
 
@@ -26,6 +27,9 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
             ..remark.clone()
         };
         eprintln!("{}/{warning}", dir.display());
+    }
+    if let Some(warning) = initial_logs::script_warning(&source) {
+        eprintln!("{}", format_lines(script, "warning: ", &[warning]));
     }
     if report.problems.is_empty() {
         return Ok(summary(kind, &report));
