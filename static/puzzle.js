@@ -4,6 +4,13 @@ import init, { mount } from './raftglass-puzzle.js';
 const root = document.querySelector('[data-page=puzzle]');
 if (root) {
   addEventListener('hashchange', () => location.reload());
+  // Reports the height of the content to a host page, as `embed.js` does.
+  if (parent !== window && new URLSearchParams(location.search).has('embed')) {
+    root.classList.add('is-framed');
+    new ResizeObserver(() => {
+      if (root.querySelector('.puzzle')) parent.postMessage({ raftglass: 1, type: 'resize', height: root.offsetHeight }, '*');
+    }).observe(root);
+  }
   try {
     await init();
     mount(root);

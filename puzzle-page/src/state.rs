@@ -1,13 +1,16 @@
 //! The state of the page and the actions that change it. Nothing here needs a browser.
 
 mod edit;
+mod keys;
 #[cfg(test)]
 mod tests;
 
 pub(crate) use edit::{Cell, Edit, Field};
+pub(crate) use keys::Key;
 
 use crate::{analysis::Analysis, link, templates};
 use etcd_text::Localized;
+use keys::Typing;
 use puzzle::exercise::{Answers, Exercise, ExerciseLink, LinkError};
 use puzzle::parse::{Note, ParseError, parse};
 use puzzle::{EntryFate, Puzzle};
@@ -89,6 +92,7 @@ pub(crate) enum Action {
     Load(String),
     Edit(Edit),
     Select(Cell),
+    Press(Key),
     Undo,
     Answer(Answer),
     Submit,
@@ -107,8 +111,7 @@ pub(crate) struct State {
     pub notice: Option<Notice>,
     /// Earlier texts, the latest last.
     undo: Vec<String>,
-    /// Whether the last action was a keystroke in the text box. A run of them is undone at once.
-    is_typing: bool,
+    typing: Typing,
 }
 
 impl State {
@@ -122,7 +125,7 @@ impl State {
             attempt: None,
             notice: None,
             undo: Vec::new(),
-            is_typing: false,
+            typing: Typing::Idle,
         };
         let text = link::decode(fragment).unwrap_or_else(|| match open_exercise(fragment) {
             Some(Ok(attempt)) => edit::to_text(&state.attempt.insert(attempt).exercise.puzzle),
@@ -170,11 +173,16 @@ impl State {
     }
 
     pub(crate) fn apply(&mut self, action: Action) {
-        let was_typing = std::mem::replace(&mut self.is_typing, matches!(action, Action::Type(_)));
+        // The focus follows the selection, which must not interrupt a term that is being typed.
+        if matches!(action, Action::Select(cell) if cell == self.selected) {
+            return;
+        }
+        let typing = std::mem::take(&mut self.typing);
         self.notice = None;
         match action {
             Action::Type(text) => {
-                if !was_typing {
+                self.typing = Typing::Text;
+                if typing != Typing::Text {
                     self.remember();
                 }
                 self.set_text(text);
@@ -188,7 +196,8 @@ impl State {
             }
             Action::Edit(edit) if self.attempt.is_none() => self.edit(&edit),
             Action::Edit(_) => {}
-            Action::Select(cell) => self.selected = cell.within(self.puzzle()),
+            Action::Select(cell) => self.move_to(cell.node, cell.index),
+            Action::Press(key) => self.press(key, typing),
             Action::Undo => {
                 if let Some(text) = self.undo.pop() {
                     self.set_text(text);

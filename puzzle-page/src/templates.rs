@@ -6,8 +6,8 @@ etcd_text::templates! {
     pub(crate) const LOGS = { en: "Logs", zh: "日志" };
     pub(crate) const INDEX = { en: "index", zh: "索引" };
     pub(crate) const HINT = {
-        en: "Click a cell and type its term. Space moves on, and Backspace removes an entry.",
-        zh: "点击单元格并输入任期。空格键移到下一格，退格键删除条目。",
+        en: "Click a cell and type its term. Space moves to the next cell.",
+        zh: "点击单元格并输入任期。按空格键移到下一格。",
     };
     pub(crate) const EXERCISE_HINT = {
         en: "Each cell is a log entry, and its number is the entry’s term.",
@@ -167,8 +167,8 @@ etcd_text::templates! {
     pub(crate) const PLAY_LOST = { en: "Play it being lost", zh: "播放丢失过程" };
     pub(crate) const PLAY_COMMITTED = { en: "Play it being committed", zh: "播放提交过程" };
     pub(crate) const LEGEND = {
-        en: "Select any entry to see why it is {fates}.",
-        zh: "选中任意条目可查看其结局的原因：{fates}。",
+        en: "{fates}. Select an entry to see why.",
+        zh: "{fates}。选中条目可查看原因。",
     };
 
     pub(crate) const EXERCISE_TITLE = {

@@ -33,6 +33,8 @@ pub(crate) enum Field {
 pub(crate) enum Edit {
     /// Sets the term to the typed text. Empty text removes the entry.
     SetTerm(String),
+    /// Inserts an entry with the typed term before the cell.
+    Insert(String),
     /// Adds to the term.
     Step(i64),
     /// Adds an entry with the term of the last one, if the cell is empty.
@@ -58,6 +60,11 @@ impl Edit {
                 Some(term) if is_empty => node.log.push(term.into()),
                 Some(term) => node.log[cell.index - 1] = term.into(),
             },
+            Self::Insert(text) => {
+                let term = number(text).flatten().filter(|&term| term > 0);
+                node.log
+                    .insert(cell.index - 1, term.ok_or(templates::BAD_TERM)?.into());
+            }
             Self::Step(_) | Self::Append if is_empty => {
                 node.log.push(node.log.last().copied().unwrap_or(1));
             }
@@ -67,7 +74,6 @@ impl Edit {
                 *term = term.saturating_add_signed(*step).clamp(1, u32::MAX.into());
             }
             Self::RemoveEntry if is_empty => drop(node.log.pop()),
-            // The next entry or the empty cell moves here, so typing again replaces the entry.
             Self::RemoveEntry => drop(node.log.remove(cell.index - 1)),
             Self::SetField(field, text) => {
                 let value = number(text).ok_or(templates::BAD_NUMBER)?;

@@ -91,3 +91,31 @@ fn an_invalid_link_is_reported() {
         assert!(State::open(fragment).notice.is_some(), "{fragment}");
     }
 }
+
+/// Presses one key per character, where `<` is Backspace and `^` is Home.
+fn press(state: &mut State, keys: &str) {
+    for key in keys.chars() {
+        let name = match key {
+            '<' => "Backspace".to_owned(),
+            '^' => "Home".to_owned(),
+            _ => key.to_string(),
+        };
+        state.apply(Action::Press(Key::from_name(&name).expect("a known key")));
+    }
+}
+
+#[test]
+fn typing_in_the_diagram_works_like_typing_text() {
+    for (keys, text) in [
+        ("1 1 12/1 2", "n1: 1 1 12\nn2: 1 2"),
+        ("1 23<4", "n1: 1 24"),
+        ("1 2 3 <<", "n1: 1"),
+        ("1 2 4^ 3", "n1: 1 3 4"),
+        ("1 2 4^ <3", "n1: 1 3 4"),
+        ("1 2 3 4^  <<", "n1: 1 4"),
+    ] {
+        let mut state = open("-");
+        press(&mut state, keys);
+        assert_eq!(state.text, text, "{keys}");
+    }
+}

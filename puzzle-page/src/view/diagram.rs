@@ -3,7 +3,7 @@
 use super::View;
 use crate::browser;
 use crate::page::Message;
-use crate::state::{Action, Cell, Edit};
+use crate::state::{Action, Cell, Edit, Key};
 use crate::templates as text;
 use etcd_text::Args;
 use puzzle::{EntryFate, Index, MAX_ENTRIES, report};
@@ -158,7 +158,7 @@ impl View<'_> {
                     readonly={self.state.attempt.is_some()}
                     tabindex={if is_selected { "0" } else { "-1" }}
                     onfocus={self.send(Message::Apply(select))} {onclick} {oninput}
-                    onkeydown={self.on_key(cell)} onpaste={self.on_paste()} />
+                    onkeydown={self.on_key()} onpaste={self.on_paste()} />
                 if let Some(fate) = fate {
                     <small aria-hidden="true" data-symbol={fate_style(fate).1}>
                         <span>{ report::fate(fate, self.language) }</span>
@@ -168,36 +168,14 @@ impl View<'_> {
         }
     }
 
-    fn on_key(&self, cell: Cell) -> Callback<KeyboardEvent> {
-        let nodes = &self.state.puzzle().nodes;
-        let is_empty = cell.index > nodes[cell.node].log.len();
-        // An exercise has no empty cells to move to.
-        let spare = usize::from(self.state.attempt.is_none());
-        let ends = [cell.node.saturating_sub(1), cell.node, cell.node + 1]
-            .map(|node| node.min(nodes.len() - 1))
-            .map(|node| (node, nodes[node].log.len() + spare));
-        self.scope.batch_callback(move |event: KeyboardEvent| {
-            let [above, here, below] = ends;
-            let go = |(node, end): (usize, Index), index: Index| {
-                let index = index.min(end);
-                Action::Select(Cell { node, index })
-            };
+    /// Handles a physical keyboard. A virtual keyboard may send only `input` events.
+    fn on_key(&self) -> Callback<KeyboardEvent> {
+        self.scope.batch_callback(|event: KeyboardEvent| {
             let is_command = event.ctrl_key() || event.meta_key();
             let action = match event.key().as_str() {
                 "z" if is_command => Action::Undo,
                 _ if is_command || event.alt_key() => return None,
-                "ArrowLeft" => go(here, cell.index - 1),
-                "ArrowRight" | " " | "," => go(here, cell.index + 1),
-                "ArrowUp" => go(above, cell.index),
-                "ArrowDown" => go(below, cell.index),
-                "Home" => go(here, 1),
-                "End" => go(here, Index::MAX),
-                "Enter" | "/" => go(below, 1),
-                "+" => Action::Edit(Edit::Step(1)),
-                "-" => Action::Edit(Edit::Step(-1)),
-                "Backspace" if is_empty => Action::Edit(Edit::RemoveEntry),
-                "Delete" if !is_empty => Action::Edit(Edit::RemoveEntry),
-                _ => return None,
+                name => Action::Press(Key::from_name(name)?),
             };
             event.prevent_default();
             Some(Message::ApplyAndFocus(action))

@@ -11,7 +11,7 @@ use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
 /// The height in pixels of the iframe that *Share* offers.
-const EMBED_HEIGHT: u32 = 620;
+const EMBED_HEIGHT: u32 = 720;
 
 impl View<'_> {
     pub(super) fn toolbar(&self) -> Html {

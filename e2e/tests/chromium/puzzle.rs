@@ -1,0 +1,66 @@
+//! Tests the puzzle page: editing logs, reading the answers, playing proofs, and exercises.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+const TEXT: &str = "[data-name=text]";
+const REACHABILITY: &str = "[data-name=reachability]";
+
+#[tokio::test]
+async fn logs_typed_into_the_diagram_are_answered_and_played() -> Result {
+    let app = App::open_page(Size::DESKTOP, "puzzle.html?locale=en#logs=-/-/-").await?;
+    let page = &app.page;
+    page.wait_for_element(REACHABILITY).await?;
+    page.click("[data-name=cell-1-1]").await?;
+    page.type_text("1 1 1 1/1 1 2 2/1 1 3").await?;
+    page.wait_for_text(REACHABILITY, "n1 and n2 cannot have voted")
+        .await?;
+    app.expect_accessible().await?;
+
+    page.keys("Backspace").await?;
+    page.wait_for_text("[data-name=order]", "n3 < n1 < n2")
+        .await?;
+    let logs = "n1: 1 1 1 1\nn2: 1 1 2 2\nn3: 1 1";
+    assert_eq!(page.eval_on(TEXT, "value").await?, logs);
+    app.expect_accessible().await?;
+
+    page.click("[data-name=play-origin]").await?;
+    page.wait_for_lanes(3).await?;
+    page.js("history.back()").await?;
+    page.wait_for_element(REACHABILITY).await?;
+    assert_eq!(page.eval_on(TEXT, "value").await?, logs);
+    app.finish().await
+}
+
+#[tokio::test]
+async fn an_error_names_its_line_and_keeps_the_text() -> Result {
+    let app = App::open_page(Size::PHONE, "puzzle.html?locale=zh&embed").await?;
+    let page = &app.page;
+    page.wait_for_text(REACHABILITY, "不早于任期 4").await?;
+    page.fill(TEXT, "1 2\n1 x").await?;
+    page.wait_for_text("[data-name=reading]", "第 2 行第 3 列")
+        .await?;
+    assert_eq!(page.eval_on(TEXT, "value").await?, "1 2\n1 x");
+    assert_eq!(page.count(REACHABILITY).await?, 0);
+    app.expect_accessible().await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn an_exercise_shows_its_solution_after_the_answer() -> Result {
+    let url = "puzzle.html?locale=en#exercise=7&level=easy";
+    let app = App::open_page(Size::DESKTOP, url).await?;
+    let page = &app.page;
+    page.wait_for_element("[data-name=ask-reachable]").await?;
+    assert_eq!(page.count(REACHABILITY).await?, 0);
+    app.expect_accessible().await?;
+
+    page.click("[data-name=ask-reachable] label:last-child")
+        .await?;
+    page.click("[data-name=submit]").await?;
+    page.wait_for_element(REACHABILITY).await?;
+    let link = page.eval_on("[data-name=hand-in]", "value").await?;
+    assert_eq!(link, app.site.url(&format!("{url}&v=1&reachable=no")));
+    app.expect_accessible().await?;
+    app.finish().await
+}
