@@ -23,6 +23,16 @@ const keepKeys = () => () => {};
 const poster = () => null;
 const trouble = async (error) => ({ message: `Raftglass: ${error?.message ?? error}` });
 
+// The puzzle page is not embedded.
+addEventListener('click', (event) => {
+  const link = event.target.closest?.('a[href^="puzzle.html"]');
+  if (!link) return;
+  event.preventDefault();
+  alert(chinese
+    ? '单文件版本无法编辑日志。请通过 Web 服务器打开 Raftglass，或运行：raftglass solve FILE'
+    : 'The single-file version cannot edit logs. Open Raftglass from a web server, or run: raftglass solve FILE');
+});
+
 // The page about logs is not embedded.
 addEventListener('click', (event) => {
   const link = event.target.closest?.('a[href="logs.html"]');

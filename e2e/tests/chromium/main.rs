@@ -21,6 +21,7 @@ mod one_entry;
 mod panels;
 mod posters;
 mod presenting;
+mod puzzle;
 mod rejection;
 mod run_to;
 mod share;
