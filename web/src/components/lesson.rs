@@ -81,7 +81,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 }
                 // This button is outside the text, which scrolls, so that it is always visible.
                 if let Some(submit) = vm.question.as_ref().and_then(|question| question.submit.as_ref()) {
-                    { Button::new("send", submit.label.clone(), "", Study::Answer(submit.value.clone())).primary(true).render(dispatch) }
+                    <button type="button" class="button go" data-name="send" onclick={on_single_click(dispatch, Study::Answer(submit.value.clone()))}>{ submit.label.clone() }</button>
                 }
                 if let Some(next) = &vm.next {
                     { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(Direction::Next)).primary(true).render(dispatch) }

@@ -206,9 +206,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that there is at most one goal, apart from earlier versions of it at the same position, and
-    /// that the solution is both needed and sufficient to reach it. The solution of a challenge
-    /// must also use only permitted inputs. Records the par in the report.
+    /// Checks that there is at most one goal, apart from earlier versions of it at the same
+    /// position, and that the solution is both needed and sufficient to reach it. The solution of a
+    /// challenge must also use only permitted inputs. Records the par in the report.
     fn check_goal(&mut self, script: &str, run: &Run) {
         let [goal, others @ ..] = &run.goals[..] else {
             return match self.kind {
@@ -311,8 +311,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that a card has a body, and warns about missing sections: notes in a lesson, except on
-    /// the summary card, and hints and `Done` for the goal.
+    /// Checks that a card has a body, and warns about missing sections: notes in a lesson, except
+    /// on the summary card, and hints and `Done` for the goal.
     fn check_sections(&mut self, card: &Card) {
         let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {
