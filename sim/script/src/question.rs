@@ -47,11 +47,11 @@ impl Question {
     /// If the question has no correct answer, every answer is wrong.
     pub fn is_right(&self, given: &str) -> bool {
         let given = given.trim();
-        let is_given = |right: &str| {
+        let matches_given = |right: &str| {
             right == given || matches!((right, given), ("true", "yes") | ("false", "no"))
         };
         match &self.right {
-            Some(Datum::Text(text)) => is_given(text),
+            Some(Datum::Text(text)) => matches_given(text),
             Some(Datum::Number(number) | Datum::Node(number) | Datum::Time(number)) => {
                 given.strip_prefix('n').unwrap_or(given).parse() == Ok(*number)
             }
@@ -59,7 +59,7 @@ impl Question {
                 Some([node]) if !self.takes_set() => right.contains(node),
                 nodes => nodes == Some(right),
             },
-            Some(right) => is_given(&right.to_string()),
+            Some(right) => matches_given(&right.to_string()),
             None => false,
         }
     }
