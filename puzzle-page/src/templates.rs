@@ -92,7 +92,8 @@ etcd_text::templates! {
         zh: "在任期 {earlier} 内结束的运行都无法产生这些日志。还需要一个更晚的领导者，尽管日志中没有它任期内的条目。",
     };
     pub(crate) const NO_OTHER_ANSWERS = {
-        en: "Raft’s guarantees do not apply to these logs, so the other questions have no answer.",
+        en: "Raft’s guarantees do not apply to these logs, so the other questions have no \
+             answer.",
         zh: "Raft 的保证不适用于这些日志，因此其余问题没有答案。",
     };
     pub(crate) const PLAY_HOW = { en: "Play how", zh: "播放产生过程" };

@@ -49,7 +49,7 @@ pub(super) enum Typing {
     Idle,
     /// After a digit, another digit extends the term.
     Term,
-    /// After a removal, a digit inserts an entry and Backspace removes the previous one, as in text.
+    /// After a removal, a digit inserts an entry and Backspace removes the previous one.
     Gap,
     /// A run of keystrokes in the text box is undone at once.
     Text,

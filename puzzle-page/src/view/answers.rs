@@ -127,7 +127,8 @@ impl View<'_> {
                 { for election.votes.iter().enumerate().map(vote) }
                 <td>
                     if election.wins {
-                        { self.play("play-election", text::PLAY, Proof::Election(election.candidate)) }
+                        { self.play("play-election", text::PLAY,
+                            Proof::Election(election.candidate)) }
                     }
                 </td>
             </tr>

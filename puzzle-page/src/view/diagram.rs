@@ -37,9 +37,14 @@ impl View<'_> {
         let nodes = &self.state.puzzle().nodes;
         let longest = nodes.iter().map(|node| node.log.len()).max().unwrap_or(0);
         let columns = (longest + 1).clamp(MIN_COLUMNS, MAX_ENTRIES);
+        let width = match columns {
+            ..=MIN_COLUMNS => None,
+            _ if columns <= ROOMY_COLUMNS => Some("is-wide"),
+            _ => Some("is-dense"),
+        };
         let heading = |index| html! { <span class="puzzle-slot">{ index }</span> };
         html! {
-            <div class={classes!("puzzle-scroll", (columns > ROOMY_COLUMNS).then_some("is-dense"))}>
+            <div class={classes!("puzzle-scroll", width)}>
                 <div class="puzzle-rows">
                     <div class="puzzle-row is-heading" aria-hidden="true">
                         <span class="puzzle-node">{ self.text(text::INDEX) }</span>
