@@ -62,7 +62,9 @@ impl<'a> View<'a> {
                     } else {
                         { self.text_box() }
                     }
-                    { for self.state.visible_answers().map(|analysis| self.answers(analysis)) }
+                    if let Some(analysis) = self.state.visible_answers() {
+                        { self.answers(analysis) }
+                    }
                     if options.is_embedded {
                         <a class="puzzle-link" data-name="open-full-page" target="_blank"
                             href={options.url("", &self.state.fragment())}>

@@ -37,10 +37,13 @@ async fn an_error_names_its_line_and_keeps_the_text() -> Result {
     let app = App::open_page(Size::PHONE, "puzzle.html?locale=zh&embed").await?;
     let page = &app.page;
     page.wait_for_text(REACHABILITY, "不早于任期 4").await?;
-    page.fill(TEXT, "1 2\n1 x").await?;
-    page.wait_for_text("[data-name=reading]", "第 2 行第 3 列")
+    page.click(TEXT).await?;
+    page.eval_on(TEXT, "select()").await?;
+    // The text is invalid after `term`, and the box must keep the focus.
+    page.type_text("1 term=2/1 x").await?;
+    page.wait_for_text("[data-name=reading]", "第 1 行第 12 列")
         .await?;
-    assert_eq!(page.eval_on(TEXT, "value").await?, "1 2\n1 x");
+    assert_eq!(page.eval_on(TEXT, "value").await?, "1 term=2/1 x");
     assert_eq!(page.count(REACHABILITY).await?, 0);
     app.expect_accessible().await?;
     app.finish().await

@@ -17,7 +17,9 @@ impl View<'_> {
                 if !analysis.solution.elections.is_empty() {
                     { self.elections(analysis) }
                 }
-                { for self.selected_entry(analysis).map(|entry| self.entry(analysis, entry)) }
+                if let Some(entry) = self.selected_entry(analysis) {
+                    { self.entry(analysis, entry) }
+                }
             </>
         }
     }

@@ -50,7 +50,7 @@ impl View<'_> {
                         <span class="puzzle-node">{ self.text(text::INDEX) }</span>
                         { for (1..=columns).map(heading) }
                     </div>
-                    { for (0..nodes.len()).map(|node| self.row(node, columns)) }
+                    { Html::from_iter((0..nodes.len()).map(|node| self.row(node, columns))) }
                 </div>
             </div>
         }
@@ -63,7 +63,7 @@ impl View<'_> {
             if index <= cells {
                 self.cell(Cell { node, index })
             } else {
-                html! { <span class="puzzle-slot" /> }
+                html! { <span key={index} class="puzzle-slot" /> }
             }
         };
         let hidden = stated.log.len().checked_sub(columns).filter(|it| *it > 0);
@@ -78,7 +78,8 @@ impl View<'_> {
         let details = Vec::from_iter(details).join(" · ");
         let is_long = stated.label.chars().count() > SHORT_LABEL;
         html! {
-            <div class="puzzle-row" data-name="log" role="group" aria-label={stated.label.clone()}>
+            <div key={node} class="puzzle-row" data-name="log" role="group"
+                aria-label={stated.label.clone()}>
                 <div class="puzzle-node">
                     <span class={classes!("puzzle-label", is_long.then_some("is-long"))}
                         title={stated.label.clone()}>
@@ -89,7 +90,8 @@ impl View<'_> {
                         <small>{ details }</small>
                     </span>
                 </div>
-                { for (1..=columns).map(slot) }
+                // The keys keep the focus in its cell when a column is added.
+                { Html::from_iter((1..=columns).map(slot)) }
             </div>
         }
     }
@@ -156,7 +158,7 @@ impl View<'_> {
             vec![Message::Apply(Action::Select(cell)), append]
         });
         html! {
-            <span {class}>
+            <span key={index} {class}>
                 <input value={term.map(u64::to_string).unwrap_or_default()} placeholder="+"
                     data-name={format!("cell-{}-{index}", node + 1)} aria-label={label}
                     inputmode="numeric" autocomplete="off" size="1"

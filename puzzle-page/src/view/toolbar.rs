@@ -46,10 +46,11 @@ impl View<'_> {
                         </button>
                     }
                 </div>
-                { for self.page.panel.map(|panel| match panel {
-                    Panel::NewPuzzle => self.new_puzzle_panel(),
-                    Panel::Share => self.share_panel(),
-                }) }
+                { match self.page.panel {
+                    Some(Panel::NewPuzzle) => self.new_puzzle_panel(),
+                    Some(Panel::Share) => self.share_panel(),
+                    None => Html::default(),
+                } }
             </>
         }
     }
