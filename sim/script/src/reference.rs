@@ -43,7 +43,7 @@ const VALUES: &str = "## Values
 | TYPES | one message type, or several in parentheses | `MsgApp`, `(MsgVote,MsgVoteResp)` |
 | KEY, VALUE, COMMAND, NAME | a string without spaces, or a quoted string with the escapes `\\\"`, `\\\\`, `\\n`, `\\r`, `\\t` and `\\u{…}` | `x=1`, `\"x=a b\"` |
 | EVERY/KEEP | take a snapshot after every EVERY applied entries and keep the last KEEP of them in the log, or `off` | `100/10`, `off` |
-| ENTRY | `TERM:COMMAND`, where a no-op entry has an empty command, or `TERM+CHANGES` for a membership change | `2:x=1`, `2:`, `2+v4` |
+| ENTRY | `TERM` alone, which gets a default command; `TERM:COMMAND`, where a no-op entry has an empty command; or `TERM+CHANGES` for a membership change | `2`, `2:x=1`, `2:`, `2+v4` |
 | CHANGE | `v` adds a voter, `l` adds a learner, and `r` removes a member | `v4`, `l5`, `r1` |
 ";
 
