@@ -314,7 +314,7 @@ export class RaftGlass extends HTMLElement {
     const page = this.#root.querySelector('.part');
     const width = this.clientWidth;
     if (!page || width === 0) return;
-    const parts = [...page.querySelectorAll('.notices, .card, .caption, .beliefs')];
+    const parts = [...page.querySelectorAll('.notices, .card, .caption, .beliefs, .impossible-logs')];
     const texts = parts.map((part) => part.textContent).join('\n');
     const before = this.#measured;
     const isWider = Math.abs(width - before.width) > SCROLL_BAR;

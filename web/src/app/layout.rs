@@ -179,7 +179,7 @@ impl Layout<'_> {
             () if self.store.view.embed.is_embedded => self.embedded(),
             () => html! {
                 <>
-                    { memo(self.props(view_model::header::header(self.store)), header::header) }
+                    { memo(self.props(self.header()), header::header) }
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
@@ -280,7 +280,7 @@ impl Layout<'_> {
                 if store.has_node_toolbar() && !store.view.is_small() {
                     if !self.has_editor_in_toolbar() { { self.edit_logs() } }
                     // A lesson chooses its own view.
-                    if self.card.is_none() {
+                    if self.card.is_none() && !self.is_legend_crowded() {
                         { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store), self.dispatch) }
                     }
                     <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
@@ -319,6 +319,21 @@ impl Layout<'_> {
     /// it is then beside the legend, which small pages do not have.
     fn has_editor_in_toolbar(&self) -> bool {
         self.store.view.is_small() || self.toolbar_width() < ONE_ROW_TOOLBAR_WIDTH
+    }
+
+    /// Returns whether *Edit logs* leaves no room beside the legend for the choice of view.
+    fn is_legend_crowded(&self) -> bool {
+        let has_editor = self.card.is_none() && !self.has_editor_in_toolbar();
+        has_editor && self.toolbar_width() < ROOMY_TOOLBAR_WIDTH
+    }
+
+    /// Builds the header, which has the choice of view if that does not fit beside the legend.
+    fn header(&self) -> view_model::header::HeaderVm {
+        let mut vm = view_model::header::header(self.store);
+        if self.is_legend_crowded() && self.store.view.panel != Some(Panel::Library) {
+            vm.view_choices = menu::view_choices(self.store);
+        }
+        vm
     }
 
     /// Returns whether the current lesson card is the task.
