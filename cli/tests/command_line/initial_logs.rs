@@ -59,9 +59,9 @@ fn a_violation_after_impossible_logs_is_not_blamed_on_raft() {
     let excuse = "…is violated: …so this is not a fault in Raft…";
     assert_like(&dir.exits(1, "check a.raft").out, excuse);
     assert_like(&dir.exits(1, "run a.raft").err, excuse);
-    let told = dir.exits(0, "tell a.raft").out;
+    let narration = dir.exits(0, "tell a.raft").out;
     assert_like(
-        &told,
+        &narration,
         "…Leader Completeness…started from logs that the script set…",
     );
     let link = dir.run("link a.raft");
