@@ -103,7 +103,7 @@ const RENAMED_CARDS: [(&str, &str, &str); 15] = [
 
 /// Each replaced exam question as (exam, former name, name of the question in its place). Stored
 /// answers keep the former name, so they do not count for the new question.
-const REPLACED_QUESTIONS: [(&str, &str, &str); 11] = [
+const REPLACED_QUESTIONS: [(&str, &str, &str); 35] = [
     ("exam-heart", "disk", "free-votes"),
     ("exam-heart", "follower", "unannounced"),
     ("exam-heart", "down", "last-commit"),
@@ -111,10 +111,34 @@ const REPLACED_QUESTIONS: [(&str, &str, &str); 11] = [
     ("exam-heart", "longer", "can-arise"),
     ("exam-heart", "takes", "accepted-prev"),
     ("exam-heart", "own", "last-winners"),
-    ("exam-wrong", "quorum", "quorum-leaders"),
+    ("exam-heart", "needs", "votes-of-eight"),
+    ("exam-heart", "commit", "uneven-commit"),
+    ("exam-heart", "term", "inherited-term"),
+    ("exam-heart", "stays", "repaired-term"),
+    ("exam-heart", "old", "copies-needed"),
+    ("exam-wrong", "quorum", "one-way-quorum"),
     ("exam-wrong", "deposed", "rejoin-term"),
     ("exam-wrong", "state", "catch-up"),
+    ("exam-wrong", "split", "late-votes"),
+    ("exam-wrong", "leaders", "stale-leaders"),
+    ("exam-wrong", "local", "stale-nodes"),
+    ("exam-wrong", "confirmed", "read-servers"),
+    ("exam-wrong", "prevote", "prevote-won"),
+    ("exam-wrong", "late", "reordered"),
+    ("exam-wrong", "replay", "reapplied"),
+    ("exam-wrong", "backwards", "matching-snapshot"),
+    ("exam-wrong", "later", "write-losers"),
     ("exam-etcd", "both", "joint-ack"),
+    ("exam-etcd", "outbox", "ready-messages"),
+    ("exam-etcd", "unstable", "still-unstable"),
+    ("exam-etcd", "full", "window-slides"),
+    ("exam-etcd", "probe", "after-probe"),
+    ("exam-etcd", "heartbeat", "heartbeat-limit"),
+    ("exam-etcd", "hint", "hinted-next"),
+    ("exam-etcd", "limit", "resent-commit"),
+    ("exam-etcd", "voters", "final-voters"),
+    ("exam-etcd", "read-at", "new-leader-read"),
+    ("exam-etcd", "put", "own-write"),
 ];
 
 /// A lesson as it was published before the lessons were renumbered.

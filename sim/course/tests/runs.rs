@@ -86,16 +86,6 @@ fn answer_without(script: &str, question: &str, rule: &str) -> String {
 }
 
 #[test]
-fn the_late_append_of_the_exam_is_harmless_because_of_its_rule() {
-    let script = read("lessons/exam-wrong/lesson.raft");
-    assert_eq!(
-        answer_without(&script, "late", "truncate-only-on-conflict"),
-        "7"
-    );
-    assert_eq!(answer_without(&script, "late", "persist-vote"), "9");
-}
-
-#[test]
 fn lesson_29_has_the_recorded_logs_and_loses_the_election_because_of_them() {
     let script = read("lessons/29-look-at-a-real-one/lesson.raft");
     let recorded = read("released/d1e02c7/scripts/from-wal-split.raft");

@@ -228,9 +228,10 @@ fn check_query(query: &str, expected: &str) -> CheckResult {
 /// Checks that the page shows `expected`: a card as `LESSON/CARD`, or a run in which a condition
 /// holds.
 fn check_shown(store: &Store, expected: &str) -> CheckResult {
-    if !expected.contains('/') {
+    let Some((id, card)) = expected.split_once('/') else {
         return check_condition(expected, &store.run.timeline);
-    }
+    };
+    let expected = format!("{id}/{}", current_card(id, card));
     let lesson = store.study.lesson.as_ref().ok_or("no lesson is open")?;
     let opened = format!("{}/{}", lesson.id, lesson.anchor().name);
     require(opened == expected, format!("{opened} is not {expected}"))
