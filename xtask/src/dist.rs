@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail};
 use base64::{Engine, prelude::BASE64_STANDARD};
 
 use crate::{
-    output_dir,
+    function_order, output_dir,
     page::{self, APP, Profile, files_in, root},
     process::{Binaries, run},
 };
@@ -51,6 +51,8 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
     for module in modules {
         page::bind(&module, &dir)?;
     }
+    let main = dir.join(APP).join(format!("{}_bg.wasm", page::MODULE));
+    fs::write(&main, function_order::reorder(&fs::read(&main)?)?)?;
     page::copy_static(&dir)?;
     page::copy_index(&dir)?;
     minify(&dir)?;

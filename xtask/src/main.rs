@@ -6,6 +6,7 @@ mod browser;
 mod commands;
 mod dist;
 mod extras;
+mod function_order;
 mod lints;
 mod output_dir;
 mod page;
