@@ -1,81 +1,197 @@
-//! Decides which members to start, which one to recover from, and which entries are at risk.
+//! Decides which members to start, which one to recover from, and which writes are at risk.
+//!
+//! The steps follow etcd's guides to disaster recovery and data corruption. Data directories never
+//! show whether a member is running, so each destructive step leaves a precondition to the user.
 use crate::cluster::Cluster;
 use crate::member::Member;
-use raft_core::{Index, NodeId};
+use crate::writes::Writes;
+use raft_core::NodeId;
 
-/// The recommended way to bring the cluster back.
+/// One step of the recommended way to bring the cluster back.
 pub(crate) enum Advice<'a> {
-    /// The logs have forked, so the user must choose one of them.
-    ChooseOneLog,
-    /// The member with this ID is the only voter, so it can start alone.
-    StartOnlyVoter(NodeId),
-    /// Start all members, or else recover from one of `candidates`.
+    /// The logs have forked, so the user must keep one history and discard the others.
+    ChooseOneHistory,
+    /// The writes that are at risk if the history of `members` is discarded.
+    HistoryAtRisk {
+        members: Vec<&'a Member>,
+        writes: Writes,
+    },
+    /// This member is the only voter, so it can start alone.
+    StartOnlyVoter(&'a Member),
+    /// Start the members with their existing data directories.
     Restart {
-        /// The members that lose the fewest entries with `--force-new-cluster`.
+        voters: usize,
+        /// The members that must not be started, because they were removed or are damaged.
+        except: Vec<&'a Member>,
+    },
+    /// Replace these damaged members. A quorum is intact without them.
+    Replace(Vec<&'a Member>),
+    /// Leave these damaged members alone, because no quorum is known to be intact without them.
+    KeepDamaged(Vec<&'a Member>),
+    /// Recover from one of `candidates` with `--force-new-cluster`.
+    Force {
+        /// The members that lose the fewest entries.
         candidates: Vec<&'a Member>,
-        /// Whether some members were removed from the cluster, and must not be started.
-        has_removed_members: bool,
-        /// The writes that recovering from a candidate might lose, if any.
-        loss: Option<PossibleLoss>,
+        quorum: Quorum,
+        /// The voters whose logs are missing or cannot be read to the end.
+        unknown: Vec<NodeId>,
+        /// The writes that might have been acknowledged, but that a candidate can discard.
+        loss: Writes,
+    },
+    /// No voter has an intact WAL, so restore the cluster from a member's database.
+    RestoreDatabase {
+        /// The voters whose data directories were not read.
+        absent: Vec<NodeId>,
     },
 }
 
-/// Entries that might be committed, but that `--force-new-cluster` would discard.
-pub(crate) struct PossibleLoss {
-    pub first_index: Index,
-    /// The description of the first of these entries that is not a no-op.
-    pub first_request: Option<String>,
+/// Whether a quorum of the voters can start with their existing data directories.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Quorum {
+    Intact,
+    /// That depends on data directories that were not read completely.
+    Unknown,
+    /// Too many WALs are damaged.
+    Lost,
 }
 
 /// The last entries of the newest log, which no majority has.
 pub(crate) struct UncommittedTail<'a> {
-    /// The members that have these entries. The entries survive only if one of them is elected.
+    /// The members that have these entries. The entries survive if one of them is elected.
     pub members: Vec<&'a Member>,
     pub entries: u64,
 }
 
+/// Returns the number of voters that form a quorum.
+pub(crate) fn quorum_size(voters: usize) -> usize {
+    voters / 2 + 1
+}
+
+/// Returns whether the member's WAL is damaged, rather than only the copy that was read.
+fn is_damaged(member: &Member) -> bool {
+    member.damage.is_some() && !member.is_incomplete_copy
+}
+
 impl Cluster {
-    /// Returns the advice. Returns `None` if no intact voter was read, or if the cluster has a
-    /// single voter and only one member was read.
-    pub(crate) fn advice(&self) -> Option<Advice<'_>> {
+    /// Returns the recommended steps, the least destructive one first.
+    pub(crate) fn advice(&self) -> Vec<Advice<'_>> {
         if self.has_fork() {
-            return Some(Advice::ChooseOneLog);
+            let mut steps = vec![Advice::ChooseOneHistory];
+            steps.extend(self.histories_at_risk());
+            return steps;
         }
-        let voters = self.config().map(|config| config.voters);
-        if let Some([only]) = voters.as_deref() {
-            return (self.members.len() > 1).then_some(Advice::StartOnlyVoter(*only));
-        }
-        // `--force-new-cluster` does not work on a learner, and it discards the entries that the
-        // member does not know to be committed.
-        let can_recover = |member: &&Member| {
-            let is_voter = voters
-                .as_ref()
-                .is_none_or(|voters| voters.contains(&member.id));
-            is_voter && member.damage.is_none()
+        // Without the membership, nothing shows whether a quorum is left.
+        let Some(voters) = self.config().map(|config| config.voters) else {
+            let damaged = self.members_where(is_damaged);
+            return Vec::from_iter((!damaged.is_empty()).then_some(Advice::KeepDamaged(damaged)));
         };
+        let removed = self.removed_members();
+        let is_removed = |member: &Member| removed.iter().any(|other| other.id == member.id);
+        let damaged = self.members_where(|member| is_damaged(member) && !is_removed(member));
+        let intact = self.members_where(|m| voters.contains(&m.id) && m.damage.is_none());
+        let damaged_voters = damaged.iter().filter(|m| voters.contains(&m.id)).count();
+        let quorum = if intact.len() >= quorum_size(voters.len()) {
+            Quorum::Intact
+        } else if voters.len() - damaged_voters >= quorum_size(voters.len()) {
+            Quorum::Unknown
+        } else {
+            Quorum::Lost
+        };
+
+        let mut steps = Vec::new();
+        match (&voters[..], &intact[..]) {
+            ([_], [only]) if self.members.len() > 1 => steps.push(Advice::StartOnlyVoter(only)),
+            ([_, _, ..], _) if quorum != Quorum::Lost => steps.push(Advice::Restart {
+                voters: voters.len(),
+                except: self.members_where(|member| is_damaged(member) || is_removed(member)),
+            }),
+            _ => {}
+        }
+        if !damaged.is_empty() {
+            steps.push(match quorum {
+                Quorum::Intact => Advice::Replace(damaged),
+                Quorum::Unknown | Quorum::Lost => Advice::KeepDamaged(damaged),
+            });
+        }
+        if intact.is_empty() && quorum == Quorum::Lost {
+            let mut absent = self.absent();
+            absent.retain(|id| voters.contains(id));
+            steps.push(Advice::RestoreDatabase { absent });
+        } else if voters.len() > 1 {
+            steps.extend(self.force(intact, voters, quorum));
+        }
+        steps
+    }
+
+    fn members_where(&self, predicate: impl Fn(&Member) -> bool) -> Vec<&Member> {
+        self.members.iter().filter(|m| predicate(m)).collect()
+    }
+
+    /// Chooses the `intact` voters that lose the least with `--force-new-cluster`, which discards
+    /// the entries after the member's own commit index. It does not work on a learner.
+    fn force<'a>(
+        &'a self,
+        mut intact: Vec<&'a Member>,
+        mut voters: Vec<NodeId>,
+        quorum: Quorum,
+    ) -> Option<Advice<'a>> {
+        voters.retain(|id| intact.iter().all(|member| member.id != *id));
+        let unknown = voters;
         let rank = |member: &Member| (member.last_committed_index(), member.last());
-        let mut candidates: Vec<&Member> = self.members.iter().filter(can_recover).collect();
-        let best = *candidates.iter().max_by_key(|member| rank(member))?;
-        candidates.retain(|member| rank(member) == rank(best));
-        Some(Advice::Restart {
-            candidates,
-            has_removed_members: !self.removed_members().is_empty(),
-            loss: self.possible_loss(best.last_committed_index()),
+        let best = *intact.iter().max_by_key(|member| rank(member))?;
+        intact.retain(|member| rank(member) == rank(best));
+
+        let newest = *self.newest().first()?;
+        let last_at_risk = self.possible_commit_index().unwrap_or(newest.last().index);
+        let mut loss = self.writes(newest, best.last_committed_index() + 1..=last_at_risk);
+        if !unknown.is_empty() {
+            // A voter that was not read might have committed entries that conflict with the newest
+            // log here, unless that log is known to be committed at their index.
+            let commits = self.members.iter().map(Member::last_committed_index);
+            let committed = commits.max().unwrap_or(0);
+            for member in &self.members {
+                let prefix_end = self.common_prefix_end(member, newest);
+                if prefix_end >= committed {
+                    loss.add(self, member, prefix_end + 1..=member.last().index);
+                }
+            }
+        }
+        Some(Advice::Force {
+            candidates: intact,
+            quorum,
+            unknown,
+            loss,
         })
     }
 
-    /// Returns the possibly committed entries after `last_kept`, if there are any.
-    fn possible_loss(&self, last_kept: Index) -> Option<PossibleLoss> {
-        self.possible_commit_index()
-            .filter(|index| *index > last_kept)?;
-        let newest = *self.newest().first()?;
-        let first_index = last_kept + 1;
-        let entries = (first_index..).map_while(|index| self.entry(newest, index));
-        let first_request = entries.map(|(_, text)| text).find(|text| !text.is_empty());
-        Some(PossibleLoss {
-            first_index,
-            first_request,
-        })
+    /// Returns, for each log that no other log continues, the writes that some other one lacks.
+    fn histories_at_risk(&self) -> Vec<Advice<'_>> {
+        let is_continued = |member: &Member, other: &Member| {
+            !member.has_different_origin(other)
+                && other.last().index > member.last().index
+                && self.common_prefix_end(member, other) == member.last().index
+        };
+        let ends = self.members_where(|m| !self.members.iter().any(|other| is_continued(m, other)));
+        let at_risk = ends.iter().filter_map(|&member| {
+            let mut members = self.members_with_same_log(member);
+            members.retain(|other| !member.has_different_origin(other));
+            if members.first()?.id != member.id {
+                return None;
+            }
+            let shared = ends.iter().map(|other| {
+                // A restore starts the indexes again, so equal indexes say nothing.
+                if member.has_different_origin(other) {
+                    0
+                } else {
+                    self.common_prefix_end(member, other)
+                }
+            });
+            // Keeping a history can take a forced start, which discards its uncommitted entries.
+            let last_safe = shared.min()?.min(member.last_committed_index());
+            let writes = self.writes(member, last_safe + 1..=member.last().index);
+            (!writes.is_empty()).then_some(Advice::HistoryAtRisk { members, writes })
+        });
+        at_risk.collect()
     }
 
     /// Returns the entries at the end of the newest log that cannot have been committed, if any.

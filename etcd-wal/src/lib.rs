@@ -22,6 +22,7 @@ mod segment;
 mod snapshot;
 mod templates;
 mod verdict;
+mod writes;
 
 pub use cluster::Cluster;
 #[allow(deprecated)]

@@ -36,9 +36,11 @@ impl Cluster {
             self.uncommitted_tail().map(|tail| tail.text()),
             (!removed.is_empty()).then(|| templates::removed_members(&removed)),
             (!absent.is_empty()).then(|| templates::absent_members(&absent)),
-            self.advice().map(|advice| advice.text(self)),
         ];
         let notes = notes.into_iter().flatten();
-        self.file_problems().into_iter().chain(notes).collect()
+        let advice = self.advice().into_iter();
+        let advice = advice.flat_map(|step| step.paragraphs(self));
+        let problems = self.file_problems().into_iter();
+        problems.chain(notes).chain(advice).collect()
     }
 }

@@ -92,9 +92,9 @@ fn reports_a_truncated_archive_by_name() {
             .chain([archive.len() - 1])
         {
             let problems = problems(read("all", &archive[..length]));
-            let expected = "all cannot be read to its end: it was cut off while it was copied.";
+            let expected = "all cannot be read to its end: it is truncated.";
             assert!(problems.starts_with(expected), "{length} bytes: {problems}");
-            assert!(!problems.contains("was writing when it died"), "{problems}");
+            assert!(!problems.contains("partial write"), "{problems}");
         }
     }
 }
@@ -111,9 +111,12 @@ fn truncation_does_not_make_an_entry_uncommitted() {
             .into_iter()
             .map(|note| note.en + &note.zh)
             .collect::<String>();
-        assert!(!notes.contains("not committed"), "{length} bytes: {notes}");
         assert!(
-            notes.contains("The WAL of m3 is incomplete"),
+            !notes.contains("did not reach a quorum"),
+            "{length} bytes: {notes}"
+        );
+        assert!(
+            notes.contains("m3’s WAL is incomplete"),
             "{length} bytes: {notes}"
         );
     }

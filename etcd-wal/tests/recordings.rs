@@ -78,7 +78,7 @@ fn reports_the_lost_writes_of_an_isolated_leader() {
     let cluster = read(&files("split"));
     assert_eq!(
         cluster.summary().en,
-        "m2 and m3 have the newest log. m1 has three entries that nobody else has; they were never committed."
+        "m2 and m3 have the newest log. m1 has three entries that no other member here has; they were never committed."
     );
     assert_eq!(cluster.agree, 22);
     assert_eq!(
@@ -119,7 +119,7 @@ fn describes_membership_changes_with_member_names() {
     let cluster = read(&files("members"));
     assert_eq!(
         cluster.summary().en,
-        "m3 has the newest log. m1 lacks its last 15 entries. m2 and m4 lack its last two entries."
+        "m3 has the newest log. m1 is 15 entries behind. m2 and m4 are two entries behind."
     );
     let notes = cluster
         .details()
@@ -127,14 +127,13 @@ fn describes_membership_changes_with_member_names() {
         .map(|Localized { en, .. }| en)
         .collect::<Vec<_>>();
     assert!(
-        notes
-            .iter()
-            .any(|note| note == "m1 was removed from the cluster: do not start it again."),
+        notes.iter().any(|note| note
+            == "m1 was removed from the cluster. Do not start it with this data directory."),
         "{notes:?}"
     );
-    assert!(notes.concat().contains("start all that were not removed"));
+    assert!(notes.concat().contains("start all members except m1 with"));
     assert!(
-        notes[0].starts_with("The last two entries of m3 were not committed"),
+        notes[0].starts_with("The last two entries of m3 did not reach a quorum"),
         "{notes:?}"
     );
     assert_eq!(
@@ -169,7 +168,7 @@ fn advises_against_starting_forked_members_together() {
     let headline = &cluster.summary().en;
     assert!(
         headline.starts_with(
-            "m1 has the newest log. m2 has other entries from 10 on, although they were committed"
+            "m1 has the newest log. m2 committed different entries than m1, starting at index 10."
         ),
         "{headline}"
     );
@@ -177,7 +176,7 @@ fn advises_against_starting_forked_members_together() {
     assert!(
         notes
             .iter()
-            .any(|Localized { en, .. }| en.starts_with("Do not start them together.")),
+            .any(|Localized { en, .. }| en.starts_with("Do not start these members together.")),
         "{notes:?}"
     );
 }
@@ -194,9 +193,9 @@ fn a_restored_member_does_not_belong_with_the_original_members() {
     let cluster = read(&files("backup"));
     assert_eq!(
         cluster.summary().en,
-        "m2 has the newest log. The data of m1 come from a backup, those of m2 do not: they do not belong together."
+        "m2 has the newest log. Their histories differ, because a backup was restored on m1 but not on m2."
     );
-    assert!(notes(&cluster).contains("Do not start them together."));
+    assert!(notes(&cluster).contains("Do not start these members together."));
 }
 
 /// `--force-new-cluster` discards entries that are not known to be committed, and does not work on
@@ -204,7 +203,7 @@ fn a_restored_member_does_not_belong_with_the_original_members() {
 #[test]
 fn reports_the_entries_that_force_new_cluster_would_lose() {
     let notes = notes(&read(&files("learner")));
-    let advice = "then use m3. With --force-new-cluster it may lose the entries from 17 on (first: put with=learner),";
+    let advice = "redo any lost writes: put with=learner.";
     assert!(notes.contains(advice), "{notes}");
 }
 
@@ -220,10 +219,10 @@ fn an_uncommitted_removal_has_no_effect() {
 #[test]
 fn advises_starting_the_only_remaining_member_alone() {
     let notes = notes(&read(&files("alone")));
-    let advice = "m1 was removed from the cluster: do not start it again.";
+    let advice = "m1 was removed from the cluster. Do not start it with this data directory.";
     assert!(notes.starts_with(advice), "{notes}");
     assert!(
-        notes.contains("m2 is the only member that is left: start it alone"),
+        notes.contains("m2 is the only voter, so start it alone"),
         "{notes}"
     );
 }
@@ -240,8 +239,8 @@ fn corruption_does_not_make_an_entry_uncommitted() {
     let at = wal.windows(4).position(|bytes| bytes == b"plum");
     wal[at.expect("the WAL contains the text")] = b'P';
     let notes = notes(&read(&files));
-    assert!(notes.contains("m3 is damaged"), "{notes}");
-    assert!(!notes.contains("not committed"), "{notes}");
+    assert!(notes.contains("The WAL of m3 is damaged"), "{notes}");
+    assert!(!notes.contains("did not reach a quorum"), "{notes}");
 }
 
 #[test]
@@ -281,7 +280,7 @@ fn reports_a_file_without_metadata_and_reads_the_other_members() {
         read_modified(|wal| wal[9..30].fill(b'x')),
     ] {
         assert_eq!(cluster.summary().en, "m2 and m3 have the same log.");
-        assert!(notes(&cluster).starts_with(&format!("m1/{WAL} is empty, or damaged")));
+        assert!(notes(&cluster).starts_with(&format!("m1/{WAL} is empty or damaged")));
     }
 }
 
@@ -343,10 +342,7 @@ fn reports_corruption_and_keeps_the_earlier_entries() {
         headline.starts_with("m2 and m3 have the newest log."),
         "{headline}"
     );
-    assert!(
-        notes.starts_with("m1 is damaged, and etcd does not start from it:"),
-        "{notes}"
-    );
+    assert!(notes.starts_with("The WAL of m1 is damaged ("), "{notes}");
 }
 
 #[test]
@@ -361,7 +357,7 @@ fn rejects_input_that_does_not_form_one_cluster() {
             .expect_err("the files do not form a cluster")
             .en
     };
-    assert!(error(&[("notes.txt", b"x")]).starts_with("no log of an etcd member"));
+    assert!(error(&[("notes.txt", b"x")]).starts_with("no etcd WAL found"));
     assert!(error(&[("m1.tar.xz", b"\xfd7zXZ")]).contains("only gz, tar and zip"));
     let [split, members] = ["split", "members"]
         .map(|name| fs::read(recording(name).join("m1").join(WAL)).expect("the file is readable"));
@@ -375,13 +371,14 @@ fn rejects_input_that_does_not_form_one_cluster() {
 fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
     for name in ["alone", "backup", "forced"] {
         let notes = read(&files(name)).details();
-        let Localized { en, zh } = notes.last().expect("there is advice");
+        let advice = notes.iter().find(|note| note.en.contains("member add"));
+        let Localized { en, zh } = advice.expect("there is advice");
         for (text, [backup, start, keep, empty]) in [
             (
                 en,
                 [
                     "back up the data directory of every member",
-                    " alone",
+                    "member add",
                     "Keep their old",
                     "empty",
                 ],
@@ -390,13 +387,13 @@ fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
                 zh,
                 [
                     "备份每个成员的数据目录",
-                    "单独启动",
+                    "member add",
                     "保留它们原有的",
                     "为空",
                 ],
             ),
         ] {
-            let (before_start, _) = text.split_once(start).expect("one member starts alone");
+            let (before_start, _) = text.split_once(start).expect("members are added");
             assert!(before_start.contains(backup), "{name}: {text}");
             assert!(
                 text.contains(keep) && !text.contains(empty),
@@ -413,12 +410,15 @@ fn advice_to_recover_from_one_member_starts_with_a_backup() {
         let notes = read(&files(name)).details();
         let advice = notes
             .iter()
-            .find(|Localized { en, .. }| en.contains("To recover"));
+            .find(|Localized { en, .. }| en.contains("recover from a single"));
         let Localized { en, zh } = advice.expect("there is advice");
         assert!(
-            en.contains("first back up the data directory"),
+            en.contains("first stop all members and back up every data directory"),
             "{name}: {en}"
         );
-        assert!(zh.contains("先备份每个成员的数据目录"), "{name}: {zh}");
+        assert!(
+            zh.contains("先停止所有成员并备份每个数据目录"),
+            "{name}: {zh}"
+        );
     }
 }

@@ -29,11 +29,7 @@ fn the_scenario_of_each_recording_converges() {
 #[test]
 fn directories_without_a_member_fail_and_missing_ones_are_usage_errors() {
     for (dir, code, reason) in [
-        (
-            "etcd-logs/tests/recordings/paused",
-            1,
-            "no log of an etcd member",
-        ),
+        ("etcd-logs/tests/recordings/paused", 1, "no etcd WAL found"),
         ("etcd-wal/src", 2, "no *.wal"),
         ("nowhere", 2, "nowhere"),
     ] {

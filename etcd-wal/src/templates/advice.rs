@@ -1,0 +1,172 @@
+//! The text of the recovery advice, and of the warnings about writes that can be lost.
+use super::{Text, and_list, append_sentence, members_args, names, or_list};
+use crate::advice::{Advice, Quorum, quorum_size};
+use crate::cluster::Cluster;
+use crate::member::Member;
+use crate::writes::Writes;
+use etcd_text::{Args, Localized};
+use raft_core::NodeId;
+
+/// The largest number of writes that a warning lists. It says where to find the others.
+const MAX_LISTED_WRITES: usize = 1000;
+
+etcd_text::templates! {
+    const CHOOSE_ONE_HISTORY = {
+        en: "Do not start these members together. First back up the data directory of every member. Then choose one history, normally the one that clients use now, and run only the members that have it. Use --force-new-cluster on one of them only if they are too few for a quorum, and only after stopping all other members.",
+        zh: "不要同时启动这些成员。先备份每个成员的数据目录，再选定一份历史（通常是客户端正在使用的那份），只运行拥有这份历史的成员。仅当它们凑不够法定人数（quorum）时，才在停止其他所有成员之后，对其中一个使用 --force-new-cluster。",
+    };
+    const HISTORY_AT_RISK = {
+        en: "If you discard the history of {members}, or force a new cluster, these writes can be lost: {writes}.",
+        zh: "如果放弃 {members} 的历史，或强制建立新集群，以下写入可能丢失：{writes}。",
+    };
+    const START_ONLY_VOTER = {
+        en: "First back up the data directory of every member. {member} is the only voter, so start it alone, without --force-new-cluster.",
+        zh: "先备份每个成员的数据目录。{member} 是唯一的投票成员，单独启动它即可，不需要 --force-new-cluster。",
+    };
+    const ADD_MEMBERS = {
+        en: "Once the cluster is healthy, add any other members one at a time with “etcdctl member add” (after “etcdctl member remove” if they are still listed), each with a new data directory. Keep their old directories, which might hold the only copy of some writes.",
+        zh: "集群恢复健康后，用“etcdctl member add”逐个加入其他成员（若仍在成员列表中，先执行“etcdctl member remove”），各自使用新的数据目录。请保留它们原有的目录，某些写入可能只存在于其中。",
+    };
+    const RESTART = {
+        en: "If the cluster is down, start all members[ except {except}] with their existing data directories. Once {quorum} of the {voters} voters are running, they elect a leader and keep every acknowledged write.",
+        zh: "如果集群已停止，请用现有的数据目录启动[除 {except} 以外的]所有成员。{voters} 个投票成员中只要有 {quorum} 个在运行，就能选出领导者，已确认的写入都会保留。",
+    };
+    const REPLACE = {
+        en: "Do not start {members}. Back up {members|its data directory|their data directories} first. Only when “etcdctl endpoint health” succeeds on the other members, replace {members|it|them one at a time}: run “etcdctl member remove” and “etcdctl member add”, then start the member with a new data directory and --initial-cluster-state=existing.",
+        zh: "不要启动 {members}，先备份其数据目录。只有在其他成员上执行“etcdctl endpoint health”成功之后，才逐个替换：执行“etcdctl member remove”和“etcdctl member add”，再用新的数据目录和 --initial-cluster-state=existing 启动该成员。",
+    };
+    const KEEP_DAMAGED = {
+        en: "Do not start, remove or wipe {members}: {members|it|they} might hold the only copy of some writes. Back up {members|its whole data directory|their whole data directories} first.",
+        zh: "不要启动、移除或清空 {members}：某些写入可能只存在于其中。请先完整备份其数据目录。",
+    };
+    const RESTORE_DATABASE = {
+        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL, so restore the cluster from a copy of the database: “etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW” (etcdctl before 3.5), with the member’s --name, --initial-cluster and --initial-advertise-peer-urls.[{several} Stop all members first, and restore each from the same file: the one with the highest revision in “etcdutl snapshot status”.] The database can lack the last writes before a crash, and a restore drops all v2 keys. Raftglass does not read the database, so it cannot list these writes. If the database is damaged too, restore your latest backup.",
+        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的，因此请用数据库的副本恢复集群：“etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW”（3.5 之前用 etcdctl），并带上该成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。[{several}请先停止所有成员，并用同一个文件恢复每个成员：选“etcdutl snapshot status”中 revision 最高的那个。]数据库可能缺少崩溃前的最后几次写入，恢复还会丢弃所有 v2 键。Raftglass 不读取数据库，因此无法列出这些写入。如果数据库也已损坏，请恢复最近的备份。",
+    };
+
+    const QUORUM_INTACT = {
+        en: "The WALs of a quorum are intact, so nothing here calls for --force-new-cluster. If you ever have to recover from a single member, first stop all members and back up every data directory. {candidates} would lose the least.",
+        zh: "法定人数（quorum）成员的 WAL 完好，因此这里没有理由使用 --force-new-cluster。万一只能从单个成员恢复，请先停止所有成员并备份每个数据目录。从 {candidates} 恢复损失最小。",
+    };
+    const QUORUM_UNKNOWN = {
+        en: "Force a new cluster only if so many voters are lost for good that no quorum can start.",
+        zh: "只有在永久丢失的投票成员多到凑不够法定人数（quorum）时，才可以强制建立新集群。",
+    };
+    const QUORUM_LOST = {
+        en: "Too many WALs are damaged for a quorum to start. If you have no intact copy of them, force a new cluster.",
+        zh: "损坏的 WAL 太多，凑不够法定人数（quorum）。如果没有它们的完好副本，就需要强制建立新集群。",
+    };
+    const FORCE = {
+        en: "To do so, first stop all members and back up every data directory. Then start {candidates} alone with --force-new-cluster, and remove the flag before its next start.",
+        zh: "做法是：先停止所有成员并备份每个数据目录，再用 --force-new-cluster 单独启动 {candidates}，并在下次启动前去掉该参数。",
+    };
+    const UNKNOWN_LOSS = {
+        en: "Raftglass cannot list the writes that only {members} {members|has|have}, because {members|its WAL is|their WALs are} missing here or unreadable. Forcing a new cluster loses those writes.",
+        zh: "{members} 的 WAL 未提供或无法读完，因此 Raftglass 无法列出只存在于其中的写入。强制建立新集群会丢失这些写入。",
+    };
+    const POSSIBLE_LOSS = {
+        en: "Forcing {candidates} can lose the following writes, although clients may have received an acknowledgement. After a forced start, check these keys and redo any lost writes: {writes}.",
+        zh: "强制启动 {candidates} 可能丢失以下写入，而客户端可能已收到成功的响应。强制启动后，请检查这些键并重做丢失的写入：{writes}。",
+    };
+
+    const WRITE_SEPARATOR = { en: "; ", zh: "；" };
+    const COMPACTED_WRITES = {
+        en: "any writes in entries {first} to {last}, whose keys are unknown because the entries were compacted",
+        zh: "条目 {first} 至 {last} 中的写入（这些条目已被压缩，无法得知其中的键）",
+    };
+    const MORE_WRITES = {
+        en: "and {count} more (“raftglass wal --format json” lists them, from index {index} on)",
+        zh: "以及另外 {count} 项（可用“raftglass wal --format json”查看，从索引 {index} 起）",
+    };
+}
+
+impl Advice<'_> {
+    /// Returns the text of this step, in one or more paragraphs.
+    pub(crate) fn paragraphs(&self, cluster: &Cluster) -> Vec<Text> {
+        let none = Args::new();
+        let paragraph = match self {
+            Self::ChooseOneHistory => with_added_members(CHOOSE_ONE_HISTORY.format_both(&none)),
+            Self::HistoryAtRisk { members, writes } => HISTORY_AT_RISK
+                .format_both(&members_args(members).localized("writes", write_list(writes))),
+            Self::StartOnlyVoter(member) => {
+                with_added_members(START_ONLY_VOTER.format_both(&none.text("member", &member.name)))
+            }
+            Self::Restart { voters, except } => {
+                let args = none.text("voters", voters);
+                let args = args.text("quorum", quorum_size(*voters));
+                RESTART.format_both(&with_list(args, "except", &names(except)))
+            }
+            Self::Replace(members) => REPLACE.format_both(&members_args(members)),
+            Self::KeepDamaged(members) => KEEP_DAMAGED.format_both(&members_args(members)),
+            Self::RestoreDatabase { absent } => {
+                let args = none.flag("several", cluster.members.len() + absent.len() > 1);
+                RESTORE_DATABASE.format_both(&with_list(args, "absent", &id_names(cluster, absent)))
+            }
+            Self::Force {
+                candidates,
+                quorum,
+                unknown,
+                loss,
+            } => return force(candidates, *quorum, &id_names(cluster, unknown), loss),
+        };
+        vec![paragraph]
+    }
+}
+
+/// Returns the paragraphs about `--force-new-cluster`. The list of writes comes last, because it
+/// can be long.
+fn force(candidates: &[&Member], quorum: Quorum, unknown: &[String], loss: &Writes) -> Vec<Text> {
+    let args = Args::new().localized("candidates", or_list(&names(candidates)));
+    let procedure = |precondition: Localized| {
+        let precondition = precondition.format_both(&args);
+        with_added_members(append_sentence(precondition, FORCE.format_both(&args)))
+    };
+    let mut paragraphs = vec![match quorum {
+        Quorum::Intact => QUORUM_INTACT.format_both(&args),
+        Quorum::Unknown => procedure(QUORUM_UNKNOWN),
+        Quorum::Lost => procedure(QUORUM_LOST),
+    }];
+    if !unknown.is_empty() {
+        paragraphs.push(UNKNOWN_LOSS.format_both(&with_list(Args::new(), "members", unknown)));
+    }
+    if !loss.is_empty() {
+        paragraphs.push(POSSIBLE_LOSS.format_both(&args.localized("writes", write_list(loss))));
+    }
+    paragraphs
+}
+
+fn with_added_members(text: Text) -> Text {
+    append_sentence(text, ADD_MEMBERS.format_both(&Args::new()))
+}
+
+/// Adds the argument `name` unless `items` is empty, so that a template can leave it out.
+fn with_list(args: Args, name: &'static str, items: &[String]) -> Args {
+    if items.is_empty() {
+        return args;
+    }
+    args.counted(name, and_list(items), items.len() as u64)
+}
+
+fn id_names(cluster: &Cluster, ids: &[NodeId]) -> Vec<String> {
+    let mut names: Vec<String> = ids.iter().map(|id| cluster.name(*id)).collect();
+    names.sort_unstable();
+    names
+}
+
+/// Formats writes as "put a; delete b".
+pub(crate) fn write_list(writes: &Writes) -> Text {
+    let unlisted = writes.descriptions.len().saturating_sub(MAX_LISTED_WRITES);
+    Localized::from_fn(|language| {
+        let compacted = writes.compacted.as_ref().map(|range| {
+            let args = Args::new().text("first", range.start());
+            COMPACTED_WRITES.format(language, &args.text("last", range.end()))
+        });
+        let more = writes.first_index.filter(|_| unlisted > 0).map(|index| {
+            let args = Args::new().text("count", unlisted).text("index", index);
+            MORE_WRITES.format(language, &args)
+        });
+        let listed = writes.descriptions.iter().take(MAX_LISTED_WRITES).cloned();
+        let items: Vec<String> = compacted.into_iter().chain(listed).chain(more).collect();
+        items.join(WRITE_SEPARATOR.get(language))
+    })
+}
