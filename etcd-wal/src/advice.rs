@@ -6,6 +6,7 @@ use crate::cluster::Cluster;
 use crate::member::Member;
 use crate::writes::Writes;
 use raft_core::NodeId;
+use raft_core::raftpb::ConfChangeType;
 
 /// One step of the recommended way to bring the cluster back.
 pub(crate) enum Advice<'a> {
@@ -24,6 +25,8 @@ pub(crate) enum Advice<'a> {
         /// The members that must not be started, because they were removed or are damaged.
         except: Vec<&'a Member>,
     },
+    /// Start these voters, which were added but never joined, and which the quorum needs.
+    StartAddedVoters(Vec<NodeId>),
     /// Replace these damaged members. A quorum is intact without them.
     Replace(Vec<&'a Member>),
     /// Leave these damaged members alone, because no quorum is known to be intact without them.
@@ -107,6 +110,11 @@ impl Cluster {
             }),
             _ => {}
         }
+        let mut added = self.absent();
+        added.retain(|id| voters.contains(id) && self.has_never_joined(*id));
+        if quorum == Quorum::Unknown && !added.is_empty() {
+            steps.push(Advice::StartAddedVoters(added));
+        }
         if !damaged.is_empty() {
             steps.push(match quorum {
                 Quorum::Intact => Advice::Replace(damaged),
@@ -125,6 +133,19 @@ impl Cluster {
 
     fn members_where(&self, predicate: impl Fn(&Member) -> bool) -> Vec<&Member> {
         self.members.iter().filter(|m| predicate(m)).collect()
+    }
+
+    /// Returns whether a log adds this voter, but none has the name that a member publishes when
+    /// it joins.
+    fn has_never_joined(&self, id: NodeId) -> bool {
+        let adds_voter = |member: &Member| {
+            let indexes = member.first()..=member.last().index;
+            let mut changes = indexes.filter_map(|index| member.conf_change(index));
+            changes.any(|change| {
+                (change.change_type, change.node_id) == (ConfChangeType::ConfChangeAddNode, id)
+            })
+        };
+        !self.member_names.contains_key(&id) && self.members.iter().any(adds_voter)
     }
 
     /// Chooses the `intact` voters that lose the least with `--force-new-cluster`, which discards

@@ -31,6 +31,10 @@ etcd_text::templates! {
         en: "If the cluster is down, start all members[ except {except}] with their existing data directories. Once {quorum} of the {voters} voters are running, they elect a leader and keep every acknowledged write.",
         zh: "如果集群已停止，请用现有的数据目录启动[除 {except} 以外的]所有成员。{voters} 个投票成员中只要有 {quorum} 个在运行，就能选出领导者，已确认的写入都会保留。",
     };
+    const START_ADDED_VOTERS = {
+        en: "{members} {members|was added as a voter|were added as voters} and {members|counts|count} toward the quorum, but never joined in these logs. If that is still so, start {members|it|each} with a new data directory and --initial-cluster-state=existing, which loses nothing. If a member was added by mistake, remove it once the cluster has a leader.",
+        zh: "{members} 已被添加为投票成员并计入法定人数（quorum），但在这些日志中从未加入集群。如果现在仍是如此，请用新的数据目录和 --initial-cluster-state=existing 启动，这不会丢失数据。如果是误加的成员，等集群有了领导者再将其移除。",
+    };
     const REPLACE = {
         en: "Do not start {members}. Back up {members|its data directory|their data directories} first. Only when “etcdctl endpoint health” succeeds on the other members, replace {members|it|them one at a time}: run “etcdctl member remove” and “etcdctl member add”, then start the member with a new data directory and --initial-cluster-state=existing.",
         zh: "不要启动 {members}，先备份其数据目录。只有在其他成员上执行“etcdctl endpoint health”成功之后，才逐个替换：执行“etcdctl member remove”和“etcdctl member add”，再用新的数据目录和 --initial-cluster-state=existing 启动该成员。",
@@ -40,8 +44,8 @@ etcd_text::templates! {
         zh: "不要启动、移除或清空 {members}：某些写入可能只存在于其中。请先完整备份其数据目录。",
     };
     const RESTORE_DATABASE = {
-        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL, so restore the cluster from a copy of the database: “etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW” (etcdctl before 3.5), with the member’s --name, --initial-cluster and --initial-advertise-peer-urls.[{several} Stop all members first, and restore each from the same file: the one with the highest revision in “etcdutl snapshot status”.] The database can lack the last writes before a crash, and a restore drops all v2 keys. Raftglass does not read the database, so it cannot list these writes. If the database is damaged too, restore your latest backup.",
-        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的，因此请用数据库的副本恢复集群：“etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW”（3.5 之前用 etcdctl），并带上该成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。[{several}请先停止所有成员，并用同一个文件恢复每个成员：选“etcdutl snapshot status”中 revision 最高的那个。]数据库可能缺少崩溃前的最后几次写入，恢复还会丢弃所有 v2 键。Raftglass 不读取数据库，因此无法列出这些写入。如果数据库也已损坏，请恢复最近的备份。",
+        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL, so restore the cluster from a copy of the database: “etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW” (etcdctl before 3.5), with the member’s --name, --initial-cluster and --initial-advertise-peer-urls.[{several} Stop all members first, and restore each from the same file: the one with the highest revision in “etcdutl snapshot status”.] The database can lack the last writes before a crash, and a restore drops all v2 keys. Raftglass does not read the database, so it cannot list these writes. If the database is damaged too, restore your latest backup, which loses every write since it was taken.",
+        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的，因此请用数据库的副本恢复集群：“etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW”（3.5 之前用 etcdctl），并带上该成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。[{several}请先停止所有成员，并用同一个文件恢复每个成员：选“etcdutl snapshot status”中 revision 最高的那个。]数据库可能缺少崩溃前的最后几次写入，恢复还会丢弃所有 v2 键。Raftglass 不读取数据库，因此无法列出这些写入。如果数据库也已损坏，请恢复最近的备份，备份之后的所有写入都会丢失。",
     };
 
     const QUORUM_INTACT = {
@@ -57,8 +61,8 @@ etcd_text::templates! {
         zh: "损坏的 WAL 太多，凑不够法定人数（quorum）。如果没有它们的完好副本，就需要强制建立新集群。",
     };
     const FORCE = {
-        en: "To do so, first stop all members and back up every data directory. Then start {candidates} alone with --force-new-cluster, and remove the flag before its next start.",
-        zh: "做法是：先停止所有成员并备份每个数据目录，再用 --force-new-cluster 单独启动 {candidates}，并在下次启动前去掉该参数。",
+        en: "To do so, first stop all members and back up every data directory. Then start {candidates} alone with --force-new-cluster, and remove the flag before its next start. Restoring a backup instead loses every write since that backup, and restoring member/snap/db can lose the last writes before a crash.",
+        zh: "做法是：先停止所有成员并备份每个数据目录，再用 --force-new-cluster 单独启动 {candidates}，并在下次启动前去掉该参数。如果改为恢复备份，会丢失备份之后的所有写入；用 member/snap/db 恢复，则可能丢失崩溃前的最后几次写入。",
     };
     const UNKNOWN_LOSS = {
         en: "Raftglass cannot list the writes that only {members} {members|has|have}, because {members|its WAL is|their WALs are} missing here or unreadable. Forcing a new cluster loses those writes.",
@@ -95,6 +99,9 @@ impl Advice<'_> {
                 let args = none.text("voters", voters);
                 let args = args.text("quorum", quorum_size(*voters));
                 RESTART.format_both(&with_list(args, "except", &names(except)))
+            }
+            Self::StartAddedVoters(ids) => {
+                START_ADDED_VOTERS.format_both(&with_list(none, "members", &id_names(cluster, ids)))
             }
             Self::Replace(members) => REPLACE.format_both(&members_args(members)),
             Self::KeepDamaged(members) => KEEP_DAMAGED.format_both(&members_args(members)),
