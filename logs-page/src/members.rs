@@ -7,6 +7,10 @@ use crate::templates;
 use etcd_text::{Args, Localized};
 use etcd_wal::{Cluster, Member, Reader};
 
+/// The length in bytes from which a note scrolls, so that a long list of keys does not push the
+/// diagram off the page.
+const LONG_NOTE: usize = 1500;
+
 /// The result of reading data directories.
 pub(crate) struct Comparison {
     /// The cluster, or the reason why the files do not form one.
@@ -41,7 +45,7 @@ impl Page {
         };
         let notes = cluster.details().into_iter();
         let notes: String = notes
-            .map(|note| format!("<p>{}</p>", localize(&note)))
+            .map(|note| render_note(note.get(self.view.language)))
             .collect();
         let names =
             nodes(cluster).map(|(node, member)| format!("{node} = {}", escape(&member.name)));
@@ -148,6 +152,15 @@ impl Page {
         }
         render_table(&headings, rows.into_iter())
     }
+}
+
+fn render_note(note: &str) -> String {
+    let attributes = if note.len() < LONG_NOTE {
+        ""
+    } else {
+        " class=\"logs-long\" tabindex=\"0\""
+    };
+    format!("<p{attributes}>{}</p>", escape(note))
 }
 
 /// Returns each member with the name of its node in the simulator, such as `n1`.
