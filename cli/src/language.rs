@@ -1,4 +1,4 @@
-//! The `--language` option of the commands for log puzzles.
+//! The `--language` option of the commands that print in English or Chinese.
 use clap::ValueEnum;
 use puzzle::report::Language;
 
@@ -11,6 +11,15 @@ pub(crate) enum LanguageOption {
 }
 
 impl From<LanguageOption> for Language {
+    fn from(option: LanguageOption) -> Self {
+        match option {
+            LanguageOption::En => Self::English,
+            LanguageOption::Zh => Self::Chinese,
+        }
+    }
+}
+
+impl From<LanguageOption> for etcd_text::Language {
     fn from(option: LanguageOption) -> Self {
         match option {
             LanguageOption::En => Self::English,

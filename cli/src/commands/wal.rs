@@ -2,14 +2,29 @@
 //! directories.
 use crate::error::CliError;
 use crate::files::{self, PathError};
+use crate::language::LanguageOption;
 use crate::outcome::Outcome;
 use crate::table;
 use clap::{Args, ValueEnum};
+use etcd_text::Language;
 use etcd_wal::{Cluster, Member, Reader};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::fs::File;
 use std::path::PathBuf;
+
+etcd_text::templates! {
+    const LOGS_MATCH = { en: "All logs match up to index {index}.", zh: "所有日志在索引 {index} 及之前一致。" };
+    const MEMBER = { en: "member", zh: "成员" };
+    const TERM = { en: "term", zh: "任期" };
+    const VOTE = { en: "vote", zh: "投票" };
+    const COMMIT = { en: "commit", zh: "提交索引" };
+    const SNAPSHOT = { en: "snapshot", zh: "快照" };
+    const ENTRIES = { en: "entries", zh: "日志条目" };
+    const INDEX = { en: "index", zh: "索引" };
+    const INDEX_RANGE = { en: "{first} to {last}", zh: "{first} 至 {last}" };
+    const NO_OP = { en: "(no-op)", zh: "(空条目)" };
+}
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -23,6 +38,9 @@ pub(crate) struct Options {
     /// Show values as well as keys. The JSON output always includes values.
     #[arg(long)]
     values: bool,
+    /// The language of the text report.
+    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
+    language: LanguageOption,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -38,6 +56,7 @@ enum Format {
 
 /// Reads the data directories and prints the comparison.
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let language = Language::from(options.language);
     let mut reader = Reader::new(options.values || options.format == Format::Json);
     for member in &options.members {
         let found = files::find(member, &["wal", "snap", "gz", "tgz", "tar", "zip"]);
@@ -48,14 +67,14 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     }
     let cluster = reader
         .into_cluster()
-        .map_err(|reason| CliError::Failed(reason.en))?;
+        .map_err(|reason| CliError::Failed(reason.get(language).clone()))?;
     if options.format != Format::Text {
         for problem in cluster.file_problems() {
-            eprintln!("{}", problem.en);
+            eprintln!("{}", problem.get(language));
         }
     }
     let printed = match options.format {
-        Format::Text => comparison_text(&cluster),
+        Format::Text => comparison_text(&cluster, language),
         Format::Json => format!("{}\n", comparison_json(&cluster)),
         Format::Script => cluster.script(),
     };
@@ -88,29 +107,33 @@ fn comparison_json(cluster: &Cluster) -> Value {
 }
 
 /// Returns the verdict and its notes, followed by the tables of states and of entries.
-fn comparison_text(cluster: &Cluster) -> String {
-    let mut text = format!("{}\n", cluster.summary().en);
+fn comparison_text(cluster: &Cluster, language: Language) -> String {
+    let mut text = format!("{}\n", cluster.summary().get(language));
     for note in cluster.details() {
-        let _ = writeln!(text, "{}", note.en);
+        let _ = writeln!(text, "\n{}", note.get(language));
     }
-    let _ = writeln!(text, "\n{}", state_table(cluster));
+    let _ = writeln!(text, "\n{}", state_table(cluster, language));
     if cluster.members.len() > 1 {
-        let _ = writeln!(text, "All logs match up to index {}.\n", cluster.agree);
+        let args = etcd_text::Args::new().text("index", cluster.agree);
+        let _ = writeln!(text, "{}\n", LOGS_MATCH.format(language, &args));
     }
-    text + &entry_table(cluster)
+    text + &entry_table(cluster, language)
 }
 
 /// Returns a table with each member's `HardState`, snapshot index and range of entries.
-fn state_table(cluster: &Cluster) -> String {
+fn state_table(cluster: &Cluster, language: Language) -> String {
     let members = &cluster.members;
     let mut rows = vec![
-        ["member", "term", "vote", "commit", "snapshot", "entries"]
-            .map(str::to_owned)
+        [MEMBER, TERM, VOTE, COMMIT, SNAPSHOT, ENTRIES]
+            .map(|heading| heading.get(language).to_string())
             .to_vec(),
     ];
     rows.extend(members.iter().map(|member| {
         let vote = Some(member.state.vote).filter(|vote| *vote != 0);
-        let entries = format!("{} to {}", member.first(), member.last().index);
+        let range = etcd_text::Args::new()
+            .text("first", member.first())
+            .text("last", member.last().index);
+        let entries = INDEX_RANGE.format(language, &range);
         let numbers = [member.state.commit, member.snapshot.index].map(|number| number.to_string());
         let [commit, snapshot] = numbers;
         let vote = vote.map_or("-".to_owned(), |vote| cluster.name(vote));
@@ -127,9 +150,9 @@ fn state_table(cluster: &Cluster) -> String {
 }
 
 /// Returns a table with the members' entries side by side. `…` replaces omitted indexes.
-fn entry_table(cluster: &Cluster) -> String {
+fn entry_table(cluster: &Cluster, language: Language) -> String {
     let members = &cluster.members;
-    let mut rows = vec![vec!["index".to_owned()]];
+    let mut rows = vec![vec![INDEX.get(language).to_string()]];
     rows[0].extend(members.iter().map(|member| member.name.clone()));
     let mut before = None;
     for index in cluster.notable_indexes() {
@@ -138,7 +161,7 @@ fn entry_table(cluster: &Cluster) -> String {
         }
         before = Some(index);
         let entry = |member: &Member| match cluster.entry(member, index) {
-            Some((term, text)) if text.is_empty() => format!("{term} (empty)"),
+            Some((term, text)) if text.is_empty() => format!("{term} {}", NO_OP.get(language)),
             Some((term, text)) => format!("{term} {text}"),
             None => "-".to_owned(),
         };

@@ -38,3 +38,16 @@ fn directories_without_a_member_fail_and_missing_ones_are_usage_errors() {
         assert!(stderr(&output).contains(reason), "{}", stderr(&output));
     }
 }
+
+#[test]
+fn the_report_its_tables_and_its_errors_can_be_in_chinese() {
+    let in_chinese = |dir| raftglass(&["wal", dir, "--language", "zh"]);
+    let report = stdout(&in_chinese("etcd-wal/tests/recordings/split"));
+    assert!(report.starts_with("m2、m3 的日志最新。"), "{report}");
+    // A Chinese character is as wide as two Latin ones.
+    let table =
+        "成员  任期  投票  提交索引  快照  日志条目\nm1    2     m1    22        16    1 至 25\n";
+    assert!(report.contains(table), "{report}");
+    let error = stderr(&in_chinese("etcd-logs/tests/recordings/paused"));
+    assert!(error.contains("没有找到 etcd 的 WAL"), "{error}");
+}
