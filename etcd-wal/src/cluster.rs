@@ -1,6 +1,6 @@
 //! A set of members, and the queries that compare their logs.
+use crate::conf_change::Outcome;
 use crate::defect::{InputError, SkippedFile};
-use crate::entry::describe_conf_change;
 use crate::member::Member;
 use raft_core::{Index, NodeId, Term};
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,6 +10,9 @@ const SHORT_CONTEXT: u64 = 3;
 
 /// The number of entries shown after logs diverge, and at the end of a single member's log.
 const LONG_CONTEXT: u64 = 20;
+
+/// The name of every member that is started without `--name`.
+const DEFAULT_NAME: &str = "default";
 
 /// The members whose data directories were read.
 #[derive(Clone, Debug)]
@@ -56,14 +59,8 @@ impl Cluster {
                 });
             }
         }
-        // Names can repeat, because etcd calls every unnamed member `default`.
-        let is_unique =
-            |name: &&String| member_names.values().filter(|other| other == name).count() == 1;
-        for member in &mut members {
-            if let Some(name) = member_names.get(&member.id).filter(is_unique) {
-                member.name.clone_from(name);
-            }
-        }
+        assign_names(&mut members, &member_names);
+        share_outcomes(&mut members);
         members.sort_by(|a, b| a.name.cmp(&b.name));
         let prefix_ends = members
             .iter()
@@ -77,13 +74,21 @@ impl Cluster {
         })
     }
 
-    /// Returns the name of a member, or its hexadecimal ID if the name is unknown.
+    /// Returns the name of a member, or its hexadecimal ID if the name is unknown. If a member that
+    /// was not read has the same name as another, for example its replacement, the ID is added.
     pub fn name(&self, id: NodeId) -> String {
-        let member = self.members.iter().find(|member| member.id == id);
-        let name = member
-            .map(|member| &member.name)
-            .or_else(|| self.member_names.get(&id));
-        name.cloned().unwrap_or_else(|| format!("{id:x}"))
+        if let Some(member) = self.members.iter().find(|member| member.id == id) {
+            return member.name.clone();
+        }
+        let Some(name) = self.member_names.get(&id) else {
+            return format!("{id:x}");
+        };
+        let namesakes = self.member_names.values().filter(|other| *other == name);
+        if namesakes.count() > 1 || self.members.iter().any(|member| member.name == *name) {
+            format!("{name} ({id:x})")
+        } else {
+            name.clone()
+        }
     }
 
     /// Returns the members with the most up-to-date log, comparing the last term and then the last
@@ -112,7 +117,7 @@ impl Cluster {
     pub fn entry(&self, member: &Member, index: Index) -> Option<(Term, String)> {
         let entry = member.entry(index)?;
         let description = match member.conf_change(index) {
-            Some(change) => describe_conf_change(change.change_type, &self.name(change.node_id)),
+            Some(change) => change.describe(&self.name(change.member_id)),
             None => entry.description.to_owned(),
         };
         Some((entry.term, description))
@@ -158,5 +163,55 @@ impl Cluster {
         }
         indexes.retain(|index| statuses(*index).any(|status| status != EntryStatus::Missing));
         indexes
+    }
+}
+
+/// Gives each member a distinct name: the one in the logs if that identifies it, or else the one
+/// from its path, with its ID if necessary.
+fn assign_names(members: &mut [Member], logged_names: &BTreeMap<NodeId, String>) {
+    let ids: Vec<NodeId> = members.iter().map(|member| member.id).collect();
+    for member in members.iter_mut() {
+        let Some(name) = logged_names.get(&member.id) else {
+            continue;
+        };
+        let is_ambiguous = logged_names.iter().any(|(id, other)| {
+            *id != member.id && other == name && (name == DEFAULT_NAME || ids.contains(id))
+        });
+        if !is_ambiguous {
+            member.name.clone_from(name);
+        }
+    }
+    let names: Vec<String> = members.iter().map(|member| member.name.clone()).collect();
+    for member in members {
+        if names.iter().filter(|name| **name == member.name).count() > 1 {
+            member.name = format!("{} ({:x})", member.name, member.id);
+        }
+    }
+}
+
+/// Gives a membership change the same outcome in every log, because the files of only some members
+/// might show it.
+fn share_outcomes(members: &mut [Member]) {
+    for own in 0..members.len() {
+        for position in 0..members[own].conf_changes.len() {
+            let change = &members[own].conf_changes[position];
+            let key = |member: &Member| {
+                let entry = member.entry(change.index)?;
+                Some((entry.term, entry.checksum))
+            };
+            let copies = members
+                .iter()
+                .filter(|other| key(other) == key(&members[own]));
+            let copies = copies.filter_map(|other| other.conf_change(change.index));
+            let outcomes: Vec<Outcome> = copies.map(|copy| copy.outcome).collect();
+            let has_joined = members.iter().any(|member| member.id == change.member_id);
+            members[own].conf_changes[position].outcome = if outcomes.contains(&Outcome::Rejected) {
+                Outcome::Rejected
+            } else if has_joined || outcomes.contains(&Outcome::Accepted) {
+                Outcome::Accepted
+            } else {
+                Outcome::OverLearnerLimit
+            };
+        }
     }
 }

@@ -22,6 +22,12 @@ pub(crate) enum Defect {
     TornLastRecord,
     /// A record is torn although another file follows.
     TornRecord,
+    /// Zeros in the last file hide these entries, of which some were committed. etcd starts, but
+    /// truncates the log before them.
+    Hole {
+        first: Index,
+        last: Index,
+    },
     /// The archive or compressed file that holds the WAL file is truncated or corrupt.
     IncompleteCopy,
     /// The WAL file with this sequence number is missing.

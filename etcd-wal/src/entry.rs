@@ -1,9 +1,9 @@
 //! Decodes the payload of a log entry, and describes it in a short notation such as
 //! `put key=value`.
 use crate::defect::Defect;
+use crate::escape::{escape, push_escaped};
 use crate::protobuf::Fields;
 use raft_core::NodeId;
-use raft_core::raftpb::{ConfChange, ConfChangeType};
 use std::fmt::Write;
 
 // Longer keys and values are truncated.
@@ -11,6 +11,8 @@ const MAX_KEY_CHARS: usize = 256;
 const MAX_VALUE_CHARS: usize = 64;
 
 // The field numbers of etcd's `InternalRaftRequest`.
+const V2_REQUEST: u64 = 2;
+const RANGE: u64 = 3;
 const PUT: u64 = 4;
 const DELETE_RANGE: u64 = 5;
 const TXN: u64 = 6;
@@ -19,9 +21,23 @@ const LEASE_GRANT: u64 = 8;
 const LEASE_REVOKE: u64 = 9;
 const ALARM: u64 = 10;
 const LEASE_CHECKPOINT: u64 = 11;
+const HEADER: u64 = 100;
 const FIRST_AUTH_REQUEST: u64 = 1000;
 const CLUSTER_VERSION_SET: u64 = 1300;
 const CLUSTER_MEMBER_ATTR_SET: u64 = 1301;
+const DOWNGRADE_INFO_SET: u64 = 1302;
+
+/// The start of the description of an entry whose type or request is not known.
+pub(crate) const UNKNOWN_REQUEST: &str = "unknown request";
+
+/// The start of the description of an entry that sets the cluster version.
+pub(crate) const VERSION: &str = "version ";
+
+/// The v2 key that holds the cluster version.
+pub(crate) const V2_VERSION_KEY: &str = "/0/version";
+
+/// Transactions that are nested more deeply are not described, which bounds the recursion.
+const MAX_TXN_DEPTH: u32 = 16;
 
 /// A `RequestOp` within a transaction has the same operations as an `InternalRaftRequest`, with
 /// field numbers that are lower by this much.
@@ -47,26 +63,6 @@ pub(crate) enum Detail {
 /// The ID and the name of a member.
 pub(crate) type MemberName = (NodeId, String);
 
-/// Decodes a membership change, and the member's name if the change includes it.
-pub(crate) fn decode_conf_change(data: &[u8]) -> Result<(ConfChange, Option<MemberName>), Defect> {
-    let change = ConfChange::decode(data);
-    let change = change.map_err(|error| Defect::InvalidConfChange(error.to_string()))?;
-    let member = String::from_utf8_lossy(change.context.as_slice());
-    let name = json_name_field(&member).map(|name| (change.node_id, name));
-    Ok((change, name))
-}
-
-/// Describes a membership change that concerns the member called `name`.
-pub(crate) fn describe_conf_change(change_type: ConfChangeType, name: &str) -> String {
-    let operation = match change_type {
-        ConfChangeType::ConfChangeAddNode => "add voter",
-        ConfChangeType::ConfChangeAddLearnerNode => "add learner",
-        ConfChangeType::ConfChangeRemoveNode => "remove",
-        ConfChangeType::ConfChangeUpdateNode => "update",
-    };
-    format!("{operation} {name}")
-}
-
 /// Appends the description of a normal entry to `text`, or nothing for a no-op entry. Returns the
 /// member name that the request publishes, if any.
 pub(crate) fn describe_request(
@@ -75,35 +71,66 @@ pub(crate) fn describe_request(
     text: &mut String,
 ) -> Result<Option<MemberName>, Defect> {
     let request = Fields::parse(data).ok_or(Defect::InvalidRequest)?;
-    let member_name = if request.bytes(V2_PATH).starts_with(b"/") {
-        describe_v2_request(request, text)
+    let start = text.len();
+    let member_name = if let Some(request) = v2_request(request) {
+        describe_v2_request(request, detail, text)
     } else {
         describe_operations(request, 0, detail, text);
         let attributes = request.message(CLUSTER_MEMBER_ATTR_SET);
-        let name = String::from_utf8_lossy(attributes.message(2).bytes(1)).into_owned();
+        let name = escape(&String::from_utf8_lossy(attributes.message(2).bytes(1)));
         Some((attributes.number(1), name)).filter(|(id, _)| *id != 0)
     };
     if let Some((_, name)) = &member_name {
         let _ = write!(text, "name {name}");
     }
+    if text.len() == start && !data.is_empty() {
+        *text += UNKNOWN_REQUEST;
+        if let Some((field, _)) = request.filter(|(field, _)| *field != HEADER).last() {
+            let _ = write!(text, " {field}");
+        }
+    }
     Ok(member_name)
+}
+
+/// Returns the v2 request that an entry holds, directly or within an `InternalRaftRequest`.
+fn v2_request(request: Fields<'_>) -> Option<Fields<'_>> {
+    let has_method = |request: &Fields<'_>| {
+        let method = request.bytes(V2_METHOD);
+        !method.is_empty() && method.iter().all(u8::is_ascii_uppercase)
+    };
+    Some(request)
+        .filter(has_method)
+        .or_else(|| Some(request.message(V2_REQUEST)).filter(has_method))
 }
 
 /// Appends the description of a v2 request to `text`. If the request publishes a member's name,
 /// returns that name instead.
-fn describe_v2_request(request: Fields<'_>, text: &mut String) -> Option<MemberName> {
-    let path = String::from_utf8_lossy(request.bytes(V2_PATH));
-    let value = request.bytes(V2_VALUE);
-    let member_name = member_name_from_v2_key(&path, &String::from_utf8_lossy(value));
-    if member_name.is_none() {
-        let method = String::from_utf8_lossy(request.bytes(V2_METHOD)).to_lowercase();
-        *text += &match &*path {
-            "/0/version" => "version ".to_owned(),
-            path => format!("{method} {path} "),
-        };
-        push_printable(text, value, MAX_KEY_CHARS);
+fn describe_v2_request(
+    request: Fields<'_>,
+    detail: Detail,
+    text: &mut String,
+) -> Option<MemberName> {
+    let (path, value) = (request.bytes(V2_PATH), request.bytes(V2_VALUE));
+    let key = String::from_utf8_lossy(path);
+    let member_name = member_name_from_v2_key(&key, &String::from_utf8_lossy(value));
+    if member_name.is_some() {
+        return member_name;
     }
-    member_name
+    if key == V2_VERSION_KEY {
+        *text += VERSION;
+        push_key(text, value);
+        return None;
+    }
+    let method = request.bytes(V2_METHOD).iter();
+    text.extend(method.map(|letter| char::from(letter.to_ascii_lowercase())));
+    if !path.is_empty() {
+        text.push(' ');
+        push_key(text, path);
+    }
+    if !value.is_empty() {
+        push_value(text, value, detail);
+    }
+    None
 }
 
 /// Returns the member name in `value` if `key` is the v2 key `/0/members/ID/attributes`.
@@ -114,44 +141,59 @@ pub(crate) fn member_name_from_v2_key(key: &str, value: &str) -> Option<MemberNa
 }
 
 /// Returns the first `name` field in `json`, unless it is empty.
-fn json_name_field(json: &str) -> Option<String> {
+pub(crate) fn json_name_field(json: &str) -> Option<String> {
     let (_, rest) = json.split_once("\"name\":\"")?;
     let name = rest.split('"').next();
-    name.filter(|name| !name.is_empty()).map(str::to_owned)
+    name.filter(|name| !name.is_empty()).map(escape)
 }
 
 /// Appends the operations of an `InternalRaftRequest` or a `RequestOp` to `text`, separated by
-/// commas. `field_offset` is added to each field number.
-fn describe_operations(request: Fields<'_>, field_offset: u64, detail: Detail, text: &mut String) {
+/// commas. `depth` is the number of transactions around `request`.
+fn describe_operations(request: Fields<'_>, depth: u32, detail: Detail, text: &mut String) {
     let start = text.len();
+    let field_offset = if depth > 0 {
+        REQUEST_OP_FIELD_OFFSET
+    } else {
+        0
+    };
     for (field, value) in request {
         let operation = Fields::parse(value.bytes()).unwrap_or_default();
         let field = field + field_offset;
-        let is_described =
-            matches!(field, PUT..=LEASE_CHECKPOINT | FIRST_AUTH_REQUEST..=CLUSTER_VERSION_SET);
+        let is_described = matches!(
+            field,
+            PUT..=LEASE_CHECKPOINT | FIRST_AUTH_REQUEST..=CLUSTER_VERSION_SET | DOWNGRADE_INFO_SET
+        );
         if text.len() > start && is_described {
             *text += ", ";
         }
         match field {
+            RANGE if depth == 0 => {
+                *text += "get ";
+                push_key(text, operation.bytes(1));
+            }
             PUT => {
                 *text += "put ";
-                push_printable(text, operation.bytes(1), MAX_KEY_CHARS);
-                if detail == Detail::KeysAndValues {
-                    text.push('=');
-                    push_printable(text, operation.bytes(2), MAX_VALUE_CHARS);
-                }
+                push_key(text, operation.bytes(1));
+                push_value(text, operation.bytes(2), detail);
             }
             DELETE_RANGE => describe_delete(operation.bytes(1), operation.bytes(2), text),
-            TXN => describe_txn(operation, detail, text),
+            TXN if depth >= MAX_TXN_DEPTH => *text += "txn …",
+            TXN => describe_txn(operation, depth, detail, text),
             COMPACTION => *text += &format!("compact {}", operation.number(1)),
             LEASE_GRANT => *text += &format!("grant lease {:x}", operation.number(2)),
             LEASE_REVOKE => *text += &format!("revoke lease {:x}", operation.number(1)),
             ALARM => describe_alarm(operation, text),
             LEASE_CHECKPOINT => *text += "lease checkpoint",
+            // Authentication requests hold passwords and tokens, so no part of them is shown.
             FIRST_AUTH_REQUEST..CLUSTER_VERSION_SET => *text += "auth",
             CLUSTER_VERSION_SET => {
-                *text += "version ";
-                push_printable(text, operation.bytes(1), MAX_KEY_CHARS);
+                *text += VERSION;
+                push_key(text, operation.bytes(1));
+            }
+            DOWNGRADE_INFO_SET if operation.number(1) == 0 => *text += "cancel downgrade",
+            DOWNGRADE_INFO_SET => {
+                *text += "enable downgrade to ";
+                push_key(text, operation.bytes(2));
             }
             _ => {}
         }
@@ -166,24 +208,24 @@ fn describe_delete(key: &[u8], range_end: &[u8], text: &mut String) {
         return;
     }
     *text += "delete ";
-    push_printable(text, key, MAX_KEY_CHARS);
+    push_key(text, key);
     if !range_end.is_empty() {
         *text += "..";
     }
     if !is_unbounded {
-        push_printable(text, range_end, MAX_KEY_CHARS);
+        push_key(text, range_end);
     }
 }
 
 /// Appends both branches of a transaction, because the log does not record which one was taken.
-fn describe_txn(txn: Fields<'_>, detail: Detail, text: &mut String) {
+fn describe_txn(txn: Fields<'_>, depth: u32, detail: Detail, text: &mut String) {
     *text += "txn";
     for (branch, prefix) in [(TXN_SUCCESS, " "), (TXN_FAILURE, " else ")] {
         let mut operations = String::new();
         for operation in txn.repeated(branch) {
             let operation = Fields::parse(operation.bytes()).unwrap_or_default();
             let start = operations.len();
-            describe_operations(operation, REQUEST_OP_FIELD_OFFSET, detail, &mut operations);
+            describe_operations(operation, depth + 1, detail, &mut operations);
             if start > 0 && operations.len() > start {
                 operations.insert_str(start, ", ");
             }
@@ -210,15 +252,31 @@ fn describe_alarm(request: Fields<'_>, text: &mut String) {
     };
 }
 
-/// Appends `bytes` as text, truncated to `max_chars`. For binary data, appends only the size.
-fn push_printable(text: &mut String, bytes: &[u8], max_chars: usize) {
+fn push_key(text: &mut String, key: &[u8]) {
+    push_printable(text, key, MAX_KEY_CHARS, |_| true);
+}
+
+/// Appends `=value` if `detail` includes values. This is the only function that shows a value.
+fn push_value(text: &mut String, value: &[u8], detail: Detail) {
+    if detail == Detail::KeysAndValues {
+        text.push('=');
+        push_printable(text, value, MAX_VALUE_CHARS, |value| {
+            !value.iter().any(u8::is_ascii_control)
+        });
+    }
+}
+
+/// Appends `bytes` as escaped text, truncated to `max_chars`. Appends only the size if they are
+/// not UTF-8 or if `is_text` rejects them.
+fn push_printable(text: &mut String, bytes: &[u8], max_chars: usize, is_text: fn(&[u8]) -> bool) {
     match std::str::from_utf8(bytes) {
-        Ok(string) if !bytes.iter().any(u8::is_ascii_control) => {
-            match string.char_indices().nth(max_chars) {
-                Some((end, _)) => text.extend([&string[..end], "…"]),
-                None => *text += string,
+        Ok(string) if is_text(bytes) => match string.char_indices().nth(max_chars) {
+            Some((end, _)) => {
+                push_escaped(text, &string[..end]);
+                text.push('…');
             }
-        }
+            None => push_escaped(text, string),
+        },
         _ => *text += &format!("({} bytes)", bytes.len()),
     }
 }

@@ -5,11 +5,15 @@
 #![forbid(unsafe_code)]
 
 mod advice;
+mod caveat;
 mod cluster;
 mod compat;
+mod conf_change;
 mod defect;
 mod entry;
+mod escape;
 mod files;
+mod hole;
 mod log;
 mod member;
 mod membership;

@@ -6,7 +6,7 @@ use raft_core::{EntryId, Index, Term};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Entry<'a> {
     pub term: Term,
-    /// The checksum of the encoded entry.
+    /// The checksum of the entry's type and payload.
     pub checksum: u32,
     /// The request in readable form. Empty for a no-op entry or a membership change.
     pub description: &'a str,
@@ -81,6 +81,25 @@ impl EntryRun {
         self.descriptions.truncate(end as usize);
     }
 
+    /// Returns the index and description of each entry.
+    pub(crate) fn descriptions(&self) -> impl Iterator<Item = (Index, String)> {
+        let indexes = self.first_index..self.end_index();
+        indexes.filter_map(|index| Some((index, self.get(index)?.description.to_owned())))
+    }
+
+    /// Removes the entries before `index`.
+    fn discard_before(&mut self, index: Index) {
+        let count = index.saturating_sub(self.first_index);
+        let count = count.min(self.entries.len() as Index);
+        let discarded = self.entries.drain(..count as usize).next_back();
+        let length = discarded.map_or(0, |last| last.description_end);
+        self.descriptions.drain(..length as usize);
+        for entry in &mut self.entries {
+            entry.description_end -= length;
+        }
+        self.first_index += count;
+    }
+
     fn get(&self, index: Index) -> Option<Entry<'_>> {
         let position = usize::try_from(index.checked_sub(self.first_index)?).ok()?;
         let stored = self.entries.get(position)?;
@@ -117,6 +136,23 @@ impl Log {
             self.0.pop();
         }
         self.0.push(run);
+    }
+
+    /// Discards the entries that `snapshot` replaced. A snapshot replaces the whole log if the entry
+    /// at its index has a different term, but the replaced entries stay in the file.
+    pub(crate) fn discard_replaced(&mut self, snapshot: EntryId) {
+        let term = |index| self.get(index).map(|entry| entry.term);
+        if term(snapshot.index).is_none_or(|term| term == snapshot.term) {
+            return;
+        }
+        let next = snapshot.index.saturating_add(1);
+        if term(next).is_none_or(|term| term < snapshot.term) {
+            self.0.clear();
+        }
+        for run in &mut self.0 {
+            run.discard_before(next);
+        }
+        self.0.retain(|run| !run.entries.is_empty());
     }
 
     /// Returns the first index, or 0 if there are no entries.

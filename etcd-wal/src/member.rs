@@ -1,15 +1,15 @@
 //! One member's persisted state, reconstructed from its WAL and snapshot files.
+mod replay;
+
+use crate::conf_change::MembershipChange;
 use crate::defect::Defect;
 use crate::log::{Entry, Log};
-use crate::records::FileEnd;
-use crate::segment::Segment;
-use crate::snapshot::SnapshotFile;
-use raft_core::raftpb::{ConfChange, ConfChangeType};
 use raft_core::{ConfState, EntryId, HardState, Index, Term};
 use std::collections::BTreeMap;
 
-/// The term of the snapshot that `etcdutl snapshot restore` writes. No leader ever has this term.
-const RESTORED_SNAPSHOT_TERM: Term = 1;
+/// The term of the entries that add the initial members, and of the snapshot that
+/// `etcdutl snapshot restore` writes. No leader ever has this term.
+const BOOTSTRAP_TERM: Term = 1;
 
 /// A position in a WAL from which it cannot be read, and the reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,126 +48,32 @@ pub struct Member {
     /// The last record, if a crash tore it. etcd drops such a record when it starts.
     pub torn: Option<Corruption>,
     /// The first corruption, after which no records are read. It prevents etcd from starting,
-    /// unless it is only the end of a truncated archive.
+    /// unless it is only the end of a truncated archive, or a hole at which etcd truncates the log.
     pub damage: Option<Corruption>,
     /// Whether `damage` is only the point where a truncated or corrupt archive ends.
     pub(crate) is_incomplete_copy: bool,
-    /// Whether the WAL has a snapshot record with [`RESTORED_SNAPSHOT_TERM`].
-    has_restored_snapshot: bool,
+    /// The reason for `damage`.
+    pub(crate) damage_reason: Option<Defect>,
+    /// The index and description of the last entries that can be decoded after `damage`, in file
+    /// order. They are not part of the log, because etcd cannot read them.
+    pub(crate) after_damage: Vec<(Index, String)>,
+    /// Whether the files show that the member had more entries than were read.
+    pub(crate) ends_early: bool,
+    /// The last cluster version that the WAL sets.
+    version: Option<String>,
+    /// Whether the WAL has a snapshot record with [`BOOTSTRAP_TERM`].
+    pub(crate) has_restored_snapshot: bool,
     log: Log,
     /// The membership at each index for which a snapshot records it.
     conf_states: BTreeMap<Index, ConfState>,
     /// The membership changes in the log, by index.
-    conf_changes: Vec<(Index, ConfChange)>,
+    pub(crate) conf_changes: Vec<MembershipChange>,
 }
 
 impl Member {
-    /// Replays the WAL files in order, like etcd's `wal.ReadAll`, and stops at the first
-    /// corruption.
-    pub(crate) fn new(
-        name: String,
-        mut segments: Vec<Segment>,
-        snapshot_files: &[SnapshotFile],
-    ) -> Self {
-        segments.sort_by_key(|segment| segment.sequence);
-        // A directory can hold both a file and its compressed copy.
-        segments.dedup_by_key(|segment| (segment.sequence, segment.checksums));
-        let mut member = Self {
-            name,
-            ..Self::default()
-        };
-        let mut recorded_snapshots = vec![EntryId::default()];
-        let last_sequence = segments.last().map_or(0, |segment| segment.sequence);
-        let first_sequence = segments.first().map_or(0, |segment| segment.sequence);
-        let mut expected_checksum = None;
-        for (position, segment) in (0..).zip(segments) {
-            let expected_sequence = first_sequence.wrapping_add(position);
-            let corruption = |offset, defect| Some(Corruption::new(&segment.path, offset, defect));
-            let missing_file = Defect::MissingFile(expected_sequence);
-            if segment.sequence != expected_sequence {
-                member.damage = corruption(0, &missing_file);
-                break;
-            }
-            if expected_checksum.is_some_and(|checksum| checksum != segment.checksums.first) {
-                member.damage = corruption(0, &Defect::BrokenChecksumChain);
-                break;
-            }
-            expected_checksum = Some(segment.checksums.last);
-            match &segment.end {
-                FileEnd::Clean => {}
-                FileEnd::Torn { offset } if segment.sequence == last_sequence => {
-                    member.torn = corruption(*offset, &Defect::TornLastRecord);
-                }
-                FileEnd::Torn { offset } => {
-                    member.damage = corruption(*offset, &Defect::TornRecord)
-                }
-                FileEnd::Corrupt { offset, defect } => member.damage = corruption(*offset, defect),
-            }
-            member.is_incomplete_copy = segment.end.is_incomplete_copy();
-            recorded_snapshots.extend(segment.snapshots.iter().map(|record| record.last_entry));
-            member.replay(segment);
-            if member.damage.is_some() {
-                break;
-            }
-        }
-        let mut recorded_terms = recorded_snapshots.iter().map(|snapshot| snapshot.term);
-        member.has_restored_snapshot = recorded_terms.any(|term| term == RESTORED_SNAPSHOT_TERM);
-        member.load_snapshot(&recorded_snapshots, snapshot_files);
-        member
-    }
-
-    /// Applies the readable records of the next WAL file.
-    fn replay(&mut self, segment: Segment) {
-        if segment.member_id != 0 || segment.cluster_id != 0 {
-            (self.id, self.cluster) = (segment.member_id, segment.cluster_id);
-        }
-        self.state = segment.hard_state.unwrap_or(self.state);
-        let first_index = segment.entries.first_index();
-        self.conf_changes
-            .retain(|(index, _)| first_index == 0 || *index < first_index);
-        self.conf_changes.extend(segment.conf_changes);
-        self.log.append(segment.entries);
-        for record in segment.snapshots {
-            let index = record.last_entry.index;
-            self.conf_states
-                .extend(record.conf_state.map(|conf_state| (index, conf_state)));
-        }
-    }
-
-    /// Selects the snapshot that etcd would start from. Discards a log that ends before it, and
-    /// sets `damage` if entries are missing after it. Also records the membership in each snapshot
-    /// file.
-    ///
-    /// etcd uses the newest snapshot that is recorded in the WAL, is committed, and has a file. If
-    /// no snapshot files were given at all, the WAL's records are trusted.
-    fn load_snapshot(&mut self, recorded: &[EntryId], files: &[SnapshotFile]) {
-        for file in files {
-            self.conf_states
-                .insert(file.last_entry.index, file.conf_state.clone());
-        }
-        let is_usable = |snapshot: &&EntryId| {
-            let has_file = files.iter().any(|file| file.last_entry == **snapshot);
-            snapshot.index <= self.state.commit
-                && (files.is_empty() || snapshot.index == 0 || has_file)
-        };
-        let newest = recorded
-            .iter()
-            .filter(is_usable)
-            .max_by_key(|snapshot| snapshot.index);
-        self.snapshot = newest.copied().unwrap_or_default();
-        let (first_index, after_snapshot) = (self.log.first_index(), self.snapshot.index + 1);
-        if self.log.end_index() < after_snapshot {
-            self.log = Log::default();
-        } else if first_index > after_snapshot && self.damage.is_none() {
-            let defect = Defect::MissingEntries {
-                first: after_snapshot,
-                last: first_index - 1,
-            };
-            self.damage = Some(Corruption::new(&self.name, 0, &defect));
-        }
-        if first_index <= 1 {
-            self.conf_states.entry(0).or_default();
-        }
+    /// Returns whether the whole log was read. If not, the member might have had any later entry.
+    pub(crate) fn is_intact(&self) -> bool {
+        self.damage.is_none() && self.torn.is_none() && !self.ends_early
     }
 
     /// Returns whether the data was restored from a backup, or `None` if the start of the log is
@@ -212,26 +118,32 @@ impl Member {
     /// files do not determine them.
     pub fn config(&self, index: Index) -> Option<ConfState> {
         let (base_index, base) = self.conf_states.range(..=index).next_back()?;
+        // Entries that are no longer available might have changed the membership.
+        if *base_index < index && base_index + 1 < self.first() {
+            return None;
+        }
         let mut config = base.clone();
-        let changes = self.conf_changes.iter();
-        for (_, change) in changes.filter(|(at, _)| (base_index + 1..=index).contains(at)) {
-            if change.change_type != ConfChangeType::ConfChangeUpdateNode {
-                config.voters.retain(|id| *id != change.node_id);
-                config.learners.retain(|id| *id != change.node_id);
-            }
-            match change.change_type {
-                ConfChangeType::ConfChangeAddNode => config.voters.push(change.node_id),
-                ConfChangeType::ConfChangeAddLearnerNode => config.learners.push(change.node_id),
-                ConfChangeType::ConfChangeRemoveNode | ConfChangeType::ConfChangeUpdateNode => {}
+        for change in &self.conf_changes {
+            if change.index > *base_index && change.index <= index {
+                change.apply(&mut config);
             }
         }
         Some(config)
     }
 
     /// Returns the membership change at `index`, if that entry is one.
-    pub(crate) fn conf_change(&self, index: Index) -> Option<&ConfChange> {
-        let found = self.conf_changes.iter().find(|(at, _)| *at == index);
-        found.map(|(_, change)| change)
+    pub(crate) fn conf_change(&self, index: Index) -> Option<&MembershipChange> {
+        self.conf_changes
+            .iter()
+            .find(|change| change.index == index)
+    }
+
+    /// Returns whether `--force-new-cluster` wrote the entry at `index`. Such an entry replaces
+    /// whatever the member did not know to be committed, without an election.
+    pub(crate) fn is_forced_entry(&self, index: Index) -> bool {
+        self.conf_change(index)
+            .is_some_and(|change| !change.is_requested)
+            && self.term(index) > Some(BOOTSTRAP_TERM)
     }
 
     /// Returns the last index up to which the two logs are known to match. The comparison starts

@@ -1,11 +1,12 @@
 //! Determines the current membership and the commit index of the cluster from the newest log.
 use crate::cluster::Cluster;
+use crate::conf_change::is_member;
 use crate::member::Member;
 use raft_core::{ConfState, Index, NodeId};
 
 impl Cluster {
     /// Returns the highest index of the newest log that some member knows to be committed.
-    fn known_commit_index(&self) -> Index {
+    pub(crate) fn known_commit_index(&self) -> Index {
         let Some(&newest) = self.newest().first() else {
             return 0;
         };
@@ -22,31 +23,71 @@ impl Cluster {
     /// might have it. Returns `None` if the voters are unknown.
     pub(crate) fn possible_commit_index(&self) -> Option<Index> {
         let newest = *self.newest().first()?;
+        let voters = self.config()?.voters;
+        if self.has_fork() {
+            // Each history has its own majority, so counting replicas proves nothing.
+            return Some(newest.last().index);
+        }
+        let known = self.known_commit_index();
+        let mut possible = self.possible_majority_index(newest, &voters)?.max(known);
+        // A change that might be committed might also have been applied, with another majority.
+        for change in &newest.conf_changes {
+            if change.index > known && change.index <= possible {
+                let config = newest.config(change.index).unwrap_or_default();
+                let index = self.possible_majority_index(newest, &config.voters);
+                possible = possible.max(index.unwrap_or(0));
+            }
+        }
+        Some(possible)
+    }
+
+    /// Returns the highest index of the log of `owner` that a majority of `voters` might have.
+    fn possible_majority_index(&self, owner: &Member, voters: &[NodeId]) -> Option<Index> {
         let match_index = |id: &NodeId| {
-            let is_intact = |member: &&Member| member.damage.is_none() && member.torn.is_none();
-            let member = self
-                .members
-                .iter()
-                .filter(is_intact)
-                .find(|member| member.id == *id);
+            let mut intact = self.members.iter().filter(|member| member.is_intact());
             // A member whose log is missing or truncated might have had every entry.
-            member.map_or(newest.last().index, |member| {
-                self.common_prefix_end(member, newest)
+            let member = intact.find(|member| member.id == *id);
+            member.map_or(owner.last().index, |member| {
+                self.common_prefix_end(member, owner)
             })
         };
-        let mut match_indexes: Vec<Index> = self.config()?.voters.iter().map(match_index).collect();
+        let mut match_indexes: Vec<Index> = voters.iter().map(match_index).collect();
         match_indexes.sort_unstable();
-        let majority_index = *match_indexes.get(match_indexes.len().checked_sub(1)? / 2)?;
-        Some(majority_index.max(self.known_commit_index()))
+        let position = match_indexes.len().checked_sub(1)? / 2;
+        match_indexes.get(position).copied()
     }
 
     /// Returns the membership after the committed changes in the newest log, or after all its
-    /// changes if that has no voters. Returns `None` if the log does not determine it.
+    /// changes if that has no voters. Returns `None` if the logs do not determine it.
     pub(crate) fn config(&self) -> Option<ConfState> {
         let newest = *self.newest().first()?;
-        let config = newest.config(self.known_commit_index());
-        let config = config.filter(|config| !config.voters.is_empty());
-        config.or_else(|| newest.config(newest.last().index))
+        let config_at = |index| {
+            // Another member with the same entries might have the snapshot that this needs.
+            let has_prefix = |member: &&Member| self.common_prefix_end(member, newest) >= index;
+            let mut members = self.members.iter().filter(has_prefix);
+            let config = newest.config(index);
+            let config = config.or_else(|| members.find_map(|member| member.config(index)));
+            config.filter(|config| !config.voters.is_empty())
+        };
+        config_at(self.known_commit_index()).or_else(|| config_at(newest.last().index))
+    }
+
+    /// Returns whether the entry of `member` at `index`, which conflicts with the newest log, is
+    /// proved never to have been committed. A conflict alone is not enough, because a member that
+    /// was not read can have committed the entry in a later term (Figure 8 of the Raft paper).
+    pub(crate) fn is_never_committed(
+        &self,
+        member: &Member,
+        newest: &Member,
+        index: Index,
+    ) -> bool {
+        // One leader never writes two entries at one index, so Raft's guarantees do not apply.
+        if member.term(index) == newest.term(index) {
+            return false;
+        }
+        let voters = member.config(index - 1).unwrap_or_default().voters;
+        let majority_index = self.possible_majority_index(member, &voters);
+        self.known_commit_index() >= index || majority_index.is_some_and(|last| last < index)
     }
 
     /// Returns the IDs of the current voters and learners, or none if they are unknown.
@@ -59,8 +100,20 @@ impl Cluster {
     /// forked, there is no single membership, so no member counts as removed.
     pub(crate) fn removed_members(&self) -> Vec<&Member> {
         let ids = self.member_ids();
-        let is_removed =
-            |member: &&Member| !ids.is_empty() && !ids.contains(&member.id) && !self.has_fork();
+        let newest = self.newest();
+        let latest = newest
+            .first()
+            .and_then(|newest| newest.config(newest.last().index));
+        // A member that is still joining has an empty log, or its addition is not yet committed.
+        let is_joining = |member: &Member| {
+            member.last().index == 0
+                || latest
+                    .as_ref()
+                    .is_some_and(|latest| is_member(latest, member.id))
+        };
+        let is_removed = |member: &&Member| {
+            !ids.is_empty() && !ids.contains(&member.id) && !is_joining(member) && !self.has_fork()
+        };
         self.members.iter().filter(is_removed).collect()
     }
 

@@ -62,6 +62,11 @@ impl<'a> Fields<'a> {
         rest.0.is_empty().then_some(Self(data))
     }
 
+    /// Returns the fields of `data` up to the first invalid one.
+    pub(crate) fn unchecked(data: &'a [u8]) -> Self {
+        Self(data)
+    }
+
     /// Returns every value of a repeated field.
     pub(crate) fn repeated(self, field: u64) -> impl Iterator<Item = Field<'a>> {
         self.filter(move |(number, _)| *number == field)

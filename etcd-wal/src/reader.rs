@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::io::Read;
 
 /// The most members that the simulator can show.
-const MAX_MEMBERS: usize = 9;
+pub(crate) const MAX_MEMBERS: usize = 9;
 
 /// Collects the files of etcd members, in any order, and builds a [`Cluster`] from them.
 #[derive(Debug, Default)]

@@ -1,5 +1,6 @@
 //! Splits one `.wal` file into records and verifies their checksums, like etcd's `wal.decoder`.
 use crate::defect::Defect;
+use crate::hole::{LaterRecords, OnEntry, Remainder};
 use crate::protobuf::Fields;
 use etcd_archive::Completeness;
 use std::ops::ControlFlow;
@@ -8,13 +9,16 @@ use std::ops::ControlFlow;
 const SECTOR_SIZE: u64 = 512;
 
 /// The size of the field before each record that encodes its length and padding.
-const LENGTH_FIELD_SIZE: usize = 8;
+pub(crate) const LENGTH_FIELD_SIZE: usize = 8;
 
 /// The number of low bits of the length field that hold the length.
 const LENGTH_BITS: u32 = 56;
 
 /// The largest record that is read, in bytes. etcd limits a request to 1.5 MiB by default.
 const MAX_RECORD_SIZE: u64 = 256 << 20;
+
+/// etcd starts a new file once this many bytes are written (`SegmentSizeBytes`).
+const SEGMENT_SIZE: u64 = 64_000_000;
 
 // The record types of etcd's `wal` package.
 pub(crate) const METADATA_TYPE: u64 = 1;
@@ -29,6 +33,10 @@ pub(crate) enum FileEnd {
     /// The last record is complete.
     #[default]
     Clean,
+    /// The last record is complete and fills the file, so etcd has started another file.
+    Full,
+    /// Zeros end the file for etcd, but complete records follow them.
+    Hole { offset: u64, later: LaterRecords },
     /// A crash interrupted the write of a record. etcd drops it if this is the last file.
     Torn { offset: u64 },
     /// A record cannot be read.
@@ -71,18 +79,20 @@ pub(crate) struct RecordDecoder {
     buffer: Vec<u8>,
     checksums: Option<Checksums>,
     end: Option<FileEnd>,
+    /// The bytes from the first record that could not be read.
+    remainder: Remainder,
 }
 
 /// The size of a record, in bytes.
 #[derive(Clone, Copy, Debug)]
-struct RecordSize {
-    unpadded: u64,
-    padded: u64,
+pub(crate) struct RecordSize {
+    pub unpadded: u64,
+    pub padded: u64,
 }
 
 impl RecordSize {
     /// Decodes a length field, like etcd's `decodeFrameSize`.
-    fn decode(field: i64) -> Self {
+    pub(crate) fn decode(field: i64) -> Self {
         let padding = if field < 0 {
             (field >> LENGTH_BITS) & 7
         } else {
@@ -107,7 +117,9 @@ impl RecordDecoder {
             let (part, rest) = bytes.split_at(available as usize);
             bytes = rest;
             self.received += available;
-            if available < needed && needed <= MAX_RECORD_SIZE {
+            if needed > MAX_RECORD_SIZE {
+                let _ = self.remainder.push(part);
+            } else if available < needed {
                 self.buffer.extend_from_slice(part);
             }
             if self.received < needed {
@@ -122,12 +134,17 @@ impl RecordDecoder {
             buffer.clear();
             (self.buffer, self.received) = (buffer, 0);
         }
-        ControlFlow::Break(())
+        self.remainder.push(bytes)
     }
 
     /// Returns how the file ends, and its checksums. `completeness` says whether an archive around
-    /// it delivered all of it.
-    pub(crate) fn finish(self, completeness: Completeness) -> (FileEnd, Checksums) {
+    /// it delivered all of it. `on_entry` receives the entries after a defect.
+    pub(crate) fn finish(
+        mut self,
+        completeness: Completeness,
+        on_entry: OnEntry,
+    ) -> (FileEnd, Checksums) {
+        let _ = self.remainder.push(&self.buffer);
         let offset = self.offset;
         let end = self.end.unwrap_or(match completeness {
             Completeness::Incomplete => FileEnd::Corrupt {
@@ -139,6 +156,12 @@ impl RecordDecoder {
             }
             Completeness::Complete => FileEnd::Clean,
         });
+        let end = match (end, self.remainder.records(on_entry)) {
+            (FileEnd::Torn { offset }, Some(later)) => FileEnd::Hole { offset, later },
+            (FileEnd::Clean, Some(later)) => FileEnd::Hole { offset, later },
+            (FileEnd::Clean, None) if offset >= SEGMENT_SIZE => FileEnd::Full,
+            (end, _) => end,
+        };
         (end, self.checksums.unwrap_or_default())
     }
 
@@ -161,6 +184,8 @@ impl RecordDecoder {
             let defect = Defect::RecordTooLarge;
             self.end = Some(FileEnd::Corrupt { offset, defect });
         } else if let Err(defect) = self.verify(&record[..size.unpadded as usize], on_record) {
+            // If the length field is what is damaged, the record contains the following ones.
+            let _ = self.remainder.push(record);
             self.end = Some(if has_zeroed_sector(record, record_offset) {
                 FileEnd::Torn { offset }
             } else {

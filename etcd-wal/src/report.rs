@@ -26,8 +26,8 @@ impl Cluster {
         notes
     }
 
-    /// Returns all notes: file problems, uncommitted entries, removed and missing members, and
-    /// recovery advice.
+    /// Returns all notes: file problems, caveats, uncommitted entries, removed and missing members,
+    /// and recovery advice.
     pub fn details(&self) -> Vec<Localized<String>> {
         let removed = self.removed_members();
         let mut absent: Vec<String> = self.absent().into_iter().map(|id| self.name(id)).collect();
@@ -41,6 +41,7 @@ impl Cluster {
         let advice = self.advice().into_iter();
         let advice = advice.flat_map(|step| step.paragraphs(self));
         let problems = self.file_problems().into_iter();
-        problems.chain(notes).chain(advice).collect()
+        let caveats = self.caveats().into_iter().map(|caveat| caveat.text(self));
+        problems.chain(caveats).chain(notes).chain(advice).collect()
     }
 }

@@ -1,10 +1,12 @@
 //! Writes a Raftglass script that starts the simulator from the members' logs.
 use crate::cluster::Cluster;
+use crate::conf_change::Outcome;
 use crate::log::Entry;
 use crate::member::Member;
+use crate::reader::MAX_MEMBERS;
 use etcd_text::Localized;
 use raft_core::raftpb::{ConfChangeSingle, conf_changes_to_string};
-use raft_core::{Index, NodeId};
+use raft_core::{ConfState, Index, NodeId};
 use std::fmt::Write;
 
 /// A log with more entries than this is shortened by starting it from a later snapshot.
@@ -19,6 +21,22 @@ const MAX_DESCRIBED_ENTRIES: u64 = 300;
 
 /// The member IDs in the order of their node numbers in the script.
 struct NodeNumbers(Vec<NodeId>);
+
+/// How a script represents the membership.
+enum Membership {
+    /// The nodes replay the membership changes in their logs.
+    Replayed,
+    /// All nodes have this membership, and the changes are ordinary entries. A simulation has too
+    /// few nodes for every member that a long-lived cluster has ever had.
+    Fixed(ConfState),
+}
+
+/// The comment that explains [`Membership::Fixed`].
+const FIXED_MEMBERSHIP_NOTE: Localized = Localized {
+    en: " These logs mention too many members to simulate, so all nodes start with the current \
+         membership, and the membership changes have no effect.",
+    zh: "这些日志涉及的成员过多，无法全部模拟，因此所有节点都使用当前的成员配置，成员变更不会生效。",
+};
 
 impl NodeNumbers {
     /// Returns the node number of a member, counting from 1. A new member gets the next number.
@@ -36,13 +54,13 @@ impl Cluster {
     /// Returns a script whose nodes start with the members' logs. The nodes are numbered in the
     /// order of [`members`](Self::members), and a comment maps the numbers to names.
     pub fn script(&self) -> String {
-        let mut nodes = NodeNumbers(self.members.iter().map(|member| member.id).collect());
-        let mut disks = String::new();
-        let snapshot_indexes = self.script_snapshot_indexes();
-        for (member, snapshot_index) in self.members.iter().zip(&snapshot_indexes) {
-            disks += &disk_command(member, *snapshot_index, &snapshot_indexes, &mut nodes);
+        let Localized { mut en, mut zh } = self.summary();
+        let (mut disks, mut nodes) = self.disk_commands(&Membership::Replayed);
+        if nodes.0.len() > MAX_MEMBERS {
+            (disks, nodes) = self.disk_commands(&Membership::Fixed(self.simulated_config()));
+            en += FIXED_MEMBERSHIP_NOTE.en;
+            zh += FIXED_MEMBERSHIP_NOTE.zh;
         }
-        let Localized { en, zh } = self.summary();
         let names: Vec<_> = (1..)
             .zip(&nodes.0)
             .map(|(node, id)| format!("n{node} = {}", self.name(*id)))
@@ -56,6 +74,70 @@ impl Cluster {
             let _ = writeln!(script, "crash {absent_node}\nlose-disk {absent_node}");
         }
         script
+    }
+
+    /// Returns the `disk` commands of all members, and the nodes that they mention.
+    fn disk_commands(&self, membership: &Membership) -> (String, NodeNumbers) {
+        let mut nodes = NodeNumbers(self.members.iter().map(|member| member.id).collect());
+        let mut disks = String::new();
+        let starts = self.script_snapshot_indexes();
+        for (member, start) in self.members.iter().zip(&starts) {
+            let _ = write!(disks, "disk {}", nodes.get_or_assign(member.id));
+            for index in start + 1..=member.last().index {
+                let entry = self.script_entry(member, index, &starts, membership, &mut nodes);
+                disks.extend(entry.map(|entry| format!(" {}", quote_if_needed(&entry))));
+            }
+            disks += &disk_options(member, *start, membership, &mut nodes);
+        }
+        (disks, nodes)
+    }
+
+    /// Returns the current membership, without the absent members for which no node is left. If
+    /// the membership is unknown, the members that were read are the voters.
+    fn simulated_config(&self) -> ConfState {
+        let read = || ConfState::from_voters(self.members.iter().map(|member| member.id));
+        let mut config = self.config().unwrap_or_else(read);
+        let absent = self.absent();
+        let omitted = absent
+            .get(MAX_MEMBERS - self.members.len()..)
+            .unwrap_or_default();
+        config.voters.retain(|id| !omitted.contains(id));
+        config.learners.retain(|id| !omitted.contains(id));
+        if config.voters.is_empty() {
+            read()
+        } else {
+            config
+        }
+    }
+
+    /// Returns a member's entry in the syntax of `disk`. `snapshot_indexes` has the index after
+    /// which each member's log starts.
+    fn script_entry(
+        &self,
+        member: &Member,
+        index: Index,
+        snapshot_indexes: &[Index],
+        membership: &Membership,
+        nodes: &mut NodeNumbers,
+    ) -> Option<String> {
+        let Entry {
+            term, description, ..
+        } = member.entry(index)?;
+        let is_replayed = matches!(membership, Membership::Replayed);
+        Some(match member.conf_change(index) {
+            Some(change) if is_replayed && change.outcome == Outcome::Accepted => {
+                let change = ConfChangeSingle {
+                    change_type: change.change_type,
+                    node_id: nodes.get_or_assign(change.member_id),
+                };
+                format!("{term}+{}", conf_changes_to_string(&[change]))
+            }
+            Some(change) => format!("{term}:{}", change.describe(&self.name(change.member_id))),
+            None if is_described(index, snapshot_indexes) => {
+                format!("{term}:{}", shorten_put(description))
+            }
+            None => format!("{term}:…"),
+        })
     }
 
     /// Returns, for each member, the index after which its log starts in the script. The index is
@@ -92,42 +174,24 @@ impl Cluster {
     }
 }
 
-/// Returns the `disk` command that gives a node the member's state and its log after
-/// `snapshot_index`. `all_snapshot_indexes` has that index for every member.
-fn disk_command(
+/// Returns the end of the `disk` command for a member whose log starts after `snapshot_index`: its
+/// `HardState`, its snapshot and its initial membership.
+fn disk_options(
     member: &Member,
     snapshot_index: Index,
-    all_snapshot_indexes: &[Index],
+    membership: &Membership,
     nodes: &mut NodeNumbers,
 ) -> String {
-    let last_index = member.last().index;
-    let mut command = format!("disk {}", nodes.get_or_assign(member.id));
-    for index in snapshot_index + 1..=last_index {
-        let Some(Entry {
-            term, description, ..
-        }) = member.entry(index)
-        else {
-            continue;
-        };
-        let payload = match member.conf_change(index) {
-            Some(change) => {
-                let change = ConfChangeSingle {
-                    change_type: change.change_type,
-                    node_id: nodes.get_or_assign(change.node_id),
-                };
-                format!("+{}", conf_changes_to_string(&[change]))
-            }
-            None if is_described(index, all_snapshot_indexes) => {
-                format!(":{}", shorten_put(description))
-            }
-            None => ":…".to_owned(),
-        };
-        let _ = write!(command, " {}", quote_if_needed(&format!("{term}{payload}")));
-    }
-    let state = member.state;
-    let commit = state.commit.clamp(snapshot_index, last_index);
-    let _ = write!(command, " term={} commit={commit}", state.term);
-    if state.vote != 0 {
+    let (state, last_index) = (member.state, member.last().index);
+    let commit = state.commit.min(last_index).max(snapshot_index);
+    // A WAL that is cut off can end between the entries of a new term and their `HardState`.
+    let term = state.term.max(member.last().term);
+    let mut command = format!(" term={term} commit={commit}");
+    let can_name_vote = match membership {
+        Membership::Replayed => state.vote != 0,
+        Membership::Fixed(config) => config.voters.contains(&state.vote),
+    };
+    if can_name_vote && term == state.term {
         let _ = write!(command, " vote={}", nodes.get_or_assign(state.vote));
     }
     if snapshot_index > 0 {
@@ -140,7 +204,10 @@ fn disk_command(
     // A log without a snapshot starts with the membership changes that add the initial members.
     let bootstrap = (1..=last_index)
         .take_while(|index| snapshot_index == 0 && member.conf_change(*index).is_some());
-    let config = member.config(bootstrap.last().unwrap_or(snapshot_index));
+    let config = match membership {
+        Membership::Replayed => member.config(bootstrap.last().unwrap_or(snapshot_index)),
+        Membership::Fixed(config) => Some(config.clone()),
+    };
     if let Some(config) = config.filter(|config| !config.voters.is_empty()) {
         for (option, ids) in [("voters", config.voters), ("learners", config.learners)] {
             let numbers = ids

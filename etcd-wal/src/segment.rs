@@ -1,7 +1,7 @@
 //! Decodes the records of one `.wal` file, which etcd calls a segment.
+use crate::conf_change::MembershipChange;
 use crate::defect::Defect;
-use crate::entry::Detail;
-use crate::entry::{decode_conf_change, describe_request};
+use crate::entry::{Detail, UNKNOWN_REQUEST, VERSION, describe_request};
 use crate::log::EntryRun;
 use crate::protobuf::Fields;
 use crate::records::{
@@ -9,13 +9,16 @@ use crate::records::{
     STATE_TYPE,
 };
 use etcd_archive::Completeness;
-use raft_core::raftpb::ConfChange;
 use raft_core::{ConfState, EntryId, HardState, Index, NodeId};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
 /// The number of hexadecimal digits of the sequence number that starts the name of a WAL file.
 const SEQUENCE_DIGITS: usize = 16;
+
+// The values of `raftpb.EntryType` that etcd uses.
+const ENTRY_NORMAL: u64 = 0;
+const ENTRY_CONF_CHANGE: u64 = 1;
 
 /// The contents of one `.wal` file.
 #[derive(Clone, Debug, Default)]
@@ -33,10 +36,14 @@ pub(crate) struct Segment {
     pub hard_state: Option<HardState>,
     pub snapshots: Vec<SnapshotRecord>,
     /// The membership changes among the entries, by index.
-    pub conf_changes: Vec<(Index, ConfChange)>,
+    pub conf_changes: Vec<MembershipChange>,
+    /// The last cluster version that the entries set.
+    pub version: Option<String>,
     /// The member names that the entries assign.
     pub member_names: BTreeMap<NodeId, String>,
     pub end: FileEnd,
+    /// The index and description of each request that can still be decoded after `end`.
+    pub after_end: Vec<(Index, String)>,
 }
 
 /// A WAL record that notes that a snapshot was saved.
@@ -90,7 +97,14 @@ impl SegmentDecoder {
     pub(crate) fn finish(self, completeness: Completeness) -> Segment {
         let mut segment = self.segment;
         segment.entries.shrink_to_fit();
-        (segment.end, segment.checksums) = self.records.finish(completeness);
+        (segment.end, segment.checksums) = self.records.finish(completeness, &mut |entry| {
+            let mut description = String::new();
+            if entry.number(1) == ENTRY_NORMAL
+                && describe_request(entry.bytes(4), self.detail, &mut description).is_ok()
+            {
+                segment.after_end.push((entry.number(3), description));
+            }
+        });
         segment
     }
 }
@@ -109,23 +123,7 @@ impl Segment {
             METADATA_TYPE => {
                 (self.member_id, self.cluster_id) = (fields.number(1), fields.number(2))
             }
-            ENTRY_TYPE => {
-                let (is_conf_change, payload) = (fields.number(1) != 0, fields.bytes(4));
-                let (term, index) = (fields.number(2), fields.number(3));
-                description.clear();
-                let (conf_change, member_name) = if is_conf_change {
-                    let (change, member_name) = decode_conf_change(payload)?;
-                    (Some(change), member_name)
-                } else {
-                    (None, describe_request(payload, detail, description)?)
-                };
-                self.entries
-                    .push(EntryId { term, index }, crc32c::crc32c(data), description)?;
-                self.conf_changes.retain(|(earlier, _)| *earlier < index);
-                self.conf_changes
-                    .extend(conf_change.map(|change| (index, change)));
-                self.member_names.extend(member_name);
-            }
+            ENTRY_TYPE => self.add_entry(fields, detail, description)?,
             STATE_TYPE => {
                 let [term, vote, commit] = [1, 2, 3].map(|field| fields.number(field));
                 self.hard_state = Some(HardState { term, vote, commit });
@@ -141,6 +139,40 @@ impl Segment {
                     .and_then(|field| decode_conf_state(field.bytes())),
             }),
             _ => return Err(Defect::UnknownRecordType(record_type)),
+        }
+        Ok(())
+    }
+
+    /// Decodes a `raftpb.Entry` and appends it. `description` is scratch space.
+    fn add_entry(
+        &mut self,
+        entry: Fields<'_>,
+        detail: Detail,
+        description: &mut String,
+    ) -> Result<(), Defect> {
+        let [entry_type, term, index] = [1, 2, 3].map(|field| entry.number(field));
+        let payload = entry.bytes(4);
+        description.clear();
+        let (change, member_name) = match entry_type {
+            ENTRY_NORMAL => (None, describe_request(payload, detail, description)?),
+            ENTRY_CONF_CHANGE => {
+                let (change, member_name) = MembershipChange::decode(index, payload)?;
+                (Some(change), member_name)
+            }
+            _ => {
+                *description += UNKNOWN_REQUEST;
+                (None, None)
+            }
+        };
+        // The checksum leaves out the encoding of the entry, which can vary between versions.
+        let checksum = crc32c::crc32c_append(entry_type as u32, payload);
+        self.entries
+            .push(EntryId { term, index }, checksum, description)?;
+        self.conf_changes.retain(|earlier| earlier.index < index);
+        self.conf_changes.extend(change);
+        self.member_names.extend(member_name);
+        if let Some(version) = description.strip_prefix(VERSION) {
+            self.version = Some(version.to_owned());
         }
         Ok(())
     }

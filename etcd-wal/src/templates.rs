@@ -1,5 +1,6 @@
 //! All sentences of this crate in English and Chinese, by topic, and the helpers that they share.
 mod advice;
+mod caveats;
 mod problems;
 mod verdict;
 

@@ -36,7 +36,13 @@ pub(crate) enum Difference<'a> {
     Forked { index: Index, newest: &'a Member },
     /// The last entries of the log precede the start of the newest log, so they cannot be compared.
     Incomparable { entries: u64 },
-    /// The last entries of the log conflict with the newest log, so they were never committed.
+    /// `--force-new-cluster` overwrote the last entries of the log in the log of `newest`. They
+    /// might have been committed.
+    Overwritten { entries: u64, newest: &'a Member },
+    /// The last entries of the log conflict with the newest log, and the files do not show which
+    /// of them were committed.
+    Conflicting { entries: u64 },
+    /// The last entries of the log conflict with the newest log, and were never committed.
     Uncommitted {
         entries: u64,
         /// Whether no member outside the group has any of these entries.
@@ -98,6 +104,10 @@ impl Cluster {
             }
         } else if newest.term(prefix_end + 1).is_none() {
             Difference::Incomparable { entries }
+        } else if newest.is_forced_entry(prefix_end + 1) {
+            Difference::Overwritten { entries, newest }
+        } else if !self.is_never_committed(member, newest, prefix_end + 1) {
+            Difference::Conflicting { entries }
         } else {
             let is_outside_group =
                 |other: &&Member| group.iter().all(|member| member.id != other.id);
@@ -115,8 +125,10 @@ impl Cluster {
     /// restored from a backup, or `member` has committed entries that conflict with `newest`.
     fn is_forked(&self, member: &Member, newest: &Member) -> bool {
         let prefix_end = self.common_prefix_end(member, newest);
-        member.has_different_origin(newest)
-            || member.last_committed_index() > prefix_end && newest.term(prefix_end + 1).is_some()
+        // A forced start commits its entries before it persists the commit index.
+        let is_committed =
+            member.last_committed_index() > prefix_end || member.is_forced_entry(prefix_end + 1);
+        member.has_different_origin(newest) || is_committed && newest.term(prefix_end + 1).is_some()
     }
 
     /// Returns whether any member has a different history than the newest log.

@@ -220,7 +220,7 @@ fn an_uncommitted_removal_has_no_effect() {
 fn advises_starting_the_only_remaining_member_alone() {
     let notes = notes(&read(&files("alone")));
     let advice = "m1 was removed from the cluster. Do not start it with this data directory.";
-    assert!(notes.starts_with(advice), "{notes}");
+    assert!(notes.contains(advice), "{notes}");
     assert!(
         notes.contains("m2 is the only voter, so start it alone"),
         "{notes}"

@@ -11,6 +11,10 @@ etcd_text::templates! {
         en: "The WAL of {member} is damaged ({position}). Only the entries before the damage are shown.",
         zh: "{member} 的 WAL 已损坏（{position}）。这里只显示损坏位置之前的条目。",
     };
+    const HOLE_IN_WAL = {
+        en: "The WAL of {member} is damaged in the middle ({position}). Do not start {member} with this data directory: etcd can mistake the damage for a partial write, and discard entries {first} to {last}, including committed ones.",
+        zh: "{member} 的 WAL 中间已损坏（{position}）。不要用这个数据目录启动 {member}：etcd 可能把损坏误认为未写完的记录，并丢弃条目 {first} 至 {last}，其中包括已提交的条目。",
+    };
     const INCOMPLETE_WAL = {
         en: "This copy of {member}’s WAL is incomplete ({position}), so the member might have more entries. Copy it again before you act.",
         zh: "{member} 的这份 WAL 副本不完整（{position}），该成员可能还有更多条目。请重新复制后再采取行动。",
@@ -65,6 +69,10 @@ etcd_text::templates! {
 
 /// Returns the note about a WAL that cannot be read to its end.
 pub(crate) fn corrupt_wal(member: &Member, corruption: &Corruption) -> Text {
+    if let Some(Defect::Hole { first, last }) = member.damage_reason {
+        let args = corruption_args(member, corruption);
+        return HOLE_IN_WAL.format_both(&args.text("first", first).text("last", last));
+    }
     let template = if member.is_incomplete_copy {
         INCOMPLETE_WAL
     } else {
@@ -123,6 +131,7 @@ impl fmt::Display for Defect {
             Self::InvalidConfChange(message) => write!(f, "{message}"),
             Self::TornLastRecord => write!(f, "the last record is incomplete"),
             Self::TornRecord => write!(f, "the record is incomplete"),
+            Self::Hole { .. } => write!(f, "the record is unreadable, but complete records follow"),
             Self::IncompleteCopy => write!(f, "the rest of the file could not be read"),
             Self::MissingFile(sequence) => {
                 write!(f, "the preceding file, number {sequence:016x}, is missing")

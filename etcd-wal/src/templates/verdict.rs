@@ -31,6 +31,14 @@ etcd_text::templates! {
         en: "The {last_entries} of {members} cannot be compared, because the newest log was compacted past {count|it|them}.",
         zh: "{members} 的{last_entries}无法比较，因为最新日志的这一部分已被压缩。",
     };
+    const OVERWRITTEN = {
+        en: "The {last_entries} of {members} might have been committed, but --force-new-cluster discarded {count|it|them} from {newest}’s log.",
+        zh: "{members} 的{last_entries}可能已经提交，但 --force-new-cluster 已将其从 {newest} 的日志中丢弃。",
+    };
+    const CONFLICTING = {
+        en: "The {last_entries} of {members} {count|conflicts|conflict} with the newest log. These files do not show which log was committed.",
+        zh: "{members} 的{last_entries}与最新日志冲突。从这些文件无法判断哪个日志已提交。",
+    };
     const UNCOMMITTED_EXCLUSIVE = {
         en: "{members} {members|has|have} {count} {count|entry|entries} that no other member here has; {count|it was|they were} never committed.",
         zh: "{members} 有 {count} 个条目是这里其他成员都没有的，从未提交。",
@@ -89,6 +97,11 @@ impl Group<'_> {
             Difference::Incomparable { entries } => {
                 (INCOMPARABLE, with_entry_count(args, *entries))
             }
+            Difference::Overwritten { entries, newest } => (
+                OVERWRITTEN,
+                with_entry_count(args, *entries).text("newest", &newest.name),
+            ),
+            Difference::Conflicting { entries } => (CONFLICTING, with_entry_count(args, *entries)),
             Difference::Uncommitted {
                 entries,
                 is_exclusive,

@@ -1,0 +1,57 @@
+//! The text about earlier recoveries, and about input that the comparison does not model.
+use super::{Text, members_args};
+use crate::caveat::Caveat;
+use crate::cluster::Cluster;
+use etcd_text::Args;
+
+etcd_text::templates! {
+    const FORCED = {
+        en: "{member}’s log continues from a start with --force-new-cluster, at index {index}.",
+        zh: "{member} 的日志从索引 {index} 起，来自一次使用 --force-new-cluster 的启动。",
+    };
+    const RESTORED = {
+        en: "The {members|log|logs} of {members} {members|starts|start} from a restored backup. The WAL does not show which keys the backup contained.",
+        zh: "{members} 的日志始于一次备份恢复。WAL 无法显示备份中包含哪些键。",
+    };
+    const UNVERIFIED_ORIGIN = {
+        en: "The {members|log|logs} of {members} {members|was|were} compacted, so {members|it|they} might predate the restore. Start {members} only if {members|it|they} joined the restored cluster.",
+        zh: "{members} 的日志已被压缩，可能来自恢复之前的集群。只有确认 {members} 加入的是恢复后的集群，才可以启动。",
+    };
+    const LOG_ENDS_EARLY = {
+        en: "{member}’s log ends at index {last}, but its files suggest that it had more entries. Check that you copied every file in member/wal and member/snap.",
+        zh: "{member} 的日志止于索引 {last}，但它的文件表明可能还有更多条目。请确认已复制 member/wal 和 member/snap 中的所有文件。",
+    };
+    const UNKNOWN_REQUESTS = {
+        en: "{member}’s log has entries that Raftglass cannot decode, starting at index {index}. They are compared, but any change that they make to keys or members is not shown.",
+        zh: "{member} 的日志中有 Raftglass 无法解析的条目，第一个位于索引 {index}。这些条目参与比较，但它们对键或成员的修改无法显示。",
+    };
+    const UNKNOWN_MEMBERSHIP = {
+        en: "These files do not show the cluster’s membership, so a member with a newer log might be missing. Add the .snap files from member/snap.",
+        zh: "这些文件没有记录集群的成员配置，因此可能缺少日志更新的成员。请补充 member/snap 中的 .snap 文件。",
+    };
+    const ASSUMED_LEARNER_LIMIT = {
+        en: "The learner {member} is not counted as a member, because etcd rejects a second learner unless --max-learners allows it.",
+        zh: "学习者（Learner）{member} 未计入成员，因为除非 --max-learners 允许，etcd 会拒绝第二个学习者。",
+    };
+}
+
+impl Caveat<'_> {
+    pub(crate) fn text(&self, cluster: &Cluster) -> Text {
+        let about = |name: &str| Args::new().text("member", name);
+        let (template, args) = match self {
+            Self::Forced { member, index } => (FORCED, about(&member.name).text("index", index)),
+            Self::Restored(members) => (RESTORED, members_args(members)),
+            Self::UnverifiedOrigin(members) => (UNVERIFIED_ORIGIN, members_args(members)),
+            Self::LogEndsEarly(member) => (
+                LOG_ENDS_EARLY,
+                about(&member.name).text("last", member.last().index),
+            ),
+            Self::UnknownRequests { member, first } => {
+                (UNKNOWN_REQUESTS, about(&member.name).text("index", first))
+            }
+            Self::UnknownMembership => (UNKNOWN_MEMBERSHIP, Args::new()),
+            Self::AssumedLearnerLimit(id) => (ASSUMED_LEARNER_LIMIT, about(&cluster.name(*id))),
+        };
+        template.format_both(&args)
+    }
+}
