@@ -142,7 +142,7 @@ impl Cluster {
             let indexes = member.first()..=member.last().index;
             let mut changes = indexes.filter_map(|index| member.conf_change(index));
             changes.any(|change| {
-                (change.change_type, change.node_id) == (ConfChangeType::ConfChangeAddNode, id)
+                (change.change_type, change.member_id) == (ConfChangeType::ConfChangeAddNode, id)
             })
         };
         !self.member_names.contains_key(&id) && self.members.iter().any(adds_voter)

@@ -32,7 +32,7 @@ pub(crate) struct MembershipChange {
     /// Whether the change has a request ID. Only those that add the initial members and those that
     /// `--force-new-cluster` writes have none.
     pub is_requested: bool,
-    is_promotion: bool,
+    pub is_promotion: bool,
     peer_urls: Vec<String>,
 }
 

@@ -132,10 +132,13 @@ impl Member {
             let has_joined = next_change.is_some()
                 || named_ids.contains(&id)
                 || is_in_next_snapshot == Some(true);
-            if outcome == Outcome::OverLearnerLimit && has_joined {
-                outcome = Outcome::Accepted;
-            } else if change.is_addition() && !has_joined && is_in_next_snapshot == Some(false) {
-                outcome = Outcome::Rejected;
+            // What happened to the member afterwards is better evidence than the validation.
+            if change.is_addition() && !change.is_promotion {
+                if has_joined {
+                    outcome = Outcome::Accepted;
+                } else if is_in_next_snapshot == Some(false) {
+                    outcome = Outcome::Rejected;
+                }
             }
             self.conf_changes[position].outcome = outcome;
             self.conf_changes[position].apply_urls(&mut urls);
