@@ -30,12 +30,14 @@
 #![forbid(unsafe_code)]
 
 mod args;
+mod escape;
 mod language;
 mod localized;
 mod parse;
 mod template;
 
 pub use args::Args;
+pub use escape::escape_controls;
 pub use language::Language;
 pub use localized::Localized;
 pub use template::TemplateError;
