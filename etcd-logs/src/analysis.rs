@@ -1,6 +1,8 @@
 //! Reconstructs a cluster's history: who was the leader when, when there was no leader, and why.
 mod causes;
+mod certainty;
 mod clock;
+mod coverage;
 mod excluded_members;
 mod finding_builder;
 mod followers;
@@ -45,6 +47,7 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     findings.extend(leaderless);
     gaps.sort_by_key(|gap| gap.from);
     findings.extend(remarks::find_remarks(&history, &findings));
+    certainty::audit(collector, &history, &mut findings, &mut gaps);
     // A line in a mixed file may have been attributed to the wrong member, so it proves nothing.
     let is_mixed = |lines: &[LineLocation]| {
         lines

@@ -1,4 +1,5 @@
 //! Collects the relevant events of all files, along with the clues that identify their authors.
+use crate::anomaly::{Anomaly, note_anomaly};
 use crate::envelope::Context;
 use crate::event::{EventKind, LineLocation};
 use crate::message::{Message, Parsed, Timers, extract_quote, parse};
@@ -92,6 +93,8 @@ pub(crate) struct Collector {
     pub records: Vec<Record>,
     /// The messages of the records that may be quoted.
     pub quotes: BTreeMap<LineLocation, Quote>,
+    /// The errors that yield no event of their own, sorted by location.
+    pub anomalies: Vec<Anomaly>,
     /// The member names under which processes started or stopped.
     pub names: Vec<Box<[u8]>>,
     /// Pairs of a member id and a name that appeared in the same line.
@@ -135,6 +138,15 @@ impl Collector {
             b"" => Parsed::Irrelevant,
             _ => match parse(message) {
                 Some(parsed) => parsed,
+                None if note_anomaly(
+                    &mut self.anomalies,
+                    message,
+                    context.severity,
+                    self.location,
+                ) =>
+                {
+                    Parsed::Local(EventKind::Alive)
+                }
                 None => return false,
             },
         };

@@ -7,7 +7,7 @@ mod context;
 mod header;
 mod prefix;
 
-pub(crate) use context::Context;
+pub(crate) use context::{Context, Severity};
 
 use crate::json::{Pairs, Value};
 use crate::message::{Fields, Message};

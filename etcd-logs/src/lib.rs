@@ -7,6 +7,8 @@
 #![forbid(unsafe_code)]
 
 mod analysis;
+mod anomaly;
+mod caveat;
 mod collector;
 mod compat;
 mod envelope;

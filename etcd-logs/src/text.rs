@@ -1,4 +1,5 @@
 //! Turns the results of the analysis into English and Chinese text.
+mod caveats;
 mod explanation;
 mod format;
 mod summary;

@@ -307,7 +307,9 @@ impl<'s> LeaderLoss<'s> {
             .leader_finding(kind, process.until, lines.collect())
             .with_exit_uncertainty(process);
         if kind == FindingKind::Killed {
-            cause = cause.with_crash_count(self.history);
+            cause = cause
+                .with_crash_count(self.history)
+                .with_kill_certainty(self.history, process);
         }
         Some(cause.with_quote(self.history))
     }
@@ -326,7 +328,21 @@ impl<'s> LeaderLoss<'s> {
         let rejection = find_certificate_error(self.history, from, self.until)?;
         let is_only_explanation = looks_disconnected
             && (self.next.is_none() || rejection.from >= self.until.plus(-EVIDENCE_WINDOW));
-        is_only_explanation.then_some(Finding { from, ..rejection })
+        // Certificates do not explain why too few processes are running.
+        let voters = self.history.voters(self.until).len();
+        let is_still_down = (cause.kind, cause.sure)
+            == (FindingKind::QuorumLost, Certainty::Proved)
+            && self.count_running(rejection.from) <= voters / 2
+            && self.count_running(self.until) <= voters / 2;
+        // Peers retry at once, so a single rejection may be a probe from some other program.
+        let events = self.history.events_between(from, self.until).iter();
+        let mut rejections = events.filter(|event| event.kind.is_certificate_error());
+        let sure = Certainty::proved_if(rejections.nth(1).is_some());
+        (is_only_explanation && !is_still_down).then_some(Finding {
+            from,
+            sure,
+            ..rejection
+        })
     }
 
     /// Returns the fallback finding for when no check matches.

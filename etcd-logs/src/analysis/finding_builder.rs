@@ -2,13 +2,16 @@
 
 use super::history::History;
 use super::process::{Exit, Process};
-use crate::event::{Event, LineLocation};
+use crate::event::{ConnectionError, Event, EventKind, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
-use crate::time::Time;
+use crate::time::{SECOND, Time};
 
 /// The number of sudden exits from which a member counts as crash-looping.
 const CRASH_LOOP_EXITS: usize = 3;
+
+/// How long before its start line a process may write other lines.
+const STARTUP_LINES: i64 = 10 * SECOND;
 
 impl Finding {
     /// Creates a finding that `lines` prove and that lasts until the logs end.
@@ -107,6 +110,14 @@ impl Finding {
         self.with_value(Placeholder::ExitUncertainty, gap.map(Value::Duration))
     }
 
+    /// Lowers a finding about a process that logged no exit, unless the logs prove that it died.
+    pub(super) fn with_kill_certainty(self, history: &History, process: &Process) -> Self {
+        let is_proved = self
+            .member
+            .is_some_and(|member| is_kill_proved(history, member, process));
+        self.with_certainty(Certainty::proved_if(is_proved))
+    }
+
     pub(super) fn to_gap(&self) -> Gap {
         Gap {
             from: self.from,
@@ -118,6 +129,29 @@ impl Finding {
             kept_out: self.kept_out,
         }
     }
+}
+
+/// Returns whether a process that logged no exit must have died: its streams broke, or it started
+/// again without having closed them. Refused connections alone also fit a clean shutdown whose
+/// lines are missing, or a firewall.
+pub(super) fn is_kill_proved(history: &History, member: usize, process: &Process) -> bool {
+    let mut starts = history.processes[member].iter().map(|next| next.first_line);
+    let restart = starts.find(|start| *start > process.first_line);
+    let end = restart.unwrap_or(history.end());
+    let id = history.member_id(member);
+    let stream_ended = |error| {
+        let mut events = history.events_between(process.until, end).iter();
+        events.any(|event| event.kind == EventKind::StreamLost { peer: id, error })
+    };
+    // A proxy or a firewall can reset the connections of a process that keeps running.
+    let last_line = restart.map_or(end, |restart| restart.plus(-STARTUP_LINES));
+    let mut later = history.member_events(member, process.until.plus(2 * SECOND), last_line);
+    let kept_running = process.next_start.is_none()
+        && stream_ended(ConnectionError::Broken)
+        && later.next().is_some();
+    !kept_running
+        && !stream_ended(ConnectionError::Closed)
+        && (restart.is_some() || stream_ended(ConnectionError::Broken))
 }
 
 /// Returns a finding if a certificate was rejected between the two times. Prefers a line from the

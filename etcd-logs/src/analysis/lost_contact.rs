@@ -83,7 +83,10 @@ impl LeaderLoss<'_> {
         ) {
             (true, _) => (FindingKind::SlowDisk, Certainty::Proved),
             (false, true) => (FindingKind::SlowDisk, Certainty::Likely),
-            (false, false) => (FindingKind::StoodStill, Certainty::Proved),
+            (false, false) => {
+                let is_proved = !self.has_disk_trouble(*from, event.at);
+                (FindingKind::StoodStill, Certainty::proved_if(is_proved))
+            }
         };
         let took = Value::Duration(event.at.since(*from));
         let late = slow_sync.is_none().then(|| took.clone());
@@ -98,6 +101,19 @@ impl LeaderLoss<'_> {
                 .with_value(Placeholder::Duration, took)
                 .with_value(Placeholder::HeartbeatDelay, late),
         )
+    }
+
+    /// Returns whether the leader logged a slow sync or a defragmentation around a stall. Several
+    /// shorter waits for the disk can add up to the stall.
+    fn has_disk_trouble(&self, from: Time, until: Time) -> bool {
+        let margin = self.history.max_failover_time();
+        let mut events = self.leader_events(from.plus(-margin), until.plus(margin));
+        events.any(|event| {
+            matches!(
+                event.kind,
+                EventKind::SlowSync { .. } | EventKind::Defragmented { .. }
+            )
+        })
     }
 
     /// Returns whether the leader logged anything between two times, ignoring the first and last
@@ -164,8 +180,12 @@ impl LeaderLoss<'_> {
             return None;
         }
         let lines = event_locations(&[Some(higher_term), elections.first().copied()]);
+        // Elections before this leadership do not show that the member was alone during it.
+        let during = elections
+            .iter()
+            .filter(|event| event.at >= self.leadership.from);
         let cause = Finding::new(FindingKind::DisruptiveMember, higher_term.at, lines)
-            .with_certainty(Certainty::proved_if(elections.len() > 1))
+            .with_certainty(Certainty::proved_if(during.count() > 1))
             .with_missing_log((!self.history.has_log(member)).then_some(member))
             .with_member(member)
             .with_value(Placeholder::Leader, Value::Member(self.leader()));

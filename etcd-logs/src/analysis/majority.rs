@@ -1,7 +1,7 @@
 //! Decides whether the logs show a healthy majority, which advice that discards data requires.
 use super::model::Analysis;
 use crate::event::EventKind;
-use crate::finding::{Finding, FindingKind};
+use crate::finding::{Certainty, Finding, FindingKind};
 use crate::time::{SECOND, Time};
 
 /// The longest time between a member's last line and the end of all logs for which the member still
@@ -17,6 +17,11 @@ impl Analysis {
         // Only a full database concerns no particular member. Any other finding without a member
         // might be about one of those that look healthy.
         if finding.member.is_none() && finding.kind != FindingKind::SpaceExceeded {
+            return false;
+        }
+        // Nothing may be discarded on a guess, or if the input has parts that were not understood.
+        if finding.sure != Certainty::Proved || finding.has_caveats() || !self.unreadable.is_empty()
+        {
             return false;
         }
         let Some(current) = self.leaders.last().filter(|last| last.until.is_none()) else {

@@ -2,7 +2,7 @@
 use super::finding_builder::find_certificate_error;
 use super::history::History;
 use super::process::Exit;
-use crate::event::{EventKind, LineLocation};
+use crate::event::{Event, EventKind, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
@@ -35,10 +35,16 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
                 let last = finding.until.unwrap_or(finding.from);
                 finding.times += usize::from(until.is_some() && at.since(last) > SAME_OCCURRENCE);
                 finding.until = finding.until.max(until);
+                // One proof of a clock difference suffices, but every late heartbeat must be harmless.
+                finding.sure = match cause.kind {
+                    FindingKind::ClocksDiffer => finding.sure.min(cause.sure),
+                    _ => finding.sure.max(cause.sure),
+                };
             }
             None => found.push(Finding { until, ..cause }),
         }
     };
+    let drift_reports = drift_reports(history);
     for event in &history.events {
         let cause = |kind, from| Finding::new(kind, from, vec![event.place]);
         let with_duration = |kind, took: i64| {
@@ -60,26 +66,23 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
                 (with_duration(FindingKind::Defragmented, took), event.member)
             }
             EventKind::LateHeartbeat { silence, .. } if !is_explained(known, event.place) => {
-                let kind = classify_late_heartbeat(history, event.at.plus(-silence), event.at);
-                let sure = Certainty::proved_if(kind != FindingKind::AllStoodStill);
-                (
-                    with_duration(kind, silence).with_certainty(sure),
-                    event.member,
-                )
+                (late_heartbeat(history, event, silence), event.member)
             }
             EventKind::SlowSync { took } if !is_explained(known, event.place) => {
                 (with_duration(FindingKind::SlowWrites, took), event.member)
             }
+            // A slow or paused process also reports drift, although the clocks agree.
             EventKind::ClockDrift { peer, drift } => (
                 cause(FindingKind::ClocksDiffer, event.at)
+                    .with_certainty(Certainty::Likely)
                     .with_value(Placeholder::Duration, Value::Duration(drift)),
-                history.member_index(peer),
+                drifting_member(history, &drift_reports, event.member, peer),
             ),
             _ => continue,
         };
         // A full database stays full, so that finding has no end.
         let until = (cause.kind != FindingKind::SpaceExceeded).then_some(event.at);
-        add(cause.with_member(member).with_crash_count(history), until);
+        add(cause.with_member(member), until);
     }
     let is_known = |kind| known.iter().any(|finding| finding.kind == kind);
     if let Some(rejection) = find_certificate_error(history, history.start(), history.end())
@@ -116,7 +119,8 @@ fn find_crashes(history: &History, known: &[Finding]) -> Vec<Finding> {
                 let restart = starts.find(|from| *from > process.until);
                 let crash = Finding::new(FindingKind::Killed, process.until, vec![process.line])
                     .with_member(member)
-                    .with_exit_uncertainty(process);
+                    .with_exit_uncertainty(process)
+                    .with_kill_certainty(history, process);
                 crashes.push(crash.excluded_until(restart));
             }
         }
@@ -124,24 +128,60 @@ fn find_crashes(history: &History, known: &[Finding]) -> Vec<Finding> {
     crashes
 }
 
-/// Returns the kind of finding for a leader that sent no heartbeat between the two times.
-fn classify_late_heartbeat(history: &History, from: Time, until: Time) -> FindingKind {
+/// Returns the finding for a heartbeat that followed the previous one after `silence`.
+fn late_heartbeat(history: &History, event: &Event, silence: i64) -> Finding {
     let timeout = history.election_timeout;
+    let from = event.at.plus(-silence);
     let has_election = || {
-        let mut all = history.events_between(from, until).iter();
+        let mut all = history.events_between(from, event.at).iter();
         all.any(|event| matches!(event.kind, EventKind::ElectionStarted { .. }))
     };
-    match until.since(from) {
-        // The lines about the resulting election may be missing.
-        silence
-            if silence >= timeout && (history.leaderships.is_empty() || from < history.start()) =>
-        {
-            FindingKind::StoodStill
-        }
+    // The lines about the resulting election may be missing.
+    let is_unobserved = history.leaderships.is_empty() || from < history.start();
+    let (kind, duration) = if silence >= timeout && is_unobserved {
+        (FindingKind::StoodStill, silence)
+    } else if silence >= 2 * timeout && !has_election() {
         // A running follower would have started an election within two timeouts.
-        silence if silence >= 2 * timeout && !has_election() => FindingKind::AllStoodStill,
-        _ => FindingKind::LateHeartbeats,
+        (FindingKind::AllStoodStill, silence)
+    } else {
+        // The heartbeat was not due until one interval after the previous one.
+        let delay = (silence - history.heartbeat_interval).max(0);
+        (FindingKind::LateHeartbeats, delay)
+    };
+    // Only a silence that is too short to trigger an election is certain to be harmless.
+    let is_proved = kind == FindingKind::LateHeartbeats && silence < history.min_election_delay();
+    Finding::new(kind, from, vec![event.place])
+        .with_certainty(Certainty::proved_if(is_proved))
+        .with_value(Placeholder::Duration, Value::Duration(duration))
+}
+
+/// Returns each pair of members of which one reported clock drift against the other, once.
+fn drift_reports(history: &History) -> Vec<[usize; 2]> {
+    let mut pairs = Vec::new();
+    for event in &history.events {
+        if let EventKind::ClockDrift { peer, .. } = event.kind
+            && let Some((author, peer)) = event.member.zip(history.member_index(peer))
+        {
+            let pair = [author.min(peer), author.max(peer)];
+            pairs.extend((!pairs.contains(&pair)).then_some(pair));
+        }
     }
+    pairs
+}
+
+/// Returns whose clock is wrong when `author` reports drift against `peer`. Both sides report a
+/// difference, so the wrong clock is the one that disagrees with more members.
+fn drifting_member(
+    history: &History,
+    reports: &[[usize; 2]],
+    author: Option<usize>,
+    peer: u64,
+) -> Option<usize> {
+    let peer = history.member_index(peer)?;
+    let disagreements =
+        |member: usize| reports.iter().filter(|pair| pair.contains(&member)).count();
+    let author = author.filter(|author| disagreements(*author) > disagreements(peer));
+    author.or(Some(peer))
 }
 
 /// Returns whether any member logged that it sent a snapshot to this member.

@@ -1,6 +1,16 @@
 //! The metadata that is collected while the envelopes of a line are read.
 use crate::time::Timestamp;
 
+/// The level of a message, if etcd's own format gives it.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Severity {
+    /// Any other level, or an unknown one.
+    #[default]
+    Info,
+    Warning,
+    Error,
+}
+
 /// The metadata that the envelopes of a message provide.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Context {
@@ -8,6 +18,7 @@ pub(crate) struct Context {
     /// A hash of the host, pod and container names before the message. It tells the streams of a
     /// file apart.
     pub stream: u64,
+    pub severity: Severity,
     /// Whether the log level says that the process is about to exit.
     pub(super) fatal: bool,
     /// Whether a program other than etcd might have written the line.

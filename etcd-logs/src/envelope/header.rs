@@ -1,5 +1,5 @@
 //! Reads the envelope fields of a log line that is a JSON object.
-use super::context::Context;
+use super::context::{Context, Severity};
 use crate::json::Value;
 use crate::time::{Timestamp, parse_timestamp_field};
 
@@ -16,6 +16,7 @@ pub(super) struct Header<'a> {
     /// Accumulates the hash of the host, pod and container names. Only its `stream` is used.
     stream_names: Context,
     pub has_level: bool,
+    severity: Severity,
     fatal: bool,
 }
 
@@ -26,6 +27,11 @@ impl<'a> Header<'a> {
         match key {
             b"level" | b"severity" => {
                 self.has_level = true;
+                self.severity = match value.raw() {
+                    b"warn" => Severity::Warning,
+                    b"error" => Severity::Error,
+                    _ => Severity::Info,
+                };
                 self.fatal = matches!(value.raw(), b"fatal" | b"panic" | b"dpanic");
             }
             b"ts" | b"time" | b"timestamp" | b"@timestamp" | b"__REALTIME_TIMESTAMP" => {
@@ -58,6 +64,11 @@ impl<'a> Header<'a> {
         Context {
             timestamp,
             stream: outer.stream ^ self.stream_names.stream,
+            // A log shipper's level describes the output stream, not the message in it.
+            severity: match self.wrapped {
+                None => self.severity,
+                Some(_) => Severity::Info,
+            },
             fatal: outer.fatal || self.fatal,
             foreign: false,
         }

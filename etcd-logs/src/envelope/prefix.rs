@@ -1,5 +1,5 @@
 //! Reads the plain-text words that precede a message, such as host, program name and log level.
-use super::context::Context;
+use super::context::{Context, Severity};
 use crate::message::Fields;
 use crate::time::{Time, parse_leading_timestamp};
 use memchr::memmem;
@@ -73,6 +73,11 @@ impl<'a> Prefix<'a> {
         };
         (self.is_etcd, self.has_package) = (true, true);
         context.fatal |= *level == b'C';
+        context.severity = match level {
+            b'W' => Severity::Warning,
+            b'E' => Severity::Error,
+            _ => Severity::Info,
+        };
         true
     }
 

@@ -72,6 +72,7 @@ impl Analysis {
             let args = Args::new().text("member", self.members[missing].label());
             sentences.push(templates::MISSING_LOG.format(language, &args));
         }
+        sentences.extend(self.describe_caveats(finding, language));
         if self.is_cluster_impact_unknown(finding) {
             sentences.push(templates::OTHER_MEMBERS_UNKNOWN.format(language, &Args::new()));
         }

@@ -42,6 +42,7 @@ impl Analysis {
         let sentences = sentences
             .into_iter()
             .flatten()
+            .chain(self.describe_input_caveat(language))
             .filter(|text| !text.is_empty());
         sentences
             .collect::<Vec<_>>()

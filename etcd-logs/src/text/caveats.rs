@@ -1,0 +1,86 @@
+//! Says which parts of the input limit the certainty of a finding.
+use super::format::format_value;
+use crate::analysis::Analysis;
+use crate::caveat::Caveat;
+use crate::finding::Finding;
+use etcd_text::{Args, Language, Localized};
+
+etcd_text::templates! {
+    const INCONSISTENT_DATA = {
+        en: "etcd also reported that the members' data differ (“{value}”), which Raftglass does not analyze. Compare the members with `etcdctl endpoint hashkv --cluster` before you rely on any of them.",
+        zh: "etcd 还报告了成员之间的数据不一致（“{value}”），Raftglass 不分析这类问题。在依赖任何成员的数据之前，先用 `etcdctl endpoint hashkv --cluster` 比较各成员。",
+    };
+    const UNRECOGNIZED_ERROR = {
+        en: "An error that Raftglass does not recognize was logged at about the same time and might be related: “{value}”.",
+        zh: "大约同一时间，日志中有一条 Raftglass 无法识别的错误，可能与此有关：“{value}”。",
+    };
+    const INCONSISTENT_TERMS = {
+        en: "The logs contradict each other about the leader of term {value}, so they might come from different clusters or from before and after a restore.",
+        zh: "日志中关于任期 {value} 的领导者的记录相互矛盾，它们可能来自不同的集群，或分别来自一次恢复的前后。",
+    };
+    const LOG_STARTS_LATE = {
+        en: "The log of **{value}** starts too late to rule out other causes. Add its earlier lines.",
+        zh: "**{value}** 的日志开始得太晚，无法排除其他原因。请补充它更早的日志。",
+    };
+    const LOG_ENDS_EARLY = {
+        en: "The log of **{value}** is incomplete: its peers heard from it after its last line. Add its later lines.",
+        zh: "**{value}** 的日志不完整：在它的最后一行之后，其他成员仍收到过它的消息。请补充它之后的日志。",
+    };
+    const LOG_HAS_GAPS = {
+        en: "The log of **{value}** lacks lines about an election, so it was filtered or written above level `info`.",
+        zh: "**{value}** 的日志缺少某次选举的记录，说明它经过了过滤，或日志级别高于 `info`。",
+    };
+    const UNKNOWN_VOTERS = {
+        en: "No line lists the voters, so the cluster might have more members than the {value} in these logs.",
+        zh: "没有日志列出投票成员，因此集群的成员可能多于这些日志中的 {value} 个。",
+    };
+    const DROPPED_LINES = {
+        en: "{value} lines were skipped to save memory. Analyze a shorter time range to confirm the cause.",
+        zh: "为节省内存，跳过了 {value} 行日志。请分析更短的时间范围以确认原因。",
+    };
+    const OTHER_CLUSTER = {
+        en: "The log of **{value}** appears to be from a different cluster, so its elections were ignored.",
+        zh: "**{value}** 的日志似乎来自另一个集群，因此其中的选举已被忽略。",
+    };
+}
+
+fn template(caveat: Caveat) -> Localized {
+    match caveat {
+        Caveat::InconsistentData => INCONSISTENT_DATA,
+        Caveat::UnrecognizedError => UNRECOGNIZED_ERROR,
+        Caveat::InconsistentTerms => INCONSISTENT_TERMS,
+        Caveat::LogStartsLate => LOG_STARTS_LATE,
+        Caveat::LogEndsEarly => LOG_ENDS_EARLY,
+        Caveat::LogHasGaps => LOG_HAS_GAPS,
+        Caveat::UnknownVoters => UNKNOWN_VOTERS,
+        Caveat::DroppedLines => DROPPED_LINES,
+        Caveat::OtherCluster => OTHER_CLUSTER,
+    }
+}
+
+impl Analysis {
+    /// Returns a sentence for each of a finding's caveats.
+    pub(super) fn describe_caveats(&self, finding: &Finding, language: Language) -> Vec<String> {
+        let describe = |caveat| self.describe_caveat(finding, caveat, language);
+        Caveat::ALL.into_iter().filter_map(describe).collect()
+    }
+
+    /// Returns the most important caveat that concerns the whole input, for the summary.
+    pub(super) fn describe_input_caveat(&self, language: Language) -> Option<String> {
+        let caveats = [Caveat::InconsistentData, Caveat::InconsistentTerms];
+        caveats.into_iter().find_map(|caveat| {
+            let mut findings = self.findings.iter();
+            findings.find_map(|finding| self.describe_caveat(finding, caveat, language))
+        })
+    }
+
+    fn describe_caveat(
+        &self,
+        finding: &Finding,
+        caveat: Caveat,
+        language: Language,
+    ) -> Option<String> {
+        let value = format_value(finding.caveat(caveat)?, &self.members, language);
+        Some(template(caveat).format(language, &Args::new().text("value", value)))
+    }
+}
