@@ -1,4 +1,5 @@
 //! Turns the results of the analysis into English and Chinese text.
+mod advice;
 mod caveats;
 mod explanation;
 mod format;

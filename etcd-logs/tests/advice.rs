@@ -1,7 +1,7 @@
 //! Advice discards data only if the logs show a healthy majority, and only after a backup.
 mod support;
 
-use etcd_logs::{Analysis, Finding, FindingKind, Language};
+use etcd_logs::{Analysis, Finding, FindingKind, Language, Value};
 use support::{files, read, read_named, recording, recordings};
 
 /// The phrases that the tests look for in the advice of one language.
@@ -18,14 +18,25 @@ struct Phrases {
 const PHRASES: [Phrases; 2] = [
     Phrases {
         language: Language::English,
-        destructive: &["empty", "member remove", "remove the member", "compact"],
+        destructive: &[
+            "empty",
+            "member remove",
+            "remove the member",
+            "etcdctl compact",
+        ],
         recovery: &["restore", "--force-new-cluster"],
         copy: &["a copy", "a new directory"],
         backup: "back up",
     },
     Phrases {
         language: Language::Chinese,
-        destructive: &["清空", "空的", "member remove", "移除该成员", "压缩"],
+        destructive: &[
+            "清空",
+            "空的",
+            "member remove",
+            "移除该成员",
+            "etcdctl compact",
+        ],
         recovery: &["快照恢复", "restore", "--force-new-cluster"],
         copy: &["副本", "新目录"],
         backup: "备份",
@@ -170,6 +181,80 @@ fn keeps_the_data_of_a_single_member_cluster() {
     assert_keeps_data(&analyze(&[damaged_single_member_log()]));
 }
 
+/// Returns the English advice for the first finding of a kind, after checking both languages.
+fn advice_for(analysis: &Analysis, kind: FindingKind) -> String {
+    let finding = finding_of_kind(analysis, kind);
+    is_destructive(analysis, finding);
+    analysis.explain(finding, Language::English).remedy
+}
+
+#[test]
+fn restores_from_the_database_only_for_a_single_member_cluster() {
+    let restores =
+        |log| advice_for(&analyze(&[log]), FindingKind::DamagedLog).contains("--skip-hash-check");
+    assert!(restores(damaged_single_member_log()));
+    assert!(!restores(damaged_log("a3", THREE_VOTERS)));
+    let replays_first_voter = line(1, "info", "a1 switched to configuration voters=(161)");
+    assert!(!restores(
+        replays_first_voter + &line(2, "fatal", "walpb: crc mismatch")
+    ));
+}
+
+#[test]
+fn does_not_replace_a_member_that_has_returned() {
+    let [a1, a2, a3] = healthy_majority_logs();
+    let returns = line(22, "info", "starting an etcd server")
+        + &line(23, "info", "a3 became follower at term 2")
+        + &line(23, "info", "raft.node: a3 elected leader a1 at term 2");
+    let advice = |a3| {
+        advice_for(
+            &analyze(&[a1.clone(), a2.clone(), a3]),
+            FindingKind::DamagedLog,
+        )
+    };
+    assert!(advice(a3.clone() + &returns).contains("keep its current data directory"));
+    let fails_again = a3 + &returns + &line(24, "fatal", "walpb: crc mismatch");
+    assert!(advice(fails_again).contains("member remove"));
+}
+
+#[test]
+fn forces_a_new_cluster_only_while_a_quorum_is_known_to_be_down() {
+    let mut outcomes = Vec::new();
+    for directory in recordings() {
+        let analysis = read(&files(&directory)).analysis();
+        for finding in &analysis.findings {
+            is_destructive(&analysis, finding);
+            let advice = analysis.explain(finding, Language::English).remedy;
+            let is_quorum_lost = finding.kind == FindingKind::QuorumLost;
+            let forces = advice.contains("--force-new-cluster");
+            assert!(
+                !forces || (is_quorum_lost && finding.until.is_none()),
+                "{directory:?}"
+            );
+            outcomes.extend(is_quorum_lost.then_some(forces));
+        }
+    }
+    assert!(outcomes.contains(&true) && outcomes.contains(&false));
+}
+
+#[test]
+fn does_not_force_a_new_cluster_if_the_others_are_only_unreachable() {
+    let mut analysis = analyze(&[damaged_log("a3", THREE_VOTERS)]);
+    analysis.leaders.clear();
+    let forces = |count| {
+        let finding = Finding {
+            kind: FindingKind::QuorumLost,
+            until: None,
+            values: vec![(count, Value::Count(1))],
+            ..finding_of_kind(&analysis, FindingKind::DamagedLog).clone()
+        };
+        let advice = analysis.explain(&finding, Language::English).remedy;
+        advice.contains("--force-new-cluster")
+    };
+    assert!(forces("have"), "the number of running members is exact");
+    assert!(!forces("most"), "the number is only an upper bound");
+}
+
 #[test]
 fn replaces_a_member_after_a_backup_if_a_majority_is_healthy() {
     let analysis = analyze(&healthy_majority_logs());
@@ -269,9 +354,7 @@ fn no_kind_of_finding_discards_data_without_a_majority_and_a_backup() {
         FindingKind::WrongCluster,
         FindingKind::DamagedLog,
         FindingKind::Removed,
-        FindingKind::FarBehind,
         FindingKind::SpaceExceeded,
-        FindingKind::Failed,
     ];
     assert_eq!(destructive_kinds, expected);
 }

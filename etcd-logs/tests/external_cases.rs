@@ -50,38 +50,40 @@ fn full_report(analysis: &Analysis, language: Language) -> String {
 const CASES: [(&str, &[&str], &[&str]); 14] = [
     (
         "01-one-way-loss",
-        &["cut off from the others"],
-        &["disk for", "did nothing"],
+        &["cut off from the other members"],
+        &["blocked on its disk", "was unresponsive"],
     ),
-    ("02-all-stood-still", &[], &["did nothing"]),
+    ("02-all-stood-still", &[], &["was unresponsive"]),
     (
         "03-power-cut",
-        &["without being asked"],
-        &["There was always"],
+        &["went down unexpectedly"],
+        &["had a leader throughout"],
     ),
     (
         "04-follower-alone",
         &[
             "dd10baefc4a12959 had no leader for 1",
-            "7aecf97c143e82da led",
+            "followed 7aecf97c143e82da",
         ],
-        &["Nobody led"],
+        &["The cluster had no leader"],
     ),
     (
         "05-only-the-victims-file",
-        &["m2 lost contact for 13.8 s; its file cannot tell whether the others had a leader."],
-        &["Nobody led", "m1 did nothing", "m1 was"],
+        &[
+            "m2 lost contact for 13.8 s. Its log does not show whether the other members had a leader.",
+        ],
+        &["The cluster had no leader", "m1 was unresponsive", "m1 was"],
     ),
     (
         "06-certificates-expired",
         &["certificate has expired", "after 2026-12-23T00:43:30Z"],
-        &["Nobody has led", "Turn on `--pre-vote`"],
+        &["The cluster had no leader from", "Enable `--pre-vote`"],
     ),
     (
         "07-panic-at-every-start",
         &[
             "unexpected removal of unknown remote peer",
-            "again and again",
+            "exited this way",
             "3.5.0",
         ],
         &[],
@@ -89,22 +91,22 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
     (
         "08-last-words-ignored",
         &["freepages: failed to get all reachable pages"],
-        &["without a word"],
+        &["nor a fatal error"],
     ),
     (
         "09-the-worst-is-not-the-worst",
-        &["Nobody led for 8.7 s. 1 of 3 members ran"],
-        &["The worst: Nobody led"],
+        &["had no leader for 8.7 s. The cluster lost quorum: 1 of 3 members"],
+        &["The most serious: These logs do not show"],
     ),
     (
         "10-slow-disk-called-network",
-        &["waited for its disk"],
-        &["network cards"],
+        &["blocked on its disk"],
+        &["overlay network"],
     ),
     (
         "11-stopped-members-called-network",
-        &["1 of 3 members ran"],
-        &["network cards"],
+        &["1 of 3 members was running"],
+        &["overlay network"],
     ),
     ("12-k0s", &["m"], &[]),
     ("13-utf16-of-powershell", &["m"], &[]),

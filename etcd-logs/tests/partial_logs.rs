@@ -74,12 +74,9 @@ fn does_not_guess_the_cause_if_the_leader_log_is_missing() {
     let headline = |language| analysis.explain(finding, language).headline;
     assert_eq!(
         headline(Language::English),
-        "The others no longer heard **m1**."
+        "The followers stopped hearing from **m1**."
     );
-    assert_eq!(
-        headline(Language::Chinese),
-        "其他成员收不到 **m1** 的消息。"
-    );
+    assert_eq!(headline(Language::Chinese), "跟随者收不到 **m1** 的消息。");
     let missing = finding
         .missing
         .map(|member| analysis.members[member].label());

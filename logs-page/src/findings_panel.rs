@@ -130,6 +130,15 @@ impl Page {
                 self.format(templates::LESSON, Args::new().text("minutes", lesson.minutes))
             )
         });
+        let alternatives = if explanation.unlike.is_empty() {
+            String::new()
+        } else {
+            format!(
+                "<details><summary>{}</summary><p class=\"note\">{}</p></details>",
+                self.text(templates::ALTERNATIVES),
+                to_html(&explanation.unlike)
+            )
+        };
         let copy = if finding.kind.is_harmless() {
             String::new()
         } else {
@@ -144,13 +153,11 @@ impl Page {
             "<article class=\"logs-finding is-open\" data-name=\"finding\">{heading}<p class=\"why\">{} {}</p>\
              <p class=\"try\"><b>{}</b> {}</p>\
              <div class=\"deeds\">{copy}{replay}</div>{lesson}\
-             <details><summary>{}</summary><p class=\"note\">{}</p></details>{}</article>",
+             {alternatives}{}</article>",
             to_html(&explanation.why),
             to_html(&explanation.sure),
             self.text(templates::REMEDY),
             to_html(&explanation.remedy),
-            self.text(templates::ALTERNATIVES),
-            to_html(&explanation.unlike),
             self.render_evidence(finding)
         )
     }

@@ -73,10 +73,10 @@ fn shows_the_worst_finding_with_its_lines() {
     page.set_line(missing[0], "a <line> of etcd's");
     let markup = page.draw();
     for part in [
-        "<b>m1</b> did nothing for 4.1 s.",
+        "<b>m1</b> was unresponsive for 4.1 s.",
         "16:54:15.8–16:54:17.5 UTC, 1.7 s without a leader",
-        "data-copy=\"etcd: m1 did nothing for 4.1 s.\nWhen: 2026-12-18, 16:54:15.8",
-        "\nWhat to do: Give it more CPU",
+        "data-copy=\"etcd: m1 was unresponsive for 4.1 s.\nWhen: 2026-12-18, 16:54:15.8",
+        "\nWhat to do: Check the host for CPU throttling",
         "leader, term 3",
         "unresponsive for 4.1 s",
         "a &lt;line&gt; of etcd's",

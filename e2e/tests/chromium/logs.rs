@@ -30,7 +30,7 @@ async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Resul
     page.js(DROP_LOGS).await?;
     page.wait_for_element("[data-name=finding]").await?;
     let found = page.text("[data-name=finding]").await?;
-    assert!(found.contains("m1 did nothing for 4.1 s."), "{found}");
+    assert!(found.contains("m1 was unresponsive for 4.1 s."), "{found}");
     assert!(page.js("return location.pathname").await? == "/courses/x/logs.html");
 
     // The chart, the findings and the log lines share one cursor.

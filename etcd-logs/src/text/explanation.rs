@@ -1,8 +1,8 @@
 //! Explains a single finding: what happened, why, how certain that is, and what to do.
 use super::format::format_value;
-use super::templates::{self, destructive_advice, finding_templates};
+use super::templates::{self, finding_templates};
 use crate::analysis::Analysis;
-use crate::finding::{Certainty, Finding};
+use crate::finding::{Certainty, Finding, Value};
 use crate::placeholder::Placeholder;
 use etcd_text::{Args, Language};
 
@@ -15,10 +15,10 @@ pub struct Explanation {
     pub why: String,
     /// How certain the finding is, and which missing log would settle it.
     pub sure: String,
-    /// Other possible causes, and how to rule them out.
+    /// Other possible causes, and how to rule them out. Empty if there are none.
     pub unlike: String,
-    /// What an operator should do. It discards data only if the logs show a healthy majority, and
-    /// then asks for a backup first.
+    /// What an operator should do. A step that can lose data appears only if the logs show that its
+    /// precondition holds, and follows a backup.
     pub remedy: String,
 }
 
@@ -34,9 +34,7 @@ impl Analysis {
             let args = Args::new().count("times", finding.times as u64);
             headline += &templates::REPEATED.format(language, &args);
         }
-        let advice = destructive_advice(finding.kind)
-            .filter(|_| self.has_healthy_majority(finding))
-            .unwrap_or(texts.advice);
+        let advice = self.specific_advice(finding).unwrap_or(texts.advice);
         Explanation {
             headline,
             why: texts.why.format(language, &args)
@@ -51,13 +49,26 @@ impl Analysis {
     fn template_args(&self, finding: &Finding, language: Language) -> Args {
         let mut args = Args::new();
         for (name, value) in &finding.values {
-            args = args.text(name, format_value(value, &self.members, language));
+            args = match value {
+                Value::Count(count) => args.count(name, *count),
+                _ => args.text(name, format_value(value, &self.members, language)),
+            };
         }
         let subject = match finding.value(Placeholder::Member) {
             Some(_) => templates::NAMED_SUBJECT.format(language, &args),
             None => templates::UNKNOWN_SUBJECT.format(language, &args),
         };
+        let has_log = finding
+            .member
+            .is_none_or(|member| self.members[member].has_log);
         args.text("subject", subject)
+            .flag("likely", finding.sure == Certainty::Likely)
+            .flag("has-log", has_log)
+            .flag("no-log", !has_log)
+            .flag(
+                "has-late",
+                finding.value(Placeholder::HeartbeatDelay).is_some(),
+            )
             .flag("no-pre-vote", !self.pre_vote)
     }
 

@@ -1,11 +1,11 @@
 //! The English and Chinese templates, in the syntax of [`etcd_text`].
 //!
 //! Member names are enclosed in `**`, and commands in backticks.
-mod destructive_advice;
+pub(super) mod destructive_advice;
 mod findings;
+pub(super) mod follow_up_advice;
 mod unpack;
 
-pub(super) use destructive_advice::destructive_advice;
 pub(super) use findings::finding_templates;
 
 etcd_text::templates! {
@@ -39,8 +39,8 @@ etcd_text::templates! {
         zh: " {duration}",
     };
     pub(super) const UNTIL_LAST_LINE = {
-        en: "until its last line",
-        zh: "，直到最后一行记录",
+        en: "until its log ends",
+        zh: "，直到日志结束",
     };
 
     // Sentences that can be added to any finding
@@ -49,49 +49,49 @@ etcd_text::templates! {
         zh: "共发生 {times} 次。",
     };
     pub(super) const EXTRA_OUTAGE = {
-        en: "[ **{member}** itself had no leader for another {alone}, and requests to it failed.]",
-        zh: "[**{member}** 自己另有 {alone}没有领导者，发给它的请求失败了。]",
+        en: "[ **{member}** itself had no leader for another {alone}, so it could not serve writes.]",
+        zh: "[**{member}** 自己另有 {alone}没有领导者，期间无法处理写入。]",
     };
     pub(super) const PROVED = {
-        en: "The lines prove it.",
-        zh: "记录可以证明。",
+        en: "Proved by the log lines.",
+        zh: "日志可以证实。",
     };
     pub(super) const LIKELY = {
-        en: "Likely: the lines fit it, and do not prove it.",
-        zh: "很可能：记录与此相符，但不能证明。",
+        en: "Likely: the logs fit this cause but do not rule out others.",
+        zh: "很可能：日志与此相符，但不能排除其他原因。",
     };
     pub(super) const MISSING_LOG = {
-        en: "The log of **{member}** is missing, and would tell.",
-        zh: "缺少 **{member}** 的日志，有了它就能确定。",
+        en: "Add the log of **{member}** to confirm it.",
+        zh: "请补充 **{member}** 的日志加以确认。",
     };
     pub(super) const OTHER_MEMBERS_UNKNOWN = {
-        en: "These files cannot tell whether the others lacked a leader, and for how long.",
-        zh: "这些文件无法说明其他成员是否也没有领导者，以及持续了多久。",
+        en: "These logs do not show whether the other members had a leader.",
+        zh: "这些日志无法说明其他成员当时是否有领导者。",
     };
 
     // Summary
     pub(super) const ONGOING_OUTAGE = {
-        en: "Nobody has led since {start}.",
-        zh: "自 {start} 起没有领导者。",
+        en: "The cluster had no leader from {start} until the logs end.",
+        zh: "从 {start} 到日志结束，集群没有领导者。",
     };
     pub(super) const ONE_OUTAGE = {
-        en: "Nobody led for [{is_upper_bound}at most ]{total}.",
-        zh: "[{is_upper_bound}最多]有 {total}没有领导者。",
+        en: "The cluster had no leader for [{is_upper_bound}at most ]{total}.",
+        zh: "集群[{is_upper_bound}最多]有 {total}没有领导者。",
     };
     pub(super) const SEVERAL_OUTAGES = {
-        en: "Nobody led {times} times, for [{is_upper_bound}at most ]{total} in all.[{worst_follows} The worst:]",
-        zh: "{times} 次没有领导者，[{is_upper_bound}最多]共 {total}。[{worst_follows}最严重的一次：]",
+        en: "The cluster had no leader {times} times, for [{is_upper_bound}at most ]{total} in total.[{worst_follows} The most serious:]",
+        zh: "集群有 {times} 次没有领导者，总计[{is_upper_bound}最多] {total}。[{worst_follows}最严重的一次：]",
     };
     pub(super) const LEADER_UNKNOWN = {
-        en: "These lines do not tell who led. Etcd logs elections at level `info`.",
-        zh: "这些记录没有说明谁是领导者。etcd 在 `info` 级别记录选举。",
+        en: "These logs do not name a leader. etcd logs elections at level `info`.",
+        zh: "这些日志没有提到领导者。etcd 在 `info` 级别记录选举。",
     };
     pub(super) const NO_OUTAGE_IN_GIVEN_LOGS = {
-        en: "{members} never lacked a leader for longer than an election takes.",
-        zh: "{members} 没有领导者的时间从未超过一次选举。",
+        en: "The logs of {members} show no outage longer than an election.",
+        zh: "{members} 的日志中没有超过一次选举时长的中断。",
     };
     pub(super) const NO_OUTAGE = {
-        en: "There was always a leader, apart from starts, stops and hand-overs.",
-        zh: "除了启动、停止和移交，始终有领导者。",
+        en: "The cluster had a leader throughout, except during startup, shutdown and leadership transfers.",
+        zh: "除启动、停止和领导权转移期间外，集群始终有领导者。",
     };
 }

@@ -4,7 +4,7 @@ etcd_text::templates! {
     /// A leadership that lasts until the logs end.
     pub(super) const CURRENT_LEADER = {
         en: "{from}  {leader} is the leader in term {term} until the logs end",
-        zh: "{from}  {leader} 是领导者，任期 {term}，直到最后仍是领导者",
+        zh: "{from}  {leader} 是领导者，任期 {term}，直到日志结束",
     };
     /// A leadership whose end is shown by a log line.
     pub(super) const FORMER_LEADER = {
@@ -16,7 +16,7 @@ etcd_text::templates! {
         en: "{from}  {leader} is the leader in term {term}, at least until {until}",
         zh: "{from}  {leader} 是领导者，任期 {term}，至少持续到 {until}",
     };
-    pub(super) const MISSING_LOGS = { en: "Missing logs: {members}", zh: "缺少日志： {members}" };
+    pub(super) const MISSING_LOGS = { en: "Missing logs: {members}", zh: "缺少日志：{members}" };
     pub(super) const SKIPPED_LINES = {
         en: "{unread} of {lines} lines could not be parsed, and {left_out} were skipped because \
              of the size limit.",
@@ -29,6 +29,6 @@ etcd_text::templates! {
         en: "Other possible causes: {text}",
         zh: "其他可能的原因：{text}",
     };
-    pub(super) const ADVICE = { en: "What to do: {text}", zh: "怎么办：{text}" };
-    pub(super) const LINES = { en: "Lines: {text}", zh: "记录：{text}" };
+    pub(super) const ADVICE = { en: "What to do: {text}", zh: "处理建议：{text}" };
+    pub(super) const LINES = { en: "Lines: {text}", zh: "相关日志行：{text}" };
 }

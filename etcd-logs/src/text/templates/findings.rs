@@ -1,18 +1,25 @@
 //! The templates for each kind of finding, in one module per topic.
 //!
-//! [`Placeholder`](crate::placeholder::Placeholder) describes the values that they insert. There
-//! are two more: `{subject}` is the affected member at the start of a sentence, and `{no-pre-vote}`
-//! is an empty value that is present only if pre-vote is off.
+//! [`Placeholder`](crate::placeholder::Placeholder) describes the values that they insert.
+//! `{subject}` is the affected member at the start of a sentence. These flags are empty values that
+//! select an optional part:
+//!
+//! | Flag | Present if |
+//! |---|---|
+//! | `{likely}` | the finding is not proved |
+//! | `{has-log}`, `{no-log}` | the affected member's log is among the files, or is not |
+//! | `{has-late}` | the evidence is a late heartbeat without a slow sync |
+//! | `{no-pre-vote}` | pre-vote is off |
 use crate::finding::FindingKind;
 use etcd_text::Localized;
 
 /// The templates from which an [`Explanation`](crate::Explanation) is built.
 pub(crate) struct FindingTemplates {
-    /// What happened.
+    /// The cause, in a sentence that also works in the summary.
     pub headline: Localized,
-    /// Why there was no leader, or why the finding is harmless.
+    /// The evidence and its consequence, or why the finding is harmless.
     pub why: Localized,
-    /// Other possible causes, and how to rule them out.
+    /// Other possible causes, and how to rule them out. Empty if there are none.
     pub alternatives: Localized,
     /// The default advice. It must never discard data: such advice belongs in `destructive_advice`.
     pub advice: Localized,

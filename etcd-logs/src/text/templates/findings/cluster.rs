@@ -3,38 +3,38 @@
 finding_table! {
     QUORUM_LOST {
         headline: {
-            en: "[{have} of {all} members ran; {needed} are needed.][At most {most} of {all} members ran; {needed} are needed.][Too few members run: {peers} cannot be reached.]",
-            zh: "[{all} 个成员中只有 {have} 个在运行，需要 {needed} 个。][{all} 个成员中最多只有 {most} 个在运行，需要 {needed} 个。][运行的成员太少：无法连接 {peers}。]",
+            en: "The cluster [{likely}probably ]lost quorum[: {have} of {all} members {have|was|were} running, and {needed} are needed][: at most {most} of {all} members {most|was|were} running, and {needed} are needed][: {peers} could not be reached].",
+            zh: "集群[{likely}很可能]失去了多数派（quorum）[：{all} 个成员中只有 {have} 个在运行，需要 {needed} 个][：{all} 个成员中最多只有 {most} 个在运行，需要 {needed} 个][：无法连接 {peers}]。",
         },
         why: {
-            en: "Without a majority nobody can be elected, however often the rest try.[ There was none any more without **{member}**.]",
-            zh: "没有多数派就无法选出领导者，无论其余成员尝试多少次。[缺了 **{member}**，就不再有多数派。]",
+            en: "Without a quorum, the cluster can neither elect a leader nor commit writes.[ It lost quorum when **{member}** became unavailable.]",
+            zh: "没有多数派，集群既不能选出领导者，也不能提交写入。[**{member}** 不可用之后，集群失去了多数派。]",
         },
         alternatives: {
-            en: "A broken network: but then enough processes would run, and not hear each other.",
-            zh: "网络中断：但那样运行的进程足够多，只是彼此收不到消息。",
+            en: "[{likely}The unreachable members might still be running, and might have a leader, on the other side of a network partition.]",
+            zh: "[{likely}无法连接的成员也可能仍在网络分区的另一侧运行，并且有领导者。]",
         },
         advice: {
-            en: "Bring the members back with their existing data directories. If they are gone for good, first back up every data directory that is left, and keep the originals unchanged. Then restore a snapshot into a new directory, or start one member with `--force-new-cluster` on a copy of its data directory. Either way, recent writes might be missing; `raftglass wal` shows which member to recover from. Add further members one at a time, as learners.",
-            zh: "让成员使用原有的数据目录恢复运行。如果它们无法恢复，先备份现存的每个数据目录，并保持原目录不变。然后把快照恢复到新目录，或在某个成员数据目录的副本上用 `--force-new-cluster` 启动它。两种方式都可能缺少最近的写入；`raftglass wal` 会指出应从哪个成员恢复。之后一次只添加一个成员，先作为学习者。",
+            en: "Check on their own hosts whether the other members are running, and start them with their existing data directories. These logs do not show that they are gone, and rebuilding the cluster while they run would split it in two. If they are gone for good, back up every remaining data directory and run `raftglass wal` on the copies before you follow etcd's disaster recovery guide.",
+            zh: "到其他成员的主机上确认它们是否在运行，并用原有的数据目录启动它们。这些日志不能说明它们已经丢失；在它们仍运行时重建集群会造成脑裂。如果确实无法找回，先备份现存的每个数据目录，对副本运行 `raftglass wal`，再按照 etcd 的灾难恢复指南操作。",
         },
     }
     WRONG_CLUSTER {
         headline: {
-            en: "{subject} does not fit into this cluster.[ It belongs to cluster {theirs}, not to {ours}.][ It said: “{words}”.]",
-            zh: "{subject} 与这个集群不符。[它属于集群 {theirs}，而不是 {ours}。][它写道：“{words}”。]",
+            en: "{subject} does not match the cluster that it tried to join.[ Its cluster ID is {theirs}, not {ours}.][ It logged “{words}”.]",
+            zh: "{subject} 与它要加入的集群不匹配。[它的集群 ID 是 {theirs}，而不是 {ours}。][它的日志写道：“{words}”。]",
         },
         why: {
-            en: "It was started with the settings or the data of another cluster, or as a new member that the others already know. So it follows nobody.",
-            zh: "它启动时用了另一个集群的设置或数据，或者作为新成员启动，而其他成员早已认识它。因此它没有领导者可跟随。",
+            en: "It started with another cluster's data or settings, or it started without data although the cluster already knows it.",
+            zh: "它启动时使用了另一个集群的数据或配置，或者集群中已有这个成员，而它启动时却没有数据。",
         },
         alternatives: {
-            en: "A broken network or a firewall: but here the connections work, and what they carry is refused.",
-            zh: "网络中断或防火墙：但这里连接是通的，被拒绝的是内容。",
+            en: "Its data volume might not be mounted, or the other members might be the ones that were recreated.",
+            zh: "也可能是它的数据卷没有挂载，或者被重建的其实是其他成员。",
         },
         advice: {
-            en: "Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. Check that `--data-dir`, `--initial-cluster` and `--initial-cluster-token` belong to this cluster. Then get the other members running and analyze the current logs of all members.",
-            zh: "保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。检查 `--data-dir`、`--initial-cluster` 和 `--initial-cluster-token` 是否属于这个集群。然后让其他成员恢复运行，再分析所有成员的最新日志。",
+            en: "Keep its data directory and back up all of it. These logs do not show a healthy quorum without this member, so it might hold the only copy of your data. Check `--data-dir`, and compare `--initial-cluster` with `etcdctl member list`. If both are right, analyze the current logs of all members.",
+            zh: "保留它的数据目录并完整备份。这些日志没有表明其余成员构成健康的多数派（quorum），它保存的可能是唯一的一份数据。检查 `--data-dir`，并把 `--initial-cluster` 与 `etcdctl member list` 比对。如果两者都正确，再分析所有成员的最新日志。",
         },
     }
     REMOVED {
@@ -43,52 +43,52 @@ finding_table! {
             zh: "{subject} 已被移出集群。",
         },
         why: {
-            en: "A member that is removed ends by itself.[ It led, so the others elected **{next}**.]",
-            zh: "被移除的成员会自行退出。[它曾是领导者，其他节点随后选出了 **{next}**。]",
+            en: "A removed member exits, and cannot rejoin with its old data directory.[ It was the leader, so the other members elected **{next}**.]",
+            zh: "被移除的成员会退出，且不能用原有的数据目录重新加入。[它当时是领导者，因此其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A member of another cluster: but the cluster ids are equal.",
-            zh: "别的集群的成员：但集群 ID 相同。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. Before you add the member again, get the remaining members running and analyze their current logs. In future, transfer leadership before you remove a leader.",
-            zh: "保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。重新添加该成员之前，先让其余成员恢复运行，并分析它们的最新日志。以后移除领导者之前，先转移领导权。",
+            en: "If the removal was planned, leave the member stopped. Otherwise keep its data directory and back up all of it, because these logs do not show a healthy quorum without this member. Analyze the current logs of the remaining members before you add it again.",
+            zh: "如果是计划内的移除，让该成员保持停止即可。否则保留它的数据目录并完整备份，因为这些日志没有表明其余成员构成健康的多数派（quorum）。重新添加它之前，先分析其余成员的最新日志。",
         },
     }
     HANDED_OVER {
         headline: {
-            en: "{subject} handed over[ to **{next}**].",
-            zh: "{subject} 移交了领导权[给 **{next}**]。",
+            en: "{subject} transferred leadership[ to **{next}**].",
+            zh: "{subject} 转移了领导权[，由 **{next}** 接任]。",
         },
         why: {
-            en: "That is how a change should be: nobody led for a moment only.",
-            zh: "更换领导者本该如此：只有片刻没有领导者。",
+            en: "A leader does this when it shuts down cleanly or receives `etcdctl move-leader`.",
+            zh: "领导者在正常停止或收到 `etcdctl move-leader` 时会这样做。",
         },
         alternatives: {
-            en: "Part of an orderly stop, if it was asked to end just before. Otherwise a person or a tool asked for it.",
-            zh: "如果它之前收到过结束信号，这就是正常停止的一部分；否则是人或工具要求的。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Nothing has to be done.",
-            zh: "不需要处理。",
+            en: "No action is needed.",
+            zh: "无需处理。",
         },
     }
     UNKNOWN {
         headline: {
-            en: "Nobody led, and these files do not tell why.",
-            zh: "没有领导者，这些文件没有说明原因。",
+            en: "These logs do not show why the cluster had no leader.",
+            zh: "这些日志无法说明集群为什么没有领导者。",
         },
         why: {
-            en: "[The last leader was **{member}**.]",
-            zh: "[上一个领导者是 **{member}**。]",
+            en: "[The previous leader was **{member}**.]",
+            zh: "[上一任领导者是 **{member}**。]",
         },
         alternatives: {
-            en: "Any other fault at the same time. If there was none, compare the round trip between members with the election timeout.",
-            zh: "同一时间的任何其他故障。如果没有，把成员之间的往返时间与选举超时作比较。",
+            en: "Brief packet loss or a short stall can cause an election without leaving a log line. So can an election timeout of less than ten times the round-trip time between members.",
+            zh: "短暂的丢包或卡顿可能引发选举而不留下日志。选举超时小于成员间往返时间的十倍时也会如此。",
         },
         advice: {
-            en: "Add the logs of all members, with the older and rotated ones; for a container that restarted, `kubectl logs --previous`.",
-            zh: "补上所有成员的日志，包括较旧的和轮转的；容器重启过时用 `kubectl logs --previous`。",
+            en: "Add the logs of all members, including rotated files. If a container restarted, use `kubectl logs --previous`.",
+            zh: "补充所有成员的日志，包括已轮转的文件。容器重启过时用 `kubectl logs --previous`。",
         },
     }
 }

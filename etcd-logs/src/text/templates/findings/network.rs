@@ -3,164 +3,164 @@
 finding_table! {
     NETWORK {
         headline: {
-            en: "{subject} was running, but cut off from the others.",
-            zh: "{subject} 仍在运行，但与其他成员断开了。",
+            en: "{subject} was running but [{likely}probably ]cut off from the other members.",
+            zh: "{subject} 仍在运行，但[{likely}很可能]与其他成员的网络不通。",
         },
         why: {
-            en: "The network between them was gone or too slow.[ The others elected **{next}**.]",
-            zh: "它们之间的网络中断或过慢。[其他节点选出了 **{next}**。]",
+            en: "It kept logging, but its peer connections timed out or it stopped hearing from a quorum.[ The other members elected **{next}**.]",
+            zh: "它仍在输出日志，但成员间的连接超时，或者它收不到多数成员的响应。[其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A process that died: but then its connections would have broken at once. Here they fell silent, and were given up after five seconds.",
-            zh: "进程终止：但那样连接会立即断开。这里连接只是没有了数据，五秒后才被放弃。",
+            en: "An overloaded link or stalled peers can look like a network partition.",
+            zh: "链路过载或其他成员卡顿，也可能表现得像网络分区。",
         },
         advice: {
-            en: "Check network cards, switches, firewalls and overlays between the members, for port 2380.[{no-pre-vote} Turn on `--pre-vote`, so that a member that comes back cannot end a healthy leader.]",
-            zh: "检查成员之间的网卡、交换机、防火墙和 overlay 网络（端口 2380）。[{no-pre-vote}开启 `--pre-vote`，恢复连接的成员就不会让正常的领导者退位。]",
+            en: "Check the interfaces, firewalls and overlay network between the members on the peer port (2380 by default).[{no-pre-vote} Enable `--pre-vote` (etcd 3.4 and later) so that a rejoining member does not depose a healthy leader.]",
+            zh: "检查成员之间的网卡、防火墙和 overlay 网络（peer 端口，默认 2380）。[{no-pre-vote}开启 `--pre-vote`（etcd 3.4 起支持），避免重新连通的成员迫使正常的领导者退位。]",
         },
     }
     DISRUPTIVE_MEMBER {
         headline: {
-            en: "{subject} came back with a later term, and **{leader}** had to give way.",
-            zh: "{subject} 带着更高的任期回来，**{leader}** 只能退位。",
+            en: "{subject} [{likely}probably ]rejoined with a higher term and forced **{leader}** to step down.",
+            zh: "{subject} [{likely}很可能]带着更高的任期重新连通，迫使 **{leader}** 退位。",
         },
         why: {
-            en: "**{leader}** was healthy. **{member}** had heard nobody and stood for election[ {count} times]. A term is the number of an election, and a leader obeys a higher one.",
-            zh: "**{leader}** 没有故障。**{member}** 收不到任何消息，参选了[ {count} 次]。任期就是选举的编号，领导者必须服从更高的任期。",
+            en: "It had lost contact with the leader and incremented its term[ in {count} failed elections]. A leader steps down when it sees a higher term, even if it is healthy.",
+            zh: "它与领导者失去联系后[发起了 {count} 次失败的选举，]增加了任期。领导者看到更高的任期就会退位，即使它本身一切正常。",
         },
         alternatives: {
-            en: "The deeper cause is why it had heard nobody: its network, or it stood still.",
-            zh: "更深的原因是它为什么收不到消息：网络问题，或者它停住过。",
+            en: "The member might have lost contact because of its network or because it was stalled.",
+            zh: "该成员失去联系的原因可能是网络故障，也可能是自身卡顿。",
         },
         advice: {
-            en: "[{no-pre-vote}Turn on `--pre-vote` (the default since etcd 3.5): a member then asks whether it could win before it begins a new term. ]Find out why **{member}** was alone.",
-            zh: "[{no-pre-vote}开启 `--pre-vote`（etcd 3.5 起默认开启）：成员会先询问自己能否当选，再进入新的任期。]查明 **{member}** 为什么与其他节点断开。",
+            en: "Find out why **{member}** lost contact.[{no-pre-vote} Enable `--pre-vote` (available since etcd 3.4, the default since 3.5) so that an isolated member does not increment its term.]",
+            zh: "查明 **{member}** 失去联系的原因。[{no-pre-vote}开启 `--pre-vote`（etcd 3.4 起支持，3.5 起默认开启），被隔离的成员就不会增加任期。]",
         },
     }
     NEVER_REACHABLE {
         headline: {
-            en: "[**{asker}** has asked for votes {count} times. ]Nobody answers[: {peers}].",
-            zh: "[**{asker}** 已请求投票 {count} 次。]没有节点应答[：{peers}]。",
+            en: "[**{asker}** started {count} elections without success. ]Too few members are reachable to elect a leader[ (no response from {peers})].",
+            zh: "[**{asker}** 发起了 {count} 次选举，均未成功。]可连通的成员太少，无法选出领导者[（{peers} 没有响应）]。",
         },
         why: {
-            en: "Too few members could be reached since the start.",
-            zh: "启动以来能连上的成员太少。",
+            en: "These logs show no contact with a quorum since startup.",
+            zh: "这些日志显示，启动以来从未连通多数成员。",
         },
         alternatives: {
-            en: "A majority that was lost later: but then the log would hold more than the list of members.",
-            zh: "后来才失去多数派：但那样日志里就不会只有成员列表。",
+            en: "The other members might be running behind a firewall, or at different addresses.",
+            zh: "其他成员也可能在运行，只是被防火墙阻挡或使用了其他地址。",
         },
         advice: {
-            en: "Start the other members, open port 2380 between them, and check the names and addresses in `--initial-cluster`.",
-            zh: "启动其他成员，开放它们之间的端口 2380，并检查 `--initial-cluster` 中的名称和地址。",
+            en: "Start the other members, open the peer port (2380 by default) between them, and check the names and URLs in `--initial-cluster`.",
+            zh: "启动其他成员，开放它们之间的 peer 端口（默认 2380），并检查 `--initial-cluster` 中的名称和 URL。",
         },
     }
     CERTIFICATES {
         headline: {
-            en: "Members refuse each other's certificates[: “{words}”]. [**{member}** had no leader {took}, while **{leader}** led the others.][**{lone}** lost contact {took}; its file cannot tell whether the others had a leader.]",
-            zh: "成员之间的证书被拒绝[：“{words}”]。[**{member}** 与领导者断开{took}，而其他成员一直由 **{leader}** 领导。][**{lone}** 失去联系{took}；它的日志无法说明其他成员当时是否有领导者。]",
+            en: "TLS certificates were rejected between members[: “{words}”]. [**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** lost contact {took}. Its log does not show whether the other members had a leader.]",
+            zh: "成员之间的 TLS 证书被拒绝[：“{words}”]。[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
         },
         why: {
-            en: "Connections that stand go on. New ones fail, so it shows at the next restart.",
-            zh: "已有的连接继续工作，新的连接会失败，因此下次重启时才会显现。",
+            en: "Certificates are checked only when a connection is opened, so the problem can stay hidden until a member restarts or reconnects.",
+            zh: "证书只在建立连接时校验，因此问题可能直到成员重启或重连时才暴露。",
         },
         alternatives: {
-            en: "Certificates of clients: but these do not touch the members.",
-            zh: "客户端的证书：但它们不影响成员之间的通信。",
+            en: "The rejected connection might come from a client or a health check. Compare its address with those of the members.",
+            zh: "被拒绝的连接也可能来自客户端或健康检查。请把它的地址与各成员的地址比对。",
         },
         advice: {
-            en: "Check how long the peer certificates are valid, their names and addresses, and that all come from the same authority.",
-            zh: "检查成员证书的有效期、名称和地址，以及是否由同一机构签发。",
+            en: "Inspect each peer certificate with `openssl x509 -noout -text -in FILE`. It must be within its validity period, list the member's address in its SANs, and be signed by a CA in `--peer-trusted-ca-file`. Reissue any that is not.",
+            zh: "用 `openssl x509 -noout -text -in FILE` 检查每个 peer 证书：证书必须在有效期内，SAN 包含该成员的地址，且由 `--peer-trusted-ca-file` 中的 CA 签发。重新签发不符合要求的证书。",
         },
     }
     LOST_CONTACT {
         headline: {
-            en: "[**{member}** had no leader {took}, while **{leader}** led the others.][**{lone}** lost contact {took}; its file cannot tell whether the others had a leader.]",
-            zh: "[**{member}** 与领导者断开{took}，而其他成员一直由 **{leader}** 领导。][**{lone}** 失去联系{took}；它的日志无法说明其他成员当时是否有领导者。]",
+            en: "[**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** lost contact {took}. Its log does not show whether the other members had a leader.]",
+            zh: "[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
         },
         why: {
-            en: "Requests to it failed meanwhile, also those of a Kubernetes API server beside it.[ Its connections to {silent} carried nothing any more.]",
-            zh: "期间发给它的请求失败了，包括同一台机器上 Kubernetes API 服务器的请求。[它与 {silent} 的连接不再有数据。]",
+            en: "A member without a leader cannot serve writes or linearizable reads.[ Its connections to {silent} timed out.]",
+            zh: "没有领导者的成员无法处理写入和线性一致读。[它与 {silent} 的连接超时。]",
         },
         alternatives: {
-            en: "Its own network, a pause of its machine, or others that were down: they look alike from here.",
-            zh: "它自己的网络、机器暂停，或其他成员停止运行：从这里看都一样。",
+            en: "A network fault, a stall of this member and an outage of the other members look the same in its log.",
+            zh: "网络故障、该成员自身卡顿和其他成员停机，在它的日志中表现相同。",
         },
         advice: {
-            en: "Check its network first (port 2380), then its disk and its CPU.[ To know more than **{lone}** could see, add the logs of the others for the same minutes.]",
-            zh: "先检查它的网络（端口 2380），再检查磁盘和 CPU。[要知道 **{lone}** 看不到的情况，请补上其他成员同一时间的日志。]",
+            en: "[Check that the peers of **{lone}** are running, and add their logs for the same period. ]Check this member's network on the peer port (2380 by default), then its disk and CPU.",
+            zh: "[确认 **{lone}** 以外的成员是否在运行，并补充它们同一时段的日志。]检查该成员的网络（peer 端口，默认 2380），再检查磁盘和 CPU。",
         },
     }
     UNHEARD {
         headline: {
-            en: "The others no longer heard **{member}**.",
-            zh: "其他成员收不到 **{member}** 的消息。",
+            en: "The followers stopped hearing from **{member}**.",
+            zh: "跟随者收不到 **{member}** 的消息。",
         },
         why: {
-            en: "Its network, its disk, its process or its machine stopped: only its own log tells which.[ The others elected **{next}**.]",
-            zh: "可能是它的网络、磁盘、进程或机器停住了：只有它自己的日志能说明。[其他成员选出了 **{next}**。]",
+            en: "The followers' logs show that they lost the leader, but not why.[ They elected **{next}**.]",
+            zh: "跟随者的日志只能说明它们失去了领导者，不能说明原因。[它们选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A fault of the others: then their logs show one.",
-            zh: "其他成员的故障：那样它们的日志会有说明。",
+            en: "A network fault, a hung disk, a paused process and a host failure look the same to the followers.",
+            zh: "在跟随者看来，网络故障、磁盘卡住、进程暂停和主机故障表现相同。",
         },
         advice: {
-            en: "Get the log of **{member}** for these minutes; for a container that restarted, `kubectl logs --previous`. Was its machine up, and could the others reach it at port 2380?",
-            zh: "取得 **{member}** 这几分钟的日志；容器重启过时用 `kubectl logs --previous`。当时它的机器是否在运行，其他成员能否连接它的端口 2380？",
+            en: "Add the log of **{member}** for this period (`kubectl logs --previous` if its container restarted). Check that its host was up and reachable on the peer port (2380 by default).",
+            zh: "补充 **{member}** 这段时间的日志（容器重启过时用 `kubectl logs --previous`）。确认它的主机当时在运行，且 peer 端口（默认 2380）可以连通。",
         },
     }
     MUTE {
         headline: {
-            en: "{subject} was running, but the others heard nothing from it[ for at least {least}].",
-            zh: "{subject} 仍在运行，但其他成员收不到它的消息[，至少 {least}]。",
+            en: "{subject} was running, but its messages did not reach the other members[ for at least {least}].",
+            zh: "{subject} 仍在运行，但它的消息[至少有 {least}]没有到达其他成员。",
         },
         why: {
-            en: "It answered at once when they asked for votes, so it did not stand still. Either its disk hung, which keeps back what it sends, or its network lost it.[ The others elected **{next}**.]",
-            zh: "其他成员请求投票时它立即有反应，所以它没有停住。要么它的磁盘卡住，消息发不出去；要么网络丢失了它的消息。[其他成员选出了 **{next}**。]",
+            en: "It logged their vote requests as soon as they were sent, so it was not paused. Either a hung disk write held back its messages, or the network dropped them.[ The other members elected **{next}**.]",
+            zh: "其他成员的投票请求一发出，它就有记录，所以它没有暂停。要么是磁盘写入卡住导致消息发不出去，要么是网络丢弃了这些消息。[其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A paused machine: but then it would have answered late.",
-            zh: "机器暂停：但那样它的反应会迟到。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Was a snapshot or a backup freezing its disk? Look for I/O errors in `dmesg`, and for dropped packets on its network card.",
-            zh: "当时是否有快照或备份冻结了它的磁盘？在 `dmesg` 中查找 I/O 错误，并检查网卡是否丢包。",
+            en: "Check `dmesg` for I/O errors, and whether a backup or a volume snapshot was running. Then check for outbound packet loss.",
+            zh: "用 `dmesg` 检查 I/O 错误，并确认当时是否在做备份或卷快照，再检查出方向是否丢包。",
         },
     }
     FAR_BEHIND {
         headline: {
-            en: "{subject} was too far behind, and got a snapshot[ of {size}].",
-            zh: "{subject} 落后太多，收到了一份快照[（{size}）]。",
+            en: "{subject} needed a snapshot[ of {size}] to catch up.",
+            zh: "{subject} 需要通过快照[（{size}）]追上进度。",
         },
         why: {
-            en: "What it needed was no longer in the leader's log. It has no part in decisions until it is back.",
-            zh: "它需要的条目已不在领导者的日志里。赶上之前，它不参与决定。",
+            en: "The leader had already discarded the log entries that the member needed.",
+            zh: "领导者已经丢弃了该成员需要的日志条目。",
         },
         alternatives: {
-            en: "A slow disk of its own: then its log says so, too.",
-            zh: "它自己的磁盘缓慢：那样它的日志也会说明。",
+            en: "This is normal for a member that has just been added or was down for a while.",
+            zh: "对于刚加入或停机过一段时间的成员，这是正常现象。",
         },
         advice: {
-            en: "A single snapshot is harmless. If it keeps happening, check the network between this member and the leader, and the size of the database.",
-            zh: "偶尔一次没有关系。如果反复出现，检查该成员与领导者之间的网络，以及数据库的大小。",
+            en: "A single snapshot needs no action. If it keeps happening, check this member's disk, its network to the leader, and the size of the database.",
+            zh: "偶尔一次无需处理。如果反复出现，检查该成员的磁盘、它与领导者之间的网络，以及数据库的大小。",
         },
     }
     CLOCKS_DIFFER {
         headline: {
-            en: "[The clock of **{member}** differs by {took}.]",
-            zh: "[**{member}** 的时钟相差 {took}。]",
+            en: "[The clock of **{member}** differs from its peers' by {took}.]",
+            zh: "[**{member}** 的时钟与其他成员相差 {took}。]",
         },
         why: {
-            en: "Raft does not use it. Times here are aligned by the votes.",
-            zh: "Raft 不使用时钟。这里的时间已按投票对齐。",
+            en: "Raft does not depend on synchronized clocks, but a difference makes logs harder to compare.",
+            zh: "Raft 不依赖时钟同步，但时钟偏差会让日志难以比对。",
         },
         alternatives: {
-            en: "A process that stood still: it reports a difference that was never there.",
-            zh: "停住过的进程：它会报告并不存在的时钟差。",
+            en: "A stalled process or a slow network can make etcd report a difference that does not exist.",
+            zh: "进程卡顿或网络缓慢时，etcd 也可能报告并不存在的时钟偏差。",
         },
         advice: {
-            en: "Set it right with NTP all the same: certificates and leases depend on it.",
-            zh: "仍应使用 NTP 校准：证书和租约依赖它。",
+            en: "Synchronize the clocks with NTP, because certificate checks depend on them.",
+            zh: "用 NTP 同步时钟，因为证书校验依赖它。",
         },
     }
 }

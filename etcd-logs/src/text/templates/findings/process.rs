@@ -3,128 +3,128 @@
 finding_table! {
     KILLED {
         headline: {
-            en: "{subject} was killed or crashed.[ It starts again and again, and ended {ends} times.]",
-            zh: "{subject} 被强行终止或崩溃了。[它反复启动，已终止 {ends} 次。]",
+            en: "{subject} was [{likely}probably ]killed or crashed.[ It exited this way {ends} times.]",
+            zh: "{subject} [{likely}很可能]被强制终止或崩溃了。[它已这样退出 {ends} 次。]",
         },
         why: {
-            en: "Its process ended without a word[, at some time in the {gap} before it started again].[ The others noticed after an election timeout and elected **{next}**.]",
-            zh: "它的进程突然结束，没有留下说明[，就在它再次启动之前的 {gap}内]。[其他节点过了一个选举超时才察觉，选出了 **{next}**。]",
+            en: "[{has-log}Its log shows neither a shutdown signal nor a fatal error.][{no-log}Its peers' connections to it were reset or refused.][ It exited at some point in the {gap} before it restarted.][ The other members elected **{next}**.]",
+            zh: "[{has-log}它的日志中既没有停止信号，也没有致命错误。][{no-log}其他成员与它的连接被重置或拒绝。][退出发生在它重启之前的 {gap}内。][其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "`kill -9`, a lack of memory, or a machine that went down: the kernel's log tells them apart. A crash of etcd itself leaves a reason in its last lines.",
-            zh: "`kill -9`、内存不足或机器宕机：由内核日志区分。etcd 自身崩溃会在最后几行留下原因。",
+            en: "`kill -9`, the OOM killer and a host failure look the same in etcd's log. A panic can also be missing from the log if stderr is not captured.",
+            zh: "`kill -9`、OOM killer 和主机故障在 etcd 日志中表现相同。如果没有收集 stderr，panic 也不会出现在日志中。",
         },
         advice: {
-            en: "Look at the kernel's log and at the exit code (137: killed). Check memory limits, liveness probes, and the container runtime's cgroup driver.",
-            zh: "查看内核日志和退出码（137 表示被强行终止）。检查内存限制、存活探针和容器运行时的 cgroup 驱动。",
+            en: "Check the kernel log and the exit code (137 means SIGKILL), then the memory limit and the liveness probe. If the member is still down, restart it with its existing data directory.",
+            zh: "查看内核日志和退出码（137 表示 SIGKILL），再检查内存限制和存活探针。如果该成员仍未运行，用原有的数据目录重启它。",
         },
     }
     OUT_OF_MEMORY {
         headline: {
-            en: "The kernel killed **{member}**: out of memory.",
-            zh: "内存不足，内核终止了 **{member}**。",
+            en: "{subject} ran out of memory.",
+            zh: "{subject} 因内存不足而终止。",
         },
         why: {
-            en: "The others noticed after an election timeout[ and elected **{next}**].",
-            zh: "其他节点过了一个选举超时才察觉[，选出了 **{next}**]。",
+            en: "The log reports that the process was terminated for lack of memory.[ The other members elected **{next}**.]",
+            zh: "日志显示该进程因内存不足被终止。[其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "Nothing else: the kernel's log names it.",
-            zh: "没有别的可能：内核日志指出了它。",
+            en: "Another process on the host might have used up the memory.",
+            zh: "内存也可能是被主机上的其他进程耗尽的。",
         },
         advice: {
-            en: "Give it more memory, and look for large reads.",
-            zh: "给它更多内存，并检查是否有大量读取。",
+            en: "Raise its memory limit and restart it with its existing data directory. Then look for large range requests.",
+            zh: "调高它的内存限制，用原有的数据目录重启，再检查是否有大范围查询。",
         },
     }
     FAILED {
         headline: {
-            en: "{subject} ended by itself[: “{words}”].[ It starts again and again, and ended {ends} times.]",
-            zh: "{subject} 自行退出[：“{words}”]。[它反复启动，已退出 {ends} 次。]",
+            en: "{subject} exited with a fatal error[: “{words}”].[ It exited this way {ends} times.]",
+            zh: "{subject} 因致命错误退出[：“{words}”]。[它已这样退出 {ends} 次。]",
         },
         why: {
-            en: "That is the reason that it wrote itself.[ The others elected **{next}**.]",
-            zh: "这是它自己写下的原因。[其他成员选出了 **{next}**。]",
+            en: "etcd logged the error just before it exited.[ The other members elected **{next}**.]",
+            zh: "etcd 在退出之前记录了这个错误。[其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "Nothing else: these are its last words.",
-            zh: "没有别的可能：这是它最后写下的内容。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Search etcd's issues for this message, and run the latest patch release[ (this was etcd {version})]. Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. If the cluster has other members, get them running and analyze the current logs of all members.",
-            zh: "在 etcd 的 issue 中搜索这条消息，并升级到最新的补丁版本[（当时是 etcd {version}）]。保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。如果集群还有其他成员，先让它们恢复运行，再分析所有成员的最新日志。",
+            en: "If the error names a file, a port or a flag, fix that and restart the member. Otherwise search etcd's issues for the message[ (this was etcd {version})]. Keep its data directory, and back up all of it before you change any file in it.",
+            zh: "如果错误指出了某个文件、端口或参数，修正后重启该成员；否则在 etcd 的 issue 中搜索这条消息[（当时是 etcd {version}）]。保留它的数据目录，改动其中任何文件之前先完整备份。",
         },
     }
     STOPPED {
         headline: {
-            en: "Somebody stopped **{member}**.",
-            zh: "有人停止了 **{member}**。",
+            en: "{subject} was [{likely}probably ]shut down.",
+            zh: "{subject} [{likely}很可能]被停止了。",
         },
         why: {
-            en: "It was asked to end, and nobody could take over at once.[ **{next}** was elected later.]",
-            zh: "它收到了结束信号，没有节点能立即接任。[之后 **{next}** 当选。]",
+            en: "[{has-log}It received a shutdown signal][{no-log}Its peers saw it close its connections], and no leadership transfer completed.[ **{next}** was elected later.]",
+            zh: "[{has-log}它收到了停止信号][{no-log}其他成员发现它关闭了连接]，且没有完成领导权转移。[之后 **{next}** 当选。]",
         },
         alternatives: {
-            en: "A crash: but then its connections would have broken, not been closed.",
-            zh: "崩溃：但那样连接会突然断开，而不是正常关闭。",
+            en: "[{no-log}A killed process can also close its connections cleanly.]",
+            zh: "[{no-log}被强制终止的进程也可能正常关闭连接。]",
         },
         advice: {
-            en: "Stop members one at a time, and wait until the others are well. If nobody did it by hand, look at probes and at the service manager.",
-            zh: "一次只停一个成员，并等其他成员恢复正常。如果不是人为操作，检查探针和服务管理器。",
+            en: "If the shutdown was not planned, check the liveness probe and the service manager. For maintenance, stop one member at a time, and move leadership away first with `etcdctl move-leader`.",
+            zh: "如果不是计划内的停止，检查存活探针和服务管理器。维护时一次只停一个成员，并先用 `etcdctl move-leader` 转移领导权。",
         },
     }
     NO_LEADER_YET {
         headline: {
-            en: "The members had just started.",
-            zh: "成员刚刚启动。",
+            en: "The cluster was starting up.",
+            zh: "集群正在启动。",
         },
         why: {
-            en: "[Only after {waited} enough of them ran. ]They wait for an election timeout before one of them stands.[ Then **{next}** was elected.]",
-            zh: "[过了 {waited} 才有足够的成员运行。]它们先等待一个选举超时，之后才有成员参选。[随后 **{next}** 当选。]",
+            en: "[It took {waited} until a quorum of members was running. ]Members wait for up to two election timeouts before they start the first election.[ **{next}** was elected.]",
+            zh: "[过了 {waited}才有多数成员在运行。]成员最多等待两个选举超时，才会发起第一次选举。[随后 **{next}** 当选。]",
         },
         alternatives: {
-            en: "Members that cannot reach each other, if it takes much longer.",
-            zh: "如果时间长得多，就是成员之间无法连通。",
+            en: "If startup takes much longer, the members might be unable to reach each other.",
+            zh: "如果启动耗时长得多，可能是成员之间无法连通。",
         },
         advice: {
-            en: "Nothing has to be done.",
-            zh: "不需要处理。",
+            en: "No action is needed.",
+            zh: "无需处理。",
         },
     }
     EVERYBODY_STOPPED {
         headline: {
-            en: "All members stopped.",
-            zh: "所有成员都已停止。",
+            en: "The cluster was shut down.",
+            zh: "集群已停止。",
         },
         why: {
-            en: "They ended one right after the other. Elections in their last lines mean nothing.",
-            zh: "它们接连结束。最后几行里的选举没有意义。",
+            en: "The members exited within seconds of each other. Elections during a shutdown are normal.",
+            zh: "各成员在几秒内相继退出。停止过程中出现选举是正常的。",
         },
         alternatives: {
-            en: "A lost majority: but then the rest would have gone on.",
-            zh: "失去多数派：但那样其余成员会继续运行。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "If nobody meant to, look at what all of them share: power, a host, an update.",
-            zh: "如果不是有意为之，检查它们共用的部分：电源、主机、升级。",
+            en: "If the shutdown was not planned, check what sent the signals, such as a host reboot or a rollout.",
+            zh: "如果不是计划内的停止，检查信号的来源，例如主机重启或滚动发布。",
         },
     }
     ALL_CRASHED {
         headline: {
-            en: "All members ended without being asked.",
-            zh: "所有成员都意外终止。",
+            en: "All members went down unexpectedly.",
+            zh: "所有成员都意外停止。",
         },
         why: {
-            en: "None of them wrote a last word[; it happened at some time in the {gap} before they started again].[ After they had started again, they elected **{next}**.]",
-            zh: "它们都没有留下说明[；事情发生在它们再次启动之前的 {gap}内]。[重新启动之后，它们选出了 **{next}**。]",
+            en: "They exited at about the same time, and at least half of them logged no shutdown signal.[ This happened at some point in the {gap} before they restarted.][ After the restart, they elected **{next}**.]",
+            zh: "它们几乎同时退出，且至少一半成员的日志中没有停止信号。[这发生在它们重启之前的 {gap}内。][重启之后，它们选出了 **{next}**。]",
         },
         alternatives: {
-            en: "An orderly stop: then each of them would have written that it got a signal.",
-            zh: "正常停止：那样每个成员都会写下收到了信号。",
+            en: "The lines about a clean shutdown might be missing from these files.",
+            zh: "也可能是这些文件缺少了正常停止的记录。",
         },
         advice: {
-            en: "Look at what they share: power, a host, its memory, its storage. Put each member on a machine of its own.",
-            zh: "检查它们共用的部分：电源、主机、内存、存储。让每个成员运行在各自的机器上。",
+            en: "Restart any member that is still down with its existing data directory. Check what the members share, such as power, a host or storage, and run them in separate failure domains.",
+            zh: "用原有的数据目录重启仍未运行的成员。检查成员共用的电源、主机或存储，并把它们部署到不同的故障域。",
         },
     }
 }

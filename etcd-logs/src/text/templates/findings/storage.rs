@@ -3,164 +3,164 @@
 finding_table! {
     SLOW_DISK {
         headline: {
-            en: "{subject} waited for its disk[ for {took}][ for at least {least}].",
-            zh: "{subject} 等待磁盘[ {took}][至少 {least}]。",
+            en: "{subject} was [{likely}probably ]blocked on its disk[ for {took}][ for at least {least}].",
+            zh: "{subject} [{likely}很可能]被磁盘 I/O 阻塞[了 {took}][了至少 {least}]。",
         },
         why: {
-            en: "While it waits, it sends no heartbeats. The others heard no leader[ and elected **{next}**].",
-            zh: "等待期间它不发送心跳。其他节点收不到领导者的消息[，选出了 **{next}**]。",
+            en: "A leader sends no heartbeats while it waits for a WAL write, so the followers' election timers expired.[ They elected **{next}**.]",
+            zh: "领导者等待 WAL 写入时不会发送心跳，因此跟随者的选举定时器到期。[它们选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A paused machine: then its other programs wrote nothing at that time either. Very large values keep it as busy as a slow disk.",
-            zh: "机器暂停：那样的话，同一时间这台机器上的其他程序也没有输出。很大的值也会像磁盘缓慢一样拖住它。",
+            en: "A paused VM also makes a write look slow, but it stops every process on the host. Very large values can block even a healthy disk.",
+            zh: "虚拟机暂停也会让写入显得很慢，但主机上的所有进程都会同时停顿。很大的值也可能阻塞正常的磁盘。",
         },
         advice: {
-            en: "Was a snapshot or a backup freezing the disk? Look for I/O errors in `dmesg`. Give etcd a local SSD of its own, or a separate `--wal-dir`. Measure with fio: 99 of 100 syncs should take less than 10 ms.",
-            zh: "当时是否有快照或备份冻结了磁盘？在 `dmesg` 中查找 I/O 错误。给 etcd 单独的本地 SSD，或单独设置 `--wal-dir`。用 fio 测量：100 次同步中 99 次应少于 10 毫秒。",
+            en: "Check `dmesg` for I/O errors, and whether a backup or a volume snapshot was running. Give etcd a dedicated local SSD, and check with `fio` that 99% of fdatasync calls take less than 10 ms.",
+            zh: "用 `dmesg` 检查 I/O 错误，并确认当时是否在做备份或卷快照。为 etcd 提供独占的本地 SSD，并用 `fio` 确认 99% 的 fdatasync 耗时低于 10 毫秒。",
         },
     }
     SLOW_WRITES {
         headline: {
-            en: "The disk[ of **{member}**] was slow: {took} for one write.",
-            zh: "[**{member}** 的]磁盘缓慢：一次写入用了 {took}。",
+            en: "A WAL sync[ on **{member}**] took {took}.",
+            zh: "[**{member}** 的]一次 WAL 落盘耗时 {took}。",
         },
         why: {
-            en: "Requests wait meanwhile. A leader that waits for longer than an election timeout is replaced.",
-            zh: "期间请求都要等待。领导者等待超过一个选举超时，就会被取代。",
+            en: "etcd measured this time itself. Writes wait for the sync, and a leader that is blocked for longer than the election timeout can lose its leadership.",
+            zh: "这是 etcd 自己测得的耗时。写请求要等待落盘；领导者被阻塞超过选举超时，就可能失去领导权。",
         },
         alternatives: {
-            en: "Nothing else: etcd measured it.",
-            zh: "没有别的可能：这是 etcd 测得的。",
+            en: "A paused VM also makes a sync look slow.",
+            zh: "虚拟机暂停也会让落盘显得很慢。",
         },
         advice: {
-            en: "Give etcd a local SSD of its own, or a separate `--wal-dir`. Measure with fio: 99 of 100 syncs should take less than 10 ms.",
-            zh: "给 etcd 单独的本地 SSD，或单独设置 `--wal-dir`。用 fio 测量：100 次同步中 99 次应少于 10 毫秒。",
+            en: "Check whether other processes use the same disk. Give etcd a dedicated local SSD, and check with `fio` that 99% of fdatasync calls take less than 10 ms.",
+            zh: "检查是否有其他进程使用同一块磁盘。为 etcd 提供独占的本地 SSD，并用 `fio` 确认 99% 的 fdatasync 耗时低于 10 毫秒。",
         },
     }
     STOOD_STILL {
         headline: {
-            en: "{subject} did nothing[ for {took}][ for at least {least}].",
-            zh: "{subject} 停住了[ {took}][至少 {least}]。",
+            en: "{subject} was unresponsive[ for {took}][ for at least {least}].",
+            zh: "{subject} 无响应[ {took}][至少 {least}]。",
         },
         why: {
-            en: "The others heard no heartbeat for an election timeout[ and elected **{next}**].[ After {late} etcd wrote “likely from slow disk”. It always guesses that, and never looks at the disk. A slow disk also leaves a line `slow fdatasync`; here there is none.]",
-            zh: "其他节点在一个选举超时内没有收到心跳[，选出了 **{next}**]。[{late}之后 etcd 写下“likely from slow disk”。这只是它一贯的猜测，它并不检查磁盘。磁盘缓慢还会留下 `slow fdatasync` 的记录，这里没有。]",
+            en: "It sent no heartbeats for longer than the election timeout.[ The other members elected **{next}**.][{has-late} etcd blames a “slow disk” for every late heartbeat without measuring the disk. No slow WAL sync was logged for this period.]",
+            zh: "它超过一个选举超时没有发送心跳。[其他成员选出了 **{next}**。][{has-late}etcd 对每次心跳延迟都会提示“slow disk”，但并没有测量磁盘。日志中没有这段时间 WAL 落盘缓慢的记录。]",
         },
         alternatives: {
-            en: "A paused machine, a full CPU or a huge request: they look alike here. If other programs on the machine wrote nothing either, the machine stood still.",
-            zh: "机器暂停、CPU 占满或巨大的请求：它们在这里看起来一样。如果这台机器上的其他程序也没有输出，停住的就是整台机器。",
+            en: "A paused VM, CPU starvation, a hung disk write and a very large request look the same in etcd's log. If other processes on the host also stopped logging, the whole host was paused.",
+            zh: "虚拟机暂停、CPU 不足、磁盘写入卡住和超大请求在 etcd 日志中表现相同。如果主机上的其他进程也停止了输出，说明整台主机暂停过。",
         },
         advice: {
-            en: "Give it more CPU, or CPU of its own. Do not snapshot or migrate its virtual machine while it runs. Look for huge list requests.",
-            zh: "分配更多 CPU，或让它独占 CPU。运行时不要对它的虚拟机做快照或迁移。检查是否有巨大的列表请求。",
+            en: "Check the host for CPU throttling, swapping, disk stalls, and VM snapshots or migrations at that time. Then look for very large range requests.",
+            zh: "检查主机当时是否有 CPU 限流、内存换页、磁盘卡顿、虚拟机快照或迁移，再检查是否有超大的范围查询。",
         },
     }
     ALL_STOOD_STILL {
         headline: {
-            en: "{subject} sent no heartbeat for {took}, and stayed the leader.",
+            en: "{subject} sent no heartbeats for {took} but remained the leader.",
             zh: "{subject} 有 {took}没有发送心跳，但仍是领导者。",
         },
         why: {
-            en: "Nobody stood for election meanwhile: either it sent entries all the time, which count as heartbeats, or the others stood still, too. Requests had to wait.",
-            zh: "期间没有成员参选：要么它一直在发送条目，这也算心跳；要么其他成员也停住了。请求只能等待。",
+            en: "These logs show no election in that time. Either the followers kept receiving entries, which also reset their election timers, or they were stalled too.",
+            zh: "这些日志中没有这段时间的选举记录。要么跟随者一直在收到日志条目（这也会重置选举定时器），要么它们也卡顿了。",
         },
         alternatives: {
-            en: "A fault of this member alone: but then the others would have elected a new leader.",
-            zh: "仅是这个成员的故障：但那样其他成员会选出新的领导者。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Look for very large values and requests. Then look at what the members share: a host, its storage, or a snapshot of all their virtual machines at once.",
-            zh: "检查是否有很大的值和请求。再检查成员共用的部分：主机、存储，或同时给所有虚拟机做快照。",
+            en: "Look for very large values and requests. Then check what the members share, such as a host, storage, or a job that snapshots all their VMs at once.",
+            zh: "检查是否有很大的值或请求，再检查成员共用的资源，例如主机、存储，或同时为所有虚拟机做快照的任务。",
         },
     }
     LATE_HEARTBEATS {
         headline: {
-            en: "[**{member}** sent heartbeats late,] [by {took} at first.]",
-            zh: "[**{member}** 的心跳发送迟了][，最初为 {took}。]",
+            en: "{subject} sent heartbeats late.[ The first late one came {took} after the previous heartbeat.]",
+            zh: "{subject} 的心跳有延迟。[首次延迟时，两次心跳间隔 {took}。]",
         },
         why: {
-            en: "That is harmless: nobody stood for election because of it.",
-            zh: "这没有害处：没有节点因此参选。",
+            en: "These logs show no leader change that the delay caused.",
+            zh: "这些日志没有显示延迟导致了领导者变更。",
         },
         alternatives: {
-            en: "A slow disk, as etcd writes here. That is always its guess; it never looks at the disk.",
-            zh: "磁盘缓慢，etcd 在这里就是这样写的。这只是它一贯的猜测，它并不检查磁盘。",
+            en: "etcd blames a “slow disk” for every late heartbeat, but CPU starvation causes the same warning.",
+            zh: "etcd 对每次心跳延迟都会提示“slow disk”，但 CPU 不足也会产生同样的警告。",
         },
         advice: {
-            en: "If there are many, look at the disk and the CPU before it gets worse.",
-            zh: "如果很多，趁还没有恶化，检查磁盘和 CPU。",
+            en: "If the warnings are frequent, check disk latency and CPU usage.",
+            zh: "如果警告频繁出现，检查磁盘延迟和 CPU 使用率。",
         },
     }
     DISK_FULL {
         headline: {
-            en: "The disk of **{member}** is full[: “{words}”].[ It starts again and again, and ended {ends} times.]",
-            zh: "**{member}** 的磁盘已满[：“{words}”]。[它反复启动，已退出 {ends} 次。]",
+            en: "{subject} ran out of disk space[: “{words}”].[ It exited this way {ends} times.]",
+            zh: "{subject} 的磁盘空间已耗尽[：“{words}”]。[它已这样退出 {ends} 次。]",
         },
         why: {
-            en: "It cannot write, so its process ended.[ The others elected **{next}**.]",
-            zh: "它无法写入，进程因此退出。[其他节点选出了 **{next}**。]",
+            en: "etcd exits when it cannot write to its data directory.[ The other members elected **{next}**.]",
+            zh: "etcd 无法写入数据目录时会退出。[其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A database that reached its quota: but then etcd goes on running, and refuses writes.",
-            zh: "数据库达到配额：但那样 etcd 仍会运行，只是拒绝写入。",
+            en: "A file system that has run out of inodes reports the same error (`df -i`).",
+            zh: "文件系统的 inode 耗尽时也会报同样的错误（`df -i`）。",
         },
         advice: {
-            en: "Enlarge its disk or move unrelated files off it, then start the member again. Keep every file in its data directory, including the WAL files.",
-            zh: "扩容它的磁盘，或移走无关的文件，再重新启动该成员。保留数据目录中的所有文件，包括 WAL 文件。",
+            en: "Enlarge the volume or move unrelated files off it, then restart the member. Keep every file in its data directory, including the WAL files.",
+            zh: "扩容该卷或移走无关的文件，再重启该成员。保留数据目录中的所有文件，包括 WAL 文件。",
         },
     }
     DAMAGED_LOG {
         headline: {
-            en: "{subject} lost data that it had confirmed, and cannot go on[: “{words}”].[ It starts again and again, and ended {ends} times.]",
-            zh: "{subject} 丢失了它确认过的数据，无法继续运行[：“{words}”]。[它反复启动，已退出 {ends} 次。]",
+            en: "{subject} exited because its data is corrupt or incomplete[: “{words}”].[ It exited this way {ends} times.]",
+            zh: "{subject} 因数据损坏或不完整而退出[：“{words}”]。[它已这样退出 {ends} 次。]",
         },
         why: {
-            en: "Raft counts on disks. Its log or its database is damaged, or shorter than what it had confirmed, so its process ends rather than go on.",
-            zh: "Raft 依赖磁盘。它的日志或数据库已损坏，或比它确认过的短，所以进程退出，不再继续。",
+            en: "Its WAL, snapshot or database is unreadable, or lacks entries that the member had already acknowledged. A restart does not repair this.[ The other members elected **{next}**.]",
+            zh: "它的 WAL、快照或数据库无法读取，或者缺少它已经确认过的日志条目。重启无法修复这个问题。[其他成员选出了 **{next}**。]",
         },
         alternatives: {
-            en: "A process that was killed: but that one would start again without trouble.",
-            zh: "被强行终止：但那样的进程可以正常重启。",
+            en: "The data might be intact elsewhere: check that the right volume is mounted and that `--data-dir` and `--wal-dir` have not changed.",
+            zh: "数据也可能完好地存放在别处：检查是否挂载了正确的卷，以及 `--data-dir` 和 `--wal-dir` 是否被改动。",
         },
         advice: {
-            en: "Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. If the cluster has other members, get them running and analyze the current logs of all members. If no healthy member is left, run `etcdutl snapshot restore` (`etcdctl` before etcd 3.5) to restore your latest snapshot into a new directory. Without a snapshot, use a copy of the file `member/snap/db` and add `--skip-hash-check`. Either way, recent writes might be missing.",
-            zh: "保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。如果集群还有其他成员，先让它们恢复运行，再分析所有成员的最新日志。如果已没有健康的成员，用 `etcdutl snapshot restore`（etcd 3.5 之前用 `etcdctl`）把最新的快照恢复到新目录。没有快照时，改用 `member/snap/db` 文件的副本，并加上 `--skip-hash-check`。两种方式都可能缺少最近的写入。",
+            en: "Keep its data directory and back up all of it. These logs do not show a healthy quorum without this member, so it might hold the only copy of your data. If the cluster has other members, get them running and analyze the current logs of all members. If no other member can run, follow etcd's disaster recovery guide and work on a copy.",
+            zh: "保留它的数据目录并完整备份。这些日志没有表明其余成员构成健康的多数派（quorum），它保存的可能是唯一的一份数据。如果集群还有其他成员，先让它们恢复运行，再分析所有成员的最新日志。如果没有其他成员能够运行，请按照 etcd 的灾难恢复指南在副本上操作。",
         },
     }
     SPACE_EXCEEDED {
         headline: {
-            en: "The database is full: writes are refused.",
-            zh: "数据库已满：写入被拒绝。",
+            en: "The database exceeded its space quota, so etcd rejected writes.",
+            zh: "数据库超出空间配额，etcd 拒绝了写入。",
         },
         why: {
-            en: "There is a leader. Etcd has reached the quota that was set for it.",
-            zh: "领导者仍在，但 etcd 达到了为它设置的配额。",
+            en: "etcd raises a NOSPACE alarm when a database reaches `--quota-backend-bytes`. The cluster then accepts only reads and deletes until the alarm is disarmed.",
+            zh: "数据库达到 `--quota-backend-bytes` 时，etcd 会触发 NOSPACE 告警。告警解除之前，集群只接受读取和删除。",
         },
         alternatives: {
-            en: "A full disk: but then the process would have ended.",
-            zh: "磁盘本身已满：但那样进程会退出。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Back up the database with `etcdctl snapshot save`. Then raise `--quota-backend-bytes`, defragment, and run `alarm disarm`. These logs do not show a healthy majority, so analyze the current logs of all members before you discard old revisions.",
-            zh: "先用 `etcdctl snapshot save` 备份数据库。然后调大 `--quota-backend-bytes`，整理碎片，再执行 `alarm disarm`。这些日志没有表明存在健康的多数派，因此丢弃旧版本之前，请先分析所有成员的最新日志。",
+            en: "If `etcdctl alarm list` still shows NOSPACE, back up the cluster with `etcdctl snapshot save`. Check that the disks have room, raise `--quota-backend-bytes` on one member at a time, and run `etcdctl alarm disarm`. These logs do not show a healthy quorum, so analyze the current logs of all members before you discard old revisions.",
+            zh: "如果 `etcdctl alarm list` 仍显示 NOSPACE，先用 `etcdctl snapshot save` 备份集群。确认磁盘空间充足后，逐个成员调大 `--quota-backend-bytes`，再执行 `etcdctl alarm disarm`。这些日志没有表明存在健康的多数派（quorum），因此丢弃历史版本之前，请先分析所有成员的最新日志。",
         },
     }
     DEFRAGMENTED {
         headline: {
-            en: "{subject} was being defragmented for {took}.",
-            zh: "{subject} 整理碎片用了 {took}。",
+            en: "{subject} took {took} to defragment its database.",
+            zh: "{subject} 的数据库碎片整理耗时 {took}。",
         },
         why: {
-            en: "Its requests wait meanwhile. Whether a leader can be lost by it is disputed.",
-            zh: "期间它的请求都要等待。是否会因此失去领导者尚有争议。",
+            en: "A member serves no reads or writes while it is being defragmented.",
+            zh: "成员在碎片整理期间无法处理读写请求。",
         },
         alternatives: {
-            en: "Nothing else: etcd writes when it begins and ends.",
-            zh: "没有别的可能：etcd 会记录它的开始和结束。",
+            en: "",
+            zh: "",
         },
         advice: {
-            en: "Defragment followers first, one at a time, and the leader last.",
-            zh: "先逐个整理跟随者，最后整理领导者。",
+            en: "Defragment one member at a time, when the load is low.",
+            zh: "在负载较低时逐个成员做碎片整理。",
         },
     }
 }
