@@ -5,6 +5,7 @@ mod calls;
 mod embed;
 mod embed_integration;
 mod environments;
+mod etcd_cases;
 mod examples;
 mod files;
 mod first_look;
