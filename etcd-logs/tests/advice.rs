@@ -1,7 +1,7 @@
 //! Advice discards data only if the logs show a healthy majority, and only after a backup.
 mod support;
 
-use etcd_logs::{Analysis, Finding, FindingKind, Language, Value};
+use etcd_logs::{Analysis, Certainty, Finding, FindingKind, Language, Value};
 use support::{files, read, read_named, recording, recordings};
 
 /// The phrases that the tests look for in the advice of one language.
@@ -241,9 +241,10 @@ fn forces_a_new_cluster_only_while_a_quorum_is_known_to_be_down() {
 fn does_not_force_a_new_cluster_if_the_others_are_only_unreachable() {
     let mut analysis = analyze(&[damaged_log("a3", THREE_VOTERS)]);
     analysis.leaders.clear();
-    let forces = |count| {
+    let forces = |count, sure| {
         let finding = Finding {
             kind: FindingKind::QuorumLost,
+            sure,
             until: None,
             values: vec![(count, Value::Count(1))],
             ..finding_of_kind(&analysis, FindingKind::DamagedLog).clone()
@@ -251,8 +252,15 @@ fn does_not_force_a_new_cluster_if_the_others_are_only_unreachable() {
         let advice = analysis.explain(&finding, Language::English).remedy;
         advice.contains("--force-new-cluster")
     };
-    assert!(forces("have"), "the number of running members is exact");
-    assert!(!forces("most"), "the number is only an upper bound");
+    assert!(
+        forces("have", Certainty::Proved),
+        "the number of running members is exact"
+    );
+    assert!(
+        !forces("most", Certainty::Proved),
+        "the number is only an upper bound"
+    );
+    assert!(!forces("have", Certainty::Likely));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 use super::templates::{destructive_advice, follow_up_advice};
 use crate::analysis::Analysis;
 use crate::event::EventKind;
-use crate::finding::{Finding, FindingKind};
+use crate::finding::{Certainty, Finding, FindingKind};
 use crate::placeholder::Placeholder;
 use etcd_text::Localized;
 
@@ -12,17 +12,22 @@ impl Analysis {
     pub(super) fn specific_advice(&self, finding: &Finding) -> Option<Localized> {
         use FindingKind::{DamagedLog, QuorumLost, Removed, SpaceExceeded, WrongCluster};
         let is_healthy = || self.has_healthy_majority(finding);
+        let is_certain = finding.sure == Certainty::Proved && !finding.has_caveats();
         Some(match finding.kind {
             DamagedLog | WrongCluster | Removed if self.has_member_returned(finding) => {
                 follow_up_advice::MEMBER_RETURNED
             }
             DamagedLog if is_healthy() => destructive_advice::REPLACE_DAMAGED,
-            DamagedLog if self.is_only_voter(finding) => destructive_advice::RESTORE_ONLY_MEMBER,
+            DamagedLog if is_certain && self.is_only_voter(finding) => {
+                destructive_advice::RESTORE_ONLY_MEMBER
+            }
             WrongCluster if is_healthy() => destructive_advice::REPLACE_FOREIGN,
             Removed if is_healthy() => destructive_advice::ADD_AGAIN,
             SpaceExceeded if is_healthy() => destructive_advice::COMPACT,
             QuorumLost if finding.until.is_some() => follow_up_advice::QUORUM_RETURNED,
-            QuorumLost if self.is_quorum_known_down(finding) => destructive_advice::REBUILD_CLUSTER,
+            QuorumLost if is_certain && self.is_quorum_known_down(finding) => {
+                destructive_advice::REBUILD_CLUSTER
+            }
             _ => return None,
         })
     }

@@ -75,8 +75,8 @@ finding_table! {
     }
     LATE_HEARTBEATS {
         headline: {
-            en: "{subject} sent heartbeats late.[ The first late one came {took} after the previous heartbeat.]",
-            zh: "{subject} 的心跳有延迟。[首次延迟时，两次心跳间隔 {took}。]",
+            en: "{subject} sent a heartbeat[ {took}] late.",
+            zh: "{subject} 的心跳延迟了[ {took}]。",
         },
         why: {
             en: "These logs show no leader change that the delay caused.",
