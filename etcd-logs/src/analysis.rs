@@ -14,9 +14,12 @@ mod lifecycle;
 mod loss;
 mod lost_contact;
 mod majority;
+mod membership;
 mod model;
 mod process;
+mod recovery;
 mod remarks;
+mod restores;
 mod roster;
 mod timeline;
 
@@ -47,6 +50,7 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     findings.extend(leaderless);
     gaps.sort_by_key(|gap| gap.from);
     findings.extend(remarks::find_remarks(&history, &findings));
+    recovery::resolve(&history, collector, &mut findings, &mut gaps);
     certainty::audit(collector, &history, &mut findings, &mut gaps);
     // A line in a mixed file may have been attributed to the wrong member, so it proves nothing.
     let is_mixed = |lines: &[LineLocation]| {
@@ -60,7 +64,9 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
         .iter_mut()
         .filter(|finding| is_mixed(&finding.lines));
     mixed_findings.for_each(|finding| finding.sure = Certainty::Likely);
-    Analysis {
+    let mut findings = merge_and_rank(findings);
+    recovery::record_recoveries(&history, &mut findings, &gaps);
+    let mut analysis = Analysis {
         files: files.to_vec(),
         other_files: Vec::new(),
         unreadable: history
@@ -72,7 +78,7 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
         end: history.end(),
         timers: (history.election_timeout, history.heartbeat_interval),
         pre_vote: history.pre_vote,
-        findings: merge_and_rank(findings),
+        findings,
         spans,
         votes: timeline::find_votes(&history),
         silences: timeline::find_silences(&history),
@@ -80,5 +86,9 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
         gaps,
         members: history.members,
         events: history.events,
+    };
+    if let Some(stride) = history.term_stride {
+        restores::lower_terms(&mut analysis, stride);
     }
+    analysis
 }

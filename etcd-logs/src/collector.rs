@@ -2,7 +2,7 @@
 use crate::anomaly::{Anomaly, note_anomaly};
 use crate::envelope::Context;
 use crate::event::{EventKind, LineLocation};
-use crate::message::{Message, Parsed, Timers, extract_quote, parse};
+use crate::message::{Intervention, Message, Parsed, Timers, extract_quote, parse};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
 
@@ -103,6 +103,8 @@ pub(crate) struct Collector {
     pub clusters: BTreeMap<u64, u64>,
     /// Every line in which a member first logs a cluster id, or logs a different one than before.
     pub cluster_joins: Vec<ClusterJoin>,
+    /// The forced starts and disarmed alarms, with the time and location of their lines.
+    pub interventions: Vec<(Time, Intervention, LineLocation)>,
     /// The peer URL of each member id.
     pub addresses: BTreeMap<u64, Box<[u8]>>,
     /// The member name of each peer URL, from `--initial-cluster`.
@@ -260,6 +262,7 @@ impl Collector {
                 let author = self.named_author(source, &name);
                 self.push_record(source, at, author, EventKind::StopRequested);
             }
+            Parsed::Intervention(action) => self.add_intervention(source, at, action),
             Parsed::Address(id, address) => {
                 self.addresses.insert(id, address.as_ref().into());
             }
@@ -269,6 +272,15 @@ impl Collector {
                 }
             }
         }
+    }
+
+    /// Records an operator's action. A forced start also identifies the member and its cluster.
+    fn add_intervention(&mut self, source: u32, at: Time, action: Intervention) {
+        if let Intervention::ForcedStart { id, cluster } = action {
+            self.set_current_id(source, id);
+            self.record_cluster(at, id, cluster);
+        }
+        self.interventions.push((at, action, self.location));
     }
 
     /// Records that the member `id` belongs to `cluster` from this time on.

@@ -8,7 +8,7 @@ mod trace;
 mod types;
 
 pub(crate) use errors::extract_quote;
-pub(crate) use types::{Fields, Message, Parsed, Timers};
+pub(crate) use types::{Fields, Intervention, Message, Parsed, Timers};
 
 use crate::event::EventKind;
 use errors::classify_failure;

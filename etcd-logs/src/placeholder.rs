@@ -53,6 +53,22 @@ pub(crate) enum Placeholder {
     Version,
     /// The size of a snapshot.
     SnapshotSize,
+    /// When the cluster was restored from a backup.
+    RestoredAt,
+    /// When the cluster was created again from empty data directories.
+    RecreatedAt,
+    /// When a member was started with `--force-new-cluster`.
+    ForcedAt,
+    /// The member that was started with `--force-new-cluster`.
+    ForcedMember,
+    /// 1 if a forced start or a restore has since given the cluster a leader.
+    Superseded,
+    /// The new id under which the affected member joined again.
+    ReplacementId,
+    /// 1 if the `NOSPACE` alarm was disarmed and not raised again.
+    Disarmed,
+    /// A voter that was added but never connected.
+    NeverJoined,
 }
 
 impl Placeholder {
@@ -85,6 +101,14 @@ impl Placeholder {
             Self::Quote => "words",
             Self::Version => "version",
             Self::SnapshotSize => "size",
+            Self::RestoredAt => "restored",
+            Self::RecreatedAt => "recreated",
+            Self::ForcedAt => "forced",
+            Self::ForcedMember => "forced-member",
+            Self::Superseded => "superseded",
+            Self::ReplacementId => "replacement",
+            Self::Disarmed => "disarmed",
+            Self::NeverJoined => "never-joined",
         }
     }
 }

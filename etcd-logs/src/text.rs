@@ -3,6 +3,7 @@ mod advice;
 mod caveats;
 mod explanation;
 mod format;
+mod recovery;
 mod summary;
 mod templates;
 

@@ -1,5 +1,6 @@
 //! Chooses the one-sentence message that describes a log event.
 use crate::templates;
+use crate::totals::count_members;
 use etcd_logs::{Analysis, Event, EventKind, Failure, Language, Role, VoteOutcome, duration};
 use etcd_text::{Args, Localized};
 
@@ -92,11 +93,7 @@ fn role_message(analysis: &Analysis, event: &Event, role: Role, term: u64) -> Op
         Role::Leader => match votes_received(analysis, event, term) {
             0 => (templates::BECAME_LEADER, args),
             received => {
-                let voters = analysis
-                    .members
-                    .iter()
-                    .filter(|member| !member.foreign)
-                    .count();
+                let voters = count_voters(analysis, event);
                 // The leader also voted for itself.
                 (
                     templates::BECAME_LEADER_WITH_VOTES,
@@ -136,16 +133,29 @@ fn bold_name(analysis: &Analysis, id: u64) -> String {
 
 /// Returns whether the member that logged the event was the leader in `term`.
 fn is_author_leader(analysis: &Analysis, event: &Event, term: u64) -> bool {
-    let found = analysis
-        .leaders
-        .binary_search_by_key(&term, |leadership| leadership.term);
-    found.is_ok_and(|index| Some(analysis.leaders[index].leader) == event.member)
+    // Terms start again after a restore, so a term can have had several leaders.
+    let mut leaders = analysis.leaders.iter();
+    let found = leaders.rfind(|leadership| leadership.term == term && leadership.from <= event.at);
+    found.is_some_and(|leadership| Some(leadership.leader) == event.member)
+}
+
+/// Counts the voters that the author of an event knew at the time, or else all member names.
+fn count_voters(analysis: &Analysis, event: &Event) -> usize {
+    let earlier = &analysis.events[..analysis.events.partition_point(|it| it.at <= event.at)];
+    let logged = earlier.iter().rev().find_map(|it| match &it.kind {
+        EventKind::Voters(ids) if it.member == event.member => Some(ids.len()),
+        _ => None,
+    });
+    let logged = logged.filter(|count| *count > 0);
+    logged.unwrap_or_else(|| count_members(analysis))
 }
 
 /// Counts the votes that other members granted in `term` to the member that logged the event.
 fn votes_received(analysis: &Analysis, event: &Event, term: u64) -> usize {
     let granted = analysis.votes.iter().filter(|vote| {
-        let is_granted = matches!(vote.answer, Some((_, VoteOutcome::Granted)));
+        // A restore repeats terms, but a candidate waits for two election timeouts at most.
+        let is_near = |at: i64| at.abs_diff(event.at.0) / 2 <= analysis.timers.0.unsigned_abs();
+        let is_granted = matches!(vote.answer, Some((at, VoteOutcome::Granted)) if is_near(at.0));
         !vote.pre && vote.term == term && Some(vote.candidate) == event.member && is_granted
     });
     granted.count()

@@ -141,12 +141,12 @@ impl Page {
 
     /// Returns the time at which the leader in `span` lost its followers, if it did.
     pub(crate) fn stale_since(&self, span: &Span) -> Option<i64> {
-        let leaders = &self.analysis.leaders;
-        let leadership =
-            leaders.get(leaders.partition_point(|leadership| leadership.term < span.term))?;
-        let until = leadership
-            .until
-            .filter(|_| leadership.leader == span.member);
+        // Terms start again after a restore, so a member can lead the same term twice.
+        let leaders = self.analysis.leaders.iter();
+        let until = leaders
+            .filter(|leadership| (leadership.term, leadership.leader) == (span.term, span.member))
+            .min_by_key(|leadership| leadership.from.0.abs_diff(span.from.0))?
+            .until;
         until.map(|until| until.0)
     }
 

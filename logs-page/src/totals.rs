@@ -2,13 +2,12 @@
 use crate::markup::escape;
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{FindingKind, duration};
+use etcd_logs::{Analysis, FindingKind, duration};
 use etcd_text::Args;
 
 impl Page {
     pub(crate) fn render_totals(&self) -> String {
         let analysis = &self.analysis;
-        let members = analysis.members.iter().filter(|member| !member.foreign);
         // A member that is already the leader when the logs start was elected earlier.
         let elections = analysis
             .leaders
@@ -24,7 +23,7 @@ impl Page {
         };
         format!(
             "<dl class=\"logs-totals\">{}{}{}{}</dl>",
-            render_count(members.count(), templates::MEMBERS),
+            render_count(count_members(analysis), templates::MEMBERS),
             render_count(elections.count(), templates::ELECTIONS),
             render_total(&leaderless, self.text(templates::LEADERLESS)),
             self.render_final_leader(),
@@ -75,6 +74,13 @@ impl Page {
         };
         render_total(self.text(value), self.text(templates::FINAL_LEADER))
     }
+}
+
+/// Counts the members of the cluster. A member that has had several ids counts once.
+pub(crate) fn count_members(analysis: &Analysis) -> usize {
+    let mut members: Vec<_> = analysis.members.iter().filter(|it| !it.foreign).collect();
+    members.dedup_by(|second, first| first.name.is_some() && first.name == second.name);
+    members.len()
 }
 
 /// Renders one total. Both arguments are HTML.

@@ -52,7 +52,7 @@ impl<'s> LeaderLoss<'s> {
             .or_else(|| self.check_peer_reports())
             .unwrap_or_else(|| self.unknown_cause());
         let cause = self.check_certificates(&cause).unwrap_or(cause);
-        let is_single_member = self.history.voters(self.leadership.from).len() == 1;
+        let is_single_member = self.is_single_member();
         let next = self.next.filter(|_| !is_single_member);
         Some(cause.with_value(
             Placeholder::NextLeader,
@@ -87,6 +87,16 @@ impl<'s> LeaderLoss<'s> {
         !self.elections.is_empty() && rest <= voters.len() / 2
     }
 
+    /// Returns whether the leader was the only voter from its election to its end.
+    fn is_single_member(&self) -> bool {
+        let end = self
+            .leader_exit_time()
+            .unwrap_or(self.until)
+            .min(self.until);
+        let times = [self.leadership.from, end];
+        times.iter().all(|at| self.history.voters(*at).len() == 1)
+    }
+
     fn all_voters_have_logs(&self) -> bool {
         let voters = self.history.voters(self.until);
         voters.iter().all(|voter| self.history.has_log(*voter))
@@ -105,8 +115,11 @@ impl<'s> LeaderLoss<'s> {
     /// Counts the voters without a log that no peer reports as down.
     fn count_unobserved(&self, at: Time) -> usize {
         let voters = self.history.voters(at);
-        let is_unobserved =
-            |voter: &&usize| !self.history.has_log(**voter) && !self.history.is_down(**voter, at);
+        let is_unobserved = |voter: &&usize| {
+            !self.history.has_log(**voter)
+                && !self.history.is_down(**voter, at)
+                && !self.history.never_joined(**voter)
+        };
         voters.iter().filter(is_unobserved).count()
     }
 
@@ -115,13 +128,17 @@ impl<'s> LeaderLoss<'s> {
     fn recent_exits(&self) -> Vec<(usize, &'s Process)> {
         let voters = self.history.voters(self.leadership.from);
         let mut exits: Vec<(usize, &Process)> = Vec::new();
-        for voter in voters {
+        for voter in 0..self.history.members.len() {
             let processes = self.history.processes[voter].iter();
+            // A member may have been added during the leadership.
+            let was_voter =
+                |at| voters.contains(&voter) || self.history.voters(at).contains(&voter);
             let is_recent = |process: &&Process| {
                 let earliest = self.leadership.from.plus(-SHUTDOWN_WINDOW);
                 process.exit != Exit::None
                     && process.until >= earliest
                     && process.until <= self.until
+                    && was_voter(process.until)
             };
             exits.extend(processes.filter(is_recent).map(|process| (voter, process)));
         }
@@ -133,16 +150,17 @@ impl<'s> LeaderLoss<'s> {
     /// missing or the quorum had been lost before. Also skips a single-member cluster that restarts
     /// later, because the cause of its exit is more informative.
     fn check_all_stopped(&self) -> Option<Finding> {
-        let is_single_member = self.history.voters(self.leadership.from).len() == 1;
-        if !self.all_voters_have_logs() || (is_single_member && self.next.is_some()) {
+        if !self.all_voters_have_logs() || (self.is_single_member() && self.next.is_some()) {
             return None;
         }
-        let exits = self.recent_exits();
+        let mut exits = self.recent_exits();
         // A member can be elected after it was asked to stop.
         let end = |process: &Process| process.until.max(self.leadership.from);
-        let (_, last) = exits
+        let &(_, last) = exits
             .iter()
             .find(|(_, process)| self.count_running(end(process).plus(1)) == 0)?;
+        // Later processes, such as failed restarts, did not end this leadership.
+        exits.retain(|(_, process)| process.until <= end(last));
         let (_, leader_exit) = exits.iter().rfind(|(member, _)| *member == self.leader())?;
         let distance = end(last).since(end(leader_exit));
         if distance.abs() > SHUTDOWN_WINDOW || self.check_quorum_lost().is_some() {
@@ -264,7 +282,7 @@ impl<'s> LeaderLoss<'s> {
         let never_ran = |voter: &&usize| {
             let processes = &self.history.processes[**voter];
             let first = processes.first().and_then(|process| process.from);
-            first.is_some_and(|first| first > from)
+            first.is_some_and(|first| first > from) || self.history.never_joined(**voter)
         };
         let last = voters.iter().find(never_ran);
         let last = last.or(last_exit.map(|(member, _)| member))?;

@@ -45,8 +45,13 @@ struct VoteKey {
 }
 
 /// Returns how far each member's clock is ahead of the median clock, in microseconds.
-pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i64> {
-    let bounds = collect_bounds(collector, roster);
+/// `records` replaces those of `collector`, and must not use a term twice.
+pub(super) fn estimate_offsets(
+    collector: &Collector,
+    records: &[Record],
+    roster: &Roster,
+) -> Vec<i64> {
+    let bounds = collect_bounds(collector, records, roster);
     let tolerance = if collector.has_coarse_timestamps {
         COARSE_TOLERANCE
     } else {
@@ -153,9 +158,10 @@ fn likeliest_offset(min: i64, max: i64, tolerance: i64) -> i64 {
 /// Iterates over the main cluster's records whose author is known, each with that author.
 fn attributed_records<'a>(
     collector: &'a Collector,
+    records: &'a [Record],
     roster: &'a Roster,
 ) -> impl Iterator<Item = (usize, &'a Record)> {
-    collector.records.iter().filter_map(|record| {
+    records.iter().filter_map(|record| {
         let member = roster.author(collector, record.author)?;
         (!roster.is_from_other_cluster(collector, record)).then_some((member, record))
     })
@@ -163,7 +169,7 @@ fn attributed_records<'a>(
 
 /// Derives bounds from votes: a voter responds after the request is sent and before the candidate
 /// receives the response.
-fn bounds_from_votes(collector: &Collector, roster: &Roster) -> Bounds {
+fn bounds_from_votes(collector: &Collector, records: &[Record], roster: &Roster) -> Bounds {
     let mut requested: BTreeMap<VoteKey, Time> = BTreeMap::new();
     let mut responded: BTreeMap<VoteKey, Time> = BTreeMap::new();
     let mut received: BTreeMap<VoteKey, Time> = BTreeMap::new();
@@ -172,7 +178,7 @@ fn bounds_from_votes(collector: &Collector, roster: &Roster) -> Bounds {
         voter,
         term,
     };
-    for (member, record) in attributed_records(collector, roster) {
+    for (member, record) in attributed_records(collector, records, roster) {
         // Skip pre-votes, which can be repeated within a term and get their response in the next
         // term.
         match record.kind {
@@ -227,14 +233,14 @@ fn bounds_from_votes(collector: &Collector, roster: &Roster) -> Bounds {
 }
 
 /// Derives the bounds for each pair of members from their votes, elections and names.
-fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
-    let mut bounds = bounds_from_votes(collector, roster);
-    let records = || attributed_records(collector, roster);
-    let elections_by_term: BTreeMap<u64, _> = records()
+fn collect_bounds(collector: &Collector, records: &[Record], roster: &Roster) -> Bounds {
+    let mut bounds = bounds_from_votes(collector, records, roster);
+    let attributed = || attributed_records(collector, records, roster);
+    let elections_by_term: BTreeMap<u64, _> = attributed()
         .filter_map(|(leader, record)| Some((record.kind.elected_term()?, (leader, record.at))))
         .collect();
     // List each leader and follower with how much later the follower logged the election.
-    let followers: Vec<_> = records()
+    let followers: Vec<_> = attributed()
         .filter_map(|(member, record)| {
             let EventKind::LeaderChanged {
                 leader: Some(_),

@@ -1,7 +1,10 @@
 //! The events of all members in time order, with the queries that the analysis needs.
 use super::clock;
+use super::membership::Membership;
 use super::model::{Leadership, Member};
 use super::process::Process;
+use super::recovery::{Recovery, find_recoveries};
+use super::restores::Restores;
 use super::roster::Roster;
 use crate::collector::{Collector, Quote};
 use crate::event::{Event, EventKind, LineLocation, Role};
@@ -37,15 +40,11 @@ pub(super) struct History {
     pub processes: Vec<Vec<Process>>,
     /// The id of the cluster that most members belong to.
     pub cluster: Option<u64>,
-    /// Every configuration that a member logged, sorted by time.
-    configurations: Vec<Configuration>,
-}
-
-/// The voters that one member logged at one time.
-struct Configuration {
-    at: Time,
-    author: usize,
-    voters: Vec<usize>,
+    /// The forced starts and restores, sorted by time.
+    pub recoveries: Vec<Recovery>,
+    /// The number by which each restore has raised the terms in `events`, if there was a restore.
+    pub term_stride: Option<u64>,
+    pub membership: Membership,
 }
 
 impl History {
@@ -53,13 +52,13 @@ impl History {
     /// events. Drops the election events of other clusters, and derives the timer settings and the
     /// configurations. Leaves `leaderships` and `processes` empty.
     pub(super) fn new(collector: &Collector) -> Self {
-        let mut roster = Roster::new(collector);
-        let offsets = clock::estimate_offsets(collector, &roster);
+        let (mut roster, restores) = find_roster(collector);
+        let records = restores.raise_terms(collector, &roster);
+        let offsets = clock::estimate_offsets(collector, &records, &roster);
         for (member, offset) in roster.members.iter_mut().zip(&offsets) {
             member.clock = *offset;
         }
-        let mut events: Vec<Event> = collector
-            .records
+        let mut events: Vec<Event> = records
             .iter()
             .filter(|record| !roster.is_from_other_cluster(collector, record))
             .map(|record| {
@@ -99,13 +98,15 @@ impl History {
             },
             leaderships: Vec::new(),
             processes: Vec::new(),
-            configurations: Vec::new(),
+            recoveries: find_recoveries(collector, &roster, &restores),
+            term_stride: (!restores.all.is_empty()).then_some(restores.stride),
+            membership: Membership::default(),
             cluster: roster.cluster,
             members: roster.members.clone(),
             events,
         };
         history.attribute_late_heartbeats();
-        history.collect_configurations(&roster);
+        history.membership = Membership::new(&history);
 
         history
     }
@@ -147,25 +148,6 @@ impl History {
         }
     }
 
-    /// Fills `configurations` with the non-empty voter lists that the cluster's members logged.
-    fn collect_configurations(&mut self, roster: &Roster) {
-        for event in &self.events {
-            if let (EventKind::Voters(ids), Some(member)) = (&event.kind, event.member) {
-                let voters: Vec<usize> = ids
-                    .iter()
-                    .filter_map(|id| roster.member_index(*id))
-                    .collect();
-                if !voters.is_empty() && !self.members[member].foreign {
-                    self.configurations.push(Configuration {
-                        at: event.at,
-                        author: member,
-                        voters,
-                    });
-                }
-            }
-        }
-    }
-
     /// Returns the shortest silence that can trigger an election. It is a little less than the
     /// election timeout, because the timer counts whole ticks.
     pub(super) fn min_election_delay(&self) -> i64 {
@@ -191,35 +173,6 @@ impl History {
     /// Returns the time of the last event, or time 0 if there are no events.
     pub(super) fn end(&self) -> Time {
         self.events.last().map_or(Time(0), |event| event.at)
-    }
-
-    /// Returns whether any line lists the voters at or before this time.
-    pub(super) fn knows_voters(&self, at: Time) -> bool {
-        self.configurations
-            .first()
-            .is_some_and(|first| first.at <= at)
-    }
-
-    /// Returns the voters at a given time, or all cluster members if no line lists them yet. Uses
-    /// the view of most members, because a restarting member replays all earlier configurations.
-    pub(super) fn voters(&self, at: Time) -> Vec<usize> {
-        let count = self
-            .configurations
-            .partition_point(|config| config.at <= at);
-        let mut latest: Vec<&Configuration> = Vec::new();
-        for config in self.configurations[..count].iter().rev() {
-            if !latest.iter().any(|seen| seen.author == config.author) {
-                latest.push(config);
-            }
-            if latest.len() == self.members.len() {
-                break;
-            }
-        }
-        let most_common = latest.iter().max_by_key(|config| {
-            let agreeing = latest.iter().filter(|other| other.voters == config.voters);
-            (agreeing.count(), config.voters.len())
-        });
-        most_common.map_or_else(|| self.cluster_members(), |config| config.voters.clone())
     }
 
     /// Returns the members, except those that belong to a different cluster.
@@ -279,6 +232,18 @@ impl History {
             .last()
             .filter(|process| process.is_running(at))
     }
+}
+
+/// Identifies the members, and joins those before and after a restore into one cluster.
+fn find_roster(collector: &Collector) -> (Roster, Restores) {
+    let mut roster = Roster::new(collector, Vec::new());
+    let restores = Restores::find(collector, &roster);
+    if let Some(last) = restores.all.last() {
+        let cluster = collector.clusters.get(&last.starts[0].id).copied();
+        roster = Roster::new(collector, restores.member_ids(&roster));
+        roster.cluster = cluster.or(roster.cluster);
+    }
+    (roster, restores)
 }
 
 /// Returns whether pre-vote is enabled. It is if any line says so or shows a pre-candidate.

@@ -118,7 +118,8 @@ pub struct Analysis {
     pub timers: (i64, i64),
     /// Whether the members hold a pre-vote before they start an election (`--pre-vote`).
     pub pre_vote: bool,
-    /// The leader of each known term, sorted by term.
+    /// The leader of each known term, sorted by term. After a restore from a backup, the terms
+    /// start again, and their leaders follow the earlier ones.
     pub leaders: Vec<Leadership>,
     /// The periods without a leader, sorted by start time.
     pub gaps: Vec<Gap>,

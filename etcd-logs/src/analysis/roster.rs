@@ -12,6 +12,8 @@ pub(super) struct Roster {
     pub timers: Vec<Timers>,
     /// The id of the cluster that most members belong to.
     pub cluster: Option<u64>,
+    /// The members before and after a restore, which may have changed the cluster id.
+    linked: Vec<u64>,
     by_id: BTreeMap<u64, usize>,
     names: Names,
 }
@@ -22,10 +24,11 @@ type Names = Vec<(u64, Box<[u8]>)>;
 impl Roster {
     /// Builds the roster. If the logs cover several clusters, the one with the most logs is the
     /// main cluster, and the other authors are flagged as foreign.
-    pub(super) fn new(collector: &Collector) -> Self {
+    /// The members in `linked` count as one cluster.
+    pub(super) fn new(collector: &Collector, linked: Vec<u64>) -> Self {
         let authors = count_lines_by_id(collector);
         let mut names = collect_names(collector);
-        let groups = group_members(collector, &authors);
+        let groups = group_members(collector, &authors, &linked);
         let leaders = leader_ids(collector);
         let rank = |group: &BTreeSet<u64>| {
             let with_log = group.iter().filter(|id| authors.contains_key(id));
@@ -60,6 +63,7 @@ impl Roster {
             timers: vec![Timers::default(); members.len()],
             cluster: main_cluster(collector),
             members,
+            linked,
             by_id,
             names,
         };
@@ -113,7 +117,9 @@ impl Roster {
         let latest = before
             .filter(|join| join.member_id == id && join.at <= record.at)
             .max_by_key(|join| join.at);
-        !foreign && latest.is_some_and(|join| Some(join.cluster) != self.cluster)
+        !foreign
+            && !self.linked.contains(&id)
+            && latest.is_some_and(|join| Some(join.cluster) != self.cluster)
     }
 
     /// Returns the member that wrote a block, identified by id or else by name.
@@ -218,7 +224,11 @@ fn is_listed(collector: &Collector, id: u64) -> bool {
 }
 
 /// Groups the member ids that are connected by a configuration, leader, vote, stream or cluster id.
-fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u64>> {
+fn group_members(
+    collector: &Collector,
+    authors: &BTreeMap<u64, u64>,
+    linked: &[u64],
+) -> Vec<BTreeSet<u64>> {
     let mut groups: Vec<BTreeSet<u64>> = Vec::new();
     let mut seen = BTreeSet::new();
     // Merges `ids` and every group that overlaps them into one group.
@@ -267,6 +277,7 @@ fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTr
             _ => {}
         }
     }
+    join(linked.iter().copied().collect());
     authors.keys().for_each(|id| join([*id].into()));
     for (id, cluster) in &collector.clusters {
         let same = collector

@@ -1,7 +1,7 @@
 //! Parses the server messages of etcd 3.4 and later, which are a fixed text with structured fields.
 use super::errors::{classify_connection_error, classify_failure, contains};
 use super::scanner::Scanner;
-use super::types::{Fields, Message, Parsed, Timers};
+use super::types::{Fields, Intervention, Message, Parsed, Timers};
 use crate::event::{EventKind, Failure};
 use crate::json;
 use memchr::memmem;
@@ -30,6 +30,12 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
                 .and_then(|attributes| parse_member_name(&attributes)),
             cluster: fields.id("cluster-id"),
         }),
+        b"forcing restart member" => Some(Parsed::Intervention(Intervention::ForcedStart {
+            id: fields.id("local-member-id")?,
+            cluster: fields.id("cluster-id")?,
+        })),
+        b"alarm disarmed" => contains(&fields.text("alarm")?, "NOSPACE")
+            .then_some(Parsed::Intervention(Intervention::AlarmDisarmed)),
         b"added member" => parse_peer_address(fields, "added-peer-id", "added-peer-peer-urls"),
         b"recovered/added member from store" => parse_peer_address(
             fields,

@@ -2,7 +2,7 @@
 use super::errors::classify_connection_error;
 use super::scanner::Scanner;
 use super::server::parse_member_name;
-use super::types::{Parsed, Timers};
+use super::types::{Intervention, Parsed, Timers};
 use crate::event::{ConnectionError, EventKind, Failure};
 use crate::time::parse_go_duration;
 use memchr::memmem;
@@ -16,11 +16,26 @@ pub(super) fn parse<'a>(text: &'a [u8]) -> Option<Parsed<'a>> {
         parse_lifecycle,
         parse_connection,
         parse_transfer_failure,
+        parse_intervention,
     ];
     let parsed = parsers.iter().find_map(|parse| parse(&mut { line }));
     let event =
         || parse_cluster_event(&mut { line }).or_else(|| parse_slow_operation(&mut { line }));
     parsed.or_else(|| event().map(Parsed::Local))
+}
+
+/// Parses `forcing restart of member ID in cluster ID …` and `alarm disarmed … alarm:NOSPACE`.
+fn parse_intervention<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
+    if line.eat("alarm disarmed ") {
+        line.skip_past("NOSPACE")?;
+        return Some(Parsed::Intervention(Intervention::AlarmDisarmed));
+    }
+    let id = line.expect_prefix("forcing restart of member ")?.id()?;
+    let cluster = line.expect_prefix(" in cluster ")?.id()?;
+    Some(Parsed::Intervention(Intervention::ForcedStart {
+        id,
+        cluster,
+    }))
 }
 
 /// Parses `ID failed to transfer leadership (…)`.

@@ -100,6 +100,15 @@ impl Timers {
     }
 }
 
+/// An operator's action that the public [`EventKind`] has no variant for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Intervention {
+    /// The member `id` of `cluster` was started with `--force-new-cluster`.
+    ForcedStart { id: u64, cluster: u64 },
+    /// The `NOSPACE` alarm was disarmed.
+    AlarmDisarmed,
+}
+
 /// The information in a recognized message.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Parsed<'a> {
@@ -131,6 +140,8 @@ pub(crate) enum Parsed<'a> {
     StopRequested(Cow<'a, [u8]>),
     /// The id and peer URL of a member.
     Address(u64, Cow<'a, [u8]>),
+    /// An operator acted on the cluster.
+    Intervention(Intervention),
     /// An etcd message that is recognized but irrelevant.
     Irrelevant,
 }

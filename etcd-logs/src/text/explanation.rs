@@ -1,5 +1,6 @@
 //! Explains a single finding: what happened, why, how certain that is, and what to do.
 use super::format::format_value;
+use super::recovery::add_outcome;
 use super::templates::{self, finding_templates};
 use crate::analysis::Analysis;
 use crate::finding::{Certainty, Finding, Value};
@@ -35,18 +36,20 @@ impl Analysis {
             headline += &templates::REPEATED.format(language, &args);
         }
         let advice = self.specific_advice(finding).unwrap_or(texts.advice);
-        Explanation {
+        let mut explanation = Explanation {
             headline,
             why: texts.why.format(language, &args)
                 + &templates::EXTRA_OUTAGE.format(language, &args),
             sure: self.describe_certainty(finding, language),
             unlike: texts.alternatives.format(language, &args),
             remedy: advice.format(language, &args),
-        }
+        };
+        add_outcome(&mut explanation, finding, &args, language);
+        explanation
     }
 
     /// Returns the arguments for a finding's templates.
-    fn template_args(&self, finding: &Finding, language: Language) -> Args {
+    pub(super) fn template_args(&self, finding: &Finding, language: Language) -> Args {
         let mut args = Args::new();
         for (name, value) in &finding.values {
             args = match value {

@@ -11,7 +11,8 @@ impl Analysis {
     /// enclosed in `**`.
     pub fn summary(&self, language: Language) -> String {
         let headline = |finding: &Finding| self.explain(finding, language).headline;
-        let is_outage = |gap: &&Gap| !gap.kept_out && !gap.cause.is_harmless();
+        let is_outage =
+            |gap: &&Gap| !gap.kept_out && (!gap.cause.is_harmless() || self.is_failed_restart(gap));
         let outages: Vec<&Gap> = self.gaps.iter().filter(is_outage).collect();
         let mut problems = self
             .findings
@@ -42,6 +43,7 @@ impl Analysis {
         let sentences = sentences
             .into_iter()
             .flatten()
+            .chain(self.describe_ending(language))
             .chain(self.describe_input_caveat(language))
             .filter(|text| !text.is_empty());
         sentences

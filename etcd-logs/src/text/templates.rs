@@ -4,6 +4,7 @@
 pub(super) mod destructive_advice;
 mod findings;
 pub(super) mod follow_up_advice;
+pub(super) mod recovery;
 mod unpack;
 
 pub(super) use findings::finding_templates;

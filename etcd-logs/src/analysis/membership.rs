@@ -1,0 +1,203 @@
+//! Tracks which members vote at a given time, through removals, forced starts and restores.
+use super::history::History;
+use super::recovery::{Recovery, RecoveryKind};
+use super::restores::NODE_STARTUP;
+use crate::event::{Event, EventKind};
+use crate::time::Time;
+
+/// The configurations that the members logged, and the changes that override them.
+#[derive(Default)]
+pub(super) struct Membership {
+    /// Every configuration that a member logged, sorted by time.
+    configurations: Vec<Configuration>,
+    /// The times at which each member was removed. There are several only if a restore undid one.
+    removals: Vec<Vec<Time>>,
+    /// The first and the last time at which each member wrote a line or was named as a peer.
+    seen: Vec<Option<(Time, Time)>>,
+    /// The time of the first removal or recovery.
+    first_change: Option<Time>,
+}
+
+/// The voters that one member logged at one time.
+struct Configuration {
+    at: Time,
+    author: usize,
+    voters: Vec<usize>,
+}
+
+/// Returns the id of the peer whose connection an event is about.
+fn connected_peer(event: &Event) -> Option<u64> {
+    match event.kind {
+        EventKind::PeerReachable { peer } => Some(peer),
+        _ => event.kind.lost_peer().map(|(peer, _)| peer),
+    }
+}
+
+impl Membership {
+    /// Collects the configurations and removals. `history` must have its events and recoveries.
+    pub(super) fn new(history: &History) -> Self {
+        let count = history.members.len();
+        let mut membership = Self {
+            removals: vec![Vec::new(); count],
+            seen: vec![None; count],
+            ..Self::default()
+        };
+        let mut removed = Vec::new();
+        for event in &history.events {
+            let peer = connected_peer(event).and_then(|id| history.member_index(id));
+            for member in event.member.into_iter().chain(peer) {
+                membership.seen[member]
+                    .get_or_insert((event.at, event.at))
+                    .1 = event.at;
+            }
+            let Some(author) = event.member.filter(|at| !history.members[*at].foreign) else {
+                continue;
+            };
+            match &event.kind {
+                EventKind::Voters(ids) => {
+                    let voters = ids.iter().filter_map(|id| history.member_index(*id));
+                    let (at, voters) = (event.at, voters.collect::<Vec<_>>());
+                    if !voters.is_empty() {
+                        (membership.configurations).push(Configuration { at, author, voters });
+                    }
+                }
+                EventKind::PeerRemoved { peer } => {
+                    removed.extend(history.member_index(*peer).map(|member| (member, event.at)));
+                }
+                _ => {}
+            }
+        }
+        for member in 0..count {
+            let forced = history.recoveries.iter().filter(|recovery| {
+                recovery.kind == RecoveryKind::Forced
+                    && recovery.member != member
+                    && membership.existed_before(member, recovery.at)
+            });
+            removed.extend(forced.map(|recovery| (member, recovery.at)));
+        }
+        let recovered = history.recoveries.iter().map(|recovery| recovery.at);
+        membership.first_change = removed.iter().map(|(_, at)| *at).chain(recovered).min();
+        for (member, at) in removed {
+            membership.removals[member].push(at);
+        }
+        membership
+    }
+
+    fn existed_before(&self, member: usize, at: Time) -> bool {
+        let mut earlier = self.configurations.iter().take_while(|it| it.at < at);
+        self.seen[member].is_some_and(|(first, _)| first < at)
+            || earlier.any(|config| config.voters.contains(&member))
+    }
+}
+
+impl History {
+    /// Returns when the history that contains `at` began, if it began with a restore.
+    fn history_start(&self, at: Time) -> Option<Time> {
+        let restores = self
+            .recoveries
+            .iter()
+            .filter(|it| it.kind != RecoveryKind::Forced);
+        let starts = restores.map(|restore: &Recovery| restore.at.plus(-NODE_STARTUP));
+        starts.filter(|start| *start <= at).max()
+    }
+
+    /// Returns whether a member has been removed by this time. etcd never accepts its id again,
+    /// unless the cluster is restored.
+    pub(super) fn is_removed(&self, member: usize, at: Time) -> bool {
+        let start = self.history_start(at);
+        let mut removals = self.membership.removals[member].iter();
+        removals.any(|removal| Some(*removal) >= start && *removal <= at)
+    }
+
+    /// Returns when a member first wrote a line or was named as a peer.
+    pub(super) fn first_seen(&self, member: usize) -> Option<Time> {
+        self.membership.seen[member].map(|(first, _)| first)
+    }
+
+    /// Returns the configurations of the current history that were logged at or before this time.
+    fn configurations(&self, at: Time) -> &[Configuration] {
+        let all = &self.membership.configurations;
+        let start = self.history_start(at);
+        let all = &all[..all.partition_point(|config| config.at <= at)];
+        &all[all.partition_point(|config| Some(config.at) < start)..]
+    }
+
+    /// Returns whether the logs show who the voters are at this time.
+    pub(super) fn knows_voters(&self, at: Time) -> bool {
+        let is_forced = |it: &Recovery| it.kind == RecoveryKind::Forced && it.at <= at;
+        !self.configurations(at).is_empty() || self.recoveries.iter().any(is_forced)
+    }
+
+    /// Returns the voters at a given time. Uses the view of most members, because a restarting
+    /// member replays all earlier configurations. The view of a removed member is out of date.
+    pub(super) fn voters(&self, at: Time) -> Vec<usize> {
+        let mut latest: Vec<&Configuration> = Vec::new();
+        for config in self.configurations(at).iter().rev() {
+            if !latest.iter().any(|seen| seen.author == config.author) {
+                latest.push(config);
+            }
+            if latest.len() == self.members.len() {
+                break;
+            }
+        }
+        if latest.iter().any(|it| !self.is_removed(it.author, at)) {
+            latest.retain(|config| !self.is_removed(config.author, at));
+        }
+        let most_common = latest.iter().max_by_key(|config| {
+            let agreeing = latest.iter().filter(|other| other.voters == config.voters);
+            (agreeing.count(), config.voters.len())
+        });
+        let mut voters =
+            most_common.map_or_else(|| self.assumed_voters(at), |it| it.voters.clone());
+        if voters.iter().any(|voter| !self.is_removed(*voter, at)) {
+            voters.retain(|voter| !self.is_removed(*voter, at));
+        }
+        voters
+    }
+
+    /// Guesses the voters if no line lists them, as in etcd 3.3. Leaves out the members that were
+    /// added later in place of others, and those that a restore left behind.
+    fn assumed_voters(&self, at: Time) -> Vec<usize> {
+        let start = self.history_start(at);
+        let first_change = self.membership.first_change;
+        let mut voters = self.cluster_members();
+        voters.retain(|member| {
+            self.membership.seen[*member].is_none_or(|(first, last)| {
+                let is_added_later =
+                    first > at && first_change.is_some_and(|it| first >= it.plus(-NODE_STARTUP));
+                !is_added_later && Some(last) >= start
+            })
+        });
+        if voters.is_empty() {
+            return self.cluster_members();
+        }
+        voters
+    }
+
+    /// Returns whether a leader added this member as a voter, but no member ever connected to it.
+    pub(super) fn never_joined(&self, member: usize) -> bool {
+        if self.has_log(member) {
+            return false;
+        }
+        let mut all = self.membership.configurations.iter();
+        let is_added = all
+            .find(|it| it.voters.contains(&member))
+            .is_some_and(|added| {
+                // A member that replays its log after a restart lists the old members one by one too.
+                let mut events = self.events_between(self.start(), added.at).iter();
+                let last_role = events.rfind(|event| {
+                    event.member == Some(added.author)
+                        && matches!(event.kind, EventKind::RoleChanged { .. })
+                });
+                last_role.is_some_and(|event| event.kind.elected_term().is_some())
+            });
+        let id = self.member_id(member);
+        let is_contact = |event: &Event| match event.kind {
+            EventKind::PeerReachable { peer }
+            | EventKind::StreamLost { peer, .. }
+            | EventKind::AnswerReceived { from: peer, .. } => peer == id,
+            _ => false,
+        };
+        is_added && !self.events.iter().any(is_contact)
+    }
+}

@@ -1,0 +1,239 @@
+//! Finds what operators did to recover a cluster, and records in the findings how they ended.
+use super::history::History;
+use super::restores::Restores;
+use super::roster::Roster;
+use crate::collector::Collector;
+use crate::event::{Event, EventKind, LineLocation};
+use crate::finding::{Finding, FindingKind, Gap, Value};
+use crate::message::Intervention;
+use crate::placeholder::Placeholder;
+use crate::time::{SECOND, Time};
+
+/// How long after its election a forced member may still log the removal of the others.
+const REPLAY_MARGIN: i64 = SECOND;
+
+/// How long after an alarm is disarmed another member may still report it.
+const DISARM_MARGIN: i64 = SECOND;
+
+/// A way to get a cluster running without a quorum of its old members.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum RecoveryKind {
+    /// One member was started with `--force-new-cluster`, which removes all others.
+    Forced,
+    /// The members were started from a backup.
+    Restored,
+    /// The members were started with empty data directories.
+    Recreated,
+}
+
+/// One recovery of the cluster.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Recovery {
+    pub kind: RecoveryKind,
+    pub at: Time,
+    /// The member whose start shows the recovery.
+    pub member: usize,
+    pub line: LineLocation,
+}
+
+/// Returns the restores and forced starts, sorted by time. `roster` must have its clock offsets.
+pub(super) fn find_recoveries(
+    collector: &Collector,
+    roster: &Roster,
+    restores: &Restores,
+) -> Vec<Recovery> {
+    let mut all: Vec<Recovery> = Vec::new();
+    let mut add = |kind, at: Time, id, line| {
+        let member = roster.member_index(id);
+        if let Some(member) = member.filter(|at| !roster.members[*at].foreign) {
+            let at = at.plus(-roster.members[member].clock);
+            let index = all.partition_point(|other| other.at <= at);
+            all.insert(
+                index,
+                Recovery {
+                    kind,
+                    at,
+                    member,
+                    line,
+                },
+            );
+        }
+    };
+    for first in restores.all.iter().map(|restore| &restore.starts[0]) {
+        let kind = if first.is_empty {
+            RecoveryKind::Recreated
+        } else {
+            RecoveryKind::Restored
+        };
+        add(kind, first.at, first.id, first.line);
+    }
+    for (at, intervention, line) in &collector.interventions {
+        if let Intervention::ForcedStart { id, .. } = *intervention {
+            add(RecoveryKind::Forced, *at, id, *line);
+        }
+    }
+    all
+}
+
+impl History {
+    /// Returns when the first leader after this time was elected.
+    fn next_election(&self, at: Time) -> Option<Time> {
+        let elections = self.leaderships.iter().map(|leadership| leadership.from);
+        elections.filter(|from| *from >= at).min()
+    }
+
+    /// Returns whether a finding reports one of the removals that make up a forced start.
+    fn is_forced_removal(&self, kind: FindingKind, from: Time) -> bool {
+        let is_during = |recovery: &Recovery| {
+            let end = self.next_election(recovery.at).unwrap_or(self.end());
+            recovery.kind == RecoveryKind::Forced
+                && (recovery.at..=end.plus(REPLAY_MARGIN)).contains(&from)
+        };
+        kind == FindingKind::Removed && self.recoveries.iter().any(is_during)
+    }
+
+    /// Returns the member with the same name and a new id that took the place of a removed member,
+    /// and when it first had a leader after `since`.
+    fn find_replacement(&self, member: usize, since: Time) -> Option<(usize, Time)> {
+        let name = self.members[member].name.as_ref()?;
+        let is_successor = |other: &usize| {
+            self.members[*other].name.as_ref() == Some(name)
+                && !self.members[*other].foreign
+                && self.first_seen(*other) > self.first_seen(member)
+        };
+        let successors: Vec<usize> = (0..self.members.len()).filter(is_successor).collect();
+        let joined = |event: &Event| match event.kind {
+            EventKind::LeaderChanged {
+                leader: Some(_), ..
+            } => event.member,
+            // Without the member's own log, a connection to it is the best evidence.
+            EventKind::PeerReachable { peer } => {
+                self.member_index(peer).filter(|at| !self.has_log(*at))
+            }
+            _ => None,
+        };
+        let later = self.events_between(since, self.end()).iter();
+        later.filter(|_| !successors.is_empty()).find_map(|event| {
+            let successor = joined(event).filter(|it| successors.contains(it))?;
+            self.is_removed(member, event.at)
+                .then_some((successor, event.at))
+        })
+    }
+}
+
+/// Returns whether the advice for this kind of finding is to repair or replace its member.
+fn needs_repair(kind: FindingKind) -> bool {
+    use FindingKind::{DamagedLog, Failed, Removed, WrongCluster};
+    matches!(kind, DamagedLog | Failed | Removed | WrongCluster)
+}
+
+/// Ends the findings and gaps that an operator resolved, and drops the removals that are only part
+/// of a forced start.
+pub(super) fn resolve(
+    history: &History,
+    collector: &Collector,
+    findings: &mut Vec<Finding>,
+    gaps: &mut Vec<Gap>,
+) {
+    findings.retain(|it| !(it.kept_out && history.is_forced_removal(it.kind, it.from)));
+    gaps.retain(|it| !(it.kept_out && history.is_forced_removal(it.cause, it.from)));
+    for finding in findings {
+        let mut end = None;
+        if finding.kind == FindingKind::SpaceExceeded {
+            end = find_disarm(history, collector);
+            if end.is_some() {
+                finding.push_value(Placeholder::Disarmed, Value::Count(1));
+            }
+        } else if let Some(member) = finding.member {
+            let mut later = history.recoveries.iter().filter(|it| it.at > finding.from);
+            let recovered = later.find_map(|it| history.next_election(it.at));
+            let replaced = history.find_replacement(member, finding.from);
+            if needs_repair(finding.kind) {
+                if let Some((successor, _)) = replaced {
+                    let id = Value::Id(history.member_id(successor));
+                    finding.push_value(Placeholder::ReplacementId, id);
+                } else if recovered.is_some() && !fails_after(history, member, recovered) {
+                    finding.push_value(Placeholder::Superseded, Value::Count(1));
+                }
+            }
+            if finding.kind == FindingKind::QuorumLost && history.never_joined(member) {
+                finding.push_value(Placeholder::NeverJoined, Value::Member(member));
+            }
+            let recovered = recovered.filter(|_| !fails_after(history, member, recovered));
+            let ends = replaced.map(|(_, at)| at).into_iter().chain(recovered);
+            end = ends.min().filter(|_| finding.kept_out);
+        }
+        if finding.until.is_none() && end.is_some() {
+            finding.until = end;
+            let is_same = |gap: &&mut Gap| finding.includes(gap) && gap.from == finding.from;
+            gaps.iter_mut()
+                .filter(is_same)
+                .for_each(|gap| gap.until = end);
+        }
+    }
+}
+
+/// Returns whether a member still fails, or is rejected, after the cluster has recovered.
+fn fails_after(history: &History, member: usize, recovered: Option<Time>) -> bool {
+    let mut later =
+        history.member_events(member, recovered.unwrap_or(history.end()), history.end());
+    later.any(|event| {
+        matches!(
+            event.kind,
+            EventKind::ProcessFailed(_) | EventKind::ClusterMismatch { .. }
+        )
+    })
+}
+
+/// Returns when the `NOSPACE` alarm was disarmed, unless it was raised again afterwards.
+fn find_disarm(history: &History, collector: &Collector) -> Option<Time> {
+    let all = collector.interventions.iter();
+    let disarms = all.filter(|(_, it, _)| *it == Intervention::AlarmDisarmed);
+    let (at, _, line) = disarms.max_by_key(|(at, ..)| *at)?;
+    let is_raised_again = history.events.iter().any(|event| {
+        let is_later = if event.place.file == line.file {
+            event.place.line > line.line
+        } else {
+            event.at > at.plus(DISARM_MARGIN)
+        };
+        event.kind == EventKind::NoSpace && is_later
+    });
+    (!is_raised_again).then_some(*at)
+}
+
+/// Records each recovery in the finding about the outage that it ended, or in a new finding if the
+/// logs show no such outage. A finding that covers several recoveries of one kind names the last.
+pub(super) fn record_recoveries(history: &History, findings: &mut Vec<Finding>, gaps: &[Gap]) {
+    for recovery in history.recoveries.iter().rev() {
+        let at = recovery.at;
+        let is_ended = |gap: &&Gap| gap.from <= at && gap.until.is_none_or(|until| until >= at);
+        let mut outages = gaps.iter().filter(is_ended);
+        let outage = outages.clone().find(|gap| !gap.kept_out).or(outages.next());
+        let known = outage.and_then(|gap| findings.iter().position(|it| it.includes(gap)));
+        let elected = history.next_election(at);
+        let index = known.unwrap_or_else(|| {
+            let started = Finding::new(FindingKind::NoLeaderYet, at, Vec::new());
+            findings.push(Finding {
+                until: elected,
+                ..started
+            });
+            findings.len() - 1
+        });
+        let finding = &mut findings[index];
+        let placeholder = match recovery.kind {
+            RecoveryKind::Forced => {
+                finding.push_value(Placeholder::ForcedMember, Value::Member(recovery.member));
+                Placeholder::ForcedAt
+            }
+            RecoveryKind::Restored => Placeholder::RestoredAt,
+            RecoveryKind::Recreated => Placeholder::RecreatedAt,
+        };
+        if finding.value(placeholder).is_none() {
+            finding.push_value(placeholder, Value::Text(at.to_string()));
+            finding.lines.push(recovery.line);
+        }
+        if elected.is_some() && finding.until.is_some() {
+            finding.push_value(Placeholder::Superseded, Value::Count(1));
+        }
+    }
+}

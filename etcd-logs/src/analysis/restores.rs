@@ -1,0 +1,314 @@
+//! Finds the points at which the cluster's terms start again, usually after a restore.
+//!
+//! The rest of the analysis relies on terms that only grow. So the terms after the n-th restore are
+//! raised by n times a stride that exceeds every logged term, and lowered again in the result.
+use super::model::Analysis;
+use super::roster::Roster;
+use crate::collector::{Collector, Record};
+use crate::event::{EventKind, LineLocation};
+use crate::time::{SECOND, Time};
+use std::borrow::Cow;
+
+/// The term in which `etcdutl snapshot restore` writes the new log, and the term it leaves behind.
+const RESTORED_TERM: u64 = 1;
+
+/// A Raft node logs its configuration and role within this time before its `newRaft` line.
+pub(super) const NODE_STARTUP: i64 = SECOND;
+
+/// How long after the last member was restored lines may still concern the old cluster.
+const SETTLING_TIME: i64 = 2 * SECOND;
+
+/// A member that wrote a line this close to the end of the logs is still running.
+const STILL_RUNNING: i64 = 10 * SECOND;
+
+/// A start of a Raft node, or the first line of a member whose log begins later.
+#[derive(Clone, Copy)]
+pub(super) struct Start {
+    /// The time, not corrected for clock skew.
+    pub at: Time,
+    pub id: u64,
+    pub line: LineLocation,
+    /// Whether the data directory was empty.
+    pub is_empty: bool,
+    /// The highest term that this host had logged before, if it is higher than the recovered term.
+    lost_term: Option<u64>,
+    /// Whether the member might enter a new history here, because it has no earlier term to keep.
+    can_enter: bool,
+    /// Whether this start shows that a new history has begun.
+    is_proof: bool,
+    /// When the member first had a leader after this start.
+    settled: Option<Time>,
+    /// The leader that was logged last before this start.
+    previous_leader: Option<usize>,
+}
+
+/// One new history, as the start with which each member entered it. The first start proves it.
+pub(super) struct Restore {
+    pub starts: Vec<Start>,
+}
+
+/// The restores in the logs, sorted by time.
+pub(super) struct Restores {
+    pub all: Vec<Restore>,
+    /// The number by which each restore raises the terms.
+    pub stride: u64,
+}
+
+/// Returns the first member with the same name, because a restore can change a member's id.
+fn host(roster: &Roster, member: usize) -> usize {
+    let name = &roster.members[member].name;
+    let mut earlier = roster.members[..member].iter();
+    let first = earlier.position(|other| name.is_some() && other.name == *name);
+    first.unwrap_or(member)
+}
+
+fn host_of_id(roster: &Roster, id: u64) -> Option<usize> {
+    roster.member_index(id).map(|member| host(roster, member))
+}
+
+/// Applies `change` to each Raft term in an event, except those that describe log entries.
+fn change_terms(kind: &mut EventKind, mut change: impl FnMut(&mut u64)) {
+    match kind {
+        EventKind::RaftStarted { term, .. }
+        | EventKind::ElectionStarted { term, .. }
+        | EventKind::RoleChanged { term, .. }
+        | EventKind::VoteRequested { term, .. }
+        | EventKind::VoteAnswered { term, .. }
+        | EventKind::AnswerReceived { term, .. }
+        | EventKind::LeaderChanged { term, .. }
+        | EventKind::TimeoutNow { term, .. } => change(term),
+        EventKind::HigherTerm { own, term, .. } => {
+            change(own);
+            change(term);
+        }
+        _ => {}
+    }
+}
+
+/// Returns the term that the author of an event has, for the events that track it.
+fn own_term(kind: &EventKind) -> Option<u64> {
+    match *kind {
+        EventKind::RaftStarted { term, .. }
+        | EventKind::RoleChanged { term, .. }
+        | EventKind::LeaderChanged { term, .. } => Some(term),
+        _ => None,
+    }
+}
+
+/// Returns the starts of all members, sorted by time.
+fn find_starts(collector: &Collector, roster: &Roster) -> Vec<Start> {
+    let records = collector.records.iter();
+    let mut records: Vec<&Record> = records.filter(|it| own_term(&it.kind).is_some()).collect();
+    records.sort_by_key(|record| record.at);
+    let mut starts: Vec<Start> = Vec::new();
+    // Each host's latest entry in `starts`, and its highest term since then.
+    let mut hosts: Vec<Option<(usize, u64)>> = vec![None; roster.members.len()];
+    let mut leader: Option<usize> = None;
+    for record in records {
+        let author = roster.author(collector, record.author);
+        let (Some(member), Some(term)) = (author, own_term(&record.kind)) else {
+            continue;
+        };
+        let state = &mut hosts[host(roster, member)];
+        let mut start = Start {
+            at: record.at,
+            id: roster.members[member].id,
+            line: record.location,
+            is_empty: term == 0,
+            lost_term: None,
+            can_enter: true,
+            is_proof: false,
+            settled: None,
+            previous_leader: leader,
+        };
+        let (latest, highest) = *state.get_or_insert_with(|| {
+            starts.push(start);
+            (starts.len() - 1, term)
+        });
+        *state = Some((latest, highest.max(term)));
+        if let EventKind::RaftStarted { last, .. } = record.kind {
+            start.lost_term = Some(highest).filter(|highest| *highest > term);
+            start.can_enter = start.lost_term.is_some() || term <= RESTORED_TERM;
+            // A restore onto new machines leaves no earlier term to compare with.
+            let is_apart =
+                |old: usize| roster.members[old].foreign != roster.members[member].foreign;
+            start.is_proof = (term, last.term) == (RESTORED_TERM, RESTORED_TERM)
+                && (start.lost_term.is_some() || leader.is_some_and(is_apart));
+            *state = Some((starts.len(), term));
+            starts.push(start);
+        } else if record.kind.elected_term().is_some() {
+            // A member that only lost its own data can never be elected in a term that is over.
+            starts[latest].is_proof |= Some(term) <= starts[latest].lost_term;
+            starts[latest].settled.get_or_insert(record.at);
+            leader = Some(member);
+        } else if matches!(
+            record.kind,
+            EventKind::LeaderChanged {
+                leader: Some(_),
+                ..
+            }
+        ) {
+            starts[latest].settled.get_or_insert(record.at);
+            leader = Some(member);
+        }
+    }
+    starts
+}
+
+/// Groups the starts by the history that they enter.
+fn group_starts(starts: &[Start], roster: &Roster) -> Vec<Restore> {
+    let mut all: Vec<Restore> = Vec::new();
+    let has_entered = |restore: &Restore, start: &Start| {
+        let host = host_of_id(roster, start.id);
+        (restore.starts.iter()).any(|other| host_of_id(roster, other.id) == host)
+    };
+    for (index, start) in starts.iter().enumerate().filter(|(_, it)| it.can_enter) {
+        match all.last_mut() {
+            Some(restore) if !has_entered(restore, start) => restore.starts.push(*start),
+            // A member that is started twice before the first election stays in its history.
+            Some(_) if start.lost_term.is_none() => {}
+            _ if start.is_proof => {
+                let mut restore = Restore {
+                    starts: vec![*start],
+                };
+                // The members that started a little earlier were still waiting for a leader.
+                for earlier in starts[..index].iter().rev() {
+                    let is_waiting = earlier.lost_term.is_some()
+                        && earlier.settled.is_some_and(|at| at >= start.at);
+                    if is_waiting && !has_entered(&restore, earlier) {
+                        restore.starts.push(*earlier);
+                    }
+                }
+                all.push(restore);
+            }
+            _ => {}
+        }
+    }
+    all
+}
+
+impl Restore {
+    /// Returns the time after which no line of a restored member concerns the old cluster.
+    pub(super) fn completed(&self) -> Time {
+        let restored = self.starts.iter().filter(|it| it.lost_term.is_some());
+        let last = restored.map(|start| start.at).max();
+        last.unwrap_or(self.starts[0].at).plus(SETTLING_TIME)
+    }
+
+    /// Returns whether this history replaced the old one. It did not if a minority split off from a
+    /// cluster that is still running.
+    fn replaces_cluster(&self, collector: &Collector, roster: &Roster) -> bool {
+        let begin = self.starts[0].at.plus(-NODE_STARTUP);
+        let end = collector.records.iter().map(|record| record.at).max();
+        let recent = (self.completed()).max(end.unwrap_or(begin).plus(-STILL_RUNNING));
+        let count = roster.members.len();
+        let (mut is_old, mut is_running) = (vec![false; count], vec![false; count]);
+        let (mut old_voters, mut is_rejected) = (0, false);
+        for record in &collector.records {
+            if let Some(member) = roster.author(collector, record.author) {
+                is_old[member] |= record.at < begin && own_term(&record.kind).is_some();
+                is_running[member] |= record.at > recent;
+            }
+            match &record.kind {
+                EventKind::Voters(ids) if record.at < begin => {
+                    old_voters = old_voters.max(ids.len())
+                }
+                EventKind::ClusterMismatch { .. } => is_rejected |= record.at > recent,
+                _ => {}
+            }
+        }
+        let has_entered = |id| self.starts.iter().any(|start| start.id == id);
+        let remaining = (0..count)
+            .filter(|at| is_old[*at] && is_running[*at] && !has_entered(roster.members[*at].id))
+            .count();
+        let entered = self.starts.len();
+        (remaining == 0 && !is_rejected) || (entered > remaining && entered > old_voters.max(2) / 2)
+    }
+}
+
+impl Restores {
+    /// Finds the restores. `roster` may still regard the members before or after one as foreign.
+    pub(super) fn find(collector: &Collector, roster: &Roster) -> Self {
+        let mut all = group_starts(&find_starts(collector, roster), roster);
+        all.retain(|restore| restore.replaces_cluster(collector, roster));
+        let mut highest = 0;
+        for record in collector.records.iter().filter(|_| !all.is_empty()) {
+            change_terms(&mut record.kind.clone(), |term| {
+                highest = highest.max(*term)
+            });
+        }
+        // Only a corrupt line has a term so high that it cannot be raised.
+        let stride = highest.saturating_add(1);
+        if stride.checked_mul(all.len() as u64 + 1).is_none() {
+            all.clear();
+        }
+        Self { all, stride }
+    }
+
+    /// Returns the ids of the members before and after each restore, which form one cluster even if
+    /// the cluster id changed.
+    pub(super) fn member_ids(&self, roster: &Roster) -> Vec<u64> {
+        let is_linked = |member: &usize| {
+            let mut starts = self.all.iter().flat_map(|restore| &restore.starts);
+            starts.any(|start| {
+                let is_peer =
+                    |old: usize| roster.members[old].foreign == roster.members[*member].foreign;
+                host_of_id(roster, start.id) == Some(host(roster, *member))
+                    || (start.is_proof && start.previous_leader.is_some_and(is_peer))
+            })
+        };
+        let linked = (0..roster.members.len()).filter(is_linked);
+        linked.map(|member| roster.members[member].id).collect()
+    }
+
+    /// Returns the records with their terms raised. Leaves out the cluster id mismatches that occur
+    /// while the members are restored one after the other.
+    pub(super) fn raise_terms<'c>(
+        &self,
+        collector: &'c Collector,
+        roster: &Roster,
+    ) -> Cow<'c, [Record]> {
+        if self.all.is_empty() {
+            return Cow::Borrowed(&collector.records);
+        }
+        let mut entries = vec![Vec::new(); roster.members.len()];
+        for (restore, number) in self.all.iter().zip(1_u64..) {
+            for start in &restore.starts {
+                if let Some(host) = host_of_id(roster, start.id) {
+                    entries[host].push((start, number * self.stride));
+                }
+            }
+        }
+        let mut records = collector.records.clone();
+        records.retain(|record| {
+            let is_during = |it: &Restore| (it.starts[0].at..=it.completed()).contains(&record.at);
+            !matches!(record.kind, EventKind::ClusterMismatch { .. })
+                || !self.all.iter().any(is_during)
+        });
+        for record in &mut records {
+            let Some(member) = roster.author(collector, record.author) else {
+                continue;
+            };
+            // A starting node logs its role, with the recovered term, just before `newRaft`.
+            let is_after = |start: &Start| {
+                let is_startup = start.lost_term.is_some()
+                    && own_term(&record.kind).is_some_and(|term| term <= RESTORED_TERM);
+                record.at >= start.at.plus(if is_startup { -NODE_STARTUP } else { 0 })
+            };
+            let mut entries = entries[host(roster, member)].iter();
+            if let Some((_, raise)) = entries.rfind(|(start, _)| is_after(start)) {
+                change_terms(&mut record.kind, |term| *term += raise);
+            }
+        }
+        Cow::Owned(records)
+    }
+}
+
+/// Gives every term in the result the value that was logged. `stride` is [`Restores::stride`].
+pub(super) fn lower_terms(analysis: &mut Analysis, stride: u64) {
+    let lower = |term: &mut u64| *term %= stride;
+    (analysis.leaders.iter_mut()).for_each(|leadership| lower(&mut leadership.term));
+    (analysis.spans.iter_mut()).for_each(|span| lower(&mut span.term));
+    (analysis.votes.iter_mut()).for_each(|vote| lower(&mut vote.term));
+    (analysis.events.iter_mut()).for_each(|event| change_terms(&mut event.kind, lower));
+}

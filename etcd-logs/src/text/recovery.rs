@@ -1,0 +1,131 @@
+//! Says how a finding was resolved, and how the logs end after a recovery.
+use super::templates::recovery as templates;
+use crate::analysis::Analysis;
+use crate::event::EventKind;
+use crate::finding::{Finding, FindingKind, Gap};
+use crate::placeholder::Placeholder;
+use etcd_text::{Args, Language, Localized};
+
+/// A started member normally has a leader within this many election timeouts.
+const STARTUP_TIMEOUTS: i64 = 10;
+
+/// The sentence that each placeholder adds to a finding.
+const OUTCOMES: [(Placeholder, Localized); 6] = [
+    (Placeholder::NeverJoined, templates::NEVER_JOINED),
+    (Placeholder::RestoredAt, templates::RESTORED),
+    (Placeholder::RecreatedAt, templates::RECREATED),
+    (Placeholder::ForcedAt, templates::FORCED),
+    (Placeholder::ReplacementId, templates::REPLACED),
+    (Placeholder::Disarmed, templates::DISARMED),
+];
+
+/// The advice after each kind of recovery.
+const FOLLOW_UPS: [(Placeholder, Localized); 5] = [
+    (Placeholder::RestoredAt, templates::AFTER_RESTORE),
+    (Placeholder::RecreatedAt, templates::AFTER_RECREATION),
+    (Placeholder::ForcedAt, templates::AFTER_FORCED_START),
+    (Placeholder::ReplacementId, templates::AFTER_REPLACEMENT),
+    (Placeholder::Disarmed, templates::AFTER_DISARM),
+];
+
+/// Formats the templates whose placeholder the finding has.
+fn sentences(
+    table: &[(Placeholder, Localized)],
+    finding: &Finding,
+    args: &Args,
+    language: Language,
+) -> Vec<String> {
+    let present = table
+        .iter()
+        .filter(|(key, _)| finding.value(*key).is_some());
+    present
+        .map(|(_, template)| template.format(language, args))
+        .collect()
+}
+
+/// Appends to a finding's `why` how it was resolved, and replaces a `remedy` that is out of date.
+pub(super) fn add_outcome(
+    explanation: &mut super::Explanation,
+    finding: &Finding,
+    args: &Args,
+    language: Language,
+) {
+    let separator = language.sentence_separator();
+    let has = |placeholder| finding.value(placeholder).is_some();
+    let mut why = vec![std::mem::take(&mut explanation.why)];
+    why.extend(sentences(&OUTCOMES, finding, args, language));
+    let mut advice = sentences(&FOLLOW_UPS, finding, args, language);
+    let is_resolved = has(Placeholder::Superseded)
+        || has(Placeholder::ReplacementId)
+        || has(Placeholder::Disarmed);
+    if finding.kind.is_harmless() {
+        // The advice of a harmless finding is not always shown, but a recovery can lose data.
+        why.append(&mut advice);
+    } else if is_resolved && advice.is_empty() {
+        explanation.remedy = templates::SUPERSEDED.format(language, args);
+    } else if is_resolved {
+        explanation.remedy = advice.join(separator);
+    } else if has(Placeholder::NeverJoined) {
+        explanation.remedy = templates::START_ADDED_MEMBER.format(language, args);
+    }
+    explanation.why = why.join(separator);
+}
+
+impl Analysis {
+    /// Returns the sentences that end the summary if an operator intervened: what was done, and
+    /// which member is the leader in the end.
+    pub(super) fn describe_ending(&self, language: Language) -> Vec<String> {
+        let mut findings: Vec<&Finding> = Vec::new();
+        for finding in &self.findings {
+            findings.insert(
+                findings.partition_point(|it| it.from <= finding.from),
+                finding,
+            );
+        }
+        let mut ending: Vec<String> = Vec::new();
+        for finding in findings {
+            let args = self.template_args(finding, language);
+            for sentence in sentences(&OUTCOMES, finding, &args, language) {
+                if !ending.contains(&sentence) {
+                    ending.push(sentence);
+                }
+            }
+        }
+        let Some(last) = self.leaders.last().filter(|_| !ending.is_empty()) else {
+            return ending;
+        };
+        let is_shutdown = |gap: &Gap| {
+            gap.cause == FindingKind::EverybodyStopped
+                && gap.until.is_none()
+                && !self.is_restarted(gap)
+        };
+        let args = Args::new().text("leader", self.members[last.leader].label());
+        if last.until.is_none() {
+            ending.push(templates::ENDS_WITH_LEADER.format(language, &args));
+        } else if self.gaps.iter().any(is_shutdown) {
+            ending.push(templates::ENDS_WITH_SHUTDOWN.format(language, &args));
+        }
+        ending
+    }
+
+    /// Returns whether a gap is a clean shutdown after which the members were started again, but
+    /// failed or did not elect a leader.
+    pub(super) fn is_failed_restart(&self, gap: &Gap) -> bool {
+        if gap.cause != FindingKind::EverybodyStopped || gap.until.is_some() {
+            return false;
+        }
+        let later = self.events.iter().filter(|event| event.at > gap.from);
+        let mut restarted = later.skip_while(|event| event.kind != EventKind::ProcessStarted);
+        let Some(start) = restarted.next() else {
+            return false;
+        };
+        self.end.since(start.at) > STARTUP_TIMEOUTS.saturating_mul(self.timers.0)
+            || restarted.any(|event| matches!(event.kind, EventKind::ProcessFailed(_)))
+    }
+
+    /// Returns whether any process started after the beginning of a gap.
+    fn is_restarted(&self, gap: &Gap) -> bool {
+        let mut later = self.events.iter().filter(|event| event.at > gap.from);
+        later.any(|event| event.kind == EventKind::ProcessStarted)
+    }
+}
