@@ -59,7 +59,7 @@ impl Cluster {
     }
 
     /// Returns the forced start that explains why a log diverges from that of `newest`, if any.
-    fn forced_start<'a>(&'a self, newest: &'a Member) -> Option<Caveat<'a>> {
+    pub(crate) fn forced_start<'a>(&'a self, newest: &'a Member) -> Option<Caveat<'a>> {
         self.members.iter().find_map(|other| {
             let index = self.common_prefix_end(other, newest) + 1;
             let mut pair = [newest, other].into_iter();

@@ -26,16 +26,15 @@ struct NodeNumbers(Vec<NodeId>);
 enum Membership {
     /// The nodes replay the membership changes in their logs.
     Replayed,
-    /// All nodes have this membership, and the changes are ordinary entries. A simulation has too
-    /// few nodes for every member that a long-lived cluster has ever had.
+    /// All nodes have this membership, and the changes are ordinary entries.
     Fixed(ConfState),
 }
 
 /// The comment that explains [`Membership::Fixed`].
 const FIXED_MEMBERSHIP_NOTE: Localized = Localized {
-    en: " These logs mention too many members to simulate, so all nodes start with the current \
-         membership, and the membership changes have no effect.",
-    zh: "这些日志涉及的成员过多，无法全部模拟，因此所有节点都使用当前的成员配置，成员变更不会生效。",
+    en: " These membership changes cannot be simulated, so all nodes start with the current \
+         membership.",
+    zh: "这些成员变更无法模拟，因此所有节点都使用当前的成员配置。",
 };
 
 impl NodeNumbers {
@@ -56,7 +55,12 @@ impl Cluster {
     pub fn script(&self) -> String {
         let Localized { mut en, mut zh } = self.summary();
         let (mut disks, mut nodes) = self.disk_commands(&Membership::Replayed);
-        if nodes.0.len() > MAX_MEMBERS {
+        // Raft cannot replay a forced start, and it does not keep out the members that one removed.
+        let newest = self.newest();
+        let is_forced = newest
+            .iter()
+            .any(|newest| self.forced_start(newest).is_some());
+        if nodes.0.len() > MAX_MEMBERS || is_forced && !self.has_fork() {
             (disks, nodes) = self.disk_commands(&Membership::Fixed(self.simulated_config()));
             en += FIXED_MEMBERSHIP_NOTE.en;
             zh += FIXED_MEMBERSHIP_NOTE.zh;
