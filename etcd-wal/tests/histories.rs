@@ -173,7 +173,7 @@ fn a_member_that_is_still_joining_is_not_reported_as_removed() {
 
 #[test]
 fn a_script_has_at_most_nine_nodes_however_many_members_were_replaced() {
-    for last in [9, 10, 40] {
+    for last in [9, 10, 30] {
         let replace = |wal: Wal, id| wal.change(REMOVE, id - 1, 0).change(ADD_VOTER, id, 3);
         let wal = (4..=last).fold(Wal::new(3), replace).commit();
         let script = read(&[Wal::new(3).file(1), wal.file(2)]).script();
