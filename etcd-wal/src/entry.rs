@@ -1,8 +1,8 @@
 //! Decodes the payload of a log entry, and describes it in a short notation such as
 //! `put key=value`.
 use crate::defect::Defect;
-use crate::escape::{escape, push_escaped};
 use crate::protobuf::Fields;
+use etcd_text::escape_controls;
 use raft_core::NodeId;
 use std::fmt::Write;
 
@@ -77,7 +77,7 @@ pub(crate) fn describe_request(
     } else {
         describe_operations(request, 0, detail, text);
         let attributes = request.message(CLUSTER_MEMBER_ATTR_SET);
-        let name = escape(&String::from_utf8_lossy(attributes.message(2).bytes(1)));
+        let name = escape_controls(&String::from_utf8_lossy(attributes.message(2).bytes(1)));
         Some((attributes.number(1), name)).filter(|(id, _)| *id != 0)
     };
     if let Some((_, name)) = &member_name {
@@ -144,7 +144,7 @@ pub(crate) fn member_name_from_v2_key(key: &str, value: &str) -> Option<MemberNa
 pub(crate) fn json_name_field(json: &str) -> Option<String> {
     let (_, rest) = json.split_once("\"name\":\"")?;
     let name = rest.split('"').next();
-    name.filter(|name| !name.is_empty()).map(escape)
+    name.filter(|name| !name.is_empty()).map(escape_controls)
 }
 
 /// Appends the operations of an `InternalRaftRequest` or a `RequestOp` to `text`, separated by
@@ -278,5 +278,15 @@ fn push_printable(text: &mut String, bytes: &[u8], max_chars: usize, is_text: fn
             None => push_escaped(text, string),
         },
         _ => *text += &format!("({} bytes)", bytes.len()),
+    }
+}
+
+/// Appends `string` with its control characters escaped. Plain ASCII needs no allocation, which
+/// matters for millions of keys.
+fn push_escaped(text: &mut String, string: &str) {
+    if string.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+        *text += string;
+    } else {
+        *text += &escape_controls(string);
     }
 }

@@ -1,10 +1,10 @@
 //! Reads one input file or archive, and picks out the `.wal` and `.snap` files.
 use crate::defect::{SkipReason, SkippedFile};
 use crate::entry::{Detail, MemberName};
-use crate::escape::escape;
 use crate::segment::{Segment, SegmentDecoder};
 use crate::snapshot::{MAX_SNAPSHOT_SIZE, SnapshotFile};
 use etcd_archive::{Completeness, Error, Extractor, Sink};
+use etcd_text::escape_controls;
 use std::io::{ErrorKind, Read};
 use std::ops::ControlFlow;
 
@@ -42,7 +42,7 @@ pub(crate) fn read_files(path: &str, input: &mut dyn Read, detail: Detail) -> Fo
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
             Err(error) => {
                 collector.found.skipped.push(SkippedFile {
-                    path: escape(&path.replace('\\', "/")),
+                    path: escape_controls(&path.replace('\\', "/")),
                     reason: SkipReason::Io(error.to_string()),
                 });
                 completeness = Completeness::Incomplete;
@@ -115,7 +115,7 @@ impl Collector {
 
 impl Sink for Collector {
     fn start_entry(&mut self, name: &str) {
-        let name = escape(&name.replace('\\', "/"));
+        let name = escape_controls(&name.replace('\\', "/"));
         self.open_paths.push(if self.open_paths.is_empty() {
             name
         } else {

@@ -11,7 +11,6 @@ mod compat;
 mod conf_change;
 mod defect;
 mod entry;
-mod escape;
 mod files;
 mod hole;
 mod log;

@@ -33,8 +33,9 @@ pub(crate) enum FileEnd {
     /// The last record is complete.
     #[default]
     Clean,
-    /// The last record is complete and fills the file, so etcd has started another file.
-    Full,
+    /// The last record is complete, but more should follow: either the file is full, so etcd has
+    /// started another, or it ends on a sector boundary without its preallocated zeros.
+    MoreExpected,
     /// Zeros end the file for etcd, but complete records follow them.
     Hole { offset: u64, later: LaterRecords },
     /// A crash interrupted the write of a record. etcd drops it if this is the last file.
@@ -154,12 +155,13 @@ impl RecordDecoder {
             Completeness::Complete if self.size.is_some() || self.received > 0 => {
                 FileEnd::Torn { offset }
             }
+            Completeness::Complete if offset.is_multiple_of(SECTOR_SIZE) => FileEnd::MoreExpected,
             Completeness::Complete => FileEnd::Clean,
         });
         let end = match (end, self.remainder.records(on_entry)) {
             (FileEnd::Torn { offset }, Some(later)) => FileEnd::Hole { offset, later },
             (FileEnd::Clean, Some(later)) => FileEnd::Hole { offset, later },
-            (FileEnd::Clean, None) if offset >= SEGMENT_SIZE => FileEnd::Full,
+            (FileEnd::Clean, None) if offset >= SEGMENT_SIZE => FileEnd::MoreExpected,
             (end, _) => end,
         };
         (end, self.checksums.unwrap_or_default())

@@ -265,6 +265,21 @@ fn a_log_that_ends_before_its_snapshot_file_proves_nothing() {
 }
 
 #[test]
+fn a_copy_that_is_cut_between_two_records_proves_nothing() {
+    let padded = (0..512).map(|length| Wal::new(3).puts(&"k".repeat(length), 1));
+    let mut padded = padded.filter(|wal| wal.file(2).1.len() % 512 == 0);
+    let short = padded.next().expect("one of the logs ends with a sector");
+    let mut files = [
+        short.clone().puts("k", 2).file(1),
+        short.file(2),
+        short.file(3),
+    ];
+    assert_mentions(&report(&read(&files)), &["did not reach a quorum"], &[]);
+    files[1].1.truncate(files[1].1.len() - 1024);
+    assert_mentions(&report(&read(&files)), &[], &["did not reach a quorum"]);
+}
+
+#[test]
 fn etcd_3_7_starts_from_a_snapshot_record_without_a_file() {
     for (version, snapshot) in [("3.6.0", 3), ("3.7.0", 5)] {
         let wal = Wal::new(1)
@@ -341,7 +356,10 @@ fn control_characters_in_names_keys_and_paths_are_shown_as_text() {
         (format!("{hostile}/a.wal"), vec![]),
     ];
     let cluster = read_with(true, &files);
-    assert_eq!(cluster.members[1].name, r"␛]0;x␇␊\u{9b}\u{202e}");
+    assert_eq!(
+        cluster.members[1].name,
+        r"\u{1b}]0;x\u{7}\u{a}\u{9b}\u{202e}"
+    );
     let all = report(&cluster) + &cluster.script() + &descriptions(&cluster, 1).concat();
     assert_mentions(&all, &["a.wal"], &["\x1b", "\x07", "\u{9b}", "\u{202e}"]);
 }

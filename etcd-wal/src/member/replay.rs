@@ -94,7 +94,7 @@ impl Member {
         self.is_incomplete_copy = end.is_incomplete_copy();
         match end {
             FileEnd::Clean => {}
-            FileEnd::Full => self.ends_early = is_last,
+            FileEnd::MoreExpected => self.ends_early = is_last,
             FileEnd::Torn { offset } | FileEnd::Hole { offset, .. } if !is_last => {
                 self.set_damage(path, offset, Defect::TornRecord);
             }
