@@ -86,7 +86,7 @@ impl Remainder {
 /// Returns the type and the data of the record at the start of `bytes`, if it is well formed. Its
 /// checksum cannot be verified, because that depends on the lost records.
 fn parse_record(bytes: &[u8], size: RecordSize) -> Option<(u64, Fields<'_>)> {
-    if size.padded % LENGTH_FIELD_SIZE as u64 != 0 || size.padded > bytes.len() as u64 {
+    if !size.padded.is_multiple_of(LENGTH_FIELD_SIZE as u64) || size.padded > bytes.len() as u64 {
         return None;
     }
     let mut record = Fields::unchecked(&bytes[..size.unpadded as usize]);

@@ -138,8 +138,8 @@ impl Log {
         self.0.push(run);
     }
 
-    /// Discards the entries that `snapshot` replaced. A snapshot replaces the whole log if the entry
-    /// at its index has a different term, but the replaced entries stay in the file.
+    /// Discards the entries that `snapshot` replaced. A snapshot replaces the whole log if the
+    /// entry at its index has a different term, but the replaced entries stay in the file.
     pub(crate) fn discard_replaced(&mut self, snapshot: EntryId) {
         let term = |index| self.get(index).map(|entry| entry.term);
         if term(snapshot.index).is_none_or(|term| term == snapshot.term) {

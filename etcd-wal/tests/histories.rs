@@ -356,10 +356,7 @@ fn control_characters_in_names_keys_and_paths_are_shown_as_text() {
         (format!("{hostile}/a.wal"), vec![]),
     ];
     let cluster = read_with(true, &files);
-    assert_eq!(
-        cluster.members[1].name,
-        r"\u{1b}]0;x\u{7}\u{a}\u{9b}\u{202e}"
-    );
+    assert_eq!(cluster.name(1), r"\u{1b}]0;x\u{7}\u{a}\u{9b}\u{202e}");
     let all = report(&cluster) + &cluster.script() + &descriptions(&cluster, 1).concat();
     assert_mentions(&all, &["a.wal"], &["\x1b", "\x07", "\u{9b}", "\u{202e}"]);
 }
