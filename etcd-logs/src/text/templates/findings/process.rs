@@ -57,8 +57,8 @@ finding_table! {
     }
     STOPPED {
         headline: {
-            en: "{subject} was [{likely}probably ]shut down.",
-            zh: "{subject} [{likely}很可能]被停止了。",
+            en: "{subject} was [{no-log}probably ]shut down.",
+            zh: "{subject} [{no-log}很可能]被停止了。",
         },
         why: {
             en: "[{has-log}It received a shutdown signal][{no-log}Its peers saw it close its connections], and no leadership transfer completed.[ **{next}** was elected later.]",
