@@ -9,7 +9,7 @@ use super::process::Exit;
 use crate::anomaly::{Anomaly, AnomalyKind};
 use crate::caveat::Caveat;
 use crate::collector::Collector;
-use crate::event::Event;
+use crate::event::{Event, EventKind};
 use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{SECOND, Time};
@@ -149,6 +149,15 @@ impl Audit<'_> {
             (FindingKind::QuorumLost, Some(Value::Members(peers))) => !peers
                 .iter()
                 .all(|peer| history.has_log(*peer) && history.is_down(*peer, until)),
+            (FindingKind::QuorumLost, _) => !voters
+                .iter()
+                .all(|voter| self.confirms_quorum_loss(*voter, finding.from, until)),
+            // The mismatch is certain, but without both cluster ids the foreign side is a guess.
+            (FindingKind::WrongCluster, _) => {
+                finding.member.is_some()
+                    && !finding.has_quote()
+                    && finding.value(Placeholder::ForeignCluster).is_none()
+            }
             (FindingKind::AllCrashed, _) => {
                 let mut exits = voters.iter().filter_map(last_process);
                 exits.any(|(voter, process)| match process.exit {
@@ -158,6 +167,25 @@ impl Audit<'_> {
             }
             _ => false,
         }
+    }
+
+    /// Returns whether a voter's state fits a lost quorum between the two times: it had not been
+    /// removed, and it was either down or reacted to the lack of a leader.
+    fn confirms_quorum_loss(&self, voter: usize, from: Time, until: Time) -> bool {
+        let history = self.history;
+        let removal = EventKind::PeerRemoved {
+            peer: history.member_id(voter),
+        };
+        let mut earlier = history.events_between(history.start(), from).iter();
+        let mut own = history.member_events(voter, from, until);
+        let reacts = |event: &Event| {
+            matches!(
+                event.kind,
+                EventKind::RoleChanged { .. } | EventKind::SteppedDown
+            )
+        };
+        let is_settled = history.is_down(voter, from.plus(1)) || own.any(reacts);
+        is_settled && !earlier.any(|event| event.kind == removal)
     }
 
     /// Returns whether a line lists the voters, or a log includes a start, which names all peers.

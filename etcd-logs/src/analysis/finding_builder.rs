@@ -13,6 +13,9 @@ const CRASH_LOOP_EXITS: usize = 3;
 /// How long before its start line a process may write other lines.
 const STARTUP_LINES: i64 = 10 * SECOND;
 
+/// How long a clean shutdown may take. A leadership transfer alone can wait for seven seconds.
+const MAX_SHUTDOWN: i64 = 10 * SECOND;
+
 impl Finding {
     /// Creates a finding that `lines` prove and that lasts until the logs end.
     pub(super) fn new(kind: FindingKind, from: Time, lines: Vec<LineLocation>) -> Self {
@@ -149,9 +152,12 @@ pub(super) fn is_kill_proved(history: &History, member: usize, process: &Process
     let kept_running = process.next_start.is_none()
         && stream_ended(ConnectionError::Broken)
         && later.next().is_some();
+    // A log that starts during a shutdown lacks the line about the signal.
+    let was_observed =
+        process.from.is_some() || process.until.since(process.first_line) > MAX_SHUTDOWN;
     !kept_running
         && !stream_ended(ConnectionError::Closed)
-        && (restart.is_some() || stream_ended(ConnectionError::Broken))
+        && ((restart.is_some() && was_observed) || stream_ended(ConnectionError::Broken))
 }
 
 /// Returns a finding if a certificate was rejected between the two times. Prefers a line from the

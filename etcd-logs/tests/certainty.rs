@@ -1,0 +1,239 @@
+//! A finding is proved only if the logs rule out the alternatives, and says what limits it.
+mod support;
+
+use etcd_logs::{Analysis, Certainty, Finding, FindingKind, Language, Value};
+use support::{field, read_named, recording, texts};
+
+/// Returns a zap line, written this many seconds after 05:00:00. `fields` starts with a comma.
+fn line(second: u32, level: &str, message: &str, fields: &str) -> String {
+    let time = format!("2026-03-04T05:{:02}:{:02}.000Z", second / 60, second % 60);
+    format!("{{\"level\":\"{level}\",\"ts\":\"{time}\",\"msg\":\"{message}\"{fields}}}\n")
+}
+
+/// Returns the start of a member's log in a cluster of three that elects `leader` in term 2.
+fn start(id: &str, leader: &str) -> String {
+    let role = if id == leader { "leader" } else { "follower" };
+    let messages = [
+        format!("{id} switched to configuration voters=(161 162 163)"),
+        format!("{id} became {role} at term 2"),
+        format!("raft.node: {id} elected leader {leader} at term 2"),
+    ];
+    messages.map(|text| line(1, "info", &text, "")).concat()
+}
+
+fn analyze(logs: &[String]) -> Analysis {
+    let names = (1..).map(|number| format!("m{number}.log"));
+    read_named(names.zip(logs)).analysis()
+}
+
+#[track_caller]
+fn find(analysis: &Analysis, kind: FindingKind) -> &Finding {
+    let found = analysis.findings.iter().find(|found| found.kind == kind);
+    found.unwrap_or_else(|| panic!("no {kind:?} in {:?}", analysis.findings))
+}
+
+/// Asserts the certainty of a finding and its gaps, and that its note on certainty has `phrase` in
+/// both languages.
+#[track_caller]
+fn assert_certainty(analysis: &Analysis, kind: FindingKind, sure: Certainty, phrase: &str) {
+    let finding = find(analysis, kind);
+    assert_eq!(finding.sure, sure, "{finding:?}");
+    let mut gaps = analysis.gaps.iter().filter(|gap| gap.cause == kind);
+    assert!(gaps.all(|gap| gap.sure == sure), "{:?}", analysis.gaps);
+    for language in [Language::English, Language::Chinese] {
+        let text = analysis.explain(finding, language).sure;
+        assert!(text.contains(phrase), "{text}");
+    }
+}
+
+/// Returns the logs of the recording `paused`, with a line added to the log of m1 right after the
+/// line that reports its pause.
+fn paused_with(extra: impl Fn(&str) -> String) -> Analysis {
+    let mut logs = texts(&recording("paused"));
+    let late = logs[0]
+        .lines()
+        .find(|line| line.contains("heartbeat on time"));
+    let late = late.expect("m1 should log a late heartbeat").to_owned();
+    logs[0] = logs[0].replacen(&late, &format!("{late}\n{}", extra(field(&late, "ts"))), 1);
+    analyze(&logs)
+}
+
+#[test]
+fn an_unrecognized_error_is_quoted_and_lowers_an_inferred_cause() {
+    for (level, error) in [("error", "volume detached"), ("warn", "input/output error")] {
+        let analysis = paused_with(|time| {
+            format!(r#"{{"level":"{level}","ts":"{time}","msg":"cannot sync","error":"{error}"}}"#)
+        });
+        assert_certainty(&analysis, FindingKind::StoodStill, Certainty::Likely, error);
+    }
+    let analysis = paused_with(|time| {
+        let time = time.replace('T', " ").replace('Z', "000");
+        format!("{time} E | wal: volume detached")
+    });
+    assert_certainty(
+        &analysis,
+        FindingKind::StoodStill,
+        Certainty::Likely,
+        "volume detached",
+    );
+}
+
+#[test]
+fn routine_warnings_and_errors_do_not_lower_a_cause() {
+    for (level, message) in [
+        (
+            "warn",
+            "waiting for ReadIndex response took too long, retrying",
+        ),
+        ("error", "failed to notify systemd for readiness"),
+    ] {
+        let analysis =
+            paused_with(|time| format!(r#"{{"level":"{level}","ts":"{time}","msg":"{message}"}}"#));
+        assert_eq!(
+            find(&analysis, FindingKind::StoodStill).sure,
+            Certainty::Proved
+        );
+    }
+}
+
+/// A `slow fdatasync` line would directly precede the late heartbeat.
+#[test]
+fn a_log_that_starts_with_the_late_heartbeat_does_not_rule_out_the_disk() {
+    let mut logs = texts(&recording("paused"));
+    let late = logs[0]
+        .find("heartbeat on time")
+        .expect("m1 should log a late heartbeat");
+    let line_start = logs[0][..late].rfind('\n').unwrap_or(0);
+    logs[0].drain(..line_start);
+    assert_certainty(
+        &analyze(&logs),
+        FindingKind::StoodStill,
+        Certainty::Likely,
+        "**m1**",
+    );
+}
+
+/// Returns the logs of a cluster in which `a3` is damaged, with `extra` added to the log of `a1`.
+fn damaged_follower(extra: &str) -> Analysis {
+    let alive = line(40, "info", "saved snapshot", "");
+    analyze(&[
+        start("a1", "a1") + extra + &alive,
+        start("a2", "a1") + &alive,
+        start("a3", "a1") + &line(20, "fatal", "walpb: crc mismatch", ""),
+    ])
+}
+
+fn discards_data(analysis: &Analysis) -> bool {
+    let finding = find(analysis, FindingKind::DamagedLog);
+    let advice = analysis.explain(finding, Language::English).remedy;
+    advice.contains("member remove")
+}
+
+#[test]
+fn keeps_the_data_of_a_member_that_returned_after_its_log_ends() {
+    assert!(discards_data(&damaged_follower("")));
+    let analysis = damaged_follower(&line(
+        30,
+        "info",
+        "peer became active",
+        r#","peer-id":"a3""#,
+    ));
+    assert_certainty(
+        &analysis,
+        FindingKind::DamagedLog,
+        Certainty::Likely,
+        "**a3**",
+    );
+    assert!(!discards_data(&analysis));
+}
+
+#[test]
+fn reports_a_hash_mismatch_and_keeps_all_data() {
+    let message = "found different hash values from remote peer";
+    let analysis = damaged_follower(&line(30, "warn", message, ""));
+    assert_certainty(
+        &analysis,
+        FindingKind::DamagedLog,
+        Certainty::Proved,
+        message,
+    );
+    assert!(analysis.summary(Language::English).contains(message));
+    assert!(!discards_data(&analysis));
+}
+
+#[test]
+fn two_leaders_in_one_term_prove_nothing() {
+    let slow = line(9, "warn", "slow fdatasync", r#","took":"1.5s""#);
+    let analysis = analyze(&[start("a1", "a1") + &slow, start("a2", "a2")]);
+    assert_certainty(&analysis, FindingKind::SlowWrites, Certainty::Likely, " 2");
+}
+
+#[test]
+fn counts_the_delay_of_a_heartbeat_from_when_it_was_due() {
+    let late = |exceeded: &str| {
+        let fields = format!(r#","expected-duration":"200ms","exceeded-duration":"{exceeded}""#);
+        let late = line(
+            9,
+            "warn",
+            "leader failed to send out heartbeat on time",
+            &fields,
+        );
+        analyze(&[start("a1", "a1") + &late])
+    };
+    let analysis = late("30ms");
+    let finding = find(&analysis, FindingKind::LateHeartbeats);
+    assert!(
+        finding.values.contains(&("took", Value::Duration(130_000))),
+        "{finding:?}"
+    );
+    assert_eq!(finding.sure, Certainty::Proved);
+    // A silence of an election timeout may have started an election on a member without a log.
+    assert_eq!(
+        find(&late("1s"), FindingKind::LateHeartbeats).sure,
+        Certainty::Likely
+    );
+}
+
+/// The member with the wrong clock reports that both of its peers have drifted.
+#[test]
+fn blames_the_clock_that_disagrees_with_most_members() {
+    let drift = |peer: &str| {
+        let fields = format!(r#","remote-peer-id":"{peer}","clock-drift":"3s""#);
+        line(9, "warn", "prober found high clock drift", &fields)
+    };
+    let analysis = analyze(&[start("a1", "a1") + &drift("a2") + &drift("a3")]);
+    let findings = analysis.findings.iter();
+    let clocks: Vec<_> = findings
+        .filter(|finding| finding.kind == FindingKind::ClocksDiffer)
+        .map(|finding| (finding.member, finding.sure))
+        .collect();
+    assert_eq!(clocks, [(Some(0), Certainty::Likely)]);
+}
+
+/// The other two might be running behind a firewall, with a leader.
+#[test]
+fn unreachable_peers_do_not_prove_that_the_quorum_is_lost() {
+    let mut log = line(1, "info", "starting an etcd server", r#","name":"m1""#);
+    for text in [
+        "newRaft a1 [peers: [], term: 5, commit: 90, applied: 0, lastindex: 90, lastterm: 5]",
+        "a1 switched to configuration voters=(161 162 163)",
+    ] {
+        log += &line(1, "info", text, "");
+    }
+    for second in 2..30 {
+        log += &line(
+            second,
+            "info",
+            "a1 is starting a new election at term 5",
+            "",
+        );
+        for peer in ["a2", "a3"] {
+            let fields = format!(r#","remote-peer-id":"{peer}","error":"dial tcp: i/o timeout""#);
+            log += &line(second, "warn", "prober detected unhealthy status", &fields);
+        }
+    }
+    assert_eq!(
+        find(&analyze(&[log]), FindingKind::QuorumLost).sure,
+        Certainty::Likely
+    );
+}
