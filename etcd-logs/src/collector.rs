@@ -1,17 +1,21 @@
 //! Collects the relevant events of all files, along with the clues that identify their authors.
+mod contact;
+mod quote;
+
+pub(crate) use quote::Quote;
+
 use crate::anomaly::{Anomaly, note_anomaly};
 use crate::envelope::Context;
+use crate::excerpt::MAX_EXCERPT_LINES;
 use crate::event::{EventKind, LineLocation};
-use crate::message::{Intervention, Message, Parsed, Timers, extract_quote, parse};
-use crate::time::{MS, SECOND, Time};
+use crate::message::{Intervention, Message, PEER_REJECTED, Parsed, Timers, parse, parse_author};
+use crate::time::{MS, SECOND, Time, Timestamp};
+use contact::Contact;
 use std::collections::BTreeMap;
 
 /// An irrelevant line is recorded as [`EventKind::Alive`] if its source has had no record for at
 /// least this long, in microseconds.
 const ALIVE_INTERVAL: i64 = 500 * MS;
-
-/// The maximum number of quotes to keep, which bounds memory use.
-const MAX_QUOTES: usize = 10_000;
 
 /// One log within a file: either the whole file, or one of several streams interleaved in it.
 #[derive(Debug, Default)]
@@ -28,6 +32,7 @@ pub(crate) struct Source {
     version: Box<[u8]>,
     last_line: Time,
     last_record: Time,
+    contact: Contact,
 }
 
 /// A run of consecutive lines from one member, with the identity and settings found in them.
@@ -57,14 +62,6 @@ pub(crate) struct Record {
     pub author: Author,
     pub kind: EventKind,
     pub location: LineLocation,
-}
-
-/// A log message that is shown verbatim: why a process exited, or why a certificate was rejected.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Quote {
-    pub text: String,
-    /// The etcd version that wrote the message, or empty if it is unknown.
-    pub version: String,
 }
 
 /// A line in which a member logs the id of its cluster.
@@ -115,15 +112,10 @@ pub(crate) struct Collector {
     pub has_coarse_timestamps: bool,
     /// The number of records that were dropped to save memory.
     pub dropped_records: u64,
-}
-
-/// Returns whether a finding may want to show the message verbatim.
-fn is_quotable(parsed: &Parsed) -> bool {
-    match parsed {
-        Parsed::Local(EventKind::ProcessFailed(_)) => true,
-        Parsed::Local(kind) => kind.is_certificate_error(),
-        _ => false,
-    }
+/// The time of the latest line that had a timestamp.
+last_timestamp: Option<Time>,
+/// The latest fatal line, while it is unknown which program wrote it.
+unidentified_exit: Option<LineLocation>,
 }
 
 impl Collector {
@@ -136,7 +128,10 @@ impl Collector {
     /// Parses a message and records its event, identity information and quote. Returns whether the
     /// message is recognized. The lines of k3s's temporary etcd are recognized but not recorded.
     pub(crate) fn add(&mut self, message: &Message, context: &Context) -> bool {
-        let parsed = match message.text {
+        if self.location.line as usize <= MAX_EXCERPT_LINES {
+self.identify_author(message, context);
+}
+let parsed = match message.text {
             b"" => Parsed::Irrelevant,
             _ => match parse(message) {
                 Some(parsed) => parsed,
@@ -156,30 +151,59 @@ impl Collector {
             .timestamp
             .is_some_and(|timestamp| !timestamp.subsecond);
         let index = self.source_index(context.stream);
-        let source = &mut self.sources[index as usize];
-        let at = match context.timestamp {
-            // A timestamp rounded down to whole seconds must not place a line before its
-            // predecessor.
-            Some(timestamp)
-                if !timestamp.subsecond
-                    && (0..SECOND).contains(&source.last_line.since(timestamp.at)) =>
-            {
-                source.last_line
+        let at = self.line_time(index, context.timestamp);
+        let source = &self.sources[index as usize];
+        if source.is_temporary && !matches!(parsed, Parsed::ProcessStarted { .. }) {
+            return true;
+        }
+        // A member without a leader is the only sign that the connection came from a peer.
+        let parsed = match parsed {
+            Parsed::PeerOrClientRejected if source.contact != Contact::UnexplainedElections => {
+                Parsed::Irrelevant
             }
-            Some(timestamp) => timestamp.at,
-            None => source.last_line,
+            parsed => parsed,
         };
-        source.last_line = at;
-        let is_temporary = source.is_temporary && !matches!(parsed, Parsed::ProcessStarted { .. });
-        if !is_temporary && is_quotable(&parsed) && self.quotes.len() < MAX_QUOTES {
-            let version = String::from_utf8_lossy(&source.version).into_owned();
-            let text = extract_quote(message);
-            self.quotes.insert(self.location, Quote { text, version });
-        }
-        if !is_temporary {
-            self.add_parsed(index, at, parsed);
-        }
+        self.add_quote(index, message, &parsed);
+        self.add_parsed(index, at, parsed);
         true
+    }
+
+    /// Returns the time of the current line. A line without a timestamp gets the time of the line
+    /// before it, or of the first timestamp that follows.
+    fn line_time(&mut self, source: u32, timestamp: Option<Timestamp>) -> Time {
+        let last_line = &mut self.sources[source as usize].last_line;
+        let Some(Timestamp { at, subsecond, .. }) = timestamp else {
+            if *last_line == Time(0) {
+                *last_line = self.last_timestamp.unwrap_or_default();
+            }
+            return *last_line;
+        };
+        // A timestamp rounded down to whole seconds must not place a line before its predecessor.
+        if subsecond || !(0..SECOND).contains(&last_line.since(at)) {
+            *last_line = at;
+        }
+        if self.last_timestamp.replace(*last_line).is_none() {
+            self.records.iter_mut().for_each(|record| record.at = at);
+        }
+        *last_line
+    }
+
+    /// Takes the author from the fields of a message if nothing else has identified it yet. An
+    /// excerpt often lacks the startup lines that normally do.
+    fn identify_author(&mut self, message: &Message, context: &Context) {
+        let Some((id, name)) = parse_author(message) else {
+            return;
+        };
+        let index = self.source_index(context.stream);
+        let source = &mut self.sources[index as usize];
+        if let [block] = &mut source.blocks[..]
+            && !source.is_temporary
+            && !source.mixed
+            && block.id.map_or(block.name.is_none(), |known| known == id)
+        {
+            block.id = Some(id);
+            block.name = block.name.take().or(name.map(Box::from));
+        }
     }
 
     /// Returns the index of the source for a stream of the current file, creating it if necessary.
@@ -256,7 +280,8 @@ impl Collector {
                 let author = self.named_author(source, &name);
                 self.push_record(source, at, author, EventKind::ProcessStarted);
             }
-            Parsed::Members(members) => self.add_initial_cluster(&members),
+            Parsed::PeerOrClientRejected => self.push_record(source, at, self.current_author(source), PEER_REJECTED),
+Parsed::Members(members) => self.add_initial_cluster(&members),
             Parsed::Timers(timers) => self.current_block(source).timers.update(timers),
             Parsed::StopRequested(name) => {
                 let author = self.named_author(source, &name);
@@ -296,7 +321,9 @@ impl Collector {
 
     /// Appends a record for the line that is being read, and updates the source's `last_record`.
     fn push_record(&mut self, source: u32, at: Time, author: Author, kind: EventKind) {
-        self.sources[source as usize].last_record = at;
+        let source = &mut self.sources[source as usize];
+source.last_record = at;
+source.contact = source.contact.after(&kind);
         let location = self.location;
         self.records.push(Record {
             at,

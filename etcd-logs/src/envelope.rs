@@ -10,7 +10,7 @@ mod prefix;
 pub(crate) use context::{Context, Severity};
 
 use crate::json::{Pairs, Value};
-use crate::message::{Fields, Message};
+use crate::message::{Fields, Message, Writer};
 use crate::time::{Time, Timestamp, parse_leading_timestamp};
 use header::Header;
 use memchr::memmem;
@@ -75,7 +75,7 @@ impl Unwrapper<'_> {
                 let text = Value::Text(prefix.rest).text();
                 return self.read_text(&text, context, depth - 1);
             }
-            context.foreign = prefix.foreign || (context.timestamp.is_none() && !prefix.is_etcd);
+            context.writer = if prefix.foreign { Writer::OtherProgram } else if context.timestamp.is_none() && !prefix.is_etcd { Writer::Unknown } else { Writer::Etcd };
             if self.try_message(&prefix, &context) {
                 return LineOrigin::Etcd;
             }
@@ -111,7 +111,7 @@ impl Unwrapper<'_> {
 
     /// Offers the rest of the line to the callback. Returns whether it was recognized.
     fn try_message(&mut self, prefix: &Prefix, context: &Context) -> bool {
-        let (fatal, foreign) = (context.fatal, context.foreign);
+        let (fatal, writer) = (context.fatal, context.writer);
         let (text, fields) = if fatal {
             (prefix.rest, Fields::None)
         } else {
@@ -120,9 +120,7 @@ impl Unwrapper<'_> {
         let message = Message {
             text,
             fields,
-            fatal,
-            foreign,
-            trace: false,
+            fatal, writer, trace: false,
         };
         (self.on_message)(&message, context)
     }
@@ -174,7 +172,9 @@ impl Unwrapper<'_> {
                 .and_then(|rest| memmem::find(rest, b"{\"").map(|at| &rest[at..]));
             return match next {
                 Some(next) if depth > 0 => self.read_object(next, outer, depth - 1),
-                _ => LineOrigin::Unparsed,
+                // A fatal line ends in a long stack trace, which people often cut off.
+_ if header.fatal && header.message.is_some() => self.read_object_message(line, &header, header.to_context(outer), depth),
+_ => LineOrigin::Unparsed,
             };
         };
         let context = header.to_context(outer);

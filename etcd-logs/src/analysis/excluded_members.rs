@@ -3,7 +3,7 @@
 use super::history::History;
 use super::model::Leadership;
 use super::process::Exit;
-use crate::event::{EventKind, Failure};
+use crate::event::{Event, EventKind, Failure};
 use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND};
@@ -25,7 +25,7 @@ pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<F
     let found = find_foreign_member(history)
         .into_iter()
         .chain(find_removed_members(history))
-        .chain(find_failed_members(history));
+        .chain(find_failed_members(history)).chain(find_anonymous_exits(history));
     let findings: Vec<Finding> = found.filter(|cause| !is_known(cause)).collect();
     // If a leader's process exited, a gap already starts at that time.
     let is_loss = |gap: &Gap| {
@@ -131,4 +131,51 @@ fn find_failed_members(history: &History) -> Vec<Finding> {
         }
     }
     found
+}
+
+/// Returns a finding without a member for each file in which etcd exits but no line identifies it,
+/// as in a pasted excerpt. The finding describes the most specific exit in the file.
+fn find_anonymous_exits(history: &History) -> Vec<Finding> {
+    let exits = history.events.iter().filter_map(|event| {
+        let exit = match event.kind {
+            EventKind::ProcessFailed(failure) => Exit::Failed(failure),
+            EventKind::Removed => Exit::Removed,
+            _ => return None,
+        };
+        Some((event, exit))
+    });
+    let exits: Vec<(&Event, Exit)> = exits.collect();
+    let mut files = Vec::new();
+    let mut found = Vec::new();
+    for (first, _) in &exits {
+        let file = first.place.file;
+        if files.contains(&file) {
+            continue;
+        }
+        files.push(file);
+        let in_file = exits.iter().filter(|(event, _)| event.place.file == file);
+        // A panic repeats the fatal message that a known member logged before it.
+        if in_file.clone().any(|(event, _)| event.member.is_some()) {
+            continue;
+        }
+        let from_etcd = in_file.filter(|(event, exit)| {
+            let quote = history.quotes.get(&event.place);
+            *exit == Exit::Removed || quote.is_some_and(|quote| quote.is_etcd_exit)
+        });
+        let best = from_etcd.min_by_key(|(_, exit)| *exit == Exit::Failed(Failure::Other));
+        found.extend(best.and_then(|(event, exit)| describe_anonymous_exit(history, event, *exit)));
+    }
+    found
+}
+
+/// Builds the finding for an exit of an unknown member. The finding has no end only if the logs end
+/// soon after the exit, because any later line may come from the restarted member.
+fn describe_anonymous_exit(history: &History, event: &Event, exit: Exit) -> Option<Finding> {
+    let kind = match exit {
+        Exit::Failed(Failure::Membership) => FindingKind::WrongCluster,
+        exit => exit.finding_kind()?,
+    };
+    let has_later_lines = history.end().since(event.at) > MIN_STABLE_UPTIME;
+    let finding = Finding::new(kind, event.at, vec![event.place]).with_quote(history);
+    Some(finding.excluded_until(has_later_lines.then_some(event.at)))
 }

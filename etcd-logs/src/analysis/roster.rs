@@ -3,6 +3,7 @@ use super::model::Member;
 use crate::collector::{Author, Block, Collector, Record};
 use crate::event::EventKind;
 use crate::message::Timers;
+use etcd_text::escape_controls;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The members, with the lookups that resolve a record's author.
@@ -45,7 +46,7 @@ impl Roster {
                 let has_log = authors.contains_key(id);
                 if has_log || !foreign {
                     let name = names.iter().find(|(other, _)| other == id);
-                    let name = name.map(|(_, name)| String::from_utf8_lossy(name).into_owned());
+                    let name = name.map(|(_, name)| display_name(name));
                     members.push(Member {
                         id: *id,
                         name,
@@ -155,7 +156,7 @@ fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, name
             names.push((id, name.clone()));
             members.push(Member {
                 id,
-                name: Some(String::from_utf8_lossy(name).into_owned()),
+                name: Some(display_name(name)),
                 has_log: true,
                 foreign: false,
                 clock: 0,
@@ -306,4 +307,9 @@ fn collect_names(collector: &Collector) -> Names {
         }
     }
     names
+}
+
+/// Converts a name from a log to text that is safe to display.
+fn display_name(name: &[u8]) -> String {
+    escape_controls(&String::from_utf8_lossy(name))
 }

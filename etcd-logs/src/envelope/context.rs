@@ -1,4 +1,5 @@
 //! The metadata that is collected while the envelopes of a line are read.
+use crate::message::Writer;
 use crate::time::Timestamp;
 
 /// The level of a message, if etcd's own format gives it.
@@ -21,8 +22,7 @@ pub(crate) struct Context {
     pub severity: Severity,
     /// Whether the log level says that the process is about to exit.
     pub(super) fatal: bool,
-    /// Whether a program other than etcd might have written the line.
-    pub(super) foreign: bool,
+    pub(super) writer: Writer,
 }
 
 impl Context {

@@ -1,6 +1,7 @@
 //! Reads the envelope fields of a log line that is a JSON object.
 use super::context::{Context, Severity};
 use crate::json::Value;
+use crate::message::Writer;
 use crate::time::{Timestamp, parse_timestamp_field};
 
 /// The fields of a JSON log line that describe its envelope.
@@ -17,7 +18,7 @@ pub(super) struct Header<'a> {
     stream_names: Context,
     pub has_level: bool,
     severity: Severity,
-    fatal: bool,
+    pub fatal: bool,
 }
 
 impl<'a> Header<'a> {
@@ -70,7 +71,7 @@ impl<'a> Header<'a> {
                 Some(_) => Severity::Info,
             },
             fatal: outer.fatal || self.fatal,
-            foreign: false,
+            writer: Writer::Etcd,
         }
     }
 }

@@ -61,7 +61,8 @@ impl<'a> Prefix<'a> {
     /// Skips capnslog's level and package, such as `I | raft: `, and returns whether they were
     /// present. If so, attributes the line to etcd, and sets `context.fatal` for level `C`.
     pub(super) fn skip_capnslog_header(&mut self, context: &mut Context) -> bool {
-        let [level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..] = self.rest else {
+        // Markdown tables escape the bar.
+let ([level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..] | [level @ b'A'..=b'Z', b' ', b'\\', b'|', b' ', rest @ ..]) = self.rest else {
             return false;
         };
         let package = rest.iter().position(|byte| *byte == b' ').unwrap_or(0);

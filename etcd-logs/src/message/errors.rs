@@ -1,6 +1,7 @@
 //! Classifies and quotes the error text in messages.
 use super::types::{Fields, Message};
 use crate::event::{ConnectionError, Failure};
+use etcd_text::escape_controls;
 use memchr::memmem;
 
 /// A longer value in braces is elided from a quote.
@@ -25,7 +26,12 @@ pub(crate) fn extract_quote(message: &Message) -> String {
     if !error.is_empty() {
         quote = quote + ": " + &String::from_utf8_lossy(&error);
     }
-    if let Some((_, reason)) = quote.rsplit_once("x509: ") {
+    // capnslog quotes the error of a rejected connection, between the address and the server name.
+if let Some((_, rest)) = quote.split_once(" (error \"")
+ && let Some((reason, _)) = rest.split_once("\", ServerName ") {
+quote = reason.replace("\\\"", "\"");
+}
+if let Some((_, reason)) = quote.rsplit_once("x509: ") {
         quote = reason.trim_end_matches([')', '"']).to_owned();
     }
     // Elide long values in braces, because the text after them is more informative.
@@ -38,12 +44,12 @@ pub(crate) fn extract_quote(message: &Message) -> String {
     }
     let is_long = quote.chars().count() > MAX_QUOTE_CHARS;
     let quote: String = quote.chars().take(MAX_QUOTE_CHARS).collect();
-    quote.trim().to_owned() + if is_long { "…" } else { "" }
+    escape_controls(&quote.trim().replace(['\n', '\t'], " ")) + if is_long { "…" } else { "" }
 }
 
 /// Classifies why a process exited, based on its final message.
 pub(super) fn classify_failure(message: &Message) -> Failure {
-    const PHRASES: [(&str, Failure); 14] = [
+    const PHRASES: [(&str, Failure); 25] = [
         ("out of memory", Failure::OutOfMemory),
         ("no space left on device", Failure::DiskFull),
         ("address already in use", Failure::AddressInUse),
@@ -54,7 +60,19 @@ pub(super) fn classify_failure(message: &Message) -> Failure {
             "failed to recover v3 backend from snapshot",
             Failure::Damaged,
         ),
-        ("unexpected EOF", Failure::Damaged),
+        ("snapshot file doesn't exist", Failure::Damaged),
+("wal: file not found", Failure::Damaged),
+("wal: snapshot not found", Failure::Damaged),
+("wal: snapshot mismatch", Failure::Damaged),
+("wal: conflicting metadata", Failure::Damaged),
+("wal: slice bounds out of range", Failure::Damaged),
+("max entry size limit exceeded", Failure::Damaged),
+("Page expected to be", Failure::Damaged),
+("invalid page type", Failure::Damaged),
+("invalid freelist page", Failure::Damaged),
+// A peer's response can end early too, which says nothing about this member's files.
+("cannot fetch cluster info", Failure::Other),
+("unexpected EOF", Failure::Damaged),
         ("invalid database", Failure::Damaged),
         ("freepages:", Failure::Damaged),
         ("checksum error", Failure::Damaged),
@@ -68,7 +86,8 @@ pub(super) fn classify_failure(message: &Message) -> Failure {
     known.map_or(Failure::Other, |(_, failure)| *failure)
 }
 
-pub(super) fn contains(text: &[u8], phrase: &str) -> bool {
+/// Returns whether `phrase` occurs in `text`.
+pub(crate) fn contains(text: &[u8], phrase: &str) -> bool {
     memmem::find(text, phrase.as_bytes()).is_some()
 }
 

@@ -2,6 +2,7 @@
 use super::errors::classify_connection_error;
 use super::scanner::Scanner;
 use super::server::parse_member_name;
+use super::tls::parse_rejection;
 use super::types::{Intervention, Parsed, Timers};
 use crate::event::{ConnectionError, EventKind, Failure};
 use crate::time::parse_go_duration;
@@ -119,7 +120,7 @@ fn parse_cluster_event(line: &mut Scanner) -> Option<EventKind> {
         let own = line.expect_prefix(", local=")?.id()?;
         return Some(EventKind::ClusterMismatch { peer, cluster, own });
     }
-    if line.eat("alarm NOSPACE raised by peer") {
+    if line.eat("alarm NOSPACE raised by peer") || line.eat("applying raft message exceeded backend quota") {
         return Some(EventKind::NoSpace);
     }
     let removed = line.eat("the member has been permanently removed from the cluster")
@@ -150,7 +151,10 @@ fn parse_connection<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
             Parsed::Irrelevant
         });
     }
-    if line.eat("failed to read ") {
+    if line.eat("rejected connection from \"") {
+return Some(parse_rejection(line.skip_past("\" (")?.0));
+}
+if line.eat("failed to read ") {
         let peer = line.id()?;
         line.expect_prefix(" on stream ")?;
         let error = classify_connection_error(line.0);

@@ -6,6 +6,18 @@ use crate::time::parse_go_duration;
 use memchr::memmem;
 use std::borrow::Cow;
 
+/// What the envelope of a message says about the program that wrote it.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Writer {
+    /// The envelope fits etcd.
+    #[default]
+    Etcd,
+    /// There is no envelope, so the message counts only if its wording is specific to etcd.
+    Unknown,
+    /// The envelope names another program, so the message counts only if it has a member id.
+    OtherProgram,
+}
+
 /// An etcd log message without its envelope.
 #[derive(Clone, Copy)]
 pub(crate) struct Message<'a> {
@@ -13,9 +25,7 @@ pub(crate) struct Message<'a> {
     pub fields: Fields<'a>,
     /// Whether the message was logged at a level that makes the process exit.
     pub fatal: bool,
-    /// Whether another program might have written the message. If so, it is accepted only if it
-    /// contains a member id.
-    pub foreign: bool,
+    pub writer: Writer,
     /// Whether the text is an event of a TLA+ trace.
     pub trace: bool,
 }
@@ -30,7 +40,7 @@ impl<'a> Message<'a> {
             text,
             fields: Fields::None,
             fatal: false,
-            foreign: false,
+            writer: Writer::Etcd,
             trace: false,
         }
     }
@@ -140,13 +150,22 @@ pub(crate) enum Parsed<'a> {
     StopRequested(Cow<'a, [u8]>),
     /// The id and peer URL of a member.
     Address(u64, Cow<'a, [u8]>),
+    /// A certificate was rejected, but the line does not say whether a peer or a client sent it.
+PeerOrClientRejected,
     /// An operator acted on the cluster.
     Intervention(Intervention),
-    /// An etcd message that is recognized but irrelevant.
+/// An etcd message that is recognized but irrelevant.
     Irrelevant,
 }
 
 impl Parsed<'_> {
+/// Returns whether only etcd logs such a message. Settings such as `name = m1` and shutdown
+/// messages also appear in other files.
+pub(super) fn is_specific_to_etcd(&self) -> bool {
+!matches!(self, Self::ProcessStarted { .. } | Self::Timers(_) | Self::Local(EventKind::ProcessStarted | EventKind::StopRequested))
+}
+
+
     /// Returns a process start for a line that provides only the member name.
     pub(super) fn process_started_with_name(name: &[u8]) -> Self {
         Self::ProcessStarted {

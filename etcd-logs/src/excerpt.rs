@@ -1,0 +1,95 @@
+//! Says what the lines of an excerpt mean when they are too few to show a cause.
+mod topics;
+
+use crate::analysis::Analysis;
+use crate::event::LineLocation;
+use crate::finding::{Finding, FindingKind};
+use crate::message::contains;
+use etcd_text::{Args, Language, Localized};
+use topics::TOPICS;
+
+/// How many lines are kept for [`Excerpt::notes`]. Pasted text is rarely longer.
+pub(crate) const MAX_EXCERPT_LINES: usize = 1_000;
+
+/// How many bytes of each line are kept.
+const MAX_LINE_BYTES: usize = 1_000;
+
+/// A statement about lines that show no cause: what they mean, or which lines are needed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Note {
+    template: Localized,
+    /// The first line that the note is about, formatted as `m1.log:74`.
+    line: Option<String>,
+}
+
+impl Note {
+    /// Returns the note as text. Commands are enclosed in backticks.
+    pub fn describe(&self, language: Language) -> String {
+        let mut args = Args::new().text("text", self.template.get(language));
+        if let Some(line) = &self.line {
+            args = args.text("line", line);
+        }
+        topics::NOTE.format(language, &args)
+    }
+}
+
+/// The first lines of the input. They are searched only if the analysis finds no cause, so they do
+/// not slow down reading.
+#[derive(Default)]
+pub(crate) struct Excerpt {
+    lines: Vec<(LineLocation, Box<[u8]>)>,
+}
+
+impl Excerpt {
+    /// Keeps the start of a line, unless enough lines have been kept.
+    pub(crate) fn add(&mut self, location: LineLocation, line: &[u8]) {
+        if self.lines.len() < MAX_EXCERPT_LINES {
+            let start = &line[..line.len().min(MAX_LINE_BYTES)];
+            self.lines.push((location, start.into()));
+        }
+    }
+
+    /// Returns one note for each topic in the lines, then a note that says which lines are needed.
+    /// Returns nothing if `analysis` has an answer, or if nothing in the input concerns etcd.
+    pub(crate) fn notes(&self, analysis: &Analysis, has_etcd_lines: bool) -> Vec<Note> {
+        if !analysis.leaders.is_empty() || analysis.findings.iter().any(names_a_cause) {
+            return Vec::new();
+        }
+        let mut notes: Vec<Note> = Vec::new();
+        for (location, line) in &self.lines {
+            let topic = TOPICS.iter().find(|topic| {
+                (has_etcd_lines || topic.is_specific_to_etcd)
+                    && topic.phrases.iter().any(|phrase| contains(line, phrase))
+            });
+            if let Some(topic) = topic
+                && !notes.iter().any(|note| note.template == topic.meaning)
+            {
+                notes.push(Note {
+                    template: topic.meaning,
+                    line: Some(analysis.format_location(*location)),
+                });
+            }
+        }
+        if notes.is_empty() && !has_etcd_lines {
+            return notes;
+        }
+        let general = |template| Note {
+            template,
+            line: None,
+        };
+        if notes.is_empty() && analysis.findings.is_empty() {
+            notes.push(general(topics::NOTHING_RECOGNIZED));
+        }
+        notes.push(general(topics::NEEDED_LINES));
+        notes
+    }
+}
+
+/// Returns whether a finding explains a problem, as opposed to only reporting a symptom.
+fn names_a_cause(finding: &Finding) -> bool {
+    let is_symptom = matches!(
+        finding.kind,
+        FindingKind::Unknown | FindingKind::LostContact
+    );
+    !is_symptom && !finding.kind.is_harmless()
+}

@@ -1,0 +1,71 @@
+//! Recognizes etcd's fatal messages by their text, because journald and people who paste a line
+//! often drop its level.
+use super::errors::contains;
+
+/// The starts of messages after which etcd always exits. A few of them are logged as warnings.
+const FATAL_STARTS: [&str; 21] = [
+    "WAL error (",
+    "cannot access data directory: ",
+    "cannot fetch cluster info from peer urls: ",
+    "cannot open database at ",
+    "cannot write to member directory: ",
+    "create snapshot directory error: ",
+    "create wal error: ",
+    "error listing data dir: ",
+    "error setting up initial cluster: ",
+    "error validating peerURLs ",
+    "error verifying flags, ",
+    "failed to raft save state and entries ",
+    "failed to read WAL, cannot be repaired",
+    "failed to recover v3 backend from snapshot",
+    "failed to save Raft hard state and entries",
+    "failed to verify flags",
+    "freepages: failed to get all reachable pages",
+    "open wal error: ",
+    "read wal error (",
+    "recovered store from snapshot error: ",
+    "recovering backend from snapshot error: ",
+];
+
+/// Package names, source paths and prefixes that appear in etcd's fatal lines and stack traces, but
+/// not in those of its clients.
+const SERVER_MARKERS: [&str; 22] = [
+    " C | ",
+    " C \\| ",
+    " etcd: ",
+    "(etcd)",
+    "/bbolt",
+    "backend/backend.go",
+    "backend/batch_tx.go",
+    "coreos/etcd/raft",
+    "embed/etcd.go",
+    "etcd/mvcc",
+    "etcd/raft",
+    "etcd/server/",
+    "etcd[",
+    "etcdmain",
+    "etcdserver/",
+    "go.etcd.io/raft",
+    "membership/",
+    "mvcc/kvstore",
+    "raft/log.go",
+    "raft/raft.go",
+    "tocommit(",
+    "walpb: ",
+];
+
+/// Returns whether etcd always exits after this message.
+pub(super) fn is_fatal_message(text: &[u8]) -> bool {
+    let starts_with = |start: &&str| text.starts_with(start.as_bytes());
+    FATAL_STARTS.iter().any(starts_with)
+        || (text.starts_with(b"member ") && text.ends_with(b" has already been bootstrapped"))
+}
+
+/// Returns whether a fatal line, or a line of the stack trace after it, shows that the failed
+/// program is etcd.
+pub(crate) fn identifies_etcd(line: &[u8]) -> bool {
+    let mut phrases = SERVER_MARKERS.iter().chain(&FATAL_STARTS);
+    phrases.any(|phrase| contains(line, phrase))
+        || contains(line, " has already been bootstrapped")
+        || (contains(line, "state.commit ") && contains(line, " is out of range"))
+}
