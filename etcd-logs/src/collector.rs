@@ -6,8 +6,8 @@ pub(crate) use quote::Quote;
 
 use crate::anomaly::{Anomaly, note_anomaly};
 use crate::envelope::Context;
-use crate::excerpt::MAX_EXCERPT_LINES;
 use crate::event::{EventKind, LineLocation};
+use crate::excerpt::MAX_EXCERPT_LINES;
 use crate::message::{Intervention, Message, PEER_REJECTED, Parsed, Timers, parse, parse_author};
 use crate::time::{MS, SECOND, Time, Timestamp};
 use contact::Contact;
@@ -112,10 +112,10 @@ pub(crate) struct Collector {
     pub has_coarse_timestamps: bool,
     /// The number of records that were dropped to save memory.
     pub dropped_records: u64,
-/// The time of the latest line that had a timestamp.
-last_timestamp: Option<Time>,
-/// The latest fatal line, while it is unknown which program wrote it.
-unidentified_exit: Option<LineLocation>,
+    /// The time of the latest line that had a timestamp.
+    last_timestamp: Option<Time>,
+    /// The latest fatal line, while it is unknown which program wrote it.
+    unidentified_exit: Option<LineLocation>,
 }
 
 impl Collector {
@@ -129,9 +129,9 @@ impl Collector {
     /// message is recognized. The lines of k3s's temporary etcd are recognized but not recorded.
     pub(crate) fn add(&mut self, message: &Message, context: &Context) -> bool {
         if self.location.line as usize <= MAX_EXCERPT_LINES {
-self.identify_author(message, context);
-}
-let parsed = match message.text {
+            self.identify_author(message, context);
+        }
+        let parsed = match message.text {
             b"" => Parsed::Irrelevant,
             _ => match parse(message) {
                 Some(parsed) => parsed,
@@ -280,8 +280,10 @@ let parsed = match message.text {
                 let author = self.named_author(source, &name);
                 self.push_record(source, at, author, EventKind::ProcessStarted);
             }
-            Parsed::PeerOrClientRejected => self.push_record(source, at, self.current_author(source), PEER_REJECTED),
-Parsed::Members(members) => self.add_initial_cluster(&members),
+            Parsed::PeerOrClientRejected => {
+                self.push_record(source, at, self.current_author(source), PEER_REJECTED)
+            }
+            Parsed::Members(members) => self.add_initial_cluster(&members),
             Parsed::Timers(timers) => self.current_block(source).timers.update(timers),
             Parsed::StopRequested(name) => {
                 let author = self.named_author(source, &name);
@@ -322,8 +324,8 @@ Parsed::Members(members) => self.add_initial_cluster(&members),
     /// Appends a record for the line that is being read, and updates the source's `last_record`.
     fn push_record(&mut self, source: u32, at: Time, author: Author, kind: EventKind) {
         let source = &mut self.sources[source as usize];
-source.last_record = at;
-source.contact = source.contact.after(&kind);
+        source.last_record = at;
+        source.contact = source.contact.after(&kind);
         let location = self.location;
         self.records.push(Record {
             at,

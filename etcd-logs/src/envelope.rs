@@ -75,7 +75,13 @@ impl Unwrapper<'_> {
                 let text = Value::Text(prefix.rest).text();
                 return self.read_text(&text, context, depth - 1);
             }
-            context.writer = if prefix.foreign { Writer::OtherProgram } else if context.timestamp.is_none() && !prefix.is_etcd { Writer::Unknown } else { Writer::Etcd };
+            context.writer = if prefix.foreign {
+                Writer::OtherProgram
+            } else if context.timestamp.is_none() && !prefix.is_etcd {
+                Writer::Unknown
+            } else {
+                Writer::Etcd
+            };
             if self.try_message(&prefix, &context) {
                 return LineOrigin::Etcd;
             }
@@ -120,7 +126,9 @@ impl Unwrapper<'_> {
         let message = Message {
             text,
             fields,
-            fatal, writer, trace: false,
+            fatal,
+            writer,
+            trace: false,
         };
         (self.on_message)(&message, context)
     }
@@ -173,8 +181,10 @@ impl Unwrapper<'_> {
             return match next {
                 Some(next) if depth > 0 => self.read_object(next, outer, depth - 1),
                 // A fatal line ends in a long stack trace, which people often cut off.
-_ if header.fatal && header.message.is_some() => self.read_object_message(line, &header, header.to_context(outer), depth),
-_ => LineOrigin::Unparsed,
+                _ if header.fatal && header.message.is_some() => {
+                    self.read_object_message(line, &header, header.to_context(outer), depth)
+                }
+                _ => LineOrigin::Unparsed,
             };
         };
         let context = header.to_context(outer);

@@ -13,6 +13,7 @@ mod collector;
 mod compat;
 mod envelope;
 mod event;
+mod excerpt;
 mod finding;
 mod json;
 mod message;
@@ -29,6 +30,7 @@ pub use etcd_text::Language;
 pub use event::{
     ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd, Role, VoteOutcome,
 };
+pub use excerpt::Note;
 pub use finding::{Certainty, Finding, FindingKind, Gap, Value};
 pub use reader::{ReadProgress, Reader};
 pub use text::{Explanation, duration};

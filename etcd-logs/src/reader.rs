@@ -5,9 +5,9 @@ use crate::envelope::{LineOrigin, Unwrapper};
 use crate::event::LineLocation;
 use crate::excerpt::{Excerpt, Note};
 use crate::prune::prune;
-use etcd_text::escape_controls;
 use crate::time::Time;
 use crate::unpack::{Part, Unpacker, Unreadable};
+use etcd_text::escape_controls;
 use memchr::memchr_iter;
 use std::collections::BTreeSet;
 
@@ -47,7 +47,7 @@ pub struct ReadProgress {
 pub struct Reader {
     collector: Collector,
     progress: ReadProgress,
-excerpt: Excerpt,
+    excerpt: Excerpt,
     /// The names of all files. An input (one call of `open`) has several files if it is an archive.
     files: Vec<String>,
     /// The files that contain etcd lines or were reported as unreadable.
@@ -172,13 +172,13 @@ impl Reader {
     }
 
     /// If `analysis`, the result of [`analysis`](Self::analysis), shows neither a leader nor a cause,
-/// says what the first lines of the input mean and which lines are needed. Returns nothing
-/// otherwise, or if the input does not concern etcd.
-pub fn notes(&self, analysis: &Analysis) -> Vec<Note> {
-self.excerpt.notes(analysis, self.progress.etcd > 0)
-}
+    /// says what the first lines of the input mean and which lines are needed. Returns nothing
+    /// otherwise, or if the input does not concern etcd.
+    pub fn notes(&self, analysis: &Analysis) -> Vec<Note> {
+        self.excerpt.notes(analysis, self.progress.etcd > 0)
+    }
 
-/// Splits text into lines and reads them. An incomplete last line is kept for the next call.
+    /// Splits text into lines and reads them. An incomplete last line is kept for the next call.
     fn read_text(&mut self, bytes: &[u8]) {
         let mut start = 0;
         // Detect at the start of a file whether lines end in a lone carriage return, as on classic
@@ -221,8 +221,8 @@ self.excerpt.notes(analysis, self.progress.etcd > 0)
         if !self.continue_multiline_object(line) {
             self.unwrap_line(line);
         }
-self.collector.identify_exit(line);
-self.excerpt.add(self.collector.location, line);
+        self.collector.identify_exit(line);
+        self.excerpt.add(self.collector.location, line);
         self.collector.location.offset +=
             line.len() as u64 + 1 + std::mem::take(&mut self.truncated_bytes);
         prune(&mut self.collector);

@@ -79,7 +79,11 @@ fn one_line_without_a_member_yields_its_finding() {
     for case in EXITS.trim().lines() {
         let parts: Vec<&str> = case.split(" => ").collect();
         let analysis = analyze(&parts[2].replace('⏎', "\n"));
-        assert_eq!(format!("{:?}", kinds(&analysis)), format!("[{}]", parts[0]), "{case}");
+        assert_eq!(
+            format!("{:?}", kinds(&analysis)),
+            format!("[{}]", parts[0]),
+            "{case}"
+        );
         assert!(analysis.gaps.iter().all(|gap| gap.kept_out), "{case}");
         for language in LANGUAGES {
             let text = report(&analysis, language);
@@ -101,18 +105,32 @@ fn the_failure_of_another_program_is_not_a_finding() {
         "[package]\nname = \"m1\"\nreceived TERM signal, shutting down\n",
     ] {
         let analysis = analyze(text);
-        assert_eq!((kinds(&analysis), analysis.members), (vec![], vec![]), "{text}");
+        assert_eq!(
+            (kinds(&analysis), analysis.members),
+            (vec![], vec![]),
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn any_line_with_the_local_member_id_identifies_the_author() {
-    let text = zap(1, "warn", r#""msg":"data-dir used by this member must be removed""#)
-        + &zap(1, "warn", r#""msg":"failed to publish local member to cluster through raft","local-member-id":"a1","local-member-attributes":"{Name:m1 ClientURLs:[]}""#);
+    let text = zap(
+        1,
+        "warn",
+        r#""msg":"data-dir used by this member must be removed""#,
+    ) + &zap(
+        1,
+        "warn",
+        r#""msg":"failed to publish local member to cluster through raft","local-member-id":"a1","local-member-attributes":"{Name:m1 ClientURLs:[]}""#,
+    );
     let analysis = analyze(&text);
     assert_eq!(kinds(&analysis), [FindingKind::Removed]);
     assert_eq!(analysis.findings[0].member, Some(0));
-    assert_eq!((analysis.members[0].id, &*analysis.members[0].label()), (0xa1, "m1"));
+    assert_eq!(
+        (analysis.members[0].id, &*analysis.members[0].label()),
+        (0xa1, "m1")
+    );
 }
 
 #[test]
@@ -130,7 +148,9 @@ fn a_line_without_a_timestamp_gets_the_time_of_its_neighbour() {
 #[test]
 fn a_rejection_that_may_be_a_clients_counts_only_during_unexplained_elections() {
     let rejected = |error: &str| {
-        let text = format!(r#"I | embed: rejected connection from "192.0.2.9:1" (error "{error}", ServerName "")"#);
+        let text = format!(
+            r#"I | embed: rejected connection from "192.0.2.9:1" (error "{error}", ServerName "")"#
+        );
         capnslog(2, &text)
     };
     let certainty = |text: String| {
@@ -140,8 +160,14 @@ fn a_rejection_that_may_be_a_clients_counts_only_during_unexplained_elections() 
     };
     let bad = rejected("remote error: tls: bad certificate");
     let leader = capnslog(1, "I | raft: raft.node: a1 elected leader b2 at term 5");
-    let timeout = capnslog(1, "W | rafthttp: health check for peer b2 could not connect: i/o timeout");
-    assert_eq!(certainty(election(1, 4) + &bad + &election(3, 5)), Some(Certainty::Likely));
+    let timeout = capnslog(
+        1,
+        "W | rafthttp: health check for peer b2 could not connect: i/o timeout",
+    );
+    assert_eq!(
+        certainty(election(1, 4) + &bad + &election(3, 5)),
+        Some(Certainty::Likely)
+    );
     assert_eq!(certainty(election(1, 4) + &leader + &bad), None);
     assert_eq!(certainty(election(1, 4) + &timeout + &bad), None);
     assert_eq!(certainty(election(1, 4) + &rejected("EOF")), None);
@@ -151,13 +177,19 @@ fn a_rejection_that_may_be_a_clients_counts_only_during_unexplained_elections() 
 #[test]
 fn a_leader_that_steps_down_at_the_start_of_its_log_has_no_leader_afterwards() {
     let text = "2026-03-04 05:06:00.400000 I | mvcc: store.index: compact 9\n".to_owned()
-        + &capnslog(1, "W | raft: a1 stepped down to follower since quorum is not active")
+        + &capnslog(
+            1,
+            "W | raft: a1 stepped down to follower since quorum is not active",
+        )
         + &capnslog(1, "I | raft: a1 became follower at term 2")
         + &capnslog(1, "I | raft: raft.node: a1 lost leader a1 at term 2")
         + &election(3, 2)
         + &election(5, 3)
         + &election(7, 4);
-    for text in [&text, text.split_once('\n').expect("there are several lines").1] {
+    for text in [
+        &text,
+        text.split_once('\n').expect("there are several lines").1,
+    ] {
         let gaps = analyze(text).gaps;
         let gaps: Vec<_> = gaps.iter().map(|gap| (gap.cause, gap.until)).collect();
         assert_eq!(gaps, [(FindingKind::LostContact, None)], "{text}");
@@ -182,15 +214,22 @@ none of them => 2026-03-04 05:06:07.000000 I | auth: deleting token
 fn lines_that_show_no_cause_are_explained() {
     for case in SYMPTOMS.trim().lines() {
         let (phrase, text) = case.split_once(" => ").expect("the case has two parts");
-        let [english, chinese] = LANGUAGES.map(|language| notes(&format!("{text}\n{text}"), language));
+        let [english, chinese] =
+            LANGUAGES.map(|language| notes(&format!("{text}\n{text}"), language));
         assert_eq!((english.len(), chinese.len()), (2, 2), "{case}");
         assert!(english[0].contains(phrase), "{case}\n{english:?}");
         assert!(english[1].contains("logs of all members"), "{case}");
         let analysis = analyze(text);
         assert!(analysis.gaps.iter().all(|gap| gap.kept_out), "{case}");
-        assert!(!report(&analysis, Language::English).contains("1970"), "{case}");
+        assert!(
+            !report(&analysis, Language::English).contains("1970"),
+            "{case}"
+        );
     }
-    for text in ["one\ntwo\n", "a1 became leader at term 2\netcdserver: no leader\n"] {
+    for text in [
+        "one\ntwo\n",
+        "a1 became leader at term 2\netcdserver: no leader\n",
+    ] {
         assert_eq!(notes(text, Language::English), [""; 0], "{text}");
     }
 }
@@ -198,14 +237,26 @@ fn lines_that_show_no_cause_are_explained() {
 #[test]
 fn terminal_escapes_in_names_and_quotes_are_shown_as_text() {
     let escapes = r"\u001b[2J\u009b\u202e";
-    let text = zap(1, "info", &format!(r#""msg":"starting an etcd server","name":"m{escapes}","etcd-version":"3{escapes}""#))
-        + &zap(2, "fatal", &format!(r#""msg":"discovery failed","error":"e{escapes}""#));
+    let text = zap(
+        1,
+        "info",
+        &format!(
+            r#""msg":"starting an etcd server","name":"m{escapes}","etcd-version":"3{escapes}""#
+        ),
+    ) + &zap(
+        2,
+        "fatal",
+        &format!(r#""msg":"discovery failed","error":"e{escapes}""#),
+    );
     let analysis = read_named([("f\x1b[2J\u{9b}\u{202e}", text)]).analysis();
     for language in LANGUAGES {
         let text = report(&analysis, language);
         assert!(!text.contains(['\x1b', '\u{9b}', '\u{202e}']), "{text:?}");
         for start in ["m", "e", "f"] {
-            assert!(text.contains(&format!(r"{start}\u{{1b}}[2J\u{{9b}}\u{{202e}}")), "{text}");
+            assert!(
+                text.contains(&format!(r"{start}\u{{1b}}[2J\u{{9b}}\u{{202e}}")),
+                "{text}"
+            );
         }
     }
 }

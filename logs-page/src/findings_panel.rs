@@ -5,7 +5,7 @@ use crate::link::script_link;
 use crate::markup::{escape, to_html};
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Finding, LineLocation, Member};
+use etcd_logs::{Finding, LineLocation, Member, Note};
 use etcd_text::{Args, Localized};
 use std::ops::Range;
 
@@ -23,7 +23,11 @@ impl Page {
         let analysis = &self.analysis;
         let problems =
             self.render_findings(templates::PROBLEMS, |finding| !finding.kind.is_harmless());
+        let notes = self.render_notes();
         let problems = problems.unwrap_or_else(|| {
+            if !notes.is_empty() {
+                return String::new();
+            }
             let text = if analysis.leaders.is_empty() {
                 templates::NO_LEADER_NAMED
             } else {
@@ -35,7 +39,7 @@ impl Page {
             self.render_findings(templates::HARMLESS, |finding| finding.kind.is_harmless());
         let unread_lines = (self.progress.unread > 0).then(|| self.progress.unread.to_string());
         format!(
-            "<section class=\"column scrolls\"><div class=\"logs-findings\" data-name=\"findings\">{}{}{}{}{problems}{}</div>{}</section>",
+            "<section class=\"column scrolls\"><div class=\"logs-findings\" data-name=\"findings\">{}{}{}{}{problems}{notes}{}</div>{}</section>",
             self.render_notice(
                 templates::MISSING_LOGS,
                 analysis.missing_logs().map(Member::label)
@@ -49,6 +53,17 @@ impl Page {
             harmless.unwrap_or_default(),
             self.render_events()
         )
+    }
+
+    /// Renders what the lines of an excerpt mean, or nothing if the analysis has an answer.
+    pub(crate) fn render_notes(&self) -> String {
+        if self.notes.is_empty() {
+            return String::new();
+        }
+        let render =
+            |note: &Note| format!("<p>{}</p>", to_html(&note.describe(self.view.language)));
+        let notes: String = self.notes.iter().map(render).collect();
+        format!("<div class=\"logs-notes\" data-name=\"notes\" role=\"status\">{notes}</div>")
     }
 
     /// Renders a notice with advice for each of the first few files that cannot be read.

@@ -76,8 +76,10 @@ impl Logs {
     /// Finishes reading log files, and shows the analysis.
     pub fn finish(&mut self) {
         self.reader.close();
-        self.page
-            .show_analysis(self.reader.analysis(), self.reader.progress());
+        let analysis = self.reader.analysis();
+        let notes = self.reader.notes(&analysis);
+        self.page.show_analysis(analysis, self.reader.progress());
+        self.page.show_notes(notes);
     }
 
     /// Starts reading data directories. Entries show their values only if `with_values` is set.

@@ -5,9 +5,9 @@ use crate::templates;
 use crate::time::UtcOffset;
 use crate::view::View;
 use etcd_logs::{
-    Analysis, Event, EventKind, Language, LineLocation, LogEnd, ReadProgress, Span, Time,
+    Analysis, Event, EventKind, Language, LineLocation, LogEnd, Note, ReadProgress, Span, Time,
 };
-use etcd_text::{Args, Localized};
+use etcd_text::{Args, Localized, escape_controls};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A quoted log line is truncated to this many characters.
@@ -38,6 +38,8 @@ pub struct Page {
     pub progress: ReadProgress,
     pub(crate) screen: Screen,
     pub(crate) analysis: Analysis,
+    /// What the lines mean, if the analysis shows no cause.
+    pub(crate) notes: Vec<Note>,
     /// The role spans of each member, in chronological order.
     pub(crate) spans: Vec<Vec<Span>>,
     /// For each member, its last Raft log entry at each time when a line reports it.
@@ -63,6 +65,7 @@ impl Page {
             progress: ReadProgress::default(),
             screen: Screen::Start,
             analysis: Analysis::default(),
+            notes: Vec::new(),
             spans: Vec::new(),
             log_ends: Vec::new(),
             listed_events: Vec::new(),
@@ -106,6 +109,7 @@ impl Page {
         }
         self.progress = progress;
         self.line_texts.clear();
+        self.notes.clear();
         self.spans = vec![Vec::new(); analysis.members.len()];
         for span in &analysis.spans {
             self.spans[span.member].push(span.clone());
@@ -124,10 +128,16 @@ impl Page {
         self.go_to_evidence(0);
     }
 
+    /// Adds the notes of [`Reader::notes`](etcd_logs::Reader::notes) to the analysis that is shown.
+    pub fn show_notes(&mut self, notes: Vec<Note>) {
+        self.notes = notes;
+    }
+
     /// Stores the text of a line that [`missing_lines`](Self::missing_lines) asked for. Truncates a
     /// long line, and adds names after member IDs.
     pub fn set_line(&mut self, place: LineLocation, text: &str) {
-        let text = self.annotate_member_ids(text.chars().take(MAX_LINE_CHARS).collect());
+        let text: String = text.trim_end().chars().take(MAX_LINE_CHARS).collect();
+        let text = self.annotate_member_ids(escape_controls(&text.replace('\t', " ")));
         self.line_texts.insert((place.file, place.offset), text);
     }
 

@@ -24,6 +24,9 @@ impl Page {
     /// Lists the occurrences of a finding, each like `15:49:45.1–15:49:47.8 UTC, 2.7 s without a
     /// leader`.
     pub(crate) fn format_occurrences(&self, finding: &Finding) -> String {
+        if !self.analysis.has_timestamps() {
+            return String::new();
+        }
         let gaps = self
             .analysis
             .gaps
@@ -96,7 +99,11 @@ impl Page {
         let rows = [
             (
                 templates::WHEN,
-                format!("{date}, {}", self.format_occurrences(finding)),
+                if self.analysis.has_timestamps() {
+                    format!("{date}, {}", self.format_occurrences(finding))
+                } else {
+                    String::new()
+                },
             ),
             (templates::WHO, member.unwrap_or_default()),
             (templates::WHY, explanation.why.clone()),

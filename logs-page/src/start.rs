@@ -46,6 +46,8 @@ impl Page {
     pub(crate) fn render_start(&self) -> String {
         let problem = if !self.analysis.unreadable.is_empty() {
             self.render_unreadable_files()
+        } else if !self.notes.is_empty() {
+            String::new()
         } else if self.progress.lines > 0 && self.listed_events.is_empty() {
             self.format(
                 templates::NO_ETCD_LINES,
@@ -55,7 +57,7 @@ impl Page {
             String::new()
         };
         format!(
-            "<div class=\"logs-start welcome\"><h1 class=\"big-title\">{}</h1><p>{}</p><div class=\"problem\" role=\"alert\">{problem}</div>{}\
+            "<div class=\"logs-start welcome\"><h1 class=\"big-title\">{}</h1><p>{}</p><div class=\"problem\" role=\"alert\">{problem}</div>{notes}{}\
              <textarea data-name=\"paste\" rows=\"2\" aria-label=\"{paste}\" placeholder=\"{paste}\" spellcheck=\"false\"></textarea>\
              <p><b>{}</b></p><details><summary>{}</summary><dl class=\"logs-commands\">{}</dl></details></div>",
             self.text(templates::TITLE),
@@ -65,6 +67,7 @@ impl Page {
             self.text(templates::HOW_TO_GET_LOGS),
             self.render_commands(),
             paste = self.text(templates::PASTE),
+            notes = self.render_notes(),
         )
     }
 

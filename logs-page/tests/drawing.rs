@@ -171,3 +171,34 @@ fn reports_a_truncated_file_unless_the_user_stopped_reading_it() {
     assert!(is_reported(&finished, "a.gz") && is_reported(&finished, "b.gz"));
     assert!(is_reported(&stopped, "a.gz") && !is_reported(&stopped, "b.gz"));
 }
+
+#[test]
+fn a_pasted_line_gets_an_answer() {
+    for (line, answer) in [
+        (
+            "etcdserver: publish error: etcdserver: request timed out",
+            "first proposal",
+        ),
+        ("a1 is starting a new election at term 7", "who won"),
+        (
+            "open wal error: wal: file not found \u{202e}",
+            "wal: file not found",
+        ),
+    ] {
+        let mut reader = Reader::default();
+        reader.push(line.as_bytes());
+        reader.close();
+        let mut page = Page::new("en", |_| 0);
+        page.show_analysis(reader.analysis(), reader.progress());
+        page.show_notes(reader.notes(&reader.analysis()));
+        page.act("size", 900.0, 500.0);
+        for location in page.missing_lines() {
+            page.set_line(location, line);
+        }
+        let html = page.draw();
+        assert!(html.contains(answer) && has_balanced_tags(&html), "{html}");
+        for wrong in ["No etcd log entries", "1970", "NaN", "\u{202e}"] {
+            assert!(!html.contains(wrong), "{wrong}: {html}");
+        }
+    }
+}

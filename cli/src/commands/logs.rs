@@ -48,7 +48,7 @@ enum LanguageOption {
     Zh,
 }
 
-/// Reads the logs and prints the analysis. Fails if they contain nothing from an etcd member.
+/// Reads the logs and prints the analysis. Fails if nothing in them concerns etcd.
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let mut reader = Reader::default();
     for path in &options.files {
@@ -57,33 +57,32 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     reader.close();
     let analysis = reader.analysis();
     let progress = reader.progress();
+    let notes = reader.notes(&analysis);
     let language = match options.language {
         LanguageOption::En => Language::English,
         LanguageOption::Zh => Language::Chinese,
     };
     let printed = match options.format {
-        Format::Json => json::format(&analysis, &progress),
-        Format::Text => text::format(&analysis, &progress, language),
+        Format::Json => json::format(&analysis, &notes, &progress),
+        Format::Text => text::format(&analysis, &notes, &progress, language),
     };
     files::write_output(None, &printed)?;
     for (name, problem) in &analysis.unreadable {
         eprintln!("{name} {}", problem.describe(language));
     }
     if analysis.members.is_empty() && analysis.findings.is_empty() {
-        return Err(CliError::Failed(
-            match (analysis.unreadable.is_empty(), progress.etcd) {
-                (true, 0) => format!(
-                    "no etcd log entries found in {} lines; pass etcd's own logs, recorded at log \
-                     level info",
-                    progress.lines
-                ),
-                (true, lines) => format!(
-                    "found {lines} etcd log entries, but none identifies a member; include the \
-                     startup messages, or use log level info"
-                ),
-                _ => "no etcd log entries found in any readable file".to_owned(),
-            },
-        ));
+        if !notes.is_empty() {
+            return Ok(Outcome::Passed);
+        }
+        return Err(CliError::Failed(if analysis.unreadable.is_empty() {
+            format!(
+                "no etcd log entries found in {} lines; pass etcd's own logs, recorded at log \
+                 level info",
+                progress.lines
+            )
+        } else {
+            "no etcd log entries found in any readable file".to_owned()
+        }));
     }
     for name in &analysis.other_files {
         eprintln!("{name}: no etcd log entries found");

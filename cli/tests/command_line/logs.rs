@@ -69,3 +69,25 @@ fn every_scenario_of_a_finding_runs() {
     }
     assert!(played > 30, "{played}");
 }
+
+#[test]
+fn a_single_line_gets_an_answer() {
+    let dir = TestDir::new("logs-excerpt");
+    dir.write("fatal.log", "open wal error: wal: file not found");
+    let out = dir.exits(0, "logs fatal.log").out;
+    assert!(
+        out.contains("wal: file not found") && !out.contains("1970"),
+        "{out}"
+    );
+    dir.write(
+        "symptom.log",
+        "etcdserver: publish error: etcdserver: request timed out",
+    );
+    for options in ["", " --format json", " --language zh"] {
+        let out = dir.exits(0, &format!("logs symptom.log{options}")).out;
+        assert!(
+            out.contains("symptom.log:1") && out.contains("--previous"),
+            "{out}"
+        );
+    }
+}

@@ -25,7 +25,8 @@ pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<F
     let found = find_foreign_member(history)
         .into_iter()
         .chain(find_removed_members(history))
-        .chain(find_failed_members(history)).chain(find_anonymous_exits(history));
+        .chain(find_failed_members(history))
+        .chain(find_anonymous_exits(history));
     let findings: Vec<Finding> = found.filter(|cause| !is_known(cause)).collect();
     // If a leader's process exited, a gap already starts at that time.
     let is_loss = |gap: &Gap| {

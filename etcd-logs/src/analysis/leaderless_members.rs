@@ -46,7 +46,8 @@ pub(super) fn find_leaderless(
         // The member may have become the leader even if its own line about that is missing.
         let is_within = |leadership: &&Leadership| {
             Some(leadership.leader) == member
-                && leadership.from > period.from
+                // A leadership from before the logs start only appears to begin at their start.
+                && leadership.from > period.from.max(history.start())
                 && leadership.from < until
         };
         if let Some(leadership) = history.leaderships.iter().rfind(is_within) {

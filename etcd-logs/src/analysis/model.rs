@@ -136,6 +136,12 @@ pub struct Analysis {
 }
 
 impl Analysis {
+    /// Returns whether any line has a timestamp. If none has, the times in the analysis are
+    /// meaningless.
+    pub fn has_timestamps(&self) -> bool {
+        self.end != Time(0)
+    }
+
     /// Returns the cluster members whose own log is not among the files.
     pub fn missing_logs(&self) -> impl Iterator<Item = &Member> {
         self.cluster_members().filter(|member| !member.has_log)

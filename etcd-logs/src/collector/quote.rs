@@ -50,7 +50,9 @@ impl Collector {
         let Some(exit) = self.unidentified_exit else {
             return;
         };
-        let LineLocation { file, line: number, .. } = self.location;
+        let LineLocation {
+            file, line: number, ..
+        } = self.location;
         if file != exit.file || number.saturating_sub(exit.line) > STACK_TRACE_LINES {
             self.unidentified_exit = None;
         } else if identifies_etcd(line)

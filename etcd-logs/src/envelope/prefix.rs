@@ -62,7 +62,9 @@ impl<'a> Prefix<'a> {
     /// present. If so, attributes the line to etcd, and sets `context.fatal` for level `C`.
     pub(super) fn skip_capnslog_header(&mut self, context: &mut Context) -> bool {
         // Markdown tables escape the bar.
-let ([level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..] | [level @ b'A'..=b'Z', b' ', b'\\', b'|', b' ', rest @ ..]) = self.rest else {
+        let ([level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..]
+        | [level @ b'A'..=b'Z', b' ', b'\\', b'|', b' ', rest @ ..]) = self.rest
+        else {
             return false;
         };
         let package = rest.iter().position(|byte| *byte == b' ').unwrap_or(0);

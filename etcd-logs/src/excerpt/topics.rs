@@ -27,7 +27,14 @@ const fn generic(meaning: Localized, phrases: &'static [&'static str]) -> Topic 
 
 /// A line belongs to the first topic that matches it.
 pub(super) const TOPICS: [Topic; 16] = [
-    specific(QUOTA, &["mvcc: database space exceeded", "etcdserver: no space", "alarm:NOSPACE"]),
+    specific(
+        QUOTA,
+        &[
+            "mvcc: database space exceeded",
+            "etcdserver: no space",
+            "alarm:NOSPACE",
+        ],
+    ),
     specific(
         CORRUPTION,
         &[
@@ -41,12 +48,19 @@ pub(super) const TOPICS: [Topic; 16] = [
     ),
     specific(
         NOT_PUBLISHED,
-        &["publish error: etcdserver", "failed to publish local member"],
+        &[
+            "publish error: etcdserver",
+            "failed to publish local member",
+        ],
     ),
     specific(COMPACTED, &["required revision has been compacted"]),
     specific(
         SLOW_REQUEST,
-        &["apply request took too long", "s) to execute", "apply entries took too long"],
+        &[
+            "apply request took too long",
+            "s) to execute",
+            "apply entries took too long",
+        ],
     ),
     specific(
         NO_QUORUM_RESPONSE,
@@ -58,7 +72,11 @@ pub(super) const TOPICS: [Topic; 16] = [
     ),
     specific(
         NO_LEADER,
-        &["etcdserver: no leader", "no leader at term", "RAFT NO LEADER"],
+        &[
+            "etcdserver: no leader",
+            "no leader at term",
+            "RAFT NO LEADER",
+        ],
     ),
     specific(
         ELECTION,
@@ -91,9 +109,19 @@ pub(super) const TOPICS: [Topic; 16] = [
     ),
     specific(
         OVERLOADED,
-        &["send out heartbeat on time", "server is likely overloaded", "etcdserver: too many requests"],
+        &[
+            "send out heartbeat on time",
+            "server is likely overloaded",
+            "etcdserver: too many requests",
+        ],
     ),
-    specific(PORT_IN_USE, &[":2379: bind: address already", ":2380: bind: address already"]),
+    specific(
+        PORT_IN_USE,
+        &[
+            ":2379: bind: address already",
+            ":2380: bind: address already",
+        ],
+    ),
     specific(
         CLIENT,
         &[
@@ -103,14 +131,27 @@ pub(super) const TOPICS: [Topic; 16] = [
             "is unhealthy: failed to ",
         ],
     ),
-    generic(SIGNAL, &["received signal; shutting down", " signal, shutting down"]),
+    generic(
+        SIGNAL,
+        &["received signal; shutting down", " signal, shutting down"],
+    ),
     generic(
         STARTUP,
-        &["etcd Version: ", "starting an etcd server", "starting etcd server", "newRaft "],
+        &[
+            "etcd Version: ",
+            "starting an etcd server",
+            "starting etcd server",
+            "newRaft ",
+        ],
     ),
     generic(
         MAINTENANCE,
-        &["scheduled compaction", "compact tree index", "store.index: compact", "saved snapshot"],
+        &[
+            "scheduled compaction",
+            "compact tree index",
+            "store.index: compact",
+            "saved snapshot",
+        ],
     ),
 ];
 

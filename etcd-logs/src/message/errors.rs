@@ -27,11 +27,12 @@ pub(crate) fn extract_quote(message: &Message) -> String {
         quote = quote + ": " + &String::from_utf8_lossy(&error);
     }
     // capnslog quotes the error of a rejected connection, between the address and the server name.
-if let Some((_, rest)) = quote.split_once(" (error \"")
- && let Some((reason, _)) = rest.split_once("\", ServerName ") {
-quote = reason.replace("\\\"", "\"");
-}
-if let Some((_, reason)) = quote.rsplit_once("x509: ") {
+    if let Some((_, rest)) = quote.split_once(" (error \"")
+        && let Some((reason, _)) = rest.split_once("\", ServerName ")
+    {
+        quote = reason.replace("\\\"", "\"");
+    }
+    if let Some((_, reason)) = quote.rsplit_once("x509: ") {
         quote = reason.trim_end_matches([')', '"']).to_owned();
     }
     // Elide long values in braces, because the text after them is more informative.
@@ -61,18 +62,18 @@ pub(super) fn classify_failure(message: &Message) -> Failure {
             Failure::Damaged,
         ),
         ("snapshot file doesn't exist", Failure::Damaged),
-("wal: file not found", Failure::Damaged),
-("wal: snapshot not found", Failure::Damaged),
-("wal: snapshot mismatch", Failure::Damaged),
-("wal: conflicting metadata", Failure::Damaged),
-("wal: slice bounds out of range", Failure::Damaged),
-("max entry size limit exceeded", Failure::Damaged),
-("Page expected to be", Failure::Damaged),
-("invalid page type", Failure::Damaged),
-("invalid freelist page", Failure::Damaged),
-// A peer's response can end early too, which says nothing about this member's files.
-("cannot fetch cluster info", Failure::Other),
-("unexpected EOF", Failure::Damaged),
+        ("wal: file not found", Failure::Damaged),
+        ("wal: snapshot not found", Failure::Damaged),
+        ("wal: snapshot mismatch", Failure::Damaged),
+        ("wal: conflicting metadata", Failure::Damaged),
+        ("wal: slice bounds out of range", Failure::Damaged),
+        ("max entry size limit exceeded", Failure::Damaged),
+        ("Page expected to be", Failure::Damaged),
+        ("invalid page type", Failure::Damaged),
+        ("invalid freelist page", Failure::Damaged),
+        // A peer's response can end early too, which says nothing about this member's files.
+        ("cannot fetch cluster info", Failure::Other),
+        ("unexpected EOF", Failure::Damaged),
         ("invalid database", Failure::Damaged),
         ("freepages:", Failure::Damaged),
         ("checksum error", Failure::Damaged),

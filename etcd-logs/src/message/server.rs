@@ -44,7 +44,7 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
             "recovered-remote-peer-urls",
         ),
         b"rejected connection" => Some(parse_rejection(&fields.text("error")?)),
-b"closing etcd server" => fields.text("name").map(Parsed::StopRequested),
+        b"closing etcd server" => fields.text("name").map(Parsed::StopRequested),
         // Without an error, this is the stream's writer, which may notice the loss seconds late.
         STREAM_LOST if fields.text("error").is_none() => Some(Parsed::Irrelevant),
         _ => parse_event_with_member_id(message)
@@ -88,9 +88,9 @@ fn parse_server_start<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
 
 /// Returns the id of the member that wrote a message, and its name if the fields have that too.
 pub(crate) fn parse_author<'a>(message: &Message<'a>) -> Option<(u64, Option<Cow<'a, [u8]>>)> {
-let id = message.fields.id("local-member-id").filter(|id| *id != 0)?;
-let attributes = message.fields.text("local-member-attributes");
-Some((id, attributes.and_then(|text| parse_member_name(&text))))
+    let id = message.fields.id("local-member-id").filter(|id| *id != 0)?;
+    let attributes = message.fields.text("local-member-attributes");
+    Some((id, attributes.and_then(|text| parse_member_name(&text))))
 }
 
 /// Extracts the name from `{Name:m3 ClientURLs:[http://127.0.0.1:23490]}`.
@@ -159,7 +159,7 @@ fn parse_local_event(message: &Message) -> Option<EventKind> {
             bytes: fields.number("bytes").unwrap_or_default(),
         },
         b"message exceeded backend quota; raising alarm" => EventKind::NoSpace,
-// Since 3.6, the other members log only the consequences of an alarm.
+        // Since 3.6, the other members log only the consequences of an alarm.
         b"alarm raised" | b"serving /health false due to an alarm" => {
             contains(&fields.text("alarm")?, "NOSPACE").then_some(EventKind::NoSpace)?
         }

@@ -120,7 +120,9 @@ fn parse_cluster_event(line: &mut Scanner) -> Option<EventKind> {
         let own = line.expect_prefix(", local=")?.id()?;
         return Some(EventKind::ClusterMismatch { peer, cluster, own });
     }
-    if line.eat("alarm NOSPACE raised by peer") || line.eat("applying raft message exceeded backend quota") {
+    if line.eat("alarm NOSPACE raised by peer")
+        || line.eat("applying raft message exceeded backend quota")
+    {
         return Some(EventKind::NoSpace);
     }
     let removed = line.eat("the member has been permanently removed from the cluster")
@@ -152,9 +154,9 @@ fn parse_connection<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
         });
     }
     if line.eat("rejected connection from \"") {
-return Some(parse_rejection(line.skip_past("\" (")?.0));
-}
-if line.eat("failed to read ") {
+        return Some(parse_rejection(line.skip_past("\" (")?.0));
+    }
+    if line.eat("failed to read ") {
         let peer = line.id()?;
         line.expect_prefix(" on stream ")?;
         let error = classify_connection_error(line.0);

@@ -159,12 +159,16 @@ PeerOrClientRejected,
 }
 
 impl Parsed<'_> {
-/// Returns whether only etcd logs such a message. Settings such as `name = m1` and shutdown
-/// messages also appear in other files.
-pub(super) fn is_specific_to_etcd(&self) -> bool {
-!matches!(self, Self::ProcessStarted { .. } | Self::Timers(_) | Self::Local(EventKind::ProcessStarted | EventKind::StopRequested))
-}
-
+    /// Returns whether only etcd logs such a message. Settings such as `name = m1` and shutdown
+    /// messages also appear in other files.
+    pub(super) fn is_specific_to_etcd(&self) -> bool {
+        !matches!(
+            self,
+            Self::ProcessStarted { .. }
+                | Self::Timers(_)
+                | Self::Local(EventKind::ProcessStarted | EventKind::StopRequested)
+        )
+    }
 
     /// Returns a process start for a line that provides only the member name.
     pub(super) fn process_started_with_name(name: &[u8]) -> Self {

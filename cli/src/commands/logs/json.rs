@@ -1,5 +1,5 @@
 //! Formats the analysis of etcd logs as JSON. docs/command-line.md documents the fields.
-use etcd_logs::{Analysis, Certainty, ReadProgress, Time};
+use etcd_logs::{Analysis, Certainty, Language, Note, ReadProgress, Time};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -8,6 +8,8 @@ struct Report {
     leaders: Vec<Leadership>,
     gaps: Vec<Gap>,
     unread: u64,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notes: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -36,7 +38,7 @@ struct Gap {
 }
 
 /// Returns the analysis as one line of JSON.
-pub(super) fn format(analysis: &Analysis, progress: &ReadProgress) -> String {
+pub(super) fn format(analysis: &Analysis, notes: &[Note], progress: &ReadProgress) -> String {
     let id = |member: usize| format!("{:x}", analysis.members[member].id);
     let until = |time: Option<Time>| time.map(|time| time.to_string());
     let members = analysis.members.iter().enumerate();
@@ -71,6 +73,10 @@ pub(super) fn format(analysis: &Analysis, progress: &ReadProgress) -> String {
         leaders: leaders.collect(),
         gaps: gaps.collect(),
         unread: progress.unread,
+        notes: notes
+            .iter()
+            .map(|note| note.describe(Language::English))
+            .collect(),
     };
     let text = serde_json::to_string(&printed).expect("texts and numbers can be written");
     text + "\n"

@@ -1,12 +1,18 @@
 //! Formats the analysis of etcd logs as text: the leaders, then the findings by severity.
 use super::templates;
-use etcd_logs::{Analysis, Finding, Leadership, Member, ReadProgress, Time};
+use etcd_logs::{Analysis, Finding, Leadership, Member, Note, ReadProgress, Time};
 use etcd_text::{Args, Language, Localized};
 
-/// Returns the report, or an empty string if the logs contain neither members nor findings.
-pub(crate) fn format(analysis: &Analysis, progress: &ReadProgress, language: Language) -> String {
+/// Returns the report, or an empty string if the logs contain nothing to report.
+pub(crate) fn format(
+    analysis: &Analysis,
+    notes: &[Note],
+    progress: &ReadProgress,
+    language: Language,
+) -> String {
+    let notes = notes.iter().map(|note| note.describe(language) + "\n");
     if analysis.members.is_empty() && analysis.findings.is_empty() {
-        return String::new();
+        return notes.collect();
     }
     let mut paragraphs = vec![without_bold(&analysis.summary(language))];
     let leaders = analysis.leaders.iter();
@@ -24,6 +30,7 @@ pub(crate) fn format(analysis: &Analysis, progress: &ReadProgress, language: Lan
     for finding in &analysis.findings {
         paragraphs.push(format_finding(analysis, finding, language));
     }
+    paragraphs.extend(notes.map(|note| note.trim_end().to_owned()));
     if progress.unread > 0 || progress.left_out > 0 {
         let args = Args::new()
             .text("lines", progress.lines)
@@ -37,7 +44,7 @@ pub(crate) fn format(analysis: &Analysis, progress: &ReadProgress, language: Lan
 /// Formats one line that names a leader, its term, and when the leadership started and ended.
 fn format_leadership(analysis: &Analysis, leadership: &Leadership, language: Language) -> String {
     let args = Args::new()
-        .text("from", leadership.from)
+        .text("from", format_start(analysis, leadership.from))
         .text("leader", analysis.members[leadership.leader].label())
         .text("term", leadership.term);
     let Some(until) = leadership.until else {
@@ -57,7 +64,10 @@ fn format_finding(analysis: &Analysis, finding: &Finding, language: Language) ->
     if let Some(until) = finding.until.filter(|until| *until > finding.from) {
         span = span.text("until", time_of_day(until));
     }
-    let mut lines = vec![templates::TIME_SPAN.format(language, &span)];
+    let mut lines = Vec::new();
+    if analysis.has_timestamps() {
+        lines.push(templates::TIME_SPAN.format(language, &span));
+    }
     let mut add_line = |template: Localized, text: &str| {
         if !text.is_empty() {
             let args = Args::new().text("text", without_bold(text));
@@ -86,6 +96,15 @@ fn format_finding(analysis: &Analysis, finding: &Finding, language: Language) ->
 /// Removes the Markdown markers for bold text.
 fn without_bold(text: &str) -> String {
     text.replace("**", "")
+}
+
+/// Formats the start of a period, or a dash if the logs have no timestamps.
+fn format_start(analysis: &Analysis, time: Time) -> String {
+    if analysis.has_timestamps() {
+        time.to_string()
+    } else {
+        "-".to_owned()
+    }
 }
 
 /// Formats a time without its date.
