@@ -173,8 +173,17 @@ pub(super) fn find_certificate_error(
         let quote = history.quotes.get(&event.place);
         quote.is_none_or(|quote| quote.text.contains("remote error"))
     };
-    let event = errors.min_by_key(is_vague)?;
-    Some(Finding::new(FindingKind::Certificates, event.at, vec![event.place]).with_quote(history))
+    let may_be_client = |event: &Event| {
+        let quote = history.quotes.get(&event.place);
+        quote.is_some_and(|quote| quote.may_be_client)
+    };
+    let event = errors.min_by_key(|event| (may_be_client(event), is_vague(event)))?;
+    let finding = Finding::new(FindingKind::Certificates, event.at, vec![event.place]);
+    Some(
+        finding
+            .with_certainty(Certainty::proved_if(!may_be_client(event)))
+            .with_quote(history),
+    )
 }
 
 /// Returns the locations of the events that are present.

@@ -9,7 +9,7 @@ use crate::time::Time;
 const SHUTDOWN_TIMEOUTS: i64 = 10;
 
 /// The smallest cluster size to assume if no line lists the voters.
-const ASSUMED_CLUSTER_SIZE: usize = 3;
+pub(super) const ASSUMED_CLUSTER_SIZE: usize = 3;
 
 impl LeaderLoss<'_> {
     /// Returns whether a voter started an election, granted a vote or logged a leader change soon

@@ -1,5 +1,6 @@
 //! Finds the periods without a leader: before the first leader, between two, and after the last.
 use super::finding_builder::find_certificate_error;
+use super::followers::ASSUMED_CLUSTER_SIZE;
 use super::history::History;
 use super::loss::LeaderLoss;
 use super::model::Leadership;
@@ -90,7 +91,13 @@ fn is_majority_leaderless(history: &History, at: Time) -> bool {
         };
         history.is_down(**voter, at) || events.any(has_no_leader)
     };
-    voters.iter().filter(is_known).count() >= voters.len() - voters.len() / 2
+    // An excerpt may not mention the other members at all.
+    let count = if history.knows_voters(at) {
+        voters.len()
+    } else {
+        voters.len().max(ASSUMED_CLUSTER_SIZE)
+    };
+    voters.iter().filter(is_known).count() >= count - count / 2
 }
 
 /// Returns why there was no leader before the first one, or in the whole log if `first` is `None`.
