@@ -75,6 +75,7 @@ impl Page {
         let is_one_day = zone.date(from) == zone.date(until);
         let args = Args::new()
             .count("count", self.analysis.files.len() as u64)
+            .flag("timed", self.analysis.has_timestamps())
             .text("from", date_and_time(from))
             .text(
                 "until",

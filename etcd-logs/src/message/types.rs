@@ -151,10 +151,10 @@ pub(crate) enum Parsed<'a> {
     /// The id and peer URL of a member.
     Address(u64, Cow<'a, [u8]>),
     /// A certificate was rejected, but the line does not say whether a peer or a client sent it.
-PeerOrClientRejected,
+    PeerOrClientRejected,
     /// An operator acted on the cluster.
     Intervention(Intervention),
-/// An etcd message that is recognized but irrelevant.
+    /// An etcd message that is recognized but irrelevant.
     Irrelevant,
 }
 
