@@ -4,6 +4,7 @@
 //! show whether a member is running, so each destructive step leaves a precondition to the user.
 use crate::cluster::Cluster;
 use crate::member::Member;
+use crate::verdict::{Difference, Verdict};
 use crate::writes::Writes;
 use raft_core::NodeId;
 use raft_core::raftpb::ConfChangeType;
@@ -17,8 +18,17 @@ pub(crate) enum Advice<'a> {
         members: Vec<&'a Member>,
         writes: Writes,
     },
+    /// These writes might have been acknowledged, but conflict with the newest log.
+    ConflictingWrites {
+        members: Vec<&'a Member>,
+        writes: Writes,
+    },
     /// This member is the only voter, so it can start alone.
-    StartOnlyVoter(&'a Member),
+    StartOnlyVoter {
+        member: &'a Member,
+        /// Whether other members were removed, and can only return as new members.
+        has_removed_members: bool,
+    },
     /// Start the members with their existing data directories.
     Restart {
         voters: usize,
@@ -45,6 +55,8 @@ pub(crate) enum Advice<'a> {
     RestoreDatabase {
         /// The voters whose data directories were not read.
         absent: Vec<NodeId>,
+        /// The writes that the database is most likely to lack.
+        latest: Writes,
     },
 }
 
@@ -83,15 +95,19 @@ impl Cluster {
             steps.extend(self.histories_at_risk());
             return steps;
         }
+        let mut steps = self.conflicting_writes();
         // Without the membership, nothing shows whether a quorum is left.
         let Some(voters) = self.config().map(|config| config.voters) else {
             let damaged = self.members_where(is_damaged);
-            return Vec::from_iter((!damaged.is_empty()).then_some(Advice::KeepDamaged(damaged)));
+            steps.extend((!damaged.is_empty()).then_some(Advice::KeepDamaged(damaged)));
+            return steps;
         };
         let removed = self.removed_members();
         let is_removed = |member: &Member| removed.iter().any(|other| other.id == member.id);
         let damaged = self.members_where(|member| is_damaged(member) && !is_removed(member));
-        let intact = self.members_where(|m| voters.contains(&m.id) && m.damage.is_none());
+        // A torn last record was never synced, so the member did not acknowledge it.
+        let intact =
+            self.members_where(|m| voters.contains(&m.id) && m.damage.is_none() && !m.ends_early);
         let damaged_voters = damaged.iter().filter(|m| voters.contains(&m.id)).count();
         let quorum = if intact.len() >= quorum_size(voters.len()) {
             Quorum::Intact
@@ -101,9 +117,11 @@ impl Cluster {
             Quorum::Lost
         };
 
-        let mut steps = Vec::new();
         match (&voters[..], &intact[..]) {
-            ([_], [only]) if self.members.len() > 1 => steps.push(Advice::StartOnlyVoter(only)),
+            ([_], [only]) if self.members.len() > 1 => steps.push(Advice::StartOnlyVoter {
+                member: only,
+                has_removed_members: !removed.is_empty(),
+            }),
             ([_, _, ..], _) if quorum != Quorum::Lost => steps.push(Advice::Restart {
                 voters: voters.len(),
                 except: self.members_where(|member| is_damaged(member) || is_removed(member)),
@@ -124,7 +142,10 @@ impl Cluster {
         if intact.is_empty() && quorum == Quorum::Lost {
             let mut absent = self.absent();
             absent.retain(|id| voters.contains(id));
-            steps.push(Advice::RestoreDatabase { absent });
+            steps.push(Advice::RestoreDatabase {
+                absent,
+                latest: self.latest_writes(),
+            });
         } else if voters.len() > 1 {
             steps.extend(self.force(intact, voters, quorum));
         }
@@ -177,12 +198,36 @@ impl Cluster {
                 }
             }
         }
+        for (index, description) in self.members.iter().flat_map(|member| &member.after_damage) {
+            if *index > best.last_committed_index() {
+                loss.push(*index, description);
+            }
+        }
         Some(Advice::Force {
             candidates: intact,
             quorum,
             unknown,
             loss,
         })
+    }
+
+    /// Returns the writes that conflict with the newest log but are not proved to be uncommitted.
+    fn conflicting_writes(&self) -> Vec<Advice<'_>> {
+        let Some(Verdict::Different { others, .. }) = self.verdict() else {
+            return Vec::new();
+        };
+        let steps = others.into_iter().filter_map(|group| {
+            let (Difference::Overwritten { entries, .. } | Difference::Conflicting { entries }) =
+                group.difference
+            else {
+                return None;
+            };
+            let members = group.members;
+            let last = members.first()?.last().index;
+            let writes = self.writes(members[0], last + 1 - entries..=last);
+            (!writes.is_empty()).then_some(Advice::ConflictingWrites { members, writes })
+        });
+        steps.collect()
     }
 
     /// Returns, for each log that no other log continues, the writes that some other one lacks.

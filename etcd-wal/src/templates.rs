@@ -1,6 +1,7 @@
 //! All sentences of this crate in English and Chinese, by topic, and the helpers that they share.
 mod advice;
 mod caveats;
+mod defects;
 mod problems;
 mod verdict;
 

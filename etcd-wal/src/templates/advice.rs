@@ -19,17 +19,21 @@ etcd_text::templates! {
         en: "If you discard the history of {members}, or force a new cluster, these writes can be lost: {writes}.",
         zh: "如果放弃 {members} 的历史，或强制建立新集群，以下写入可能丢失：{writes}。",
     };
+    const CONFLICTING_WRITES = {
+        en: "The newest log lacks the following writes of {members}, although clients may have received an acknowledgement. Back up every data directory, then check these keys and redo any lost writes: {writes}.",
+        zh: "最新的日志中没有 {members} 的以下写入，而客户端可能已收到成功的响应。请备份每个数据目录，然后检查这些键并重做丢失的写入：{writes}。",
+    };
     const START_ONLY_VOTER = {
         en: "First back up the data directory of every member. {member} is the only voter, so start it alone, without --force-new-cluster.",
         zh: "先备份每个成员的数据目录。{member} 是唯一的投票成员，单独启动它即可，不需要 --force-new-cluster。",
     };
     const ADD_MEMBERS = {
-        en: "Once the cluster is healthy, add any other members one at a time with “etcdctl member add” (after “etcdctl member remove” if they are still listed), each with a new data directory. Keep their old directories, which might hold the only copy of some writes.",
-        zh: "集群恢复健康后，用“etcdctl member add”逐个加入其他成员（若仍在成员列表中，先执行“etcdctl member remove”），各自使用新的数据目录。请保留它们原有的目录，某些写入可能只存在于其中。",
+        en: "Once the cluster is healthy, add the other members one at a time: run “etcdctl member add”[{listed} (after “etcdctl member remove” if the member is still listed)], and start the member with a new data directory. Keep their old directories, which might hold the only copy of some writes.",
+        zh: "集群恢复健康后，逐个加入其他成员：执行“etcdctl member add”[{listed}（若该成员仍在成员列表中，先执行“etcdctl member remove”）]，再用新的数据目录启动该成员。请保留它们原有的目录，某些写入可能只存在于其中。",
     };
     const RESTART = {
-        en: "If the cluster is down, start all members[ except {except}] with their existing data directories. Once {quorum} of the {voters} voters are running, they elect a leader and keep every acknowledged write.",
-        zh: "如果集群已停止，请用现有的数据目录启动[除 {except} 以外的]所有成员。{voters} 个投票成员中只要有 {quorum} 个在运行，就能选出领导者，已确认的写入都会保留。",
+        en: "If the cluster is down, start all members[ except {except}] with their existing data directories. Once a quorum is running ({quorum} of {voters} voters), it elects a leader and keeps every acknowledged write.",
+        zh: "如果集群已停止，请用现有的数据目录启动[除 {except} 以外的]所有成员。只要运行的投票成员达到法定人数（{voters} 个中的 {quorum} 个），就能选出领导者，已确认的写入都会保留。",
     };
     const START_ADDED_VOTERS = {
         en: "{members} {members|was added as a voter|were added as voters} and {members|counts|count} toward the quorum, but never joined in these logs. If that is still so, start {members|it|each} with a new data directory and --initial-cluster-state=existing, which loses nothing. If a member was added by mistake, remove it once the cluster has a leader.",
@@ -44,8 +48,12 @@ etcd_text::templates! {
         zh: "不要启动、移除或清空 {members}：某些写入可能只存在于其中。请先完整备份其数据目录。",
     };
     const RESTORE_DATABASE = {
-        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL, so restore the cluster from a copy of the database: “etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW” (etcdctl before 3.5), with the member’s --name, --initial-cluster and --initial-advertise-peer-urls.[{several} Stop all members first, and restore each from the same file: the one with the highest revision in “etcdutl snapshot status”.] The database can lack the last writes before a crash, and a restore drops all v2 keys. Raftglass does not read the database, so it cannot list these writes. If the database is damaged too, restore your latest backup, which loses every write since it was taken.",
-        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的，因此请用数据库的副本恢复集群：“etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW”（3.5 之前用 etcdctl），并带上该成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。[{several}请先停止所有成员，并用同一个文件恢复每个成员：选“etcdutl snapshot status”中 revision 最高的那个。]数据库可能缺少崩溃前的最后几次写入，恢复还会丢弃所有 v2 键。Raftglass 不读取数据库，因此无法列出这些写入。如果数据库也已损坏，请恢复最近的备份，备份之后的所有写入都会丢失。",
+        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL. If the original files are damaged too, and not only these copies, restore the cluster from a copy of the database: “etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW” (with etcd 3.4 or earlier, use etcdctl). Pass the member’s --name, --initial-cluster and --initial-advertise-peer-urls.[{several} Stop all members first, and restore each from the same file: the one with the highest revision in “etcdutl snapshot status”.] A restore drops all v2 keys. If the database is damaged too, restore your latest backup, which loses every write since it was taken.",
+        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的。如果损坏的不只是这些副本，原文件也是如此，请用数据库的副本恢复集群：“etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW”（etcd 3.4 及更早版本用 etcdctl），并带上该成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。[{several}请先停止所有成员，并用同一个文件恢复每个成员：选“etcdutl snapshot status”中 revision 最高的那个。]恢复会丢弃所有 v2 键。如果数据库也已损坏，请恢复最近的备份，备份之后的所有写入都会丢失。",
+    };
+    const DATABASE_LOSS = {
+        en: "After a crash, the database can lack the last acknowledged writes. Raftglass does not read the database, so it cannot tell how many.[ After the restore, check the last writes that are readable in the WAL, newest first, and redo any that are lost: {writes}.]",
+        zh: "崩溃之后，数据库可能缺少最后几次已确认的写入。Raftglass 不读取数据库，因此无法判断缺少多少。[恢复后，请检查 WAL 中可读出的最后这些写入（从新到旧），并重做丢失的写入：{writes}。]",
     };
 
     const QUORUM_INTACT = {
@@ -65,8 +73,8 @@ etcd_text::templates! {
         zh: "做法是：先停止所有成员并备份每个数据目录，再用 --force-new-cluster 单独启动 {candidates}，并在下次启动前去掉该参数。如果改为恢复备份，会丢失备份之后的所有写入；用 member/snap/db 恢复，则可能丢失崩溃前的最后几次写入。",
     };
     const UNKNOWN_LOSS = {
-        en: "Raftglass cannot list the writes that only {members} {members|has|have}, because {members|its WAL is|their WALs are} missing here or unreadable. Forcing a new cluster loses those writes.",
-        zh: "{members} 的 WAL 未提供或无法读完，因此 Raftglass 无法列出只存在于其中的写入。强制建立新集群会丢失这些写入。",
+        en: "Forcing a new cluster loses any writes that only {members} {members|has|have}. Raftglass cannot list those, because {members|that WAL is|those WALs are} missing here or not fully readable.",
+        zh: "如果有写入只存在于 {members}，强制建立新集群会丢失这些写入。相应的 WAL 未提供或无法读完，因此 Raftglass 无法列出它们。",
     };
     const POSSIBLE_LOSS = {
         en: "Forcing {candidates} can lose the following writes, although clients may have received an acknowledgement. After a forced start, check these keys and redo any lost writes: {writes}.",
@@ -89,11 +97,24 @@ impl Advice<'_> {
     pub(crate) fn paragraphs(&self, cluster: &Cluster) -> Vec<Text> {
         let none = Args::new();
         let paragraph = match self {
-            Self::ChooseOneHistory => with_added_members(CHOOSE_ONE_HISTORY.format_both(&none)),
+            Self::ChooseOneHistory => append_sentence(
+                CHOOSE_ONE_HISTORY.format_both(&none),
+                ADD_MEMBERS.format_both(&none.flag("listed", true)),
+            ),
             Self::HistoryAtRisk { members, writes } => HISTORY_AT_RISK
                 .format_both(&members_args(members).localized("writes", write_list(writes))),
-            Self::StartOnlyVoter(member) => {
-                with_added_members(START_ONLY_VOTER.format_both(&none.text("member", &member.name)))
+            Self::ConflictingWrites { members, writes } => CONFLICTING_WRITES
+                .format_both(&members_args(members).localized("writes", write_list(writes))),
+            Self::StartOnlyVoter {
+                member,
+                has_removed_members,
+            } => {
+                let start = START_ONLY_VOTER.format_both(&none.text("member", &member.name));
+                if *has_removed_members {
+                    with_added_members(start)
+                } else {
+                    start
+                }
             }
             Self::Restart { voters, except } => {
                 let args = none.text("voters", voters);
@@ -105,9 +126,16 @@ impl Advice<'_> {
             }
             Self::Replace(members) => REPLACE.format_both(&members_args(members)),
             Self::KeepDamaged(members) => KEEP_DAMAGED.format_both(&members_args(members)),
-            Self::RestoreDatabase { absent } => {
+            Self::RestoreDatabase { absent, latest } => {
                 let args = none.flag("several", cluster.members.len() + absent.len() > 1);
-                RESTORE_DATABASE.format_both(&with_list(args, "absent", &id_names(cluster, absent)))
+                let mut args = with_list(args, "absent", &id_names(cluster, absent));
+                if !latest.is_empty() {
+                    args = args.localized("writes", write_list(latest));
+                }
+                return vec![
+                    RESTORE_DATABASE.format_both(&args),
+                    DATABASE_LOSS.format_both(&args),
+                ];
             }
             Self::Force {
                 candidates,
@@ -161,7 +189,7 @@ fn id_names(cluster: &Cluster, ids: &[NodeId]) -> Vec<String> {
 }
 
 /// Formats writes as "put a; delete b".
-pub(crate) fn write_list(writes: &Writes) -> Text {
+fn write_list(writes: &Writes) -> Text {
     let unlisted = writes.descriptions.len().saturating_sub(MAX_LISTED_WRITES);
     Localized::from_fn(|language| {
         let compacted = writes.compacted.as_ref().map(|range| {
@@ -176,4 +204,25 @@ pub(crate) fn write_list(writes: &Writes) -> Text {
         let items: Vec<String> = compacted.into_iter().chain(listed).chain(more).collect();
         items.join(WRITE_SEPARATOR.get(language))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_of_writes_accounts_for_those_that_it_cannot_name() {
+        let mut writes = Writes::default();
+        writes.compacted = Some(5..=9);
+        for index in 10..12 + MAX_LISTED_WRITES as u64 {
+            for description in [&format!("put k{index}"), "put k10", "name m1", ""] {
+                writes.push(index, description);
+            }
+        }
+        let list = write_list(&writes).en;
+        assert!(list.starts_with("any writes in entries 5 to 9,"), "{list}");
+        assert!(list.contains("compacted; put k10; put k11; put k12;"));
+        assert!(list.contains("put k1009; and 2 more ("), "{list}");
+        assert!(list.ends_with("from index 10 on)"), "{list}");
+    }
 }

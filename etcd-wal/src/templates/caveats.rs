@@ -6,8 +6,8 @@ use etcd_text::Args;
 
 etcd_text::templates! {
     const FORCED = {
-        en: "{member}’s log continues from a start with --force-new-cluster, at index {index}.",
-        zh: "{member} 的日志从索引 {index} 起，来自一次使用 --force-new-cluster 的启动。",
+        en: "{member}’s log shows a start with --force-new-cluster at index {index}.",
+        zh: "{member} 的日志表明，在索引 {index} 处曾用 --force-new-cluster 启动。",
     };
     const RESTORED = {
         en: "The {members|log|logs} of {members} {members|starts|start} from a restored backup. The WAL does not show which keys the backup contained.",

@@ -3,7 +3,7 @@ use super::Text;
 use crate::defect::{Defect, InputError, SkipReason, SkippedFile};
 use crate::member::{Corruption, Member};
 use etcd_archive::Error;
-use etcd_text::{Args, Language, Localized};
+use etcd_text::{Args, Language};
 use std::fmt;
 
 etcd_text::templates! {
@@ -23,7 +23,7 @@ etcd_text::templates! {
         en: "The WAL of {member} ends in a partial write ({position}). This is normal after a crash, or in a copy of a running member. etcd drops the record when it starts.",
         zh: "{member} 的 WAL 末尾有一条未写完的记录（{position}）。崩溃之后，或复制运行中的成员时，这是正常现象。etcd 启动时会丢弃这条记录。",
     };
-    const FILE_POSITION = { en: "{file}, byte {offset}", zh: "{file}，第 {offset} 字节" };
+    const FILE_POSITION = { en: "{file}, byte {offset}[: {reason}]", zh: "{file}，第 {offset} 字节[：{reason}]" };
     const NO_METADATA = {
         en: "{path} is empty or damaged at its start, so it was skipped. If the original file is the same, etcd cannot read it either.",
         zh: "{path} 是空文件或开头已损坏，已跳过。如果原文件也是如此，etcd 同样无法读取。",
@@ -69,8 +69,8 @@ etcd_text::templates! {
 
 /// Returns the note about a WAL that cannot be read to its end.
 pub(crate) fn corrupt_wal(member: &Member, corruption: &Corruption) -> Text {
+    let args = corruption_args(member, corruption, member.damage_reason.as_ref());
     if let Some(Defect::Hole { first, last }) = member.damage_reason {
-        let args = corruption_args(member, corruption);
         return HOLE_IN_WAL.format_both(&args.text("first", first).text("last", last));
     }
     let template = if member.is_incomplete_copy {
@@ -78,73 +78,34 @@ pub(crate) fn corrupt_wal(member: &Member, corruption: &Corruption) -> Text {
     } else {
         CORRUPT_WAL
     };
-    template.format_both(&corruption_args(member, corruption))
+    template.format_both(&args)
 }
 
 /// Returns the note about a WAL whose last record is torn.
 pub(crate) fn torn_wal(member: &Member, corruption: &Corruption) -> Text {
-    TORN_WAL.format_both(&corruption_args(member, corruption))
+    TORN_WAL.format_both(&corruption_args(member, corruption, None))
 }
 
-fn corruption_args(member: &Member, corruption: &Corruption) -> Args {
-    // The reason exists only in English, so the Chinese text has only the position.
-    let position = Localized {
-        en: corruption.to_string(),
-        zh: file_position(corruption, Language::Chinese),
-    };
+fn corruption_args(member: &Member, corruption: &Corruption, defect: Option<&Defect>) -> Args {
+    let mut args = file_args(corruption);
+    if let Some(defect) = defect {
+        args = args.localized("reason", defect.text());
+    }
     Args::new()
         .text("member", &member.name)
-        .localized("position", position)
+        .localized("position", FILE_POSITION.format_both(&args))
 }
 
-fn file_position(corruption: &Corruption, language: Language) -> String {
-    let args = Args::new()
+fn file_args(corruption: &Corruption) -> Args {
+    Args::new()
         .text("file", &corruption.file)
-        .text("offset", corruption.at);
-    FILE_POSITION.format(language, &args)
+        .text("offset", corruption.at)
 }
 
 impl fmt::Display for Corruption {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{}: {}",
-            file_position(self, Language::English),
-            self.why
-        )
-    }
-}
-
-impl fmt::Display for Defect {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotARecord => write!(f, "this is not a WAL record"),
-            Self::InvalidRecordData => write!(f, "the record cannot be read"),
-            Self::UnknownRecordType(found) => {
-                write!(f, "a record of type {found}, expected 1 to 5")
-            }
-            Self::ChecksumMismatch { actual, expected } => {
-                write!(f, "the checksum is {actual:08x}, expected {expected:08x}")
-            }
-            Self::RecordTooLarge => write!(f, "the record is too large to read"),
-            Self::InvalidRequest => write!(f, "the entry does not contain a valid request"),
-            Self::InvalidConfChange(message) => write!(f, "{message}"),
-            Self::TornLastRecord => write!(f, "the last record is incomplete"),
-            Self::TornRecord => write!(f, "the record is incomplete"),
-            Self::Hole { .. } => write!(f, "the record is unreadable, but complete records follow"),
-            Self::IncompleteCopy => write!(f, "the rest of the file could not be read"),
-            Self::MissingFile(sequence) => {
-                write!(f, "the preceding file, number {sequence:016x}, is missing")
-            }
-            Self::BrokenChecksumChain => {
-                write!(f, "its checksum does not continue from the previous file")
-            }
-            Self::MissingEntries { first, last } => write!(
-                f,
-                "entries {first} to {last} are in neither a WAL file nor a snapshot"
-            ),
-            Self::OutOfMemory => write!(f, "the remaining entries do not fit in memory"),
-        }
+        let args = file_args(self).text("reason", &self.why);
+        f.write_str(&FILE_POSITION.format(Language::English, &args))
     }
 }
 

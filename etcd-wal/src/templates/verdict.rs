@@ -10,6 +10,10 @@ etcd_text::templates! {
         en: "{member}’s log ends at index {last}, and its commit index is {commit}.",
         zh: "{member} 的日志止于索引 {last}，提交索引为 {commit}。",
     };
+    const SINGLE_DAMAGED_MEMBER = {
+        en: "{member}’s log can be read only up to index {last}.",
+        zh: "{member} 的日志只能读到索引 {last}。",
+    };
     const IDENTICAL = { en: "{members} have the same log.", zh: "{members} 的日志相同。" };
     const NEWEST = {
         en: "{members} {members|has|have} the newest log.",
@@ -22,6 +26,10 @@ etcd_text::templates! {
     const BEHIND = {
         en: "{members} {members|is|are} {count} {count|entry|entries} behind.",
         zh: "{members} 落后 {count} 个条目。",
+    };
+    const READABLE_UP_TO = {
+        en: "The {members|log|logs} of {members} can be read only up to index {last}.",
+        zh: "{members} 的日志只能读到索引 {last}。",
     };
     const FORKED = {
         en: "{members} committed different entries than {newest}, starting at index {index}. This usually follows a restore or --force-new-cluster.",
@@ -65,6 +73,12 @@ etcd_text::templates! {
 impl Verdict<'_> {
     pub(crate) fn text(&self) -> Text {
         match self {
+            Self::SingleMember(member) if member.damage.is_some() => SINGLE_DAMAGED_MEMBER
+                .format_both(
+                    &Args::new()
+                        .text("member", &member.name)
+                        .text("last", member.last().index),
+                ),
             Self::SingleMember(member) => SINGLE_MEMBER.format_both(
                 &Args::new()
                     .text("member", &member.name)
@@ -88,6 +102,11 @@ impl Group<'_> {
                 DIFFERENT_ORIGIN,
                 args.localized("restored", and_list(&names(restored)))
                     .localized("original", and_list(&names(original))),
+            ),
+            // A damaged member is not necessarily behind.
+            Difference::Behind { .. } if self.members.iter().all(|m| m.damage.is_some()) => (
+                READABLE_UP_TO,
+                args.text("last", self.members[0].last().index),
             ),
             Difference::Behind { entries } => (BEHIND, with_entry_count(args, *entries)),
             Difference::Forked { index, newest } => (

@@ -1,0 +1,157 @@
+//! Tests that each destructive step appears only when the data directories support it, and that
+//! its warning names the writes at risk. `recordings.rs` and `recoveries.rs` describe the input.
+use etcd_text::Localized;
+use etcd_wal::Reader;
+use std::fs;
+use std::path::Path;
+
+const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
+
+// A phrase that identifies each destructive step.
+const FORCE: Localized = Localized {
+    en: "alone with --force-new-cluster",
+    zh: "用 --force-new-cluster 单独启动",
+};
+const REPLACE: Localized = same("etcdctl member remove");
+const RESTORE: Localized = same("snapshot restore");
+
+const fn same(text: &'static str) -> Localized {
+    Localized { en: text, zh: text }
+}
+
+/// The notes about some data directories.
+#[derive(Debug)]
+struct Notes(Vec<Localized<String>>);
+
+impl Notes {
+    fn new(reader: Reader) -> Self {
+        Self(reader.into_cluster().expect("it is a cluster").details())
+    }
+
+    /// Returns the position of the first note that has `phrase` in both languages.
+    fn find(&self, phrase: Localized) -> Option<usize> {
+        let position = self.0.iter().position(|note| note.en.contains(phrase.en));
+        let chinese = self.0.iter().position(|note| note.zh.contains(phrase.zh));
+        assert_eq!(position, chinese, "{phrase:?}: {self:#?}");
+        position
+    }
+
+    /// Returns whether the notes advise forcing, replacing and restoring.
+    fn steps(&self) -> [bool; 3] {
+        [FORCE, REPLACE, RESTORE].map(|step| self.find(step).is_some())
+    }
+
+    /// Returns the writes that the last note lists.
+    fn listed_writes(&self) -> Vec<&str> {
+        let Localized { en, zh } = self.0.last().expect("there are notes");
+        let (_, list) = en.rsplit_once(": ").expect("the note ends with a list");
+        assert!(
+            zh.contains(&list.replace("; ", "；").replace('.', "。")),
+            "{zh}"
+        );
+        list.trim_end_matches('.').split("; ").collect()
+    }
+}
+
+fn read(path: &str) -> Vec<u8> {
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
+    fs::read(tests.join(path)).expect("the recording is readable")
+}
+
+/// Reads members of a recording. Those in `damaged` get a wrong byte in the entry `fruit=plum`.
+fn members(recording: &str, intact: &[&str], damaged: &[&str]) -> Notes {
+    let mut reader = Reader::default();
+    for name in [intact, damaged].concat() {
+        let mut wal = read(&format!("recordings/{recording}/{name}/{WAL}"));
+        if damaged.contains(&name) {
+            let at = wal.windows(4).position(|bytes| bytes == b"plum");
+            wal[at.expect("the WAL contains the value")] = b'P';
+        }
+        reader.add(&format!("{name}/{WAL}"), &mut &wal[..]);
+    }
+    Notes::new(reader)
+}
+
+fn before_recovery(name: &str) -> Notes {
+    let mut reader = Reader::default();
+    let archive = read(&format!("recoveries/{name}/before.tar.gz"));
+    reader.add("before.tar.gz", &mut &archive[..]);
+    Notes::new(reader)
+}
+
+#[test]
+fn an_intact_cluster_gets_no_destructive_step() {
+    let notes = members("split", &["m1", "m2", "m3"], &[]);
+    assert_eq!(notes.steps(), [false; 3], "{notes:#?}");
+    assert_eq!(notes.listed_writes(), ["put city"]);
+}
+
+#[test]
+fn a_damaged_member_is_replaced_only_if_the_others_are_a_quorum() {
+    let notes = members("split", &["m1", "m2"], &["m3"]);
+    assert_eq!(notes.steps(), [false, true, false], "{notes:#?}");
+    let notes = members("split", &["m1"], &["m3"]);
+    assert_eq!(notes.steps(), [true, false, false], "{notes:#?}");
+    let notes = members("split", &[], &["m3"]);
+    assert_eq!(notes.steps(), [false; 3], "{notes:#?}");
+}
+
+/// m1 lacks `city`, which follows the damage in the other WALs. Its own last writes conflict with
+/// committed entries, so no client can miss them.
+#[test]
+fn the_warning_before_a_forced_start_names_writes_that_only_other_members_have() {
+    let notes = members("split", &["m1"], &["m2", "m3"]);
+    assert_eq!(notes.steps(), [true, false, false], "{notes:#?}");
+    let writes = notes.listed_writes();
+    assert!(writes.contains(&"put city"), "{writes:?}");
+    assert!(writes.contains(&"put fruit"), "{writes:?}");
+    assert!(!writes.contains(&"put lost1"), "{writes:?}");
+}
+
+#[test]
+fn the_warning_before_a_forced_start_says_whose_writes_are_unknown() {
+    let notes = members("split", &["m1"], &[]);
+    let unknown = Localized {
+        en: "loses any writes that only m2 and m3 have",
+        zh: "只存在于 m2、m3",
+    };
+    assert!(notes.find(unknown).is_some(), "{notes:#?}");
+    assert_eq!(
+        notes.listed_writes(),
+        ["put lost2", "put lost3", "put lost1"]
+    );
+}
+
+/// Restoring the database of this recording lost `key30`, which follows the damage.
+#[test]
+fn the_only_member_is_backed_up_and_restored_from_its_database() {
+    let notes = before_recovery("single-damaged");
+    assert_eq!(notes.steps(), [false, false, true], "{notes:#?}");
+    let backup = notes.find(Localized {
+        en: "Back up",
+        zh: "请先完整备份",
+    });
+    assert!(backup.is_some() && backup < notes.find(RESTORE));
+    assert_eq!(notes.listed_writes()[..2], ["put key30", "put key29"]);
+}
+
+#[test]
+fn starting_an_added_voter_comes_before_forcing() {
+    let start = same("--initial-cluster-state=existing");
+    let notes = before_recovery("mistaken-add");
+    assert!(notes.find(start).is_some() && notes.find(start) < notes.find(FORCE));
+    assert_eq!(before_recovery("five-forced").find(start), None);
+}
+
+#[test]
+fn each_history_of_a_fork_has_its_own_list_of_writes() {
+    let notes = members("forced", &["m1", "m2"], &[]);
+    for name in ["m1", "m2"] {
+        let start = format!("If you discard the history of {name},");
+        let note = notes.0.iter().find(|note| note.en.starts_with(&start));
+        assert!(
+            note.is_some_and(|note| note.en.contains(": put ")),
+            "{notes:#?}"
+        );
+    }
+}
