@@ -58,14 +58,17 @@ fn read(path: &str) -> Vec<u8> {
     fs::read(tests.join(path)).expect("the recording is readable")
 }
 
-/// Reads members of a recording. Those in `damaged` get a wrong byte in the entry `fruit=plum`.
-fn members(recording: &str, intact: &[&str], damaged: &[&str]) -> Notes {
+/// Reads members of a recording. Each of `damaged` gets a wrong byte in the value next to its name.
+fn members(recording: &str, intact: &[&str], damaged: &[(&str, &str)]) -> Notes {
     let mut reader = Reader::default();
-    for name in [intact, damaged].concat() {
+    let damaged = damaged.iter().map(|(name, value)| (name, Some(value)));
+    for (name, value) in intact.iter().map(|name| (name, None)).chain(damaged) {
         let mut wal = read(&format!("recordings/{recording}/{name}/{WAL}"));
-        if damaged.contains(&name) {
-            let at = wal.windows(4).position(|bytes| bytes == b"plum");
-            wal[at.expect("the WAL contains the value")] = b'P';
+        if let Some(value) = value {
+            let at = wal
+                .windows(value.len())
+                .position(|bytes| bytes == value.as_bytes());
+            wal[at.expect("the WAL contains the value")] ^= 1;
         }
         reader.add(&format!("{name}/{WAL}"), &mut &wal[..]);
     }
@@ -88,24 +91,21 @@ fn an_intact_cluster_gets_no_destructive_step() {
 
 #[test]
 fn a_damaged_member_is_replaced_only_if_the_others_are_a_quorum() {
-    let notes = members("split", &["m1", "m2"], &["m3"]);
+    let notes = members("split", &["m1", "m2"], &[("m3", "plum")]);
     assert_eq!(notes.steps(), [false, true, false], "{notes:#?}");
-    let notes = members("split", &["m1"], &["m3"]);
+    let notes = members("split", &["m1"], &[("m3", "plum")]);
     assert_eq!(notes.steps(), [true, false, false], "{notes:#?}");
-    let notes = members("split", &[], &["m3"]);
+    let notes = members("split", &[], &[("m3", "plum")]);
     assert_eq!(notes.steps(), [false; 3], "{notes:#?}");
 }
 
-/// m1 lacks `city`, which follows the damage in the other WALs. Its own last writes conflict with
-/// committed entries, so no client can miss them.
+/// `fruit` precedes the damage in m3's WAL, and `city` follows the damage in m2's. The last writes
+/// of m1 conflict with committed entries, so they were never acknowledged.
 #[test]
 fn the_warning_before_a_forced_start_names_writes_that_only_other_members_have() {
-    let notes = members("split", &["m1"], &["m2", "m3"]);
+    let notes = members("split", &["m1"], &[("m2", "plum"), ("m3", "Riga")]);
     assert_eq!(notes.steps(), [true, false, false], "{notes:#?}");
-    let writes = notes.listed_writes();
-    assert!(writes.contains(&"put city"), "{writes:?}");
-    assert!(writes.contains(&"put fruit"), "{writes:?}");
-    assert!(!writes.contains(&"put lost1"), "{writes:?}");
+    assert_eq!(notes.listed_writes(), ["put fruit", "put city"]);
 }
 
 #[test]
