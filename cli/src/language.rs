@@ -18,12 +18,3 @@ impl From<LanguageOption> for Language {
         }
     }
 }
-
-impl From<LanguageOption> for etcd_text::Language {
-    fn from(option: LanguageOption) -> Self {
-        match option {
-            LanguageOption::En => Self::English,
-            LanguageOption::Zh => Self::Chinese,
-        }
-    }
-}
