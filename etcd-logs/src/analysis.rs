@@ -1,4 +1,5 @@
 //! Reconstructs a cluster's history: who was the leader when, when there was no leader, and why.
+mod alternatives;
 mod causes;
 mod certainty;
 mod clock;

@@ -237,3 +237,21 @@ fn unreachable_peers_do_not_prove_that_the_quorum_is_lost() {
         Certainty::Likely
     );
 }
+
+/// The logs end less than three election timeouts after the peers are first reported as down.
+#[test]
+fn repeated_elections_in_vain_show_a_lost_quorum() {
+    let mut log = start("a1", "a2");
+    for peer in ["a2", "a3"] {
+        let fields = format!(r#","remote-peer-id":"{peer}","error":"connection refused""#);
+        log += &line(20, "warn", "prober detected unhealthy status", &fields);
+    }
+    for (second, term) in [(21, 2), (22, 3)] {
+        let text = format!("a1 is starting a new election at term {term}");
+        log += &line(second, "info", &text, "").replace(".000Z", ".500Z");
+    }
+    assert_eq!(
+        find(&analyze(&[log]), FindingKind::QuorumLost).sure,
+        Certainty::Likely
+    );
+}

@@ -2,16 +2,14 @@
 //!
 //! Many causes are inferred from the absence of a line: a process was killed because it logged no
 //! signal, or was paused because it logged no slow sync. That holds only for a complete log.
+use super::alternatives::has_alternative;
 use super::coverage::{Coverage, find_coverage, has_gap};
-use super::finding_builder::is_kill_proved;
 use super::history::History;
-use super::process::Exit;
 use crate::anomaly::{Anomaly, AnomalyKind};
 use crate::caveat::Caveat;
 use crate::collector::Collector;
-use crate::event::{Event, EventKind};
+use crate::event::Event;
 use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
-use crate::placeholder::Placeholder;
 use crate::time::{SECOND, Time};
 
 /// How long before or after the start of a finding an unrecognized error may be related to it.
@@ -74,7 +72,7 @@ pub(super) fn audit(
     let other_cluster = (0..history.members.len())
         .find(|member| history.members[*member].foreign && !is_explained(*member));
     for finding in findings {
-        if audit.add_caveats(finding) || audit.has_alternative(finding) {
+        if audit.add_caveats(finding) || has_alternative(history, finding) {
             finding.sure = Certainty::Likely;
             let key = (finding.kind, finding.member, finding.from);
             for gap in gaps.iter_mut() {
@@ -130,62 +128,6 @@ impl Audit<'_> {
         let values = caveats.map(|(caveat, value)| (caveat.name(), value));
         finding.values.extend(values);
         has_doubts
-    }
-
-    /// Returns whether a finding about several members has another explanation even if the logs
-    /// are complete.
-    fn has_alternative(&self, finding: &Finding) -> bool {
-        let history = self.history;
-        let until = finding.until.unwrap_or(history.end());
-        let voters = history.voters(finding.from);
-        let last_process = |voter: &usize| {
-            let mut processes = history.processes[*voter].iter();
-            let process = processes.rfind(|process| finding.lines.contains(&process.line))?;
-            Some((*voter, process))
-        };
-        match (finding.kind, finding.value(Placeholder::UnreachablePeers)) {
-            // Peers that do not respond may be running behind a broken network, and may even have
-            // a leader. Recovering from a "lost" quorum would then split the cluster.
-            (FindingKind::QuorumLost, Some(Value::Members(peers))) => !peers
-                .iter()
-                .all(|peer| history.has_log(*peer) && history.is_down(*peer, until)),
-            (FindingKind::QuorumLost, _) => !voters
-                .iter()
-                .all(|voter| self.confirms_quorum_loss(*voter, finding.from, until)),
-            // The mismatch is certain, but without both cluster ids the foreign side is a guess.
-            (FindingKind::WrongCluster, _) => {
-                finding.member.is_some()
-                    && !finding.has_quote()
-                    && finding.value(Placeholder::ForeignCluster).is_none()
-            }
-            (FindingKind::AllCrashed, _) => {
-                let mut exits = voters.iter().filter_map(last_process);
-                exits.any(|(voter, process)| match process.exit {
-                    Exit::Sudden => !is_kill_proved(history, voter, process),
-                    exit => exit == Exit::Requested,
-                })
-            }
-            _ => false,
-        }
-    }
-
-    /// Returns whether a voter's state fits a lost quorum between the two times: it had not been
-    /// removed, and it was either down or reacted to the lack of a leader.
-    fn confirms_quorum_loss(&self, voter: usize, from: Time, until: Time) -> bool {
-        let history = self.history;
-        let removal = EventKind::PeerRemoved {
-            peer: history.member_id(voter),
-        };
-        let mut earlier = history.events_between(history.start(), from).iter();
-        let mut own = history.member_events(voter, from, until);
-        let reacts = |event: &Event| {
-            matches!(
-                event.kind,
-                EventKind::RoleChanged { .. } | EventKind::SteppedDown
-            )
-        };
-        let is_settled = history.is_down(voter, from.plus(1)) || own.any(reacts);
-        is_settled && !earlier.any(|event| event.kind == removal)
     }
 
     /// Returns whether a line lists the voters, or a log includes a start, which names all peers.

@@ -14,7 +14,7 @@ const CRASH_LOOP_EXITS: usize = 3;
 const STARTUP_LINES: i64 = 10 * SECOND;
 
 /// How long a clean shutdown may take. A leadership transfer alone can wait for seven seconds.
-const MAX_SHUTDOWN: i64 = 10 * SECOND;
+pub(super) const MAX_SHUTDOWN: i64 = 10 * SECOND;
 
 impl Finding {
     /// Creates a finding that `lines` prove and that lasts until the logs end.

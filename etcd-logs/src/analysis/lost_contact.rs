@@ -180,12 +180,16 @@ impl LeaderLoss<'_> {
             return None;
         }
         let lines = event_locations(&[Some(higher_term), elections.first().copied()]);
+        // If the leader's log starts later, it may lack an earlier step-down or stall.
+        let observed_until = higher_term.at.plus(-MAX_REACTION_DELAY);
+        let mut earlier = self.leader_events(self.history.start(), observed_until);
+        let was_observed = self.leadership.elected || earlier.next().is_some();
         // Elections before this leadership do not show that the member was alone during it.
         let during = elections
             .iter()
             .filter(|event| event.at >= self.leadership.from);
         let cause = Finding::new(FindingKind::DisruptiveMember, higher_term.at, lines)
-            .with_certainty(Certainty::proved_if(during.count() > 1))
+            .with_certainty(Certainty::proved_if(during.count() > 1 && was_observed))
             .with_missing_log((!self.history.has_log(member)).then_some(member))
             .with_member(member)
             .with_value(Placeholder::Leader, Value::Member(self.leader()));

@@ -44,7 +44,7 @@ impl Analysis {
             .iter()
             .filter_map(|&member| self.last_voters_known_to(member))
             .collect();
-        is_other(current.leader)
+        healthy.contains(&current.leader)
             && !configurations.is_empty()
             && configurations.iter().all(is_majority_of)
     }

@@ -1,0 +1,86 @@
+//! Checks whether the lines behind a finding also fit another explanation.
+use super::finding_builder::{MAX_SHUTDOWN, is_kill_proved};
+use super::history::History;
+use super::process::Exit;
+use crate::event::{Event, EventKind};
+use crate::finding::{Finding, FindingKind, Value};
+use crate::placeholder::Placeholder;
+use crate::time::{SECOND, Time};
+
+/// Returns whether the logs leave another explanation open, so that the finding is not proved.
+pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
+    let until = finding.until.unwrap_or(history.end());
+    let voters = history.voters(finding.from);
+    match (finding.kind, finding.value(Placeholder::UnreachablePeers)) {
+        // Peers that do not respond may be running behind a broken network, and may even have a
+        // leader. Recovering from a "lost" quorum would then split the cluster.
+        (FindingKind::QuorumLost, Some(Value::Members(peers))) => !peers
+            .iter()
+            .all(|peer| history.has_log(*peer) && history.is_down(*peer, until)),
+        (FindingKind::QuorumLost, _) => !voters
+            .iter()
+            .all(|voter| confirms_quorum_loss(history, *voter, finding.from, until)),
+        // Peers are also unreachable for a moment during an ordinary start.
+        (FindingKind::NeverReachable, _) => finding.value(Placeholder::Elections).is_none(),
+        (FindingKind::WrongCluster, _) => {
+            !finding.has_quote() && !is_foreign_side_known(history, finding)
+        }
+        (FindingKind::Stopped, _) => may_be_failed_start(history, finding),
+        (FindingKind::AllCrashed, _) => voters.iter().any(|voter| {
+            let mut processes = history.processes[*voter].iter();
+            let cited = processes.rfind(|process| finding.lines.contains(&process.line));
+            cited.is_some_and(|process| match process.exit {
+                Exit::Sudden => !is_kill_proved(history, *voter, process),
+                exit => exit == Exit::Requested,
+            })
+        }),
+        _ => false,
+    }
+}
+
+/// Returns whether a voter's state fits a lost quorum between the two times: it had not been
+/// removed, and it was either down or kept running and reacted to the lack of a leader.
+fn confirms_quorum_loss(history: &History, voter: usize, from: Time, until: Time) -> bool {
+    let peer = history.member_id(voter);
+    let mut earlier = history.events_between(history.start(), from).iter();
+    if earlier.any(|event| event.kind == EventKind::PeerRemoved { peer }) {
+        return false;
+    }
+    let Some(process) = history.process_at(voter, from.plus(1)) else {
+        return true;
+    };
+    // A log that starts during a shutdown lacks the line about the signal.
+    let was_observed = process.from.is_some() || until.since(process.first_line) > 2 * MAX_SHUTDOWN;
+    let mut own = history.member_events(voter, from.plus(history.min_election_delay()), until);
+    let reacts = |event: &Event| {
+        matches!(
+            event.kind,
+            EventKind::RoleChanged { .. } | EventKind::SteppedDown
+        )
+    };
+    was_observed && own.any(reacts)
+}
+
+/// Returns whether the logs show which side of a cluster id mismatch is the foreign one: the other
+/// side must be a cluster of several members that elected a leader.
+fn is_foreign_side_known(history: &History, finding: &Finding) -> bool {
+    let Some(member) = finding.member else {
+        return true;
+    };
+    let mut others = history.voters(finding.from);
+    others.retain(|voter| *voter != member);
+    let mut leaderships = history.leaderships.iter();
+    finding.value(Placeholder::ForeignCluster).is_some()
+        && others.len() > 1
+        && leaderships.any(|leadership| leadership.leader != member)
+}
+
+/// Returns whether a member's log ends with a stop right after a start. A process that fails to
+/// start also logs that it is closing, and only then logs the reason.
+fn may_be_failed_start(history: &History, finding: &Finding) -> bool {
+    finding.member.is_some_and(|member| {
+        let mut before = history.member_events(member, finding.from.plus(-SECOND), finding.from);
+        let mut after = history.member_events(member, finding.from.plus(1), history.end());
+        before.any(|event| event.kind == EventKind::ProcessStarted) && after.next().is_none()
+    })
+}
