@@ -177,6 +177,15 @@ fn assert_keeps_data(analysis: &Analysis) {
 }
 
 #[test]
+fn words_the_shutdown_of_a_single_member_in_the_singular() {
+    let analysis = analyze(&[damaged_single_member_log()]);
+    let shutdown = finding_of_kind(&analysis, FindingKind::EverybodyStopped);
+    let why = |language| analysis.explain(shutdown, language).why;
+    assert!(why(Language::English).starts_with("Its only member"));
+    assert!(why(Language::Chinese).starts_with("唯一的成员"));
+}
+
+#[test]
 fn keeps_the_data_of_a_single_member_cluster() {
     assert_keeps_data(&analyze(&[damaged_single_member_log()]));
 }

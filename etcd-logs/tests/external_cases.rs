@@ -95,7 +95,7 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
     ),
     (
         "09-the-worst-is-not-the-worst",
-        &["had no leader for 8.7 s. The cluster lost quorum: 1 of 3 members"],
+        &["had no leader for 8.7 s. Quorum was lost: 1 of 3 members"],
         &["The most serious: These logs do not show"],
     ),
     (

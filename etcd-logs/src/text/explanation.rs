@@ -65,6 +65,7 @@ impl Analysis {
             .member
             .is_none_or(|member| self.members[member].has_log);
         args.text("subject", subject)
+            .count("members", self.cluster_members().count() as u64)
             .flag("likely", finding.sure == Certainty::Likely)
             .flag("has-log", has_log)
             .flag("no-log", !has_log)

@@ -62,8 +62,8 @@ etcd_text::templates! {
         zh: "很可能：日志与此相符，但不能排除其他原因。",
     };
     pub(super) const MISSING_LOG = {
-        en: "Add the log of **{member}** to confirm it.",
-        zh: "请补充 **{member}** 的日志加以确认。",
+        en: "The log of **{member}** is missing and could confirm it.",
+        zh: "缺少 **{member}** 的日志，补充后或可确认。",
     };
     pub(super) const OTHER_MEMBERS_UNKNOWN = {
         en: "These logs do not show whether the other members had a leader.",

@@ -1,8 +1,8 @@
 //! The templates for each kind of finding, in one module per topic.
 //!
 //! [`Placeholder`](crate::placeholder::Placeholder) describes the values that they insert.
-//! `{subject}` is the affected member at the start of a sentence. These flags are empty values that
-//! select an optional part:
+//! `{subject}` is the affected member at the start of a sentence, and `{members}` is the size of
+//! the cluster. These flags are empty values that select an optional part:
 //!
 //! | Flag | Present if |
 //! |---|---|

@@ -3,12 +3,12 @@
 finding_table! {
     QUORUM_LOST {
         headline: {
-            en: "The cluster [{likely}probably ]lost quorum[: {have} of {all} members {have|was|were} running, and {needed} are needed][: at most {most} of {all} members {most|was|were} running, and {needed} are needed][: {peers} could not be reached].",
+            en: "Quorum was [{likely}probably ]lost[: {have} of {all} members {have|was|were} running, and {needed} are needed][: at most {most} of {all} members {most|was|were} running, and {needed} are needed][: {peers} could not be reached].",
             zh: "集群[{likely}很可能]失去了多数派（quorum）[：{all} 个成员中只有 {have} 个在运行，需要 {needed} 个][：{all} 个成员中最多只有 {most} 个在运行，需要 {needed} 个][：无法连接 {peers}]。",
         },
         why: {
-            en: "Without a quorum, the cluster can neither elect a leader nor commit writes.[ It lost quorum when **{member}** became unavailable.]",
-            zh: "没有多数派，集群既不能选出领导者，也不能提交写入。[**{member}** 不可用之后，集群失去了多数派。]",
+            en: "Without a quorum, the cluster can neither elect a leader nor commit writes.[ Without **{member}**, too few voters were available.]",
+            zh: "没有多数派，集群既不能选出领导者，也不能提交写入。[缺少 **{member}** 之后，可用的投票成员不足。]",
         },
         alternatives: {
             en: "[{likely}The unreachable members might still be running, and might have a leader, on the other side of a network partition.]",

@@ -51,8 +51,8 @@ finding_table! {
             zh: "",
         },
         advice: {
-            en: "If the error names a file, a port or a flag, fix that and restart the member. Otherwise search etcd's issues for the message[ (this was etcd {version})]. Keep its data directory, and back up all of it before you change any file in it.",
-            zh: "如果错误指出了某个文件、端口或参数，修正后重启该成员；否则在 etcd 的 issue 中搜索这条消息[（当时是 etcd {version}）]。保留它的数据目录，改动其中任何文件之前先完整备份。",
+            en: "Keep its data directory, and back up all of it before you change any file in it. If the error names a permission, a port or a flag, fix that and restart the member. Otherwise search etcd's issues for the message[ (this was etcd {version})].",
+            zh: "保留它的数据目录，改动其中任何文件之前先完整备份。如果错误指出了权限、端口或参数的问题，修正后重启该成员；否则在 etcd 的 issue 中搜索这条消息[（当时是 etcd {version}）]。",
         },
     }
     STOPPED {
@@ -97,8 +97,8 @@ finding_table! {
             zh: "集群已停止。",
         },
         why: {
-            en: "The members exited within seconds of each other. Elections during a shutdown are normal.",
-            zh: "各成员在几秒内相继退出。停止过程中出现选举是正常的。",
+            en: "{members|Its only member received a shutdown signal.|The members exited within seconds of each other. Elections during a shutdown are normal.}",
+            zh: "{members|唯一的成员收到了停止信号。|各成员在几秒内相继退出。停止过程中出现选举是正常的。}",
         },
         alternatives: {
             en: "",
@@ -111,20 +111,20 @@ finding_table! {
     }
     ALL_CRASHED {
         headline: {
-            en: "All members went down unexpectedly.",
-            zh: "所有成员都意外停止。",
+            en: "{members|The only member|All members} went down unexpectedly.",
+            zh: "{members|唯一的成员|所有成员都}意外停止。",
         },
         why: {
-            en: "They exited at about the same time, and at least half of them logged no shutdown signal.[ This happened at some point in the {gap} before they restarted.][ After the restart, they elected **{next}**.]",
-            zh: "它们几乎同时退出，且至少一半成员的日志中没有停止信号。[这发生在它们重启之前的 {gap}内。][重启之后，它们选出了 **{next}**。]",
+            en: "{members|It|They exited at about the same time, and at least half of them} logged no shutdown signal.[ This happened at some point in the {gap} before the restart.][ After the restart, **{next}** was elected.]",
+            zh: "{members|它|它们几乎同时退出，且至少一半成员}的日志中没有停止信号。[这发生在重启之前的 {gap}内。][重启之后，**{next}** 当选。]",
         },
         alternatives: {
             en: "The lines about a clean shutdown might be missing from these files.",
             zh: "也可能是这些文件缺少了正常停止的记录。",
         },
         advice: {
-            en: "Restart any member that is still down with its existing data directory. Check what the members share, such as power, a host or storage, and run them in separate failure domains.",
-            zh: "用原有的数据目录重启仍未运行的成员。检查成员共用的电源、主机或存储，并把它们部署到不同的故障域。",
+            en: "Restart any member that is still down with its existing data directory. {members|Check the kernel log of its host for a reboot or the OOM killer.|Check what the members share, such as power, a host or storage, and run them in separate failure domains.}",
+            zh: "用原有的数据目录重启仍未运行的成员。{members|查看主机的内核日志，确认是否发生过重启或 OOM。|检查成员共用的电源、主机或存储，并把它们部署到不同的故障域。}",
         },
     }
 }
