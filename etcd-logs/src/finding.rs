@@ -205,6 +205,12 @@ impl Finding {
         (self.kind, self.member, self.sure) == (gap.cause, gap.member, gap.sure)
     }
 
+    /// Returns whether the finding reports a forced start or a restore, rather than a fault. Its
+    /// kind is [`FindingKind::Unknown`].
+    pub fn is_recovery(&self) -> bool {
+        self.value(Placeholder::Recovery).is_some()
+    }
+
     /// Returns the first value that was stored for a placeholder.
     pub(crate) fn value(&self, placeholder: Placeholder) -> Option<&Value> {
         let stored = self

@@ -53,6 +53,8 @@ pub(crate) enum Placeholder {
     Version,
     /// The size of a snapshot.
     SnapshotSize,
+    /// 1 if the finding reports only a forced start or a restore.
+    Recovery,
     /// When the cluster was restored from a backup.
     RestoredAt,
     /// When the cluster was created again from empty data directories.
@@ -101,6 +103,7 @@ impl Placeholder {
             Self::Quote => "words",
             Self::Version => "version",
             Self::SnapshotSize => "size",
+            Self::Recovery => "recovery",
             Self::RestoredAt => "restored",
             Self::RecreatedAt => "recreated",
             Self::ForcedAt => "forced",

@@ -137,7 +137,8 @@ impl Page {
                 self.text(templates::REPLAY)
             )
         });
-        let lesson = lesson_for(finding.kind).map_or(String::new(), |lesson| {
+        let lesson = lesson_for(finding.kind).filter(|_| !finding.is_recovery());
+        let lesson = lesson.map_or(String::new(), |lesson| {
             format!(
                 "<p class=\"note\">{} <a data-name=\"lesson\" href=\"./?lesson={}\" target=\"_blank\" rel=\"noopener\">{}</a></p>",
                 self.text(lesson.summary),

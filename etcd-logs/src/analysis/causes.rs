@@ -53,7 +53,7 @@ impl<'s> LeaderLoss<'s> {
             .unwrap_or_else(|| self.unknown_cause());
         let cause = self.check_certificates(&cause).unwrap_or(cause);
         let is_single_member = self.is_single_member();
-        let next = self.next.filter(|_| !is_single_member);
+        let next = self.next.filter(|_| !is_single_member && !self.is_final());
         Some(cause.with_value(
             Placeholder::NextLeader,
             next.map(|next| Value::Member(next.leader)),
@@ -274,14 +274,14 @@ impl<'s> LeaderLoss<'s> {
         let step_down = self.step_down_event().filter(|event| event.at >= from);
         let threshold = self.history.max_failover_time();
         let is_lasting = self.until.since(from) >= threshold && lacks_quorum(from.plus(threshold));
-        // If the logs end sooner, repeated elections in vain show that the quorum stayed lost.
+        // If the logs end or a recovery begins sooner, repeated elections in vain suffice.
         let later = self
             .history
             .events_between(from.plus(self.history.election_timeout), self.until);
         let mut vain_elections = later.iter().filter(|event| {
             matches!(event.kind, EventKind::ElectionStarted { .. }) && lacks_quorum(event.at)
         });
-        let is_lasting = is_lasting || (self.next.is_none() && vain_elections.nth(1).is_some());
+        let is_lasting = is_lasting || (self.is_final() && vain_elections.nth(1).is_some());
         if !is_lasting && !step_down.is_some_and(|event| lacks_quorum(event.at)) {
             return None;
         }

@@ -98,7 +98,7 @@ impl History {
             },
             leaderships: Vec::new(),
             processes: Vec::new(),
-            recoveries: find_recoveries(collector, &roster, &restores),
+            recoveries: find_recoveries(collector, &roster, &restores, &events),
             term_stride: (!restores.all.is_empty()).then_some(restores.stride),
             membership: Membership::default(),
             cluster: roster.cluster,

@@ -37,7 +37,31 @@ pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
                 .for_each(|process| apply_peer_reports(history, member, process))
         }
     }
+    end_restored_processes(history, &mut processes);
     processes
+}
+
+/// Marks a process as having exited if a restore started the same member under a new id.
+fn end_restored_processes(history: &History, processes: &mut [Vec<Process>]) {
+    for member in (0..processes.len()).filter(|member| history.has_log(*member)) {
+        let name = &history.members[member].name;
+        let last = processes[member]
+            .last()
+            .filter(|last| last.exit == Exit::None);
+        let Some(until) = last.map(|last| last.until).filter(|_| name.is_some()) else {
+            continue;
+        };
+        let namesakes = (0..processes.len()).filter(|at| history.members[*at].name == *name);
+        let starts = namesakes.filter_map(|other| processes[other].first()?.from);
+        let next_start = starts.filter(|from| *from > until).min();
+        let is_restored = history.recoveries.iter().any(|it| it.at > until);
+        if let Some(last) = processes[member]
+            .last_mut()
+            .filter(|_| is_restored && next_start.is_some())
+        {
+            (last.exit, last.next_start) = (Exit::Sudden, next_start);
+        }
+    }
 }
 
 /// Updates a member's processes with its next event, starting a new process if necessary. If the

@@ -15,7 +15,7 @@ pub(super) struct LeaderLoss<'s> {
     pub leadership: &'s Leadership,
     /// The next leadership, if the logs show one.
     pub next: Option<&'s Leadership>,
-    /// The election time of the next leader, or the end of the logs.
+    /// The election time of the next leader, the start of a recovery, or the end of the logs.
     pub until: Time,
     /// The first election of each follower that never returned to this leader, sorted by time.
     pub elections: Vec<&'s Event>,
@@ -36,6 +36,9 @@ impl<'s> LeaderLoss<'s> {
         let until = next
             .map_or(history.end(), |next| next.from)
             .max(leadership.from);
+        // What an operator did to recover the cluster is not evidence of why it failed.
+        let recovery = history.recovery_after(leadership, until);
+        let until = recovery.map_or(until, |recovery| recovery.since.plus(-1));
         let id = history.member_id(leadership.leader);
         let mut loss = Self {
             history,
@@ -94,6 +97,11 @@ impl<'s> LeaderLoss<'s> {
         let is_later =
             |process: &Process| process.from.is_some_and(|from| from > self.leadership.from);
         self.history.has_log(self.leader()) && !self.leader_process().is_some_and(is_later)
+    }
+
+    /// Returns whether the members never elected another leader without a recovery.
+    pub(super) fn is_final(&self) -> bool {
+        self.next.is_none_or(|next| next.from > self.until)
     }
 
     /// Returns when the leader's process exited, if it did.

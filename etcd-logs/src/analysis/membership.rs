@@ -1,7 +1,6 @@
 //! Tracks which members vote at a given time, through removals, forced starts and restores.
 use super::history::History;
 use super::recovery::{Recovery, RecoveryKind};
-use super::restores::NODE_STARTUP;
 use crate::event::{Event, EventKind};
 use crate::time::Time;
 
@@ -75,7 +74,7 @@ impl Membership {
             });
             removed.extend(forced.map(|recovery| (member, recovery.at)));
         }
-        let recovered = history.recoveries.iter().map(|recovery| recovery.at);
+        let recovered = history.recoveries.iter().map(|recovery| recovery.since);
         membership.first_change = removed.iter().map(|(_, at)| *at).chain(recovered).min();
         for (member, at) in removed {
             membership.removals[member].push(at);
@@ -97,7 +96,7 @@ impl History {
             .recoveries
             .iter()
             .filter(|it| it.kind != RecoveryKind::Forced);
-        let starts = restores.map(|restore: &Recovery| restore.at.plus(-NODE_STARTUP));
+        let starts = restores.map(|restore: &Recovery| restore.since);
         starts.filter(|start| *start <= at).max()
     }
 
@@ -163,8 +162,7 @@ impl History {
         let mut voters = self.cluster_members();
         voters.retain(|member| {
             self.membership.seen[*member].is_none_or(|(first, last)| {
-                let is_added_later =
-                    first > at && first_change.is_some_and(|it| first >= it.plus(-NODE_STARTUP));
+                let is_added_later = first > at && first_change.is_some_and(|it| first >= it);
                 !is_added_later && Some(last) >= start
             })
         });

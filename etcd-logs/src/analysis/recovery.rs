@@ -1,6 +1,7 @@
 //! Finds what operators did to recover a cluster, and records in the findings how they ended.
 use super::history::History;
-use super::restores::Restores;
+use super::model::Leadership;
+use super::restores::{NODE_STARTUP, Restores};
 use super::roster::Roster;
 use crate::collector::Collector;
 use crate::event::{Event, EventKind, LineLocation};
@@ -31,6 +32,8 @@ pub(super) enum RecoveryKind {
 pub(super) struct Recovery {
     pub kind: RecoveryKind,
     pub at: Time,
+    /// When the process of `member` started, before which no line concerns the recovered cluster.
+    pub since: Time,
     /// The member whose start shows the recovery.
     pub member: usize,
     pub line: LineLocation,
@@ -41,18 +44,21 @@ pub(super) fn find_recoveries(
     collector: &Collector,
     roster: &Roster,
     restores: &Restores,
+    events: &[Event],
 ) -> Vec<Recovery> {
     let mut all: Vec<Recovery> = Vec::new();
     let mut add = |kind, at: Time, id, line| {
         let member = roster.member_index(id);
         if let Some(member) = member.filter(|at| !roster.members[*at].foreign) {
             let at = at.plus(-roster.members[member].clock);
+            let since = process_start(events, member, at).unwrap_or(at.plus(-NODE_STARTUP));
             let index = all.partition_point(|other| other.at <= at);
             all.insert(
                 index,
                 Recovery {
                     kind,
                     at,
+                    since,
                     member,
                     line,
                 },
@@ -75,7 +81,34 @@ pub(super) fn find_recoveries(
     all
 }
 
+/// Returns the start of the process whose Raft node starts at `at`, if it is in the logs.
+fn process_start(events: &[Event], member: usize, at: Time) -> Option<Time> {
+    let earlier = events[..events.partition_point(|event| event.at <= at)]
+        .iter()
+        .rev();
+    let mut startup = earlier
+        .filter(|event| event.member == Some(member))
+        .take_while(|event| {
+            at.since(event.at) < NODE_STARTUP
+                || !matches!(event.kind, EventKind::RoleChanged { .. })
+        });
+    startup
+        .find(|event| event.kind == EventKind::ProcessStarted)
+        .map(|event| event.at)
+}
+
 impl History {
+    /// Returns the first recovery between a leader's election and `until`, unless the leader was
+    /// still running then.
+    pub(super) fn recovery_after(&self, leadership: &Leadership, until: Time) -> Option<&Recovery> {
+        let process = self.process_at(leadership.leader, leadership.from);
+        let process = process.filter(|_| self.has_log(leadership.leader));
+        self.recoveries.iter().find(|recovery| {
+            (leadership.from.plus(1)..=until).contains(&recovery.since)
+                && process.is_none_or(|process| process.until <= recovery.at)
+        })
+    }
+
     /// Returns when the first leader after this time was elected.
     fn next_election(&self, at: Time) -> Option<Time> {
         let elections = self.leaderships.iter().map(|leadership| leadership.from);
@@ -201,36 +234,46 @@ fn find_disarm(history: &History, collector: &Collector) -> Option<Time> {
     (!is_raised_again).then_some(*at)
 }
 
-/// Records each recovery in the finding about the outage that it ended, or in a new finding if the
-/// logs show no such outage. A finding that covers several recoveries of one kind names the last.
+/// Records each recovery in the finding about the outage that it ended. If the logs show only a
+/// clean shutdown or no outage at all, the recovery gets a finding of its own, because it can lose
+/// data. A finding that covers several recoveries of one kind names the last.
 pub(super) fn record_recoveries(history: &History, findings: &mut Vec<Finding>, gaps: &[Gap]) {
     for recovery in history.recoveries.iter().rev() {
         let at = recovery.at;
-        let is_ended = |gap: &&Gap| gap.from <= at && gap.until.is_none_or(|until| until >= at);
-        let mut outages = gaps.iter().filter(is_ended);
-        let outage = outages.clone().find(|gap| !gap.kept_out).or(outages.next());
-        let known = outage.and_then(|gap| findings.iter().position(|it| it.includes(gap)));
-        let elected = history.next_election(at);
-        let index = known.unwrap_or_else(|| {
-            let started = Finding::new(FindingKind::NoLeaderYet, at, Vec::new());
-            findings.push(Finding {
-                until: elected,
-                ..started
-            });
-            findings.len() - 1
-        });
-        let finding = &mut findings[index];
         let placeholder = match recovery.kind {
-            RecoveryKind::Forced => {
-                finding.push_value(Placeholder::ForcedMember, Value::Member(recovery.member));
-                Placeholder::ForcedAt
-            }
+            RecoveryKind::Forced => Placeholder::ForcedAt,
             RecoveryKind::Restored => Placeholder::RestoredAt,
             RecoveryKind::Recreated => Placeholder::RecreatedAt,
         };
+        let outage = gaps.iter().find(|gap| {
+            let is_open = gap.from <= at && gap.until.is_none_or(|until| until >= at);
+            is_open && !gap.kept_out && !gap.cause.is_harmless()
+        });
+        let known = findings.iter().position(|finding| match outage {
+            Some(gap) => finding.includes(gap),
+            None => finding.is_recovery() && finding.value(placeholder).is_some(),
+        });
+        let elected = history.next_election(at);
+        let index = known.unwrap_or_else(|| {
+            let own = Finding::new(FindingKind::Unknown, at, Vec::new())
+                .with_value(Placeholder::Recovery, Value::Count(1));
+            let index = findings.partition_point(|finding| !finding.kind.is_harmless());
+            findings.insert(
+                index,
+                Finding {
+                    until: Some(at),
+                    ..own
+                },
+            );
+            index
+        });
+        let finding = &mut findings[index];
         if finding.value(placeholder).is_none() {
             finding.push_value(placeholder, Value::Text(at.to_string()));
             finding.lines.push(recovery.line);
+            if recovery.kind == RecoveryKind::Forced {
+                finding.push_value(Placeholder::ForcedMember, Value::Member(recovery.member));
+            }
         }
         if elected.is_some() && finding.until.is_some() {
             finding.push_value(Placeholder::Superseded, Value::Count(1));

@@ -15,6 +15,8 @@ pub(super) struct Roster {
     pub cluster: Option<u64>,
     /// The members before and after a restore, which may have changed the cluster id.
     linked: Vec<u64>,
+    /// The author of each block of each source.
+    block_authors: Vec<Vec<Option<usize>>>,
     by_id: BTreeMap<u64, usize>,
     names: Names,
 }
@@ -65,6 +67,7 @@ impl Roster {
             cluster: main_cluster(collector),
             members,
             linked,
+            block_authors: Vec::new(),
             by_id,
             names,
         };
@@ -74,7 +77,27 @@ impl Roster {
                 roster.timers[member].update(block.timers);
             }
         }
+        let sources = collector.sources.iter();
+        roster.block_authors = sources
+            .map(|it| roster.find_block_authors(&it.blocks))
+            .collect();
         roster
+    }
+
+    /// Returns the author of each block of one source. A process that fails before it logs an id
+    /// still has its predecessor's, even if the name is later used with a new id.
+    fn find_block_authors(&self, blocks: &[Block]) -> Vec<Option<usize>> {
+        let mut previous: Option<usize> = None;
+        let mut authors = Vec::new();
+        for block in blocks {
+            let author = self.block_author(block);
+            let name = |member: usize| &self.members[member].name;
+            let is_successor =
+                |it: &usize| block.id.is_none() && Some(name(*it)) == author.map(name);
+            previous = previous.filter(is_successor).or(author);
+            authors.push(previous);
+        }
+        authors
     }
 
     pub(super) fn member_index(&self, id: u64) -> Option<usize> {
@@ -89,7 +112,7 @@ impl Roster {
             Author::Block { source, block } | Author::Named { source, block, .. }
                 if !source_at(source).mixed =>
             {
-                self.block_author(source_at(source).blocks.get(block as usize)?)
+                *self.block_authors[source as usize].get(block as usize)?
             }
             Author::Named { name, .. } => self.member_by_name(&collector.names[name as usize]),
             Author::Block { .. } => None,

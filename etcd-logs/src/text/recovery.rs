@@ -52,23 +52,29 @@ pub(super) fn add_outcome(
 ) {
     let separator = language.sentence_separator();
     let has = |placeholder| finding.value(placeholder).is_some();
-    let mut why = vec![std::mem::take(&mut explanation.why)];
-    why.extend(sentences(&OUTCOMES, finding, args, language));
-    let mut advice = sentences(&FOLLOW_UPS, finding, args, language);
+    let outcomes = sentences(&OUTCOMES, finding, args, language);
+    let advice = sentences(&FOLLOW_UPS, finding, args, language);
+    if finding.is_recovery() {
+        explanation.headline = outcomes.join(separator);
+        explanation.why = templates::WHY_RECOVERY_MATTERS.format(language, args);
+        explanation.unlike.clear();
+        explanation.remedy = advice.join(separator);
+        return;
+    }
     let is_resolved = has(Placeholder::Superseded)
         || has(Placeholder::ReplacementId)
         || has(Placeholder::Disarmed);
-    if finding.kind.is_harmless() {
-        // The advice of a harmless finding is not always shown, but a recovery can lose data.
-        why.append(&mut advice);
-    } else if is_resolved && advice.is_empty() {
+    if is_resolved && advice.is_empty() {
         explanation.remedy = templates::SUPERSEDED.format(language, args);
     } else if is_resolved {
         explanation.remedy = advice.join(separator);
     } else if has(Placeholder::NeverJoined) {
         explanation.remedy = templates::START_ADDED_MEMBER.format(language, args);
     }
-    explanation.why = why.join(separator);
+    for outcome in outcomes {
+        explanation.why += separator;
+        explanation.why += &outcome;
+    }
 }
 
 impl Analysis {

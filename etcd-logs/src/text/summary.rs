@@ -17,7 +17,7 @@ impl Analysis {
         let mut problems = self
             .findings
             .iter()
-            .filter(|finding| !finding.kind.is_harmless());
+            .filter(|finding| !finding.kind.is_harmless() && !finding.is_recovery());
         // A quoted error message is the most specific fact, so it opens the summary.
         let quoted = problems
             .clone()

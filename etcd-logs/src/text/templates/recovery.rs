@@ -13,9 +13,13 @@ etcd_text::templates! {
         en: "**{forced-member}** was started with `--force-new-cluster` at {forced}, which made it the only member.",
         zh: "**{forced-member}** 于 {forced} 以 `--force-new-cluster` 启动，成为唯一的成员。",
     };
+    pub(crate) const WHY_RECOVERY_MATTERS = {
+        en: "This bypasses Raft's guarantee that acknowledged writes survive.",
+        zh: "此操作绕过了 Raft 对已确认写入不会丢失的保证。",
+    };
     pub(crate) const AFTER_RESTORE = {
-        en: "Writes made after the backup was taken are lost. Keep the old data directories, and use `raftglass wal` on them to list those writes. Restart clients that watch or cache keys, such as the Kubernetes API server, because the revision might have gone back.",
-        zh: "备份之后的写入已经丢失。保留旧的数据目录，并对其运行 `raftglass wal` 列出这些写入。由于 revision 可能回退，请重启监听或缓存键的客户端，例如 Kubernetes API server。",
+        en: "Any writes that are not in the backup are lost. Keep the old data directories, and use `raftglass wal` on them to list those writes. Restart clients that watch or cache keys, such as the Kubernetes API server, because the revision might have gone back.",
+        zh: "备份中没有的写入已经丢失。保留旧的数据目录，并对其运行 `raftglass wal` 列出这些写入。由于 revision 可能回退，请重启监听或缓存键的客户端，例如 Kubernetes API server。",
     };
     pub(crate) const AFTER_RECREATION = {
         en: "If you need the earlier data, keep every backup and old data directory that is left: they hold the only copies.",
@@ -46,8 +50,8 @@ etcd_text::templates! {
         zh: "重试被拒绝的写入。为避免数据库再次写满，请设置 `--auto-compaction-retention` 或调大 `--quota-backend-bytes`。",
     };
     pub(crate) const NEVER_JOINED = {
-        en: "**{never-joined}** was added as a voter but never connected, and it counts toward the quorum.",
-        zh: "**{never-joined}** 已被添加为投票成员，但从未连接，而它仍计入多数派（quorum）。",
+        en: "**{never-joined}** was added as a voter but never connected, so it could not help to form a quorum.",
+        zh: "**{never-joined}** 已被添加为投票成员，但从未连接，因此无法参与构成多数派（quorum）。",
     };
     pub(crate) const START_ADDED_MEMBER = {
         en: "Start the new member at the peer URL that you gave to `member add`, with `--initial-cluster-state existing`. That restores the quorum and loses no data. In future, add members with `--learner`, because a learner does not count toward the quorum.",
