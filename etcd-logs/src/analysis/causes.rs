@@ -6,7 +6,7 @@
 use super::finding_builder::{event_locations, find_certificate_error};
 use super::loss::LeaderLoss;
 use super::process::{Exit, Process};
-use crate::event::{EventKind, Role};
+use crate::event::{Event, EventKind, Role};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
@@ -275,13 +275,12 @@ impl<'s> LeaderLoss<'s> {
         let threshold = self.history.max_failover_time();
         let is_lasting = self.until.since(from) >= threshold && lacks_quorum(from.plus(threshold));
         // If the logs end or a recovery begins sooner, repeated elections in vain suffice.
-        let later = self
-            .history
-            .events_between(from.plus(self.history.election_timeout), self.until);
-        let mut vain_elections = later.iter().filter(|event| {
+        let later = self.history.events_between(from, self.until);
+        let vain_elections = later.iter().filter(|event| {
             matches!(event.kind, EventKind::ElectionStarted { .. }) && lacks_quorum(event.at)
         });
-        let is_lasting = is_lasting || (self.is_final() && vain_elections.nth(1).is_some());
+        let is_late = |event: &Event| event.at.since(from) >= self.history.election_timeout;
+        let is_lasting = is_lasting || (self.is_final() && vain_elections.skip(1).any(is_late));
         if !is_lasting && !step_down.is_some_and(|event| lacks_quorum(event.at)) {
             return None;
         }

@@ -61,7 +61,8 @@ pub(super) fn audit(
         coverage: find_coverage(history),
         errors: locate_errors(&collector.anomalies, history),
         inconsistency: anomalies.find(|anomaly| anomaly.kind == AnomalyKind::Inconsistency),
-        contradicted_term: find_contradicted_term(history),
+        contradicted_term: find_contradicted_term(history)
+            .map(|term| history.term_stride.map_or(term, |stride| term % stride)),
         dropped_records: collector.dropped_records,
     };
     // A finding about a foreign member already explains the second cluster.

@@ -236,21 +236,25 @@ fn bounds_from_votes(collector: &Collector, records: &[Record], roster: &Roster)
 fn collect_bounds(collector: &Collector, records: &[Record], roster: &Roster) -> Bounds {
     let mut bounds = bounds_from_votes(collector, records, roster);
     let attributed = || attributed_records(collector, records, roster);
-    let elections_by_term: BTreeMap<u64, _> = attributed()
-        .filter_map(|(leader, record)| Some((record.kind.elected_term()?, (leader, record.at))))
+    // A member that split off can repeat a term, so the key includes the leader's id.
+    let elections: BTreeMap<(u64, u64), _> = attributed()
+        .filter_map(|(leader, record)| {
+            let key = (record.kind.elected_term()?, roster.members[leader].id);
+            Some((key, (leader, record.at)))
+        })
         .collect();
     // List each leader and follower with how much later the follower logged the election.
     let followers: Vec<_> = attributed()
         .filter_map(|(member, record)| {
             let EventKind::LeaderChanged {
-                leader: Some(_),
+                leader: Some(id),
                 term,
                 ..
             } = record.kind
             else {
                 return None;
             };
-            let &(leader, elected_at) = elections_by_term.get(&term)?;
+            let &(leader, elected_at) = elections.get(&(term, id))?;
             Some((leader, member, record.at.since(elected_at)))
         })
         .collect();
