@@ -2,7 +2,7 @@
 //! tests are skipped if those are absent.
 mod support;
 
-use etcd_logs::{Analysis, Language};
+use etcd_logs::{Analysis, FindingKind, Language};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use support::{directories, false_claims_of_subsets, files, read, summary};
@@ -184,4 +184,57 @@ fn finds_the_expected_leaders_and_causes_of_each_recording() {
         }
     }
     assert!(failures.is_empty(), "{failures}");
+}
+
+/// Each recovery has a name, its problems, and whether the cluster is still down when the logs end.
+const RECOVERIES: [(&str, &[FindingKind], bool); 4] = [
+    (
+        "1-forced",
+        &[FindingKind::QuorumLost, FindingKind::LostContact],
+        false,
+    ),
+    (
+        "2-restored",
+        &[FindingKind::Killed, FindingKind::Unknown],
+        false,
+    ),
+    ("3-4-only-member-damaged", &[FindingKind::DamagedLog], true),
+    ("5-replaced", &[FindingKind::Removed], false),
+];
+
+#[test]
+fn finds_the_leaders_and_problems_of_each_recovery() {
+    let Some(root) = external_directory("cases/etcd/logs") else {
+        return;
+    };
+    for (name, problems, is_down) in RECOVERIES {
+        let analysis = read(&log_files(&root.join(name))).analysis();
+        let expected = std::fs::read_to_string(root.join(name).join("expected.json"));
+        let expected = expected.expect("each case should have an expected.json");
+        let leaders = analysis.leaders.iter().flat_map(|it| {
+            [
+                it.term.to_string(),
+                format!("{:x}", analysis.members[it.leader].id),
+            ]
+        });
+        assert_eq!(
+            Vec::from_iter(leaders),
+            json_list(&expected, "leaders"),
+            "{name}"
+        );
+        let mut kinds = support::kinds(&analysis);
+        assert!(!kinds.contains(&FindingKind::ClocksDiffer), "{name}");
+        assert!(!kinds.contains(&FindingKind::AllCrashed), "{name}");
+        kinds.retain(|kind| !kind.is_harmless());
+        assert_eq!(kinds, problems, "{name}");
+        assert_eq!(analysis.findings[0].until.is_none(), is_down, "{name}");
+        for language in [Language::English, Language::Chinese] {
+            for finding in &analysis.findings {
+                let advice = analysis.explain(finding, language).remedy;
+                for command in ["member remove", "member add", "--force-new-cluster"] {
+                    assert!(!advice.contains(command), "{name}: {advice}");
+                }
+            }
+        }
+    }
 }

@@ -398,6 +398,16 @@ fn a_member_that_is_added_again_under_its_name_needs_no_action() {
 }
 
 #[test]
+fn the_log_of_a_replaced_member_alone_shows_that_it_is_back() {
+    let mut cluster = Cluster::new(Format::Zap, 3);
+    cluster.stop(&[2]).wait(10).add(2, &[0, 1, 2], 2);
+    let removed = format!(r#","removed-remote-peer-id":"{:x}""#, IDS[2]);
+    cluster.line(2, "", "removed member", &removed);
+    let analysis = read_named([("m2.log", &cluster.logs[2])]).analysis();
+    assert_summary(&analysis, "rejoined under the new id b3", "新的 ID b3");
+}
+
+#[test]
 fn the_only_member_leads_until_its_shutdown_even_if_its_restarts_fail() {
     let mut cluster = Cluster::new(Format::Zap, 1);
     cluster.stop(&[0]);

@@ -126,8 +126,8 @@ impl History {
     }
 
     /// Returns the member with the same name and a new id that took the place of a removed member,
-    /// and when it first had a leader after `since`.
-    fn find_replacement(&self, member: usize, since: Time) -> Option<(usize, Time)> {
+    /// and when it first had a leader.
+    fn find_replacement(&self, member: usize) -> Option<(usize, Time)> {
         let name = self.members[member].name.as_ref()?;
         let is_successor = |other: &usize| {
             self.members[*other].name.as_ref() == Some(name)
@@ -145,10 +145,11 @@ impl History {
             }
             _ => None,
         };
-        let later = self.events_between(since, self.end()).iter();
-        later.filter(|_| !successors.is_empty()).find_map(|event| {
+        let events = self.events.iter();
+        events.filter(|_| !successors.is_empty()).find_map(|event| {
             let successor = joined(event).filter(|it| successors.contains(it))?;
-            self.is_removed(member, event.at)
+            // The new member logs the removal only when it replays the log, after it has joined.
+            (self.is_removed(member, event.at) || self.is_removed(member, self.end()))
                 .then_some((successor, event.at))
         })
     }
@@ -180,7 +181,7 @@ pub(super) fn resolve(
         } else if let Some(member) = finding.member {
             let mut later = history.recoveries.iter().filter(|it| it.at > finding.from);
             let recovered = later.find_map(|it| history.next_election(it.at));
-            let replaced = history.find_replacement(member, finding.from);
+            let replaced = history.find_replacement(member);
             if needs_repair(finding.kind) {
                 if let Some((successor, _)) = replaced {
                     let id = Value::Id(history.member_id(successor));
@@ -193,7 +194,10 @@ pub(super) fn resolve(
                 finding.push_value(Placeholder::NeverJoined, Value::Member(member));
             }
             let recovered = recovered.filter(|_| !fails_after(history, member, recovered));
-            let ends = replaced.map(|(_, at)| at).into_iter().chain(recovered);
+            let ends = replaced
+                .map(|(_, at)| at.max(finding.from))
+                .into_iter()
+                .chain(recovered);
             end = ends.min().filter(|_| finding.kept_out);
         }
         if finding.until.is_none() && end.is_some() {
