@@ -7,6 +7,9 @@ use crate::finding::{Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{SECOND, Time};
 
+/// How long a process that fails to start may run before it closes.
+const MAX_FAILED_START: i64 = 5 * SECOND;
+
 /// Returns whether the logs leave another explanation open, so that the finding is not proved.
 pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
     let until = finding.until.unwrap_or(history.end());
@@ -25,7 +28,9 @@ pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
         (FindingKind::WrongCluster, _) => {
             !finding.has_quote() && !is_foreign_side_known(history, finding)
         }
-        (FindingKind::Stopped, _) => may_be_failed_start(history, finding),
+        (FindingKind::Stopped, _) => {
+            !cites_own_line(history, finding) || may_be_failed_start(history, finding)
+        }
         (FindingKind::AllCrashed, _) => voters.iter().any(|voter| {
             let mut processes = history.processes[*voter].iter();
             let cited = processes.rfind(|process| finding.lines.contains(&process.line));
@@ -52,12 +57,7 @@ fn confirms_quorum_loss(history: &History, voter: usize, from: Time, until: Time
     // A log that starts during a shutdown lacks the line about the signal.
     let was_observed = process.from.is_some() || until.since(process.first_line) > 2 * MAX_SHUTDOWN;
     let mut own = history.member_events(voter, from.plus(history.min_election_delay()), until);
-    let reacts = |event: &Event| {
-        matches!(
-            event.kind,
-            EventKind::RoleChanged { .. } | EventKind::SteppedDown
-        )
-    };
+    let reacts = |event: &Event| matches!(event.kind, EventKind::RoleChanged { .. });
     was_observed && own.any(reacts)
 }
 
@@ -70,17 +70,43 @@ fn is_foreign_side_known(history: &History, finding: &Finding) -> bool {
     let mut others = history.voters(finding.from);
     others.retain(|voter| *voter != member);
     let mut leaderships = history.leaderships.iter();
+    // A process that has followed the cluster's leader cannot have a different cluster id.
+    let since = history
+        .process_at(member, finding.from)
+        .map_or(finding.from, |run| run.first_line);
+    let has_followed = history
+        .member_events(member, since, finding.from)
+        .any(|event| {
+            let EventKind::LeaderChanged {
+                leader: Some(leader),
+                ..
+            } = event.kind
+            else {
+                return false;
+            };
+            others
+                .iter()
+                .any(|other| history.member_id(*other) == leader)
+        });
     finding.value(Placeholder::ForeignCluster).is_some()
         && others.len() > 1
+        && !has_followed
         && leaderships.any(|leadership| leadership.leader != member)
+}
+
+/// Returns whether a finding cites the affected member's own log, not only reports of its peers.
+fn cites_own_line(history: &History, finding: &Finding) -> bool {
+    let mut events = history.events.iter();
+    events.any(|event| event.member == finding.member && finding.lines.contains(&event.place))
 }
 
 /// Returns whether a member's log ends with a stop right after a start. A process that fails to
 /// start also logs that it is closing, and only then logs the reason.
 fn may_be_failed_start(history: &History, finding: &Finding) -> bool {
     finding.member.is_some_and(|member| {
-        let mut before = history.member_events(member, finding.from.plus(-SECOND), finding.from);
-        let mut after = history.member_events(member, finding.from.plus(1), history.end());
+        let mut before =
+            history.member_events(member, finding.from.plus(-MAX_FAILED_START), finding.from);
+        let mut after = history.member_events(member, finding.from.plus(SECOND), history.end());
         before.any(|event| event.kind == EventKind::ProcessStarted) && after.next().is_none()
     })
 }
