@@ -10,14 +10,14 @@ mod unpack;
 pub(super) use findings::finding_templates;
 
 etcd_text::templates! {
-    // Values
+    // Values. Chinese puts a space after a Latin name, but not after a Chinese word.
     pub(super) const NAMED_SUBJECT = {
         en: "**{member}**",
-        zh: "**{member}**",
+        zh: "**{member}** ",
     };
     pub(super) const UNKNOWN_SUBJECT = {
         en: "A member",
-        zh: "**某个成员**",
+        zh: "某个成员",
     };
     pub(super) const MILLISECONDS = {
         en: "{amount} ms",

@@ -22,7 +22,7 @@ finding_table! {
     WRONG_CLUSTER {
         headline: {
             en: "{subject} does not match the cluster that it tried to join.[ Its cluster ID is {theirs}, not {ours}.][ It logged “{words}”.]",
-            zh: "{subject} 与它要加入的集群不匹配。[它的集群 ID 是 {theirs}，而不是 {ours}。][它的日志写道：“{words}”。]",
+            zh: "{subject}与它要加入的集群不匹配。[它的集群 ID 是 {theirs}，而不是 {ours}。][它的日志写道：“{words}”。]",
         },
         why: {
             en: "It started with another cluster's data or settings, or it started without data although the cluster already knows it.",
@@ -40,7 +40,7 @@ finding_table! {
     REMOVED {
         headline: {
             en: "{subject} was removed from the cluster.",
-            zh: "{subject} 已被移出集群。",
+            zh: "{subject}已被移出集群。",
         },
         why: {
             en: "A removed member exits, and cannot rejoin with its old data directory.[ It was the leader, so the other members elected **{next}**.]",
@@ -58,7 +58,7 @@ finding_table! {
     HANDED_OVER {
         headline: {
             en: "{subject} transferred leadership[ to **{next}**].",
-            zh: "{subject} 转移了领导权[，由 **{next}** 接任]。",
+            zh: "{subject}转移了领导权[，由 **{next}** 接任]。",
         },
         why: {
             en: "A leader does this when it shuts down cleanly or receives `etcdctl move-leader`.",

@@ -4,7 +4,7 @@ finding_table! {
     NETWORK {
         headline: {
             en: "{subject} was running but [{likely}probably ]cut off from the other members.",
-            zh: "{subject} 仍在运行，但[{likely}很可能]与其他成员的网络不通。",
+            zh: "{subject}仍在运行，但[{likely}很可能]与其他成员的网络不通。",
         },
         why: {
             en: "It kept logging, but its peer connections timed out or it stopped hearing from a quorum.[ The other members elected **{next}**.]",
@@ -22,7 +22,7 @@ finding_table! {
     DISRUPTIVE_MEMBER {
         headline: {
             en: "{subject} [{likely}probably ]rejoined with a higher term and forced **{leader}** to step down.",
-            zh: "{subject} [{likely}很可能]带着更高的任期重新连通，迫使 **{leader}** 退位。",
+            zh: "{subject}[{likely}很可能]带着更高的任期重新连通，迫使 **{leader}** 退位。",
         },
         why: {
             en: "It had lost contact with the leader and incremented its term[ in {count} failed elections]. A leader steps down when it sees a higher term, even if it is healthy.",
@@ -112,7 +112,7 @@ finding_table! {
     MUTE {
         headline: {
             en: "{subject} was running, but its messages did not reach the other members[ for at least {least}].",
-            zh: "{subject} 仍在运行，但它的消息[至少有 {least}]没有到达其他成员。",
+            zh: "{subject}仍在运行，但它的消息[至少有 {least}]没有到达其他成员。",
         },
         why: {
             en: "It logged their vote requests as soon as they were sent, so it was not paused. Either a hung disk write held back its messages, or the network dropped them.[ The other members elected **{next}**.]",
@@ -130,7 +130,7 @@ finding_table! {
     FAR_BEHIND {
         headline: {
             en: "{subject} needed a snapshot[ of {size}] to catch up.",
-            zh: "{subject} 需要通过快照[（{size}）]追上进度。",
+            zh: "{subject}需要通过快照[（{size}）]追上进度。",
         },
         why: {
             en: "The leader had already discarded the log entries that the member needed.",

@@ -4,7 +4,7 @@ finding_table! {
     KILLED {
         headline: {
             en: "{subject} was [{likely}probably ]killed or crashed.[ It exited this way {ends} times.]",
-            zh: "{subject} [{likely}很可能]被强制终止或崩溃了。[它已这样退出 {ends} 次。]",
+            zh: "{subject}[{likely}很可能]被强制终止或崩溃了。[它已这样退出 {ends} 次。]",
         },
         why: {
             en: "[{has-log}Its log shows neither a shutdown signal nor a fatal error.][{no-log}Its peers' connections to it were reset or refused.][ It exited at some point in the {gap} before it restarted.][ The other members elected **{next}**.]",
@@ -22,7 +22,7 @@ finding_table! {
     OUT_OF_MEMORY {
         headline: {
             en: "{subject} ran out of memory.",
-            zh: "{subject} 因内存不足而终止。",
+            zh: "{subject}因内存不足而终止。",
         },
         why: {
             en: "The log reports that the process was terminated for lack of memory.[ The other members elected **{next}**.]",
@@ -40,7 +40,7 @@ finding_table! {
     FAILED {
         headline: {
             en: "{subject} exited with a fatal error[: “{words}”].[ It exited this way {ends} times.]",
-            zh: "{subject} 因致命错误退出[：“{words}”]。[它已这样退出 {ends} 次。]",
+            zh: "{subject}因致命错误退出[：“{words}”]。[它已这样退出 {ends} 次。]",
         },
         why: {
             en: "etcd logged the error just before it exited.[ The other members elected **{next}**.]",
@@ -58,7 +58,7 @@ finding_table! {
     STOPPED {
         headline: {
             en: "{subject} was [{no-log}probably ]shut down.",
-            zh: "{subject} [{no-log}很可能]被停止了。",
+            zh: "{subject}[{no-log}很可能]被停止了。",
         },
         why: {
             en: "[{has-log}It received a shutdown signal][{no-log}Its peers saw it close its connections], and no leadership transfer completed.[ **{next}** was elected later.]",

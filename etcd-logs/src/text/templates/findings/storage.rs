@@ -4,7 +4,7 @@ finding_table! {
     SLOW_DISK {
         headline: {
             en: "{subject} was [{likely}probably ]blocked on its disk[ for {took}][ for at least {least}].",
-            zh: "{subject} [{likely}很可能]被磁盘 I/O 阻塞[了 {took}][了至少 {least}]。",
+            zh: "{subject}[{likely}很可能]被磁盘 I/O 阻塞[了 {took}][了至少 {least}]。",
         },
         why: {
             en: "A leader sends no heartbeats while it waits for a WAL write, so the followers' election timers expired.[ They elected **{next}**.]",
@@ -40,7 +40,7 @@ finding_table! {
     STOOD_STILL {
         headline: {
             en: "{subject} was unresponsive[ for {took}][ for at least {least}].",
-            zh: "{subject} 无响应[ {took}][至少 {least}]。",
+            zh: "{subject}无响应[ {took}][至少 {least}]。",
         },
         why: {
             en: "It sent no heartbeats for longer than the election timeout.[ The other members elected **{next}**.][{has-late} etcd blames a “slow disk” for every late heartbeat without measuring the disk. No slow WAL sync was logged for this period.]",
@@ -58,7 +58,7 @@ finding_table! {
     ALL_STOOD_STILL {
         headline: {
             en: "{subject} sent no heartbeats for {took} but remained the leader.",
-            zh: "{subject} 有 {took}没有发送心跳，但仍是领导者。",
+            zh: "{subject}有 {took}没有发送心跳，但仍是领导者。",
         },
         why: {
             en: "These logs show no election in that time. Either the followers kept receiving entries, which also reset their election timers, or they were stalled too.",
@@ -76,7 +76,7 @@ finding_table! {
     LATE_HEARTBEATS {
         headline: {
             en: "{subject} sent a heartbeat[ {took}] late.",
-            zh: "{subject} 的心跳延迟了[ {took}]。",
+            zh: "{subject}的心跳延迟了[ {took}]。",
         },
         why: {
             en: "These logs show no leader change that the delay caused.",
@@ -94,7 +94,7 @@ finding_table! {
     DISK_FULL {
         headline: {
             en: "{subject} ran out of disk space[: “{words}”].[ It exited this way {ends} times.]",
-            zh: "{subject} 的磁盘空间已耗尽[：“{words}”]。[它已这样退出 {ends} 次。]",
+            zh: "{subject}的磁盘空间已耗尽[：“{words}”]。[它已这样退出 {ends} 次。]",
         },
         why: {
             en: "etcd exits when it cannot write to its data directory.[ The other members elected **{next}**.]",
@@ -112,7 +112,7 @@ finding_table! {
     DAMAGED_LOG {
         headline: {
             en: "{subject} exited because its data is corrupt or incomplete[: “{words}”].[ It exited this way {ends} times.]",
-            zh: "{subject} 因数据损坏或不完整而退出[：“{words}”]。[它已这样退出 {ends} 次。]",
+            zh: "{subject}因数据损坏或不完整而退出[：“{words}”]。[它已这样退出 {ends} 次。]",
         },
         why: {
             en: "Its WAL, snapshot or database is unreadable, or lacks entries that the member had already acknowledged. A restart does not repair this.[ The other members elected **{next}**.]",
@@ -148,7 +148,7 @@ finding_table! {
     DEFRAGMENTED {
         headline: {
             en: "{subject} took {took} to defragment its database.",
-            zh: "{subject} 的数据库碎片整理耗时 {took}。",
+            zh: "{subject}的数据库碎片整理耗时 {took}。",
         },
         why: {
             en: "A member serves no reads or writes while it is being defragmented.",
