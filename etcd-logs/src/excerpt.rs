@@ -52,6 +52,13 @@ impl Excerpt {
     /// Returns one note for each topic in the lines, then a note that says which lines are needed.
     /// Returns nothing if `analysis` has an answer, or if nothing in the input concerns etcd.
     pub(crate) fn notes(&self, analysis: &Analysis, has_etcd_lines: bool) -> Vec<Note> {
+        let general = |template| Note {
+            template,
+            line: None,
+        };
+        if !analysis.leaders.is_empty() && !analysis.has_timestamps() {
+            return vec![general(topics::NO_TIMESTAMPS)];
+        }
         if !analysis.leaders.is_empty() || analysis.findings.iter().any(names_a_cause) {
             return Vec::new();
         }
@@ -73,16 +80,43 @@ impl Excerpt {
         if notes.is_empty() && !has_etcd_lines {
             return notes;
         }
-        let general = |template| Note {
-            template,
-            line: None,
-        };
         if notes.is_empty() && analysis.findings.is_empty() {
             notes.push(general(topics::NOTHING_RECOGNIZED));
         }
         notes.push(general(topics::NEEDED_LINES));
         notes
     }
+}
+
+/// Keeps only the findings that a single line states, if the input has no timestamps. All others
+/// are inferred from the time between lines.
+pub(crate) fn drop_findings_that_need_time(analysis: &mut Analysis) {
+    use FindingKind as Kind;
+    if analysis.has_timestamps() {
+        return;
+    }
+    let is_stated = |kind| {
+        matches!(
+            kind,
+            Kind::Certificates
+                | Kind::ClocksDiffer
+                | Kind::DamagedLog
+                | Kind::Defragmented
+                | Kind::DiskFull
+                | Kind::Failed
+                | Kind::FarBehind
+                | Kind::LateHeartbeats
+                | Kind::OutOfMemory
+                | Kind::Removed
+                | Kind::SlowWrites
+                | Kind::SpaceExceeded
+                | Kind::WrongCluster
+        )
+    };
+    analysis.findings.retain(|finding| is_stated(finding.kind));
+    analysis
+        .gaps
+        .retain(|gap| gap.kept_out && is_stated(gap.cause));
 }
 
 /// Returns whether a finding explains a problem, as opposed to only reporting a symptom.

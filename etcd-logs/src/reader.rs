@@ -3,7 +3,7 @@ use crate::analysis::{Analysis, analyze};
 use crate::collector::Collector;
 use crate::envelope::{LineOrigin, Unwrapper};
 use crate::event::LineLocation;
-use crate::excerpt::{Excerpt, Note};
+use crate::excerpt::{Excerpt, Note, drop_findings_that_need_time};
 use crate::prune::prune;
 use crate::time::Time;
 use crate::unpack::{Part, Unpacker, Unreadable};
@@ -166,6 +166,7 @@ impl Reader {
         let others = (0..).zip(&self.files);
         let others = others.filter(|(file, _)| !self.recognized_files.contains(file));
         let mut analysis = analyze(&self.collector, &self.files);
+        drop_findings_that_need_time(&mut analysis);
         analysis.other_files = others.map(|(_, name)| name.clone()).collect();
         analysis.unreadable.extend(self.unreadable.iter().cloned());
         analysis

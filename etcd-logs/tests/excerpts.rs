@@ -60,6 +60,8 @@ DamagedLog => Page expected => panic: assertion failed: Page expected to be: 4, 
 DamagedLog => v3 backend => {"level":"panic","ts":"2026-03-04T05:06:07.000Z","msg":"failed to recover v3 backend from snapshot","stacktrace":"go.et
 Failed => permission denied => {"level":"fatal","ts":"2026-03-04T05:06:07.000Z","caller":"etcdmain/etcd.go:1","msg":"discovery failed","error":"open /d: permission denied"}
 Failed => permission denied => cannot access data directory: mkdir /d: permission denied
+Failed => discovery failed: open /d: permission denied => 2026-03-04T05:06:07.000Z⇥fatal⇥etcdmain/etcd.go:1⇥discovery failed⇥{"error": "open /d: permission denied"}
+Failed => discovery failed: open /d: permission denied => 2026-03-04T05:06:07.000Z  fatal  etcdmain/etcd.go:1  discovery failed  {"error": "open /d: permission denied"}
 Failed => unknown flag => {"level":"warn","ts":"2026-03-04T05:06:07.000Z","msg":"failed to verify flags","error":"unknown flag"}
 Failed => already in use => 2026-03-04 05:06:07.000000 C | etcdmain: listen tcp 192.0.2.1:2380: bind: address already in use
 Failed => unexpected EOF => 2026-03-04 05:06:07.000000 C | etcdmain: cannot fetch cluster info from peer urls: unexpected EOF
@@ -78,7 +80,7 @@ Certificates => not 192.0.2.9 => {"level":"warn","ts":"2026-03-04T05:06:07.000Z"
 fn one_line_without_a_member_yields_its_finding() {
     for case in EXITS.trim().lines() {
         let parts: Vec<&str> = case.split(" => ").collect();
-        let analysis = analyze(&parts[2].replace('⏎', "\n"));
+        let analysis = analyze(&parts[2].replace('⏎', "\n").replace('⇥', "\t"));
         assert_eq!(
             format!("{:?}", kinds(&analysis)),
             format!("[{}]", parts[0]),
@@ -206,6 +208,10 @@ with a peer => health check for peer b2 could not connect: dial tcp 192.0.2.2:23
 had no leader => rpc error: code = Unavailable desc = etcdserver: no leader
 who won => a1 is starting a new election at term 7
 signal to stop => {"level":"info","ts":"2026-03-04T05:06:07.000Z","msg":"received signal; shutting down"}
+stepped down => a1 stepped down to follower since quorum is not active
+nothing shows that it was etcd => panic: runtime error: invalid memory address
+corrupt or missing => time="2026-03-04T05:06:07Z" level=error msg="start database: walpb: crc mismatch"
+cut off => {"level":"warn","ts":"2026-03-04T05:06:07.000Z","caller":"etcdserver/util.go:1","msg":"fai
 routine => 2026-03-04 05:06:07.000000 I | mvcc: store.index: compact 9
 none of them => 2026-03-04 05:06:07.000000 I | auth: deleting token
 "#;
@@ -228,7 +234,7 @@ fn lines_that_show_no_cause_are_explained() {
     }
     for text in [
         "one\ntwo\n",
-        "a1 became leader at term 2\netcdserver: no leader\n",
+        "2026-03-04 05:06:07.000000 I | raft: a1 became leader at term 2\netcdserver: no leader\n",
     ] {
         assert_eq!(notes(text, Language::English), [""; 0], "{text}");
     }
@@ -259,4 +265,15 @@ fn terminal_escapes_in_names_and_quotes_are_shown_as_text() {
             );
         }
     }
+}
+
+#[test]
+fn lines_without_timestamps_show_leaders_but_no_durations() {
+    let text = "raft.node: a1 elected leader b2 at term 2\na1 is starting a new election at term 2\n\
+        a1 became candidate at term 3\na1 became leader at term 3\n";
+    let analysis = analyze(text);
+    assert_eq!(analysis.leaders.len(), 2);
+    assert_eq!((kinds(&analysis), analysis.gaps.len()), (vec![], 0));
+    assert!(!analysis.summary(Language::English).contains("no outage"));
+    assert!(notes(text, Language::English)[0].contains("no timestamps"));
 }

@@ -47,7 +47,7 @@ impl Page {
         let is_uncertain =
             self.analysis.missing_logs().next().is_some() && gaps().any(|gap| gap.kept_out);
         let is_unknown = self.is_leadership_unknown() || (is_uncertain && total == 0);
-        (!is_unknown).then_some(total)
+        (!is_unknown && self.analysis.has_timestamps()).then_some(total)
     }
 
     /// Renders the leader at the end of the logs, or the time at which all members stopped.

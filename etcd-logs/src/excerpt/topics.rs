@@ -26,7 +26,7 @@ const fn generic(meaning: Localized, phrases: &'static [&'static str]) -> Topic 
 }
 
 /// A line belongs to the first topic that matches it.
-pub(super) const TOPICS: [Topic; 16] = [
+pub(super) const TOPICS: [Topic; 20] = [
     specific(
         QUOTA,
         &[
@@ -78,6 +78,7 @@ pub(super) const TOPICS: [Topic; 16] = [
             "RAFT NO LEADER",
         ],
     ),
+    specific(STEPPED_DOWN, &["since quorum is not active"]),
     specific(
         ELECTION,
         &[
@@ -86,7 +87,6 @@ pub(super) const TOPICS: [Topic; 16] = [
             "candidate at term",
             "became follower at term",
             "lost leader ",
-            "since quorum is not active",
             "MsgVote",
             "MsgPreVote",
         ],
@@ -111,6 +111,7 @@ pub(super) const TOPICS: [Topic; 16] = [
         OVERLOADED,
         &[
             "send out heartbeat on time",
+            "slow fdatasync",
             "server is likely overloaded",
             "etcdserver: too many requests",
         ],
@@ -151,6 +152,32 @@ pub(super) const TOPICS: [Topic; 16] = [
             "compact tree index",
             "store.index: compact",
             "saved snapshot",
+        ],
+    ),
+    specific(
+        DAMAGED_FILE,
+        &[
+            "walpb: crc mismatch",
+            "wal: crc mismatch",
+            "snap: crc mismatch",
+            "snap: snapshot file doesn't exist",
+            "wal: file not found",
+            "wal: max entry size limit exceeded",
+        ],
+    ),
+    specific(
+        UNIDENTIFIED_EXIT,
+        &["panic: ", "fatal error: ", "flag provided but not defined"],
+    ),
+    specific(
+        OTHER_SERVER_LINE,
+        &[
+            "\"caller\":\"etcdserver/",
+            "\"caller\":\"etcdmain/",
+            "\"caller\":\"rafthttp/",
+            "etcdserver: ",
+            "etcdmain: ",
+            "rafthttp: ",
         ],
     ),
 ];
@@ -243,6 +270,30 @@ etcd_text::templates! {
         en: "The process received a signal to stop. The log of systemd, the kubelet or the \
              container runtime shows why, for example a failed liveness probe.",
         zh: "进程收到了停止信号。systemd、kubelet 或容器运行时的日志会说明原因，例如存活探针失败。",
+    };
+    const STEPPED_DOWN = {
+        en: "A leader stepped down because it had not heard from a quorum for an election timeout. \
+             The other members were down, stalled or unreachable.",
+        zh: "领导者在一个选举超时内没有收到多数派的消息，因此退位。其他成员当时已停止、卡顿或不可达。",
+    };
+    const DAMAGED_FILE = {
+        en: "A WAL or snapshot file is corrupt or missing. Back up the whole data directory before \
+             you change any file in it.",
+        zh: "WAL 或快照文件已损坏或缺失。改动任何文件之前，请先备份整个数据目录。",
+    };
+    const UNIDENTIFIED_EXIT = {
+        en: "A program exited with an error, but nothing shows that it was etcd. Include the lines \
+             before it and the stack trace.",
+        zh: "有程序因错误退出，但无法确定它是否是 etcd。请附上之前的日志和调用栈。",
+    };
+    const OTHER_SERVER_LINE = {
+        en: "This message comes from etcd, but it is cut off or was not recognized as an election \
+             or a failure.",
+        zh: "这条消息来自 etcd，但它被截断了，或未被识别为选举或故障。",
+    };
+    pub(super) const NO_TIMESTAMPS = {
+        en: "These lines have no timestamps, so they do not show when or why there was no leader.",
+        zh: "这些行没有时间戳，因此无法说明何时、为何没有领导者。",
     };
     const STARTUP = { en: "A member started.", zh: "有成员启动。" };
     const MAINTENANCE = {

@@ -13,16 +13,12 @@ const MAX_QUOTE_CHARS: usize = 240;
 /// Returns the text to quote for a message: the message followed by its error. For a certificate
 /// error, returns only the reason for the rejection. Long text is shortened with `…`.
 pub(crate) fn extract_quote(message: &Message) -> String {
-    let error = message.fields.text("error").unwrap_or_default();
-    let text = match message.fields {
-        // zap's console format has tab-separated columns: source location, message and fields.
-        Fields::None => message
-            .text
-            .rsplit(|byte| *byte == b'\t')
-            .find(|column| !column.starts_with(b"{")),
-        _ => None,
+    let (text, fields) = match message.fields {
+        Fields::None => split_console_columns(message.text),
+        fields => (message.text, fields),
     };
-    let mut quote = String::from_utf8_lossy(text.unwrap_or(message.text)).into_owned();
+    let error = fields.text("error").unwrap_or_default();
+    let mut quote = String::from_utf8_lossy(text).into_owned();
     if !error.is_empty() {
         quote = quote + ": " + &String::from_utf8_lossy(&error);
     }
@@ -46,6 +42,16 @@ pub(crate) fn extract_quote(message: &Message) -> String {
     let is_long = quote.chars().count() > MAX_QUOTE_CHARS;
     let quote: String = quote.chars().take(MAX_QUOTE_CHARS).collect();
     escape_controls(&quote.trim().replace(['\n', '\t'], " ")) + if is_long { "…" } else { "" }
+}
+
+/// Returns the message and the fields of a line in zap's console format, whose columns are the
+/// source location, the message and the fields. Pasting often turns the tabs into spaces.
+fn split_console_columns(text: &[u8]) -> (&[u8], Fields<'_>) {
+    let mut starts = memmem::find_iter(text, b"{\"");
+    let start = starts.find(|at| text[..*at].last().is_some_and(u8::is_ascii_whitespace));
+    let (columns, object) = text.split_at(start.unwrap_or(text.len()));
+    let message = columns.trim_ascii().rsplit(|byte| *byte == b'\t').next();
+    (message.unwrap_or(columns), Fields::Json(object))
 }
 
 /// Classifies why a process exited, based on its final message.

@@ -87,6 +87,9 @@ impl Analysis {
     /// Says what is known about the leader if no line shows an outage. Returns `None` if the
     /// headline of the `worst` finding says all that is known.
     fn describe_no_outage(&self, worst: Option<&Finding>, language: Language) -> Option<String> {
+        if !self.has_timestamps() && !self.leaders.is_empty() {
+            return None;
+        }
         let is_partial = self.missing_logs().next().is_some();
         let template = match worst {
             Some(_) if self.leaders.is_empty() => return None,

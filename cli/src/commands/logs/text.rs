@@ -38,6 +38,7 @@ pub(crate) fn format(
             .text("left_out", progress.left_out);
         paragraphs.push(templates::SKIPPED_LINES.format(language, &args));
     }
+    paragraphs.retain(|paragraph| !paragraph.is_empty());
     paragraphs.join("\n\n") + "\n"
 }
 
@@ -55,7 +56,7 @@ fn format_leadership(analysis: &Analysis, leadership: &Leadership, language: Lan
     } else {
         templates::LAST_FOLLOWED_LEADER
     };
-    template.format(language, &args.text("until", time_of_day(until)))
+    template.format(language, &args.text("until", format_end(analysis, until)))
 }
 
 /// Formats a finding: its time span, then its explanation, advice and log lines, indented.
@@ -102,6 +103,15 @@ fn without_bold(text: &str) -> String {
 fn format_start(analysis: &Analysis, time: Time) -> String {
     if analysis.has_timestamps() {
         time.to_string()
+    } else {
+        "-".to_owned()
+    }
+}
+
+/// Formats the end of a period, or a dash if the logs have no timestamps.
+fn format_end(analysis: &Analysis, time: Time) -> String {
+    if analysis.has_timestamps() {
+        time_of_day(time)
     } else {
         "-".to_owned()
     }
