@@ -13,7 +13,7 @@ use raft_core::{ConfState, Index, Message, NodeId, ProbeStrategy, Term};
 use rafttest::interaction::Interaction;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-use trace::recording::{self, Recording};
+use trace::recording::Recording;
 
 /// A simulator of one of three kinds. It is a plain value: clones are independent, and equal values
 /// react to the same inputs in the same way.
@@ -221,7 +221,7 @@ impl Lab {
         match self {
             Self::Cluster(_) => invariants::TABLE.iter().map(|entry| entry.name).collect(),
             Self::Interaction(_) => Vec::new(),
-            Self::Recording(_) => recording::CHECKED_INVARIANTS.to_vec(),
+            Self::Recording(recording) => recording.checked_invariants().to_vec(),
         }
     }
 

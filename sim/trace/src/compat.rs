@@ -23,9 +23,9 @@ pub type TraceEntry = EntryView;
 #[deprecated(note = "replaced by `cluster::view::MessageView`")]
 pub type TraceMessage = MessageView;
 
-/// The former name of [`CHECKED_INVARIANTS`].
+/// The first ten of [`CHECKED_INVARIANTS`].
 #[deprecated(note = "renamed to `CHECKED_INVARIANTS`")]
-pub const CHECKED: [&str; 10] = CHECKED_INVARIANTS;
+pub const CHECKED: [&str; 10] = *CHECKED_INVARIANTS.first_chunk().unwrap();
 
 impl Trace {
     /// The former name of [`node_ids`](Self::node_ids).

@@ -23,8 +23,9 @@ pub(super) fn parse_node_id(object: &Object<'_>, field: &'static str) -> Result<
     if (1..=MAX_NODES as u64).contains(&id) {
         return Ok(id);
     }
+    let hint = if id == 0 { "; add 1 to every id" } else { "" };
     Err(format!(
-        "`{}`: expected a node id from 1 to {MAX_NODES}, found {id}",
+        "`{}`: expected a node id from 1 to {MAX_NODES}, found {id}{hint}",
         object.field_path(field)
     ))
 }
@@ -69,6 +70,8 @@ pub(super) fn parse_record_kind(
         "role" => RecordKind::Role {
             role: line.one_of("role", &ROLES)?,
         },
+        // Resetting `votedFor` is not a vote.
+        "vote" if line.integer_or_none("candidate")? == 0 => RecordKind::Term,
         "vote" => RecordKind::Vote {
             candidate: parse_node_id(line, "candidate")?,
         },
@@ -84,7 +87,7 @@ pub(super) fn parse_record_kind(
         },
         "apply" => RecordKind::Apply {
             index: line.integer("index")?,
-            data: line.string_or_empty("data")?.into(),
+            data: line.text("data").as_str().into(),
         },
         "send" => RecordKind::Send {
             message: parse_message_field(line)?,
@@ -102,15 +105,15 @@ pub(super) fn parse_record_kind(
         },
         "snapshot" => RecordKind::Snapshot {
             index: line.integer("index")?,
-            log_term: line.integer("logTerm")?,
+            log_term: line.integer_or_none("logTerm")?,
         },
         "restore" => RecordKind::Restore {
             index: line.integer("index")?,
-            log_term: line.integer("logTerm")?,
+            log_term: line.integer_or_none("logTerm")?,
         },
         "install" => RecordKind::Install {
             index: line.integer("index")?,
-            log_term: line.integer("logTerm")?,
+            log_term: line.integer_or_none("logTerm")?,
         },
         "compact" => RecordKind::Compact {
             first: line.integer("first")?,
@@ -126,7 +129,7 @@ pub(super) fn parse_record_kind(
             let Some(known) = known else { return Ok(None) };
             RecordKind::Violated {
                 invariant: known.name,
-                evidence: line.string_or_empty("evidence")?.to_string(),
+                evidence: line.text("evidence"),
             }
         }
         _ => return Ok(None),
@@ -172,7 +175,11 @@ fn parse_entries(object: &Object<'_>) -> Result<Vec<EntryView>, String> {
     let mut entries = Vec::with_capacity(values.len());
     for (at, value) in values.iter().enumerate() {
         let path = object.field_path(&format!("entries[{at}]."));
-        entries.push(object.read_nested(value, &path, parse_entry)?);
+        let entry = object.read_nested(value, &path, parse_entry)?;
+        // Many implementations keep a dummy entry at index 0, so that real entries start at 1.
+        if (entry.index, entry.term) != (0, 0) || value.get("index").is_none() {
+            entries.push(entry);
+        }
     }
     Ok(entries)
 }
@@ -183,7 +190,7 @@ fn parse_entry(object: &Object<'_>) -> Result<EntryView, String> {
         index: object.integer_or("index", 0)?,
         term: object.integer_or("term", 0)?,
         durability: Durability::Stored,
-        text: object.string_or_empty("data")?.into(),
+        text: object.text("data").as_str().into(),
         conf_change: object.bool_or("confChange", false)?,
     })
 }

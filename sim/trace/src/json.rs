@@ -145,9 +145,11 @@ impl<'a> Object<'a> {
         parse_integer(&self.field_path(field), value)
     }
 
-    /// Returns a non-negative integer, or `default` if the field is missing.
+    /// Returns a non-negative integer, or `default` if the field is missing or -1. Many
+    /// implementations write -1 for "none", such as the term of a dummy entry.
     pub(super) fn integer_or(&self, field: &'static str, default: u64) -> Result<u64, String> {
-        self.get(field).map_or(Ok(default), |value| {
+        let value = self.get(field).filter(|value| value.as_i64() != Some(-1));
+        value.map_or(Ok(default), |value| {
             parse_integer(&self.field_path(field), value)
         })
     }
@@ -184,11 +186,18 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// Returns a string, or `""` if the field is missing.
-    pub(super) fn string_or_empty(&self, field: &'static str) -> Result<&'a str, String> {
+    /// Returns a required non-negative integer, where -1 counts as 0.
+    pub(super) fn integer_or_none(&self, field: &'static str) -> Result<u64, String> {
+        self.required(field, "a whole number")?;
+        self.integer_or(field, 0)
+    }
+
+    /// Returns a string, the JSON text of any other value, or `""` if the field is missing.
+    pub(super) fn text(&self, field: &'static str) -> String {
         match self.get(field) {
-            None => Ok(""),
-            Some(_) => self.string(field),
+            None => String::new(),
+            Some(Value::String(text)) => text.clone(),
+            Some(other) => other.to_string(),
         }
     }
 

@@ -14,6 +14,7 @@ mod merge;
 mod objects;
 mod read;
 pub mod recording;
+mod runs;
 mod shiviz;
 #[cfg(feature = "serde")]
 mod write;

@@ -1,11 +1,15 @@
 //! Merges the traces of several machines whose clocks differ.
+use crate::runs::Part;
 use crate::{Record, RecordKind};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Returns the indexes of `records` in merged order: by time, except that no message arrives before
-/// it was sent. Each trace keeps its own order. `trace_starts` holds the index of each trace's
-/// first record.
-pub(super) fn merged_order(records: &[Record], trace_starts: &[usize]) -> Vec<usize> {
+/// Returns the indexes of the records of `parts` in merged order: by time, except that no message
+/// arrives before it was sent. Each part keeps its own order.
+pub(super) fn merged_order(records: &[Record], parts: &[&Part]) -> Vec<usize> {
+    if let [part] = parts {
+        return part.records.clone().collect();
+    }
+    let indexes = || parts.iter().flat_map(|part| part.records.clone());
     let key = |record: &Record| {
         let message = record.what.message()?;
         Some(format!("{} {}", message.id.0, message.text))
@@ -17,7 +21,8 @@ pub(super) fn merged_order(records: &[Record], trace_starts: &[usize]) -> Vec<us
         )
     };
     let mut sends: BTreeMap<String, VecDeque<usize>> = BTreeMap::new();
-    for (at, record) in records.iter().enumerate() {
+    for at in indexes() {
+        let record = &records[at];
         if let Some(key) = key(record).filter(|_| is_send(record)) {
             sends.entry(key).or_default().push_back(at);
         }
@@ -27,17 +32,14 @@ pub(super) fn merged_order(records: &[Record], trace_starts: &[usize]) -> Vec<us
         let key = key(record).filter(|_| !is_send(record))?;
         sends.get_mut(&key)?.pop_front()
     };
-    let send_index: Vec<Option<usize>> = records.iter().map(&mut take_send).collect();
-    let mut next = trace_starts.to_vec();
-    let end = |trace: usize| {
-        trace_starts
-            .get(trace + 1)
-            .copied()
-            .unwrap_or(records.len())
-    };
+    let mut send_index = vec![None; records.len()];
+    for at in indexes() {
+        send_index[at] = take_send(&records[at]);
+    }
+    let mut next: Vec<usize> = parts.iter().map(|part| part.records.start).collect();
     let (mut order, mut is_done) = (Vec::new(), vec![false; records.len()]);
-    while order.len() < records.len() {
-        let unfinished = (0..trace_starts.len()).filter(|trace| next[*trace] < end(*trace));
+    loop {
+        let unfinished = (0..parts.len()).filter(|trace| next[*trace] < parts[*trace].records.end);
         let trace = unfinished.min_by_key(|trace| {
             let at = next[*trace];
             (

@@ -1,13 +1,15 @@
 //! Parses a trace from JSON Lines, as written by `raftglass trace --format jsonl` or by another
 //! Raft implementation. `docs/trace-format.md` defines the format.
+mod assemble;
+
 use super::fields::{RECORD_KINDS, ROLES, parse_node_id, parse_record_kind};
-use super::json::{MAX_NUMBER, Object, UnknownField};
-use super::merge::merged_order;
+use super::json::{Object, UnknownField};
 use super::objects::{FoundObject, Objects, find_object_start};
+use super::runs::{Part, Run};
 use super::{NodeAtStart, Record, RecordKind, Trace, VERSION};
 use cluster::insertion_sort_by_key;
 use datadriven::{ERROR_LIMIT, ScriptError, closest_match, suggest};
-use raft_core::{NodeId, StateType};
+use raft_core::StateType;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -17,6 +19,10 @@ const HEADER_EXAMPLE: &str = r#"`{"trace":"raftglass","version":1,"nodes":[{"nod
 
 /// The maximum number of records in a trace.
 pub const RECORD_LIMIT: usize = 200_000;
+
+/// How far the time of a record can be before that of the previous record. A thread can read the
+/// clock and then wait for its turn to write.
+const CLOCK_SLACK_MS: u64 = 1_000;
 
 /// A parsed trace, with the source text of its records and the parser's warnings.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,11 +55,17 @@ pub fn is_trace(text: &str) -> bool {
     text.starts_with(['{', '[']) || before.any(is_event)
 }
 
-/// Parses a trace.
+/// Parses a trace. If the text holds several runs, their records follow each other, and the nodes
+/// are those of the first run.
 ///
 /// # Errors
 /// Returns at least one and at most [`ERROR_LIMIT`] errors if the text is not a valid trace.
 pub fn read(text: &str) -> Result<ParsedTrace, Vec<ScriptError>> {
+    read_runs(text).map(|(parsed, _)| parsed)
+}
+
+/// Parses a trace like [`read`], and also returns its runs, of which there is at least one.
+pub(crate) fn read_runs(text: &str) -> Result<(ParsedTrace, Vec<Run>), Vec<ScriptError>> {
     let mut objects = Objects::new(text.trim_start_matches('\u{feff}'));
     let mut reader = Reader::default();
     while let Some(FoundObject { line, text, value }) = objects.next() {
@@ -123,11 +135,8 @@ fn parse_node_at_start(object: &Object<'_>) -> Result<NodeAtStart, String> {
 /// Collects the records, errors and warnings of a trace while it is parsed.
 #[derive(Default)]
 struct Reader {
-    /// The nodes that the header lines declare.
-    nodes: Vec<NodeAtStart>,
-    /// The number of records before each header line. There are several header lines if the traces
-    /// of several machines were concatenated.
-    trace_starts: Vec<usize>,
+    /// One part per header line. Their ranges of records end where they start until `finish`.
+    parts: Vec<Part>,
     records: Vec<Record>,
     lines: Vec<usize>,
     texts: Vec<Arc<str>>,
@@ -177,11 +186,14 @@ impl Reader {
         let unknown = RefCell::default();
         if has(&"trace") {
             let nodes = Object::read(value, "", &unknown, parse_header)?;
-            let is_new =
-                |node: &NodeAtStart| self.nodes.iter().all(|known| known.node != node.node);
-            let new: Vec<_> = nodes.into_iter().filter(is_new).collect();
-            self.nodes.extend(new);
-            self.trace_starts.push(self.records.len());
+            if self.parts.is_empty() && !self.records.is_empty() {
+                self.parts.push(Part::default());
+            }
+            self.parts.push(Part {
+                nodes,
+                records: self.records.len()..self.records.len(),
+                run: 0,
+            });
         } else if !["what", "node"].iter().any(has) {
             return self.read_captured_output(line, value);
         } else if let Some(record) =
@@ -250,8 +262,11 @@ impl Reader {
 
     /// Returns the parsed trace, or the errors if there were any. `ignored_lines` are the numbers
     /// of the lines that do not belong to the trace.
-    fn finish(mut self, ignored_lines: &[usize]) -> Result<ParsedTrace, Vec<ScriptError>> {
-        if self.trace_starts.is_empty() && self.records.is_empty() && self.errors.is_empty() {
+    fn finish(
+        mut self,
+        ignored_lines: &[usize],
+    ) -> Result<(ParsedTrace, Vec<Run>), Vec<ScriptError>> {
+        if self.parts.is_empty() && self.records.is_empty() && self.errors.is_empty() {
             let reason =
                 format!("expected a trace: {HEADER_EXAMPLE} followed by one line per event");
             self.errors.push(ScriptError::new(1, reason));
@@ -259,8 +274,6 @@ impl Reader {
         if !self.errors.is_empty() {
             return Err(self.errors);
         }
-        self.merge_traces();
-        self.make_times_relative().map_err(|error| vec![error])?;
         let mut warnings: Vec<_> = self.unknown.iter().map(UnknownName::warning).collect();
         if let Some((first, more)) = ignored_lines.split_first() {
             let reason = match more.len() {
@@ -269,69 +282,27 @@ impl Reader {
             };
             warnings.push(ScriptError::new(*first, reason));
         }
-        if self.trace_starts.is_empty() {
+        if self.parts.is_empty() {
+            self.parts.push(Part::default());
             let reason =
                 format!("{HEADER_EXAMPLE} is missing, so every node starts with an empty log");
             warnings.push(ScriptError::new(1, reason));
         }
-        if self.nodes.is_empty() {
-            self.nodes = infer_initial_nodes(&self.records);
-        }
-        insertion_sort_by_key(&mut self.nodes, |node| node.node);
-        insertion_sort_by_key(&mut warnings, ScriptError::line);
-        Ok(ParsedTrace {
+        let mut parsed = ParsedTrace {
             timed: !self.has_untimed_record && !self.records.is_empty(),
             trace: Trace {
-                nodes: self.nodes,
-                records: self.records,
+                nodes: Vec::new(),
+                records: Vec::new(),
             },
-            lines: self.lines,
-            texts: self.texts,
+            lines: Vec::new(),
+            texts: Vec::new(),
             remarks: warnings,
             is_doubtful: self.has_likely_typos,
-        })
-    }
-
-    /// Merges the records of concatenated traces into one sequence, renumbers their positions, and
-    /// raises their times where needed so that time never decreases. Does nothing for a single
-    /// trace.
-    fn merge_traces(&mut self) {
-        if self.trace_starts.len() < 2 {
-            return;
-        }
-        self.trace_starts[0] = 0;
-        let order = merged_order(&self.records, &self.trace_starts);
-        let sorted = order.iter().map(|at| self.records[*at].clone());
-        let mut last_ms = 0;
-        let sorted = sorted.zip(1..).map(|(record, position)| {
-            last_ms = record.ms.max(last_ms);
-            Record {
-                position,
-                ms: last_ms,
-                ..record
-            }
-        });
-        self.records = sorted.collect();
-        self.lines = order.iter().map(|at| self.lines[*at]).collect();
-        self.texts = order.iter().map(|at| self.texts[*at].clone()).collect();
-    }
-
-    /// Makes Unix timestamps relative to the first record. Fails if a time still exceeds
-    /// [`MAX_NUMBER`].
-    fn make_times_relative(&mut self) -> Result<(), ScriptError> {
-        let origin_ms = self.records.first().map_or(0, |first| first.ms);
-        let origin_ms = if origin_ms > MAX_NUMBER { origin_ms } else { 0 };
-        for (record, line) in self.records.iter_mut().zip(&self.lines) {
-            record.ms -= origin_ms;
-            if record.ms > MAX_NUMBER {
-                let reason = format!(
-                    "`ms`: expected at most {MAX_NUMBER} ms since the first event, found {}",
-                    record.ms
-                );
-                return Err(ScriptError::new(*line, reason));
-            }
-        }
-        Ok(())
+        };
+        let runs = self.merge_runs(&mut parsed).map_err(|error| vec![error])?;
+        parsed.trace.nodes = runs[0].nodes.clone();
+        insertion_sort_by_key(&mut parsed.remarks, ScriptError::line);
+        Ok((parsed, runs))
     }
 
     /// Parses a record, and sets `has_untimed_record` if it has no time. Returns `None` if its kind
@@ -352,13 +323,13 @@ impl Reader {
         } else {
             line.integer("term")?
         };
-        let trace_start = self.trace_starts.last().map_or(0, |first| *first);
+        let trace_start = self.parts.last().map_or(0, |part| part.records.start);
         let last = self.records[trace_start..].last();
         let (last_ms, last_position) = last.map_or((0, 0), |last| (last.ms, last.position));
         let time = line.time_ms("ms")?;
         self.has_untimed_record |= time.is_none();
         let ms = time.unwrap_or(last_ms);
-        if ms < last_ms {
+        if ms + CLOCK_SLACK_MS < last_ms {
             return Err(format!("`ms`: time goes backwards from {last_ms} to {ms}"));
         }
         let position = line.integer_or("position", last_position as u64 + 1)? as usize;
@@ -369,39 +340,10 @@ impl Reader {
         }
         Ok(Some(Record {
             position,
-            ms,
+            ms: ms.max(last_ms),
             node,
             term,
             what,
         }))
     }
-}
-
-/// Infers the initial nodes of a trace whose header is missing or lists none. These are all nodes
-/// that the records mention, except those that first appear in a `start` record.
-fn infer_initial_nodes(records: &[Record]) -> Vec<NodeAtStart> {
-    let mut nodes: Vec<(NodeId, bool)> = Vec::new();
-    let mut note = |node, is_start| {
-        if node > 0 && nodes.iter().all(|(known, _)| *known != node) {
-            nodes.push((node, is_start));
-        }
-    };
-    for record in records {
-        note(record.node, matches!(record.what, RecordKind::Start { .. }));
-        if let Some(message) = record.what.message() {
-            note(message.from, false);
-            note(message.to, false);
-        }
-    }
-    let nodes = nodes.into_iter().filter(|(_, is_start)| !is_start);
-    let empty_node = |(node, _)| NodeAtStart {
-        node,
-        up: true,
-        term: 0,
-        vote: 0,
-        role: StateType::Follower,
-        last: 0,
-        commit: 0,
-    };
-    nodes.map(empty_node).collect()
 }

@@ -5,11 +5,17 @@
 //! line before playback, and all violations are known from the start. No input can change what
 //! happened. [`crate::read`] parses the format that `docs/trace-format.md` defines.
 mod check;
+mod coverage;
 mod in_flight;
 mod indexed_trace;
+mod liveness;
+mod lookahead;
 mod node;
+mod node_records;
 mod state;
 
+#[cfg(test)]
+mod false_alarm_tests;
 #[cfg(test)]
 mod tests;
 
@@ -17,6 +23,7 @@ mod tests;
 pub use crate::compat::CHECKED;
 pub use check::CHECKED_INVARIANTS;
 pub use indexed_trace::Finding;
+pub use liveness::Liveness;
 
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, InputError};
@@ -48,7 +55,7 @@ impl Recording {
     pub fn open(text: &str) -> Result<Self, Vec<ScriptError>> {
         let trace = IndexedTrace::read(text)?;
         Ok(Self {
-            state: trace.initial_state.clone(),
+            state: trace.initial_state(0),
             trace: Arc::new(trace),
             position: 0,
         })
@@ -59,7 +66,17 @@ impl Recording {
         &self.trace.findings
     }
 
-    /// Returns the parser's warnings about ignored input, such as unknown fields.
+    /// Returns those of [`CHECKED_INVARIANTS`] for which the trace has the necessary events.
+    pub fn checked_invariants(&self) -> &[&'static str] {
+        &self.trace.covered
+    }
+
+    /// Returns whether the cluster kept committing entries.
+    pub fn liveness(&self) -> Liveness {
+        self.trace.liveness
+    }
+
+    /// Returns the warnings about how the input was read, such as skipped fields and events.
     pub fn warnings(&self) -> &[ScriptError] {
         &self.trace.parsed.remarks
     }
@@ -93,8 +110,9 @@ impl Recording {
         if self.check(input).is_err() {
             return Vec::new();
         }
-        self.state.now_ms = self.trace.step_time_ms(self.position);
         let mut events = Vec::new();
+        self.trace
+            .begin_step(self.position, &mut self.state, &mut events);
         for record in self.trace.step_records(self.position) {
             // `open` has verified that every record can be applied.
             let _ = self.state.apply(&self.trace.context(record), &mut events);

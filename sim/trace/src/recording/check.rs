@@ -1,28 +1,31 @@
 //! Checks the invariants for which a trace has enough data.
 use super::node::Node;
-use super::state::{Effects, OutOfOrderApply, State};
+use super::state::{Effects, OutOfOrderApply, RecordContext, State};
 use crate::{NodeAtStart, Record, RecordKind};
 use cluster::event::Violation;
 use cluster::invariants::{Checker, ClusterState, Delta, NodeState, Voters};
-use raft_core::{Entry, Index, NodeId, Payload, Term};
+use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeMap;
 
 /// The names of the invariants that are checked in a trace. They are those of
-/// [`cluster::invariants::TABLE`] that need no disks, `Progress` or clients, plus three that only a
+/// [`cluster::invariants::TABLE`] that need no disks, `Progress` or clients, plus four that only a
 /// trace can violate.
-pub const CHECKED_INVARIANTS: [&str; 10] = [
+pub const CHECKED_INVARIANTS: [&str; 11] = [
     "election-safety",
     "leader-append-only",
     "log-matching",
     "leader-completeness",
-    "state-machine-safety",
+    STATE_MACHINE_SAFETY,
     "applied-committed-last",
     "commit-never-falls",
     VOTE_ONCE,
     TERM_NEVER_FALLS,
     APPLIED_IN_ORDER,
+    OWN_TERM_COMMIT,
 ];
 
+const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
+const OWN_TERM_COMMIT: &str = "own-term-commit";
 const VOTE_ONCE: &str = "vote-once";
 const TERM_NEVER_FALLS: &str = "term-never-falls";
 const APPLIED_IN_ORDER: &str = "applied-in-order";
@@ -46,6 +49,10 @@ struct StepEffects {
     applied: Vec<Entry>,
     /// The index and term of an installed snapshot.
     installed: Option<(Index, Term)>,
+    /// The first and last committed index that a truncation removed.
+    removed_committed: Option<(Index, Index)>,
+    /// Whether the node's next record completes this change, so that the check must wait for it.
+    is_incomplete: bool,
 }
 
 impl TraceChecker {
@@ -63,12 +70,26 @@ impl TraceChecker {
 
     /// Checks a record that was just applied, and saves its effects for
     /// [`finish_step`](Self::finish_step).
-    pub(super) fn check_record(&mut self, record: &Record, effects: Effects) -> Vec<Violation> {
+    pub(super) fn check_record(
+        &mut self,
+        context: &RecordContext<'_>,
+        effects: Effects,
+        state: &State,
+    ) -> Vec<Violation> {
+        let record = context.record;
         let node = record.node;
-        if node == 0 || matches!(record.what, RecordKind::Lose { .. }) {
+        let Some(now) = state.nodes.get(&node) else {
+            return Vec::new();
+        };
+        if effects.skipped || matches!(record.what, RecordKind::Lose { .. }) {
             return Vec::new();
         }
-        let found = self.check_single_node(record, &effects);
+        if effects.restarted {
+            // The new process must not be compared with the old one.
+            self.checker.record_state(&CheckerView(state), node);
+        }
+        let mut found = self.check_single_node(record, &effects);
+        found.extend(self.check_own_term_commit(context, now));
         let existing = self.step.iter().position(|(id, _)| *id == node);
         let index = existing.unwrap_or_else(|| {
             self.step.push((node, StepEffects::default()));
@@ -81,7 +102,74 @@ impl TraceChecker {
         }
         total.applied.extend(effects.applied);
         total.installed = effects.installed.or(total.installed);
+        if let RecordKind::Truncate { first, .. } = record.what
+            && now.up
+            && first <= now.committed
+        {
+            total.removed_committed = Some((first, now.committed));
+        }
+        let next = || context.lookahead().next_change();
+        total.is_incomplete = match record.what {
+            // `log = append(log[:prev+1], entries...)` removes entries and puts them back.
+            RecordKind::Truncate { .. } | RecordKind::Append { .. } => {
+                now.committed > now.log.last()
+                    && matches!(next(), Some(RecordKind::Append { .. }))
+                    && total.removed_committed.is_some()
+            }
+            RecordKind::Commit { .. } => {
+                now.committed > now.log.last()
+                    && matches!(
+                        next(),
+                        Some(RecordKind::Restore { .. } | RecordKind::Install { .. })
+                    )
+            }
+            RecordKind::Apply { .. } => total.is_incomplete,
+            ref other => total.is_incomplete && other.message().is_some(),
+        };
         found
+    }
+
+    /// Reports a leader that is the first to commit an entry of an earlier term, without an entry
+    /// of its own term after it. A later leader can still overwrite that entry (Figure 8).
+    fn check_own_term_commit(&self, context: &RecordContext<'_>, now: &Node) -> Option<Violation> {
+        let RecordKind::Commit { index } = context.record.what else {
+            return None;
+        };
+        let (node, term, entry_term) = (context.record.node, now.term, now.log.get(index)?.term);
+        let is_violated = now.role == StateType::Leader
+            && entry_term < term
+            && index > self.checker.ledger().committed()
+            // Some implementations write a line for each entry that one decision commits.
+            && !matches!(context.lookahead().next(), Some(RecordKind::Commit { index: next }) if *next > index);
+        is_violated.then(|| Violation {
+            invariant: OWN_TERM_COMMIT,
+            section: "5.4.2",
+            evidence: format!(
+                "n{node}, the leader in term {term}, commits entry {index} of term {entry_term} \
+                 before an entry of its own term"
+            ),
+        })
+    }
+
+    /// Reports the first committed entry in `first..=last` that a node replaced with another.
+    fn check_replaced(
+        &self,
+        state: &State,
+        node: NodeId,
+        (first, last): (Index, Index),
+    ) -> Option<Violation> {
+        let log = &state.nodes.get(&node)?.log;
+        let index = (first.max(log.first())..=last.min(log.last())).find(|index| {
+            let both = log
+                .get(*index)
+                .zip(self.checker.ledger().committed_entry(*index));
+            both.is_some_and(|(new, old)| new.term != old.term || new.data != old.data)
+        })?;
+        Some(Violation {
+            invariant: STATE_MACHINE_SAFETY,
+            section: "5.4.3",
+            evidence: format!("n{node} replaces entry {index}, which it had committed"),
+        })
     }
 
     /// Checks the invariants that concern only the record's own node: its term never decreases, it
@@ -130,6 +218,12 @@ impl TraceChecker {
     pub(super) fn finish_step(&mut self, state: &State) -> Vec<Violation> {
         let mut found = Vec::new();
         for (node, total) in std::mem::take(&mut self.step) {
+            if total.is_incomplete {
+                self.step.push((node, total));
+                continue;
+            }
+            let removed = total.removed_committed;
+            found.extend(removed.and_then(|range| self.check_replaced(state, node, range)));
             let delta = Delta {
                 node,
                 appended: total.appended,

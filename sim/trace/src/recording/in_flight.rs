@@ -10,6 +10,9 @@ use std::collections::{BTreeMap, VecDeque};
 /// is never recorded is dropped.
 const MAX_IN_FLIGHT: usize = 1_000;
 
+/// The time after which a message counts as lost if the trace never records its delivery or loss.
+const LOST_AFTER_MS: u64 = 1_000;
+
 /// Links a record about a message to the other records about that message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct MessageLink {
@@ -23,21 +26,48 @@ pub(super) struct MessageLink {
     pub(super) copy_of: MessageId,
 }
 
-/// Pairs each send with the delivery or loss of its message, and returns one link per record.
-/// Messages are matched by id. Without ids, equal messages are matched in the order in which they
-/// were sent.
+/// Pairs the sends and the deliveries or losses of messages without ids, and returns the index of
+/// the send for each record. Equal messages keep their order. The records are read backwards, so
+/// that a delivery belongs to a recent send and not to an equal message that was lost long ago.
+fn match_by_content(records: &[Record]) -> Vec<Option<usize>> {
+    let mut sends = vec![None; records.len()];
+    let mut ends: BTreeMap<String, VecDeque<usize>> = BTreeMap::new();
+    for (index, record) in records.iter().enumerate().rev() {
+        let Some(message) = record.what.message().filter(|message| message.id.is_none()) else {
+            continue;
+        };
+        let ends = ends.entry(message.text.to_string()).or_default();
+        if matches!(
+            record.what,
+            RecordKind::Receive { .. } | RecordKind::Lose { .. }
+        ) {
+            ends.push_back(index);
+        } else if let Some(end) = ends.pop_front() {
+            sends[end] = Some(index);
+        }
+    }
+    sends
+}
+
+/// Pairs each send of a run with the delivery or loss of its message, and appends one link per
+/// record to `links`. `records` ends with the run, and `links` covers the records before it.
+/// Messages are matched by id if they have one. `last_id` is the last id that was assigned.
 ///
 /// Fails if a message differs from the one that was sent with the same id.
-pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, RecordError> {
-    let mut links = vec![MessageLink::default(); records.len()];
+pub(super) fn link_messages(
+    records: &[Record],
+    links: &mut Vec<MessageLink>,
+    last_id: &mut u64,
+) -> Result<(), RecordError> {
+    let start = links.len();
+    links.resize(records.len(), MessageLink::default());
     let mut by_id: BTreeMap<MessageId, usize> = BTreeMap::new();
-    let mut by_content: BTreeMap<String, VecDeque<usize>> = BTreeMap::new();
-    let mut last_id = 0;
+    let by_content = match_by_content(&records[start..]);
     let mut next_id = || {
-        last_id += 1;
-        MessageId(last_id)
+        *last_id += 1;
+        MessageId(*last_id)
     };
-    for (index, record) in records.iter().enumerate() {
+    for (index, record) in records.iter().enumerate().skip(start) {
         match &record.what {
             RecordKind::Send { message } | RecordKind::Duplicate { message, .. } => {
                 let id = next_id();
@@ -48,20 +78,13 @@ pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, Reco
                     }
                     _ => id,
                 };
-                if message.id.is_none() {
-                    by_content
-                        .entry(message.text.to_string())
-                        .or_default()
-                        .push_back(index)
-                } else {
+                if !message.id.is_none() {
                     by_id.insert(message.id, index);
                 }
             }
             RecordKind::Receive { message } | RecordKind::Lose { message, .. } => {
                 let send_index = if message.id.is_none() {
-                    by_content
-                        .get_mut(&message.text.to_string())
-                        .and_then(VecDeque::pop_front)
+                    by_content[index - start].map(|send| start + send)
                 } else {
                     by_id.get(&message.id).copied()
                 };
@@ -89,7 +112,7 @@ pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, Reco
             _ => {}
         }
     }
-    Ok(links)
+    Ok(())
 }
 
 /// The messages in flight, in the order in which they were sent.
@@ -134,15 +157,19 @@ impl InFlightMessages {
         to: NodeId,
         id: MessageId,
     ) -> Vec<MessageView> {
-        let overtaken = self.0.extract_if(
-            ..,
-            |InFlightMessage {
-                 view,
-                 has_recorded_end,
-             }| {
-                !*has_recorded_end && (view.from, view.to) == (from, to) && view.id < id
-            },
-        );
-        overtaken.map(|flight| flight.view).collect()
+        self.remove_unfinished(&|view| (view.from, view.to) == (from, to) && view.id < id)
+    }
+
+    /// Removes and returns the messages that have been in flight for [`LOST_AFTER_MS`] and whose
+    /// end the trace does not record.
+    pub(super) fn remove_expired(&mut self, now_ms: u64) -> Vec<MessageView> {
+        self.remove_unfinished(&|view| view.sent_ms + LOST_AFTER_MS <= now_ms)
+    }
+
+    fn remove_unfinished(&mut self, is_lost: &dyn Fn(&MessageView) -> bool) -> Vec<MessageView> {
+        let lost = self.0.extract_if(.., |flight| {
+            !flight.has_recorded_end && is_lost(&flight.view)
+        });
+        lost.map(|flight| flight.view).collect()
     }
 }

@@ -2,8 +2,11 @@
 //! and its violations.
 use super::STEP_MS;
 use super::check::TraceChecker;
+use super::coverage::covered_invariants;
 use super::in_flight::{MessageLink, link_messages};
-use super::state::{RecordContext, RecordError, State};
+use super::liveness::{Liveness, LivenessWatch};
+use super::state::{Effects, RecordContext, RecordError, State};
+use crate::runs::Run;
 use crate::{ParsedTrace, Record, RecordKind};
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::invariants::{TABLE, add_new_violations};
@@ -29,14 +32,17 @@ pub struct Finding {
 #[derive(Debug, PartialEq)]
 pub(super) struct IndexedTrace {
     pub(super) parsed: ParsedTrace,
-    /// The initial configuration, in which every node of the trace is a voter.
-    config: ConfState,
+    /// The runs in the file. There is at least one.
+    pub(super) runs: Vec<Run>,
+    /// The initial configuration of each run, in which every node of the run is a voter.
+    configs: Vec<ConfState>,
     /// One link per record.
     links: Vec<MessageLink>,
     /// The index of each step's first record, followed by the number of records.
     step_starts: Vec<usize>,
-    /// The state before the first record.
-    pub(super) initial_state: State,
+    /// The invariants for which the trace has the necessary events.
+    pub(super) covered: Vec<&'static str>,
+    pub(super) liveness: Liveness,
     /// The violations with their locations, ordered by record.
     pub(super) findings: Vec<Finding>,
     /// The violations of `findings`, in the same order, so that they can be returned as a slice.
@@ -46,12 +52,14 @@ pub(super) struct IndexedTrace {
 impl IndexedTrace {
     /// Parses, indexes and checks a trace.
     pub(super) fn read(text: &str) -> Result<Self, Vec<ScriptError>> {
-        let parsed = crate::read(text)?;
-        let config = ConfState::from_voters(parsed.trace.node_ids());
+        let (parsed, runs) = crate::read::read_runs(text)?;
+        let records = &parsed.trace.records;
         let mut indexed = Self {
-            step_starts: find_step_starts(&parsed.trace.records),
-            initial_state: State::at_start(&parsed.trace.nodes, &config),
-            config,
+            step_starts: find_step_starts(records),
+            configs: runs.iter().map(|run| all_voters(run, records)).collect(),
+            runs,
+            covered: covered_invariants(&parsed.trace),
+            liveness: Liveness::default(),
             links: Vec::new(),
             findings: Vec::new(),
             violations: Vec::new(),
@@ -65,28 +73,70 @@ impl IndexedTrace {
         }
     }
 
-    /// Fills in `links`, `findings` and `violations` by applying and checking every record once.
-    /// Fails at the first record that contradicts the records before it.
+    /// Returns the state before the first record of the run with this number.
+    pub(super) fn initial_state(&self, run: usize) -> State {
+        State::at_start(&self.runs[run].nodes, &self.configs[run])
+    }
+
+    /// Returns the number of the run that contains the record with this index.
+    fn run_containing(&self, record: usize) -> usize {
+        self.runs.partition_point(|run| run.records.end <= record)
+    }
+
+    /// Prepares `state` for the records of a step. Returns the number of the run if the step is
+    /// the first of its run.
+    pub(super) fn begin_step(
+        &self,
+        step: usize,
+        state: &mut State,
+        events: &mut Vec<Event>,
+    ) -> Option<usize> {
+        let first = self.step_starts[step];
+        let run = self.run_containing(first);
+        let is_first = self.runs[run].records.start == first;
+        if is_first && run > 0 {
+            state.start_run(self.initial_state(run), events);
+        }
+        state.advance_to(self.step_time_ms(step), events);
+        is_first.then_some(run)
+    }
+
+    /// Applies and checks every record once, and stores the results. Fails at the first record
+    /// that contradicts the records before it.
     fn analyze(&mut self) -> Result<(), RecordError> {
-        self.links = link_messages(&self.parsed.trace.records)?;
-        let trace = &self.parsed.trace;
-        let mut state = self.initial_state.clone();
-        let mut checker = TraceChecker::new(&trace.nodes, &state);
+        let (trace, mut last_id) = (&self.parsed.trace, 0);
+        for run in &self.runs {
+            link_messages(
+                &trace.records[..run.records.end],
+                &mut self.links,
+                &mut last_id,
+            )?;
+        }
+        let mut state = self.initial_state(0);
+        let mut checker = TraceChecker::default();
+        let mut watch = LivenessWatch::default();
         let mut found: Vec<(usize, Vec<Violation>)> = Vec::new();
+        let mut oddities = Oddities::default();
         let mut events = Vec::new();
         for step in 0..self.step_count() {
-            state.now_ms = self.step_time_ms(step);
+            if let Some(run) = self.begin_step(step, &mut state, &mut events) {
+                checker = TraceChecker::new(&self.runs[run].nodes, &state);
+                watch.start_run(&state);
+                oddities.has_left_term_0 = false;
+            }
             let range = self.step_records(step);
             for index in range.clone() {
-                let record = &trace.records[index];
+                let context = self.context(index);
+                let record = context.record;
                 let effects = state
-                    .apply(&self.context(index), &mut events)
+                    .apply(&context, &mut events)
                     .map_err(|reason| RecordError {
                         record: index,
                         reason,
                     })?;
                 events.clear();
-                found.push((index, checker.check_record(record, effects)));
+                oddities.observe(self.parsed.lines[index], &effects, &state);
+                found.push((index, checker.check_record(&context, effects, &state)));
                 if let RecordKind::Violated {
                     invariant,
                     evidence,
@@ -97,8 +147,11 @@ impl IndexedTrace {
             }
             if let Some(last) = range.last() {
                 found.push((last, checker.finish_step(&state)));
+                watch.observe(&state, self.parsed.lines[last]);
             }
         }
+        self.liveness = watch.result();
+        oddities.add_warnings(&mut self.parsed.remarks);
         for (record, violations) in found {
             for violation in add_new_violations(&mut self.violations, violations) {
                 self.findings.push(Finding {
@@ -147,11 +200,13 @@ impl IndexedTrace {
     pub(super) fn context(&self, record: usize) -> RecordContext<'_> {
         let link = self.links[record];
         let end_record = link.counterpart.filter(|other| *other > record);
+        let run = self.run_containing(record);
         RecordContext {
+            later: &self.parsed.trace.records[record + 1..self.runs[run].records.end],
             record: &self.parsed.trace.records[record],
             link,
             end_ms: end_record.map(|end| self.step_time_ms(self.step_containing(end))),
-            config: &self.config,
+            config: &self.configs[run],
         }
     }
 
@@ -177,6 +232,62 @@ impl IndexedTrace {
             .partition_point(|finding| finding.position <= step_count);
         &self.violations[..end]
     }
+}
+
+/// The things in a trace that deserve a warning because they affect what the checks mean.
+#[derive(Default)]
+struct Oddities {
+    /// The number of records that were skipped because their node was down.
+    skipped: usize,
+    first_skipped_line: usize,
+    /// Whether a node of the current run has been in a term above 0.
+    has_left_term_0: bool,
+    /// The first line at which all nodes are back in term 0.
+    reset_line: Option<usize>,
+}
+
+impl Oddities {
+    /// Takes note of the record at `line`, which was just applied.
+    fn observe(&mut self, line: usize, effects: &Effects, state: &State) {
+        if effects.skipped {
+            if self.skipped == 0 {
+                self.first_skipped_line = line;
+            }
+            self.skipped += 1;
+        }
+        if state.nodes.values().any(|node| node.term > 0) {
+            self.has_left_term_0 = true;
+        } else if self.has_left_term_0 {
+            self.reset_line.get_or_insert(line);
+        }
+    }
+
+    fn add_warnings(&self, warnings: &mut Vec<ScriptError>) {
+        if self.skipped > 0 {
+            let reason = format!(
+                "events between a node's `crash` and its next `start` are skipped and not checked \
+                 ({} in all)",
+                self.skipped
+            );
+            warnings.push(ScriptError::new(self.first_skipped_line, reason));
+        }
+        if let Some(line) = self.reset_line {
+            let reason = "every node is back in term 0; add a header line if a new run starts here";
+            warnings.push(ScriptError::new(line, reason.to_owned()));
+        }
+        cluster::insertion_sort_by_key(warnings, ScriptError::line);
+    }
+}
+
+/// Returns the configuration in which every node of a run is a voter.
+fn all_voters(run: &Run, records: &[Record]) -> ConfState {
+    let records = &records[run.records.clone()];
+    let takes_part = |id: &u64| {
+        run.nodes.iter().any(|node| node.node == *id)
+            || records.iter().any(|record| record.node == *id)
+    };
+    let ids: Vec<_> = (1..=cluster::MAX_NODES as u64).filter(takes_part).collect();
+    ConfState::from_voters(ids)
 }
 
 /// Builds the violation that a `violated` record reports.

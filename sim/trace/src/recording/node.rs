@@ -207,7 +207,8 @@ impl Node {
         // was in memory.
         let before = self.log.prev_id();
         let exists = first > before.index || (first > 0 && before.term == 0);
-        if self.up && (first > last || last != end || !exists) {
+        // `log = log[:prev+1]` removes nothing if the log already ends at `prev`.
+        if self.up && (first > last + 1 || last != end || !exists) {
             return Err(format!(
                 "`first`, `last`: expected a range that ends at {end}, the node's last log index, \
                  found {first} to {last}"

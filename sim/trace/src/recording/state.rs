@@ -1,17 +1,16 @@
 //! The state of all nodes and messages at one point of a trace, and how each record changes it.
 use super::in_flight::{InFlightMessage, InFlightMessages, MessageLink};
+use super::lookahead::Lookahead;
 use super::node::Node;
-use crate::fields::{to_payload, to_raft_entries};
+use super::node_records::{apply_to_node, change_role, crash};
+use crate::fields::to_raft_entries;
 use crate::{NodeAtStart, Record, RecordKind};
 use cluster::event::{
-    Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, StateAtCrash,
-    TruncateReason,
+    Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
 };
-use cluster::view::{EntryText, EntryView, MessageView};
+use cluster::view::{EntryView, MessageView};
 use litemap::LiteMap;
-use raft_core::{
-    ConfState, Entry, EntryId, Index, MessageType, NodeId, RaftEvent, StateType, Term,
-};
+use raft_core::{ConfState, Entry, Index, MessageType, NodeId, StateType, Term};
 
 /// The nodes and the messages in flight after some number of records.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -25,12 +24,23 @@ pub(super) struct State {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RecordContext<'a> {
     pub(super) record: &'a Record,
+    /// The records after this one, up to the end of its run.
+    pub(super) later: &'a [Record],
     pub(super) link: MessageLink,
     /// For a send, the time of the message's delivery or loss in milliseconds. `None` if the trace
     /// records neither.
     pub(super) end_ms: Option<u64>,
     /// The initial configuration of the nodes.
     pub(super) config: &'a ConfState,
+}
+
+impl<'a> RecordContext<'a> {
+    pub(super) fn lookahead(&self) -> Lookahead<'a> {
+        Lookahead {
+            record: self.record,
+            later: self.later,
+        }
+    }
 }
 
 /// The effects of a record that the invariant checks need.
@@ -48,6 +58,10 @@ pub(super) struct Effects {
     pub(super) term_fell_from: Option<Term>,
     /// For a vote, the candidate that the node had already voted for in this term, or 0.
     pub(super) previous_vote: NodeId,
+    /// Whether the node restarted without a `crash` record.
+    pub(super) restarted: bool,
+    /// Whether the record was skipped because its node is down.
+    pub(super) skipped: bool,
 }
 
 /// An entry that was applied when a different index was next.
@@ -77,6 +91,31 @@ impl State {
         state
     }
 
+    /// Advances the clock, and counts the messages that will never arrive as lost.
+    pub(super) fn advance_to(&mut self, now_ms: u64, events: &mut Vec<Event>) {
+        self.now_ms = now_ms;
+        let lost = self.in_flight.remove_expired(now_ms);
+        events.extend(lost.into_iter().map(unrecorded_loss));
+    }
+
+    /// Replaces this state with the initial state of the next run. The events describe that as a
+    /// restart of the whole cluster.
+    pub(super) fn start_run(&mut self, initial: Self, events: &mut Vec<Event>) {
+        self.advance_to(u64::MAX, events);
+        for (id, node) in self.nodes.iter_mut().filter(|(_, node)| node.up) {
+            crash(node, *id, events);
+        }
+        *self = initial;
+        for (id, node) in self.nodes.iter().filter(|(_, node)| node.up) {
+            events.push(Event::Machine(MachineEvent::Restarted {
+                node: *id,
+                term: node.term,
+                commit: node.committed,
+                last: node.log.last(),
+            }));
+        }
+    }
+
     /// Applies a record and appends the resulting events to `events`. Fails with an explanation if
     /// the record is impossible in this state.
     pub(super) fn apply(
@@ -86,6 +125,12 @@ impl State {
     ) -> Result<Effects, String> {
         let record = context.record;
         let mut effects = Effects::default();
+        let node = self.nodes.get(&record.node);
+        let is_up = node.is_some_and(|node| node.up);
+        if node.is_some() && !is_up && self.skip_after_crash(context, events) {
+            effects.skipped = true;
+            return Ok(effects);
+        }
         match &record.what {
             RecordKind::Violated { .. } => {}
             RecordKind::Start {
@@ -98,6 +143,7 @@ impl State {
                 self.start(context, (*last, *commit), &entries, events)?;
                 self.node_for_record(record)?.vote = *vote;
                 effects.appended = index_range(&entries);
+                effects.restarted = is_up;
             }
             RecordKind::Lose { message, reason } => {
                 let (message, reason) = (self.take_message(context, message), *reason);
@@ -105,43 +151,62 @@ impl State {
             }
             RecordKind::Receive { message } => {
                 self.receive(context, message, events)?;
-                effects.term_fell_from = update_term(self.node_for_record(record)?, record, events);
+                effects.term_fell_from =
+                    update_term(self.node_for_record(record)?, context, events);
             }
             RecordKind::Send { message } | RecordKind::Duplicate { message, .. } => {
-                effects.term_fell_from = update_term(self.node_for_record(record)?, record, events);
+                effects.term_fell_from =
+                    update_term(self.node_for_record(record)?, context, events);
                 self.send(context, message, events)?;
             }
             _ => {
                 let state = self.node_for_record(record)?;
-                effects.term_fell_from = update_term(state, record, events);
-                apply_to_node(state, record, events, &mut effects)?;
+                effects.term_fell_from = update_term(state, context, events);
+                apply_to_node(state, context, events, &mut effects)?;
             }
         }
         Ok(effects)
     }
 
-    /// Returns the node of a record. Fails if the node is unknown or down. Only two kinds of record
-    /// are possible while it is down: a truncation caused by the crash, and the duplication of a
-    /// message.
-    fn node_for_record(&mut self, record: &Record) -> Result<&mut Node, String> {
-        let id = record.node;
-        let may_be_down = matches!(
-            record.what,
-            RecordKind::Truncate { .. } | RecordKind::Duplicate { .. }
-        );
-        match self.nodes.get_mut(&id) {
-            Some(node) if node.up || may_be_down => Ok(node),
-            Some(_) => Err(format!(
-                "n{id} is down: expected a `start` event before this one"
-            )),
-            None => Err(format!(
-                "n{id} is unknown: list it in `nodes` on the first line, or add a `start` event \
-                 before this one"
-            )),
+    /// Handles a record of a node that is down, and returns whether it is skipped. The threads of
+    /// a node that a test has killed often run a little longer.
+    fn skip_after_crash(&mut self, context: &RecordContext<'_>, events: &mut Vec<Event>) -> bool {
+        match &context.record.what {
+            RecordKind::Start { .. } | RecordKind::Lose { .. } | RecordKind::Duplicate { .. } => {
+                return false;
+            }
+            // A truncation on its own describes the entries that were lost in the crash.
+            RecordKind::Truncate { .. } => {
+                return matches!(context.lookahead().next(), Some(RecordKind::Append { .. }));
+            }
+            RecordKind::Receive { message } => {
+                let (message, reason) = (self.take_message(context, message), LossReason::Down);
+                events.push(Event::Network(NetworkEvent::Lost { message, reason }));
+            }
+            // The entries might have reached the disk. The next `start` record tells.
+            RecordKind::Append { entries } => {
+                if let Ok(node) = self.node_for_record(context.record) {
+                    let _ = node.append(&to_raft_entries(entries));
+                }
+            }
+            _ => {}
         }
+        true
     }
 
-    /// Applies a `start` record, which adds a new node or restarts a crashed one.
+    /// Returns the node of a record. Fails if the node is unknown.
+    fn node_for_record(&mut self, record: &Record) -> Result<&mut Node, String> {
+        let id = record.node;
+        self.nodes.get_mut(&id).ok_or_else(|| {
+            format!(
+                "n{id} is unknown: list it in `nodes` on the first line, or add a `start` event \
+                 before this one"
+            )
+        })
+    }
+
+    /// Applies a `start` record, which adds a new node or restarts a known one. A process that
+    /// is killed cannot write a `crash` record, so the node can still be running.
     fn start(
         &mut self,
         context: &RecordContext<'_>,
@@ -167,10 +232,14 @@ impl State {
             }
             return Ok(());
         };
-        if node.up {
-            return Err(format!(
-                "n{id} is already running: expected a `crash` event before this `start`"
-            ));
+        if node.up && node.term > 0 {
+            if (term, last) == (0, 0) {
+                return Err(format!(
+                    "n{id} is already running: expected a `crash` event before this `start`, or a \
+                     header line if a new run starts here"
+                ));
+            }
+            crash(node, id, events);
         }
         // Entries from earlier records that the disk does not have were lost in the crash.
         let kept = entries
@@ -251,159 +320,36 @@ impl State {
 
 /// Sets a node's term to the record's term. A change of term clears the node's vote and leader, and
 /// an increase appends a `TermChanged` event. Returns the previous term if the term decreases.
-fn update_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Option<Term> {
+/// A leader steps down when its term increases, even if its `role` record comes later.
+fn update_term(
+    state: &mut Node,
+    context: &RecordContext<'_>,
+    events: &mut Vec<Event>,
+) -> Option<Term> {
+    let record = context.record;
     let (node, from, to) = (record.node, state.term, record.term);
-    if to != from {
-        state.set_term(to);
+    // These records are often written outside the node's lock, with a term that was read earlier.
+    let can_be_late = record.what.message().is_some()
+        || matches!(record.what, RecordKind::Apply { .. } | RecordKind::Crash);
+    if to == from || (to < from && can_be_late) {
+        return None;
     }
-    if to > from {
-        events.push(Event::Node(NodeEvent::TermChanged { node, from, to }));
+    state.set_term(to);
+    if to < from {
+        return Some(from);
     }
-    (to < from).then_some(from)
+    events.push(Event::Node(NodeEvent::TermChanged { node, from, to }));
+    if state.role == StateType::Leader && context.lookahead().steps_down_silently() {
+        change_role(state, node, StateType::Follower, events);
+    }
+    None
 }
 
-/// Applies a record that changes only its own node, appends the resulting events to `events`, and
-/// fills in `effects`. Fails if the record contradicts the node's log.
-#[expect(clippy::too_many_lines, reason = "one flat arm per kind of record")]
-fn apply_to_node(
-    state: &mut Node,
-    record: &Record,
-    events: &mut Vec<Event>,
-    effects: &mut Effects,
-) -> Result<(), String> {
-    let Record { node, term, .. } = *record;
-    match record.what {
-        RecordKind::Crash => {
-            let was = StateAtCrash {
-                role: state.role,
-                term,
-                vote: state.vote,
-                commit: state.committed,
-            };
-            state.crash();
-            events.push(Event::Machine(MachineEvent::Crashed {
-                was,
-                node,
-                outbox_lost: 0,
-            }));
-        }
-        RecordKind::Role { role: to } => {
-            let from = state.role;
-            state.set_role(node, to);
-            // A candidate starts a new election when its election timer expires again.
-            if from != to || to == StateType::Candidate {
-                events.push(Event::Node(NodeEvent::RoleChanged {
-                    node,
-                    term,
-                    from,
-                    to,
-                }));
-            }
-        }
-        RecordKind::Vote { candidate } => {
-            effects.previous_vote = std::mem::replace(&mut state.vote, candidate);
-            events.push(Event::Node(NodeEvent::VoteCast {
-                node,
-                term,
-                candidate,
-            }));
-        }
-        RecordKind::Append { ref entries } => {
-            let entries = to_raft_entries(entries);
-            state.append(&entries)?;
-            effects.appended = index_range(&entries);
-            if let Some((first, last)) = effects.appended {
-                events.push(Event::Log(LogEvent::Appended { node, first, last }));
-            }
-        }
-        RecordKind::Truncate { first, last } => {
-            let (removed, reason) = state.truncate(first, last)?;
-            events.push(truncation_event(node, removed, reason));
-        }
-        RecordKind::Commit { index: to } => {
-            let from = std::mem::replace(&mut state.committed, to);
-            if to > from {
-                events.push(Event::Log(LogEvent::Committed { node, from, to }));
-            }
-        }
-        RecordKind::Apply { index, ref data } => {
-            let payload = to_payload(data);
-            let text = EntryText::new(payload.clone());
-            let skipped = state.next_apply.filter(|expected| *expected != index);
-            effects.out_of_order_apply =
-                skipped.map(|expected| OutOfOrderApply { expected, index });
-            effects.applied = state.apply(index, payload);
-            events.push(Event::Log(LogEvent::Applied { node, index, text }));
-        }
-        RecordKind::Snapshot { index, log_term } => {
-            state.take_snapshot(index, log_term);
-            events.push(Event::Log(LogEvent::SnapshotTaken {
-                node,
-                index,
-                term: log_term,
-                bytes: 0,
-            }));
-        }
-        RecordKind::Restore { index, log_term } => {
-            restore_snapshot(state, node, index, log_term, events)
-        }
-        RecordKind::Install { index, log_term } => {
-            if state.log.prev_id().index < index {
-                restore_snapshot(state, node, index, log_term, events);
-            }
-            state.install(index, log_term);
-            effects.installed = Some((index, log_term));
-            events.push(Event::Log(LogEvent::SnapshotInstalled {
-                node,
-                index,
-                term: log_term,
-            }));
-        }
-        RecordKind::Compact { first, last } => {
-            state.compact(last)?;
-            events.push(Event::Log(LogEvent::Compacted { node, first, last }));
-        }
-        RecordKind::Config { index, ref config } => {
-            state.config = config.clone();
-            events.push(Event::Log(LogEvent::ConfChanged {
-                node,
-                index,
-                config: config.clone(),
-            }));
-        }
-        // `State::apply` handles these kinds itself.
-        RecordKind::Term | RecordKind::Start { .. } | RecordKind::Violated { .. } => {}
-        RecordKind::Send { .. }
-        | RecordKind::Duplicate { .. }
-        | RecordKind::Receive { .. }
-        | RecordKind::Lose { .. } => {}
-    }
-    Ok(())
-}
-
-/// Replaces a node's log with a leader's snapshot and appends the resulting events.
-fn restore_snapshot(
-    state: &mut Node,
+pub(super) fn truncation_event(
     node: NodeId,
-    index: Index,
-    term: Term,
-    events: &mut Vec<Event>,
-) {
-    let event = RaftEvent::Restored {
-        id: node,
-        commit: state.committed,
-        last: state.log.last_id(),
-        snapshot: EntryId { index, term },
-    };
-    events.push(Event::Node(NodeEvent::Raft { node, event }));
-    let removed = state.restore(index, term);
-    if !removed.is_empty() {
-        let reason = TruncateReason::Snapshot { index, term };
-        events.push(truncation_event(node, removed, reason));
-    }
-}
-
-fn truncation_event(node: NodeId, removed: Vec<EntryView>, reason: TruncateReason) -> Event {
+    removed: Vec<EntryView>,
+    reason: TruncateReason,
+) -> Event {
     Event::Log(LogEvent::Truncated {
         node,
         removed,
@@ -412,7 +358,7 @@ fn truncation_event(node: NodeId, removed: Vec<EntryView>, reason: TruncateReaso
 }
 
 /// Returns the first and last index of `entries`, or `None` if there are none.
-fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
+pub(super) fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
     let (first, last) = entries.first().zip(entries.last())?;
     Some((first.index, last.index))
 }
