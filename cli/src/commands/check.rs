@@ -11,7 +11,7 @@ use clap::Args;
 use datadriven::Form;
 use script::{self, OpenOptions, ScriptKind, kind_of};
 use std::path::{Path, PathBuf};
-use trace::recording::{Finding, Recording};
+use trace::recording::{CHECKED_INVARIANTS, Finding, Liveness, Recording};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -119,7 +119,7 @@ fn check_file(file: &Path) -> Result<String, CliError> {
     Ok(summary(&run))
 }
 
-/// Checks a trace and returns its summary line. Fails if the trace has findings, with a line for
+/// Checks a trace and returns its summary. Fails if the trace has findings, with a line for
 /// each, or if it has likely typos.
 fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
     let file = file.display();
@@ -135,9 +135,41 @@ fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
     if recording.has_likely_typos() {
         summary.push_str(", only partly checked (see the warnings)");
     }
+    summary += &trace_scope(recording);
     if findings.is_empty() && !recording.has_likely_typos() {
         Ok(summary)
     } else {
         Err(CliError::Failed(format!("{findings}{file}: {summary}")))
     }
+}
+
+/// Returns indented lines that say which invariants were checked, and whether the cluster stalled.
+fn trace_scope(recording: &Recording) -> String {
+    let checked = recording.checked_invariants();
+    let mut text = format!("\n  checked: {}", checked.join(", "));
+    let mut unchecked = CHECKED_INVARIANTS.to_vec();
+    unchecked.retain(|name| !checked.contains(name));
+    if !unchecked.is_empty() {
+        let names = unchecked.join(", ");
+        text += &format!("\n  not checked, because the trace lacks the events: {names}");
+    }
+    match recording.liveness() {
+        Liveness::NothingCommitted => text += "\n  no progress: nothing was committed",
+        Liveness::Stalled {
+            first_line,
+            last_line,
+            ms,
+        } => {
+            text += "\n  no progress: nothing was committed ";
+            if recording.is_timed() {
+                text += &format!("for {} s, ", ms / 1000);
+            }
+            text += &format!(
+                "from line {first_line} to line {last_line}, while there was no leader or the \
+                 leader had uncommitted entries"
+            );
+        }
+        _ => {}
+    }
+    text
 }

@@ -45,6 +45,18 @@ fn unrelated_files_in_a_lesson_directory_are_ignored() {
 }
 
 #[test]
+fn a_stalled_trace_passes_and_names_the_stall() {
+    let trace = [
+        r#"{"ms":0,"node":1,"term":1,"what":"append","entries":[{"index":1,"term":1}]}"#,
+        r#"{"ms":10,"node":1,"term":1,"what":"commit","index":1}"#,
+        r#"{"ms":7010,"node":1,"term":30,"what":"role","role":"StateCandidate"}"#,
+    ];
+    let (passed, printed) = check("stalled.jsonl", trace.join("\n").as_bytes());
+    let stall = "no progress: nothing was committed for 7 s, from line 2 to line 3";
+    assert!(passed && printed.contains(stall), "{printed}");
+}
+
+#[test]
 fn a_trace_with_a_misspelt_event_does_not_pass() {
     let head = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2}]}"#;
     let leads = |node| format!(r#"{{"node":{node},"term":1,"what":"Role","role":"StateLeader"}}"#);

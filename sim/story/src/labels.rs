@@ -21,6 +21,7 @@ pub fn invariant_key(name: &str) -> Option<Key> {
         "vote-once" => keys::CHECK_VOTE_ONCE,
         "term-never-falls" => keys::CHECK_TERM_NEVER_FALLS,
         "applied-in-order" => keys::CHECK_APPLIED_IN_ORDER,
+        "own-term-commit" => keys::CHECK_OWN_TERM_COMMIT,
         _ => return None,
     })
 }

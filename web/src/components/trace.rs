@@ -1,6 +1,7 @@
 //! The panel for a trace that another Raft implementation recorded.
 use super::button::on_click;
 use crate::i18n::keys;
+use crate::view_model::style::Tone;
 use crate::view_model::trace::{FindingVm, TraceVm};
 use yew::prelude::*;
 
@@ -9,17 +10,22 @@ type Props = super::props::Props<TraceVm>;
 /// Renders the findings and the records of the current step.
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
+    let verdict_class = match vm.tone {
+        Tone::Good => "verdict good",
+        Tone::Bad => "verdict bad",
+        _ => "verdict",
+    };
     html! {
         <section class="trace" aria-label={props.text(keys::TRACE_TITLE)} data-name="trace">
             <h2>{ props.text(keys::TRACE_TITLE) }{ " " }<span class="place" data-name="trace-place">{ vm.location.clone() }</span></h2>
-            <p class={if vm.is_clean { "verdict good" } else { "verdict bad" }} data-name="trace-verdict">{ vm.verdict.clone() }</p>
-            if !vm.is_clean {
+            <p class={verdict_class} data-name="trace-verdict">{ vm.verdict.clone() }</p>
+            if !vm.findings.is_empty() {
                 <ol class="findings">{ for vm.findings.iter().map(|finding| self::finding(finding, props)) }</ol>
             }
             if !vm.more.is_empty() {
                 <p class="note">{ vm.more.clone() }</p>
             }
-            { for vm.left_out.iter().map(|text| html! { <p class="note">{ text.clone() }</p> }) }
+            { for vm.notes.iter().map(|text| html! { <p class="note">{ text.clone() }</p> }) }
             if vm.records.is_empty() {
                 <p class="note">{ props.text(keys::TRACE_WAITING) }</p>
             } else {

@@ -15,7 +15,7 @@ pub(crate) struct ChecksVm {
 }
 
 /// Returns the translated name of an invariant, or `name` itself if there is no translation.
-fn invariant_label(store: &Store, name: &str) -> String {
+pub(crate) fn invariant_label(store: &Store, name: &str) -> String {
     invariant_key(name).map_or_else(|| name.to_owned(), |key| store.text(key))
 }
 

@@ -6,6 +6,7 @@ use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Tab};
 use ::story::running_nodes_by_term;
+use ::trace::recording::Liveness;
 use cluster::view::{Durability, NodeView, RequestOutcome, RequestView};
 use raft_core::StateType;
 use timeline::lab::Lab;
@@ -105,9 +106,13 @@ fn safety_summary(store: &Store) -> SummaryVm {
     let is_doubtful = lab
         .recording()
         .is_some_and(|trace| trace.has_likely_typos());
+    let is_stalled = lab
+        .recording()
+        .is_some_and(|trace| trace.liveness() != Liveness::Live);
     let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
         (0, _) if store.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
         (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
+        (0, _) if is_stalled => (keys::FOLD_NO_PROGRESS, 0, Tone::Neutral),
         (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
         (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),
         (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),

@@ -1,8 +1,10 @@
 //! The trace panel: the position in a recorded trace, and the violations found in the whole trace.
 use super::checks;
+use super::style::Tone;
 use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
 use crate::store::Store;
+use ::trace::recording::{CHECKED_INVARIANTS, Liveness, Recording};
 
 /// Maximum number of findings, and of skipped lines, that are listed.
 const MAX_FINDINGS: usize = 8;
@@ -22,13 +24,13 @@ pub(crate) struct TraceVm {
     pub more_records: String,
     /// The summary of the findings.
     pub verdict: String,
-    /// Whether there are no findings, and everything could be checked.
-    pub is_clean: bool,
+    /// Bad if there are findings or likely typos, and good only if the cluster made progress.
+    pub tone: Tone,
     pub findings: Vec<FindingVm>,
     /// A note that counts the findings that are not listed, or empty.
     pub more: String,
-    /// A note for each line of the file that was skipped and therefore not checked.
-    pub left_out: Vec<String>,
+    /// Notes that limit the verdict: a lack of progress, unchecked invariants and skipped lines.
+    pub notes: Vec<String>,
 }
 
 /// A violation of an invariant in the trace.
@@ -58,7 +60,10 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
     };
     let verdict = match findings.len() {
         0 if recording.has_likely_typos() => store.text(keys::TRACE_DOUBTFUL),
-        0 => store.text(keys::TRACE_SOUND),
+        0 => store.fill(
+            keys::TRACE_SOUND,
+            args![count = recording.checked_invariants().len()],
+        ),
         1 => store.text(keys::TRACE_ONE_FINDING),
         count => store.fill(keys::TRACE_FINDINGS, args![count]),
     };
@@ -69,6 +74,19 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
         is_current: finding.position == position,
         action: Time::Seek(finding.position).into(),
     });
+    let mut notes = scope_notes(store, recording);
+    for warning in recording.warnings().iter().take(MAX_FINDINGS) {
+        notes.push(format!(
+            "{}: {}",
+            location(warning.line()),
+            warning.reason()
+        ));
+    }
+    let tone = match recording.liveness() {
+        _ if !findings.is_empty() || recording.has_likely_typos() => Tone::Bad,
+        Liveness::Live => Tone::Good,
+        _ => Tone::Neutral,
+    };
     Some(TraceVm {
         location: store.fill(
             keys::TRACE_PLACE,
@@ -81,23 +99,46 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
             .map(|(line, text)| (*line, text.chars().take(MAX_CHARS).collect()))
             .collect(),
         verdict,
-        is_clean: findings.is_empty() && !recording.has_likely_typos(),
+        tone,
         findings: listed.collect(),
         more: more_text(findings.len(), MAX_FINDINGS),
-        left_out: recording
-            .warnings()
-            .iter()
-            .take(MAX_FINDINGS)
-            .map(|remark| format!("{}: {}", location(remark.line()), remark.reason()))
-            .collect(),
+        notes,
     })
+}
+
+/// Returns a note if the cluster stalled, and a note that names the unchecked invariants.
+fn scope_notes(store: &Store, recording: &Recording) -> Vec<String> {
+    let mut notes = Vec::new();
+    match recording.liveness() {
+        Liveness::NothingCommitted => notes.push(store.text(keys::TRACE_NOTHING_COMMITTED)),
+        Liveness::Stalled {
+            first_line,
+            last_line,
+            ..
+        } => {
+            notes.push(store.fill(
+                keys::TRACE_STALLED,
+                args![first = first_line, last = last_line],
+            ));
+        }
+        _ => {}
+    }
+    let mut unchecked = Vec::new();
+    for name in &CHECKED_INVARIANTS {
+        if !recording.checked_invariants().contains(name) {
+            unchecked.push(checks::invariant_label(store, name));
+        }
+    }
+    if !unchecked.is_empty() {
+        notes.push(store.fill(keys::TRACE_UNCHECKED, args![names = unchecked.join("; ")]));
+    }
+    notes
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::action::{Action, Client, Panel, Run, View};
-    use crate::view_model::style::Tone;
     use cluster::input::{Input, MessageId, MessageInput, NodeInput};
 
     /// Returns the first example in `docs/your-raft.md`.
@@ -123,7 +164,7 @@ mod tests {
         assert_eq!(store.position(), 0);
         let end = store.run.timeline.len();
         let vm = trace(&store).expect("a trace is played");
-        assert!(!vm.is_clean && vm.records.is_empty());
+        assert!(vm.tone == Tone::Bad && vm.records.is_empty());
         assert_eq!(vm.findings.len(), 2);
         assert_eq!(vm.findings[0].location, "line 18");
         store.reduce(vm.findings[0].action.clone());
@@ -150,9 +191,9 @@ mod tests {
     fn a_skipped_line_is_listed_and_makes_the_verdict_doubtful() {
         let misspelt = example().replacen("\"what\":\"vote\"", "\"what\":\"Vote\"", 1);
         let vm = trace(&store_with_trace(&misspelt)).expect("a trace is played");
-        assert_eq!(vm.left_out.len(), 1);
-        assert!(vm.left_out[0].starts_with("line 3: ") && vm.left_out[0].contains("Vote"));
-        assert!(!vm.is_clean);
+        let skipped = vm.notes.last().expect("there is a note");
+        assert!(skipped.starts_with("line 3: ") && skipped.contains("Vote"));
+        assert_eq!(vm.tone, Tone::Bad);
         let rules = crate::view_model::tabs::summaries(
             &store_with_trace(&misspelt),
             crate::store::prefs::Tab::Safety,
@@ -160,7 +201,30 @@ mod tests {
         .pop();
         assert_eq!(rules.map(|rules| rules.tone), Some(Tone::Neutral));
         let complete = trace(&store_with_trace(example())).expect("a trace is played");
-        assert!(complete.left_out.is_empty());
+        assert_eq!(complete.notes.len(), vm.notes.len() - 1);
+    }
+
+    #[test]
+    fn only_a_trace_with_progress_is_green() {
+        let tones = |text: &str| {
+            let store = store_with_trace(text);
+            let vm = trace(&store).expect("a trace is played");
+            let tab = crate::store::prefs::Tab::Safety;
+            let summary = crate::view_model::tabs::summaries(&store, tab).pop();
+            assert_eq!(summary.map(|summary| summary.tone), Some(vm.tone));
+            (vm.tone, vm.notes.join("\n"))
+        };
+        let elected = example().lines().take(15).collect::<Vec<_>>().join("\n");
+        let (tone, notes) = tones(&elected);
+        assert_eq!(tone, Tone::Neutral);
+        assert!(notes.contains("Nothing was committed") && notes.contains("Leader Completeness"));
+        let commit = r#"{"node":1,"term":1,"what":"commit","index":1}"#;
+        let (tone, notes) = tones(&format!("{elected}\n{commit}"));
+        assert_eq!(tone, Tone::Good);
+        assert!(
+            notes.ends_with(": entries are applied in order."),
+            "{notes}"
+        );
     }
 
     #[test]
