@@ -63,7 +63,7 @@ pub(super) fn parse_record_kind(
             commit: line.integer("commit")?,
             last: line.integer("last")?,
             vote: line.integer_or("vote", 0)?,
-            entries: parse_entries(line)?,
+            entries: parse_log_entries(line)?,
         },
         "crash" => RecordKind::Crash,
         "term" => RecordKind::Term,
@@ -76,7 +76,7 @@ pub(super) fn parse_record_kind(
             candidate: parse_node_id(line, "candidate")?,
         },
         "append" => RecordKind::Append {
-            entries: parse_entries(line)?,
+            entries: parse_log_entries(line)?,
         },
         "truncate" => RecordKind::Truncate {
             first: line.integer("first")?,
@@ -175,11 +175,20 @@ fn parse_entries(object: &Object<'_>) -> Result<Vec<EntryView>, String> {
     let mut entries = Vec::with_capacity(values.len());
     for (at, value) in values.iter().enumerate() {
         let path = object.field_path(&format!("entries[{at}]."));
-        let entry = object.read_nested(value, &path, parse_entry)?;
-        // Many implementations keep a dummy entry at index 0, so that real entries start at 1.
-        if (entry.index, entry.term) != (0, 0) || value.get("index").is_none() {
-            entries.push(entry);
-        }
+        entries.push(object.read_nested(value, &path, parse_entry)?);
+    }
+    Ok(entries)
+}
+
+/// Parses the `entries` field of a record, without the dummy entry that many implementations keep
+/// at index 0. An entry that only lacks its index is kept, so that it is reported.
+fn parse_log_entries(line: &Object<'_>) -> Result<Vec<EntryView>, String> {
+    let mut entries = parse_entries(line)?;
+    if let (Some(first), Some(value)) = (entries.first(), line.array("entries")?.first())
+        && (first.index, first.term) == (0, 0)
+        && value.get("index").is_some()
+    {
+        entries.remove(0);
     }
     Ok(entries)
 }
