@@ -59,6 +59,11 @@ fn names_the_key_that_a_forced_start_lost() {
 }
 
 #[test]
+fn names_the_key_that_a_restore_from_the_database_lost() {
+    assert_names_lost_keys("single-damaged");
+}
+
+#[test]
 fn names_the_missing_members_that_alone_had_the_lost_keys() {
     let cluster = read("five-from-db", "before", false);
     let mut absent: Vec<_> = (cluster.absent().into_iter().map(|id| cluster.name(id))).collect();
@@ -66,6 +71,21 @@ fn names_the_missing_members_that_alone_had_the_lost_keys() {
     assert_eq!(absent, ["m1", "m2", "m3"]);
     for report in reports(&cluster) {
         assert!(absent.iter().all(|name| report.contains(name)), "{report}");
+    }
+}
+
+/// With etcd 3.4, forcing m4 and then adding m5 left `key20` on m4 only. Restoring a snapshot of m4
+/// before adding m5 gave both members the same keys.
+#[test]
+fn advises_a_restore_after_forcing_a_member_whose_database_may_be_ahead() {
+    for report in reports(&read("five-from-db", "before", false)) {
+        let steps = ["--force-new-cluster", "snapshot save", "member add"];
+        let positions = steps.map(|step| report.find(step).expect(step));
+        assert!(positions.is_sorted(), "{report}");
+    }
+    // Here the survivor knows that its whole log is committed.
+    for report in reports(&read("older-backup", "before", false)) {
+        assert!(!report.contains("snapshot save"), "{report}");
     }
 }
 

@@ -72,6 +72,10 @@ etcd_text::templates! {
         en: "To do so, first stop all members and back up every data directory. Then start {candidates} alone with --force-new-cluster, and remove the flag before its next start. Restoring a backup instead loses every write since that backup, and restoring member/snap/db can lose the last writes before a crash.",
         zh: "做法是：先停止所有成员并备份每个数据目录，再用 --force-new-cluster 单独启动 {candidates}，并在下次启动前去掉该参数。如果改为恢复备份，会丢失备份之后的所有写入；用 member/snap/db 恢复，则可能丢失崩溃前的最后几次写入。",
     };
+    const RESTORE_AFTER_FORCE = {
+        en: "Before etcd 3.5.22 and 3.6.1, the forced member’s database can keep writes that were dropped from its WAL, and members added later would silently lack them. With those versions, run “etcdctl snapshot save” after the forced start, stop the member, and restore that snapshot into a new data directory with this member alone in --initial-cluster. Then start it there without --force-new-cluster.",
+        zh: "在 etcd 3.5.22 和 3.6.1 之前，被强制启动的成员可能在数据库中保留已从 WAL 丢弃的写入，之后加入的成员会缺少这些写入，且不会报错。使用这些版本时，请在强制启动后执行“etcdctl snapshot save”，停止该成员，把该快照恢复到新的数据目录（--initial-cluster 中只列出该成员），再用新目录启动它，不要带 --force-new-cluster。",
+    };
     const UNKNOWN_LOSS = {
         en: "Forcing a new cluster loses any writes that only {members} {members|has|have}. Raftglass cannot list those, because {members|that WAL is|those WALs are} missing here or not fully readable.",
         zh: "如果有写入只存在于 {members}，强制建立新集群会丢失这些写入。相应的 WAL 未提供或无法读完，因此 Raftglass 无法列出它们。",
@@ -152,9 +156,17 @@ impl Advice<'_> {
 /// can be long.
 fn force(candidates: &[&Member], quorum: Quorum, unknown: &[String], loss: &Writes) -> Vec<Text> {
     let args = Args::new().localized("candidates", or_list(&names(candidates)));
+    // etcd does not sync a new commit index, so the database can be ahead of the one in the WAL.
+    let may_have_applied_more = candidates
+        .iter()
+        .any(|member| member.last().index > member.last_committed_index());
     let procedure = |precondition: Localized| {
         let precondition = precondition.format_both(&args);
-        with_added_members(append_sentence(precondition, FORCE.format_both(&args)))
+        let mut steps = append_sentence(precondition, FORCE.format_both(&args));
+        if may_have_applied_more {
+            steps = append_sentence(steps, RESTORE_AFTER_FORCE.format_both(&args));
+        }
+        with_added_members(steps)
     };
     let mut paragraphs = vec![match quorum {
         Quorum::Intact => QUORUM_INTACT.format_both(&args),

@@ -18,16 +18,16 @@ etcd_text::templates! {
         zh: "此操作绕过了 Raft 对已确认写入不会丢失的保证。",
     };
     pub(crate) const AFTER_RESTORE = {
-        en: "Any writes that are not in the backup are lost. Keep the old data directories, and use `raftglass wal` on them to list those writes. Restart clients that watch or cache keys, such as the Kubernetes API server, because the revision might have gone back.",
-        zh: "备份中没有的写入已经丢失。保留旧的数据目录，并对其运行 `raftglass wal` 列出这些写入。由于 revision 可能回退，请重启监听或缓存键的客户端，例如 Kubernetes API server。",
+        en: "Any writes that are not in the backup are lost. Keep the old data directories, which might hold the only copy of those writes. Restart clients that watch or cache keys, such as the Kubernetes API server, because the revision might have gone back.",
+        zh: "备份中没有的写入已经丢失。保留旧的数据目录，其中可能有这些写入仅存的副本。由于 revision 可能回退，请重启监听或缓存键的客户端，例如 Kubernetes API server。",
     };
     pub(crate) const AFTER_RECREATION = {
         en: "If you need the earlier data, keep every backup and old data directory that is left: they hold the only copies.",
         zh: "如果还需要之前的数据，请保留所有备份和旧的数据目录：它们是仅存的副本。",
     };
     pub(crate) const AFTER_FORCED_START = {
-        en: "Remove the `force-new-cluster` setting from **{forced-member}**, or its next start will remove the other members again. Acknowledged writes that it had not recorded as committed are lost, so check the most recent writes. Keep the data directories of the former members, but do not start etcd on them.",
-        zh: "从 **{forced-member}** 的配置中去掉 `force-new-cluster`，否则它下次启动时会再次移除其他成员。已确认但它尚未记录为已提交的写入已经丢失，请检查最近的写入。保留原有成员的数据目录，但不要用它们启动 etcd。",
+        en: "Remove the `force-new-cluster` setting from **{forced-member}**, or its next start will remove the other members again. Acknowledged writes that it had not recorded as committed are lost, so check the most recent writes. Before etcd 3.5.22 and 3.6.1, such writes can survive on this member alone, so check that `etcdctl endpoint hashkv --cluster` shows equal hashes while no client writes. Keep the data directories of the former members, but do not start etcd on them.",
+        zh: "从 **{forced-member}** 的配置中去掉 `force-new-cluster`，否则它下次启动时会再次移除其他成员。已确认但它尚未记录为已提交的写入已经丢失，请检查最近的写入。在 etcd 3.5.22 和 3.6.1 之前，这类写入可能只保留在该成员上，因此请在没有客户端写入时确认 `etcdctl endpoint hashkv --cluster` 显示的哈希值一致。保留原有成员的数据目录，但不要用它们启动 etcd。",
     };
     pub(crate) const SUPERSEDED = {
         en: "The cluster was recovered after this, so do not repeat the recovery. Keep the old data directory until you have checked the data.",
