@@ -1,5 +1,7 @@
-//! Tests over the logs of real clusters before and after a recovery. `record-recovery.sh` shows each
-//! procedure. All members share one clock, and every cluster accepts writes after its recovery.
+//! Tests over the logs of real clusters before and after a recovery. `record-recovery.sh` shows
+//! each procedure. All members share one clock, and every cluster accepts writes afterwards.
+//!
+//! `five-from-db`, `older-backup` and `mistaken-add` are from etcd 3.4.16, the others from 3.4.23.
 mod support;
 
 use etcd_logs::{Analysis, FindingKind, Language};

@@ -1,5 +1,5 @@
 //! Tests over the data directories of real clusters before and after a recovery, recorded by
-//! `etcd-logs/tests/record-recovery.sh`. The archives omit `db` and most trailing zeros of each WAL.
+//! `etcd-logs/tests/record-recovery.sh`. The archives omit `db` and most of each WAL's zeros.
 //! `lost.txt` lists the acknowledged keys that etcd no longer had after the recovery.
 use etcd_wal::{Cluster, Reader};
 use std::fs::{self, File};
