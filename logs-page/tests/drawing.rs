@@ -202,3 +202,30 @@ fn a_pasted_line_gets_an_answer() {
         }
     }
 }
+
+#[test]
+fn a_leader_is_not_stale_in_a_term_that_it_led_before_a_restore() {
+    let log = "\
+2026-12-01 10:00:00.100000 I | raft: a1 became leader at term 2
+2026-12-01 10:00:30.100000 N | pkg/osutil: received terminated signal, shutting down...
+2026-12-01 10:01:00.100000 I | raft: newRaft a1 [peers: [a1], term: 1, commit: 1, applied: 1, lastindex: 1, lastterm: 1]
+2026-12-01 10:01:01.100000 I | raft: a1 became leader at term 2
+2026-12-01 10:01:30.100000 I | etcdserver: saved snapshot at index 9
+";
+    let mut reader = Reader::default();
+    reader.open("m1.log", None);
+    reader.push(log.as_bytes());
+    reader.close();
+    let mut page = Page::new("en", |_| 60);
+    page.show_analysis(reader.analysis(), reader.progress());
+    page.act("size", 900.0, 500.0);
+    page.act("whole", 0.0, 0.0);
+    let markup = page.draw();
+    assert_eq!(
+        markup.matches("class=\"logs-leader term-2").count(),
+        2,
+        "{markup}"
+    );
+    assert!(!markup.contains("logs-stale-leader term-2"), "{markup}");
+    assert!(markup.contains("restored from a backup"), "{markup}");
+}

@@ -145,8 +145,10 @@ impl History {
             }
             _ => None,
         };
-        let events = self.events.iter();
-        events.filter(|_| !successors.is_empty()).find_map(|event| {
+        if successors.is_empty() {
+            return None;
+        }
+        self.events.iter().find_map(|event| {
             let successor = joined(event).filter(|it| successors.contains(it))?;
             // The new member logs the removal only when it replays the log, after it has joined.
             (self.is_removed(member, event.at) || self.is_removed(member, self.end()))
@@ -178,22 +180,28 @@ pub(super) fn resolve(
             if end.is_some() {
                 finding.push_value(Placeholder::Disarmed, Value::Count(1));
             }
-        } else if let Some(member) = finding.member {
+        } else if finding.kind == FindingKind::QuorumLost {
+            let added = finding
+                .member
+                .filter(|member| history.never_joined(*member));
+            if let Some(member) = added {
+                finding.push_value(Placeholder::NeverJoined, Value::Member(member));
+            }
+        } else if let Some(member) = finding.member
+            && (finding.until.is_none() || needs_repair(finding.kind))
+        {
             let mut later = history.recoveries.iter().filter(|it| it.at > finding.from);
             let recovered = later.find_map(|it| history.next_election(it.at));
+            let recovered = recovered.filter(|at| !fails_after(history, member, *at));
             let replaced = history.find_replacement(member);
             if needs_repair(finding.kind) {
                 if let Some((successor, _)) = replaced {
                     let id = Value::Id(history.member_id(successor));
                     finding.push_value(Placeholder::ReplacementId, id);
-                } else if recovered.is_some() && !fails_after(history, member, recovered) {
+                } else if recovered.is_some() {
                     finding.push_value(Placeholder::Superseded, Value::Count(1));
                 }
             }
-            if finding.kind == FindingKind::QuorumLost && history.never_joined(member) {
-                finding.push_value(Placeholder::NeverJoined, Value::Member(member));
-            }
-            let recovered = recovered.filter(|_| !fails_after(history, member, recovered));
             let ends = replaced
                 .map(|(_, at)| at.max(finding.from))
                 .into_iter()
@@ -211,9 +219,8 @@ pub(super) fn resolve(
 }
 
 /// Returns whether a member still fails, or is rejected, after the cluster has recovered.
-fn fails_after(history: &History, member: usize, recovered: Option<Time>) -> bool {
-    let mut later =
-        history.member_events(member, recovered.unwrap_or(history.end()), history.end());
+fn fails_after(history: &History, member: usize, recovered: Time) -> bool {
+    let mut later = history.member_events(member, recovered, history.end());
     later.any(|event| {
         matches!(
             event.kind,
