@@ -105,7 +105,7 @@ fn a_click_on_a_gap_opens_its_finding() {
         .parse()
         .expect("x is a number");
     page.act("point", x + 5.0, 0.0);
-    assert!(page.draw().contains(&format!("{open}came back")));
+    assert!(page.draw().contains(&format!("{open}rejoined")));
     page.act("gap", x + 5.0, 0.0);
     let gaps = |markup: &str| markup.matches("class=\"logs-gap").count();
     assert!(gaps(&page.draw()) < gaps(&markup));
