@@ -155,3 +155,17 @@ fn each_history_of_a_fork_has_its_own_list_of_writes() {
         );
     }
 }
+
+/// Members that join a forced member can lack writes that only its database has.
+#[test]
+fn an_earlier_forced_start_calls_for_a_snapshot_before_adding_members() {
+    for recording in ["alone", "forced"] {
+        let notes = members(recording, &["m1", "m2"], &[]);
+        let position = notes.find(same("etcdctl snapshot save"));
+        let note = &notes.0[position.expect("there is such a step")].en;
+        assert!(
+            note.find("snapshot save") < note.find("member add"),
+            "{note}"
+        );
+    }
+}

@@ -102,7 +102,10 @@ impl Advice<'_> {
         let none = Args::new();
         let paragraph = match self {
             Self::ChooseOneHistory => append_sentence(
-                CHOOSE_ONE_HISTORY.format_both(&none),
+                append_sentence(
+                    CHOOSE_ONE_HISTORY.format_both(&none),
+                    RESTORE_AFTER_FORCE.format_both(&none),
+                ),
                 ADD_MEMBERS.format_both(&none.flag("listed", true)),
             ),
             Self::HistoryAtRisk { members, writes } => HISTORY_AT_RISK
@@ -113,7 +116,11 @@ impl Advice<'_> {
                 member,
                 has_removed_members,
             } => {
-                let start = START_ONLY_VOTER.format_both(&none.text("member", &member.name));
+                let mut start = START_ONLY_VOTER.format_both(&none.text("member", &member.name));
+                let mut changes = member.conf_changes.iter();
+                if changes.any(|change| member.is_forced_entry(change.index)) {
+                    start = append_sentence(start, RESTORE_AFTER_FORCE.format_both(&Args::new()));
+                }
                 if *has_removed_members {
                     with_added_members(start)
                 } else {
