@@ -25,7 +25,6 @@ pub(crate) fn panel(props: &Props) -> Html {
             if !vm.more.is_empty() {
                 <p class="note">{ vm.more.clone() }</p>
             }
-            { for vm.notes.iter().map(|text| html! { <p class="note">{ text.clone() }</p> }) }
             if vm.records.is_empty() {
                 <p class="note">{ props.text(keys::TRACE_WAITING) }</p>
             } else {
@@ -37,6 +36,7 @@ pub(crate) fn panel(props: &Props) -> Html {
             if !vm.more_records.is_empty() {
                 <p class="note">{ vm.more_records.clone() }</p>
             }
+            { for vm.notes.iter().map(|text| html! { <p class="note">{ text.clone() }</p> }) }
         </section>
     }
 }
