@@ -30,9 +30,9 @@ impl Page {
         )
     }
 
-    /// Returns whether the logs show neither a leader nor a gap.
+    /// Returns whether the logs show neither a leader nor a gap of the whole cluster.
     fn is_leadership_unknown(&self) -> bool {
-        self.analysis.leaders.is_empty() && self.analysis.gaps.is_empty()
+        self.analysis.leaders.is_empty() && self.analysis.gaps.iter().all(|gap| gap.kept_out)
     }
 
     /// Returns the microseconds for which the running cluster had no leader, or `None` if the logs
