@@ -255,3 +255,34 @@ fn repeated_elections_in_vain_show_a_lost_quorum() {
         Certainty::Likely
     );
 }
+
+/// The leader's log lacks its own election, so other lines may be missing too.
+#[test]
+fn a_filtered_log_does_not_prove_a_network_fault() {
+    let mut logs = texts(&recording("partition"));
+    let is_kept = |line: &&str| !line.contains("became") && !line.contains("raft.node:");
+    logs[1] = logs[1]
+        .lines()
+        .filter(is_kept)
+        .flat_map(|line| [line, "\n"])
+        .collect();
+    assert_certainty(
+        &analyze(&logs),
+        FindingKind::Network,
+        Certainty::Likely,
+        "`info`",
+    );
+}
+
+#[test]
+fn names_an_ignored_log_of_another_cluster() {
+    let slow = line(9, "warn", "slow fdatasync", r#","took":"1.5s""#);
+    let other = line(1, "info", "b7 became leader at term 9", "");
+    let analysis = analyze(&[start("a1", "a1") + &slow, start("a2", "a1"), other]);
+    assert_certainty(
+        &analysis,
+        FindingKind::SlowWrites,
+        Certainty::Proved,
+        "**b7**",
+    );
+}

@@ -31,6 +31,10 @@ pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
         (FindingKind::Stopped, _) => {
             !cites_own_line(history, finding) || may_be_failed_start(history, finding)
         }
+        // One member that starts from scratch does not show what became of the others.
+        (FindingKind::Unknown, _) if finding.value(Placeholder::Recreated).is_some() => {
+            history.members.iter().any(|member| !member.has_log)
+        }
         (FindingKind::AllCrashed, _) => voters.iter().any(|voter| {
             let mut processes = history.processes[*voter].iter();
             let cited = processes.rfind(|process| finding.lines.contains(&process.line));
@@ -96,7 +100,11 @@ fn is_foreign_side_known(history: &History, finding: &Finding) -> bool {
 
 /// Returns whether a finding cites the affected member's own log, not only reports of its peers.
 fn cites_own_line(history: &History, finding: &Finding) -> bool {
-    let mut events = history.events.iter();
+    let (from, until) = (
+        finding.from.plus(-MAX_SHUTDOWN),
+        finding.from.plus(MAX_SHUTDOWN),
+    );
+    let mut events = history.events_between(from, until).iter();
     events.any(|event| event.member == finding.member && finding.lines.contains(&event.place))
 }
 
