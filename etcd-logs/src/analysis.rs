@@ -4,6 +4,7 @@ mod causes;
 mod certainty;
 mod clock;
 mod coverage;
+mod disruption;
 mod excluded_members;
 mod finding_builder;
 mod followers;

@@ -35,7 +35,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
                 let last = finding.until.unwrap_or(finding.from);
                 finding.times += usize::from(until.is_some() && at.since(last) > SAME_OCCURRENCE);
                 finding.until = finding.until.max(until);
-                // One proof of a clock difference suffices, but every late heartbeat must be harmless.
+                // One proof of clock skew suffices, but every late heartbeat must be harmless.
                 finding.sure = match cause.kind {
                     FindingKind::ClocksDiffer => finding.sure.min(cause.sure),
                     _ => finding.sure.max(cause.sure),
