@@ -31,10 +31,6 @@ pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
         (FindingKind::Stopped, _) => {
             !cites_own_line(history, finding) || may_be_failed_start(history, finding)
         }
-        // One member that starts from scratch does not show what became of the others.
-        (FindingKind::Unknown, _) if finding.value(Placeholder::RecreatedAt).is_some() => {
-            history.members.iter().any(|member| !member.has_log)
-        }
         (FindingKind::AllCrashed, _) => voters.iter().any(|voter| {
             let mut processes = history.processes[*voter].iter();
             let cited = processes.rfind(|process| finding.lines.contains(&process.line));

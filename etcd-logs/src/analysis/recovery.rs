@@ -5,7 +5,7 @@ use super::restores::{NODE_STARTUP, Restores};
 use super::roster::Roster;
 use crate::collector::Collector;
 use crate::event::{Event, EventKind, LineLocation};
-use crate::finding::{Finding, FindingKind, Gap, Value};
+use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::message::Intervention;
 use crate::placeholder::Placeholder;
 use crate::time::{SECOND, Time};
@@ -266,7 +266,11 @@ pub(super) fn record_recoveries(history: &History, findings: &mut Vec<Finding>, 
         });
         let elected = history.next_election(at);
         let index = known.unwrap_or_else(|| {
+            // One member that starts from scratch does not show what became of the others.
+            let is_proved = !matches!(recovery.kind, RecoveryKind::Recreated)
+                || history.members.iter().all(|member| member.has_log);
             let own = Finding::new(FindingKind::Unknown, at, Vec::new())
+                .with_certainty(Certainty::proved_if(is_proved))
                 .with_value(Placeholder::Recovery, Value::Count(1));
             let index = findings.partition_point(|finding| !finding.kind.is_harmless());
             findings.insert(
