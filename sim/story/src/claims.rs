@@ -461,6 +461,7 @@ fn claims(sentence: Sentence) -> &'static [Claim] {
         | Sentence::TornWhy
         | Sentence::Trace
         | Sentence::TraceNext
+        | Sentence::TraceRun
         | Sentence::TransferAborted
         | Sentence::TransferDrops
         | Sentence::TransferForwarded

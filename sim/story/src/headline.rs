@@ -21,9 +21,11 @@ mod vocabulary;
 mod votes;
 
 use self::action::Action;
+use crate::arg::{IntoArg, typed_args};
 use crate::description::{HeadlineSubject, StepDescription};
 use crate::draft::Draft;
 use crate::format::Depth;
+use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use timeline::Timeline;
@@ -35,6 +37,7 @@ type HeadlineRule = fn(&StepContext, &Event) -> Option<Draft>;
 /// The rules for events, most important first.
 const HEADLINE_RULES: &[HeadlineRule] = &[
     violations::invariant_violated,
+    next_run_started,
     faults::node_fault,
     faults::network_fault,
     faults::setting_changed,
@@ -123,6 +126,19 @@ fn describe(step: &StepContext) -> StepDescription {
     };
     let description = STATE_RULES.iter().find_map(apply);
     description.expect("the last state rule always applies")
+}
+
+/// Describes the start of the next run in a trace file. The report covers the events that replace
+/// the previous run's cluster, because no node really crashed or restarted.
+fn next_run_started(step: &StepContext, event: &Event) -> Option<Draft> {
+    let boundary = step.lab.recording()?.run_boundary()?;
+    std::ptr::eq(event, step.events.first()?).then(|| {
+        let mut draft = Draft::new(Sentence::TraceRun, typed_args![run = boundary.run]);
+        draft
+            .covered
+            .extend(0..boundary.reset_events.min(step.events.len()));
+        draft
+    })
 }
 
 /// Returns the reports about a step's events: the most important one, and then the others in the

@@ -45,6 +45,18 @@ pub struct Recording {
     /// The number of steps played so far.
     position: usize,
     state: State,
+    run_boundary: Option<RunBoundary>,
+}
+
+/// The start of a run that follows another run in the same file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RunBoundary {
+    /// The number of the run that starts, from 1.
+    pub run: usize,
+    /// The number of events at the start of the step that replace the previous run's cluster. They
+    /// reset whatever follows the events, such as the timeline, but the trace does not record them.
+    pub reset_events: usize,
 }
 
 impl Recording {
@@ -58,6 +70,7 @@ impl Recording {
             state: trace.initial_state(0),
             trace: Arc::new(trace),
             position: 0,
+            run_boundary: None,
         })
     }
 
@@ -104,6 +117,11 @@ impl Recording {
         last.map_or_else(Vec::new, |step| self.trace.step_lines(step))
     }
 
+    /// Returns the boundary if the step that was played last starts the next run in the file.
+    pub fn run_boundary(&self) -> Option<RunBoundary> {
+        self.run_boundary
+    }
+
     /// Plays the next step and returns its events. Does nothing if [`check`](Self::check) rejects
     /// the input.
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
@@ -111,8 +129,13 @@ impl Recording {
             return Vec::new();
         }
         let mut events = Vec::new();
-        self.trace
+        let started = self
+            .trace
             .begin_step(self.position, &mut self.state, &mut events);
+        self.run_boundary = started.filter(|run| *run > 0).map(|run| RunBoundary {
+            run: run + 1,
+            reset_events: events.len(),
+        });
         for record in self.trace.step_records(self.position) {
             // `open` has verified that every record can be applied.
             let _ = self.state.apply(&self.trace.context(record), &mut events);

@@ -41,7 +41,13 @@ pub(crate) fn details(store: &Store) -> DetailsVm {
     let locale = store.locale();
     let is_etcd_view = store.depth() == Depth::Etcd;
     let past = recent_steps(store);
-    let events = describe_events_in_order(locale, store.run.timeline.events());
+    let timeline = &store.run.timeline;
+    // The events that separate two runs in a trace file did not happen in either run.
+    let boundary = timeline.lab().recording().and_then(|it| it.run_boundary());
+    let recorded = timeline
+        .events()
+        .get(boundary.map_or(0, |it| it.reset_events)..);
+    let events = describe_events_in_order(locale, recorded.unwrap_or_default());
     let Some(main) = main_event(&events) else {
         return DetailsVm {
             past,

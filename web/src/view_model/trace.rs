@@ -205,6 +205,20 @@ mod tests {
     }
 
     #[test]
+    fn the_details_of_the_next_run_list_only_its_own_events() {
+        let run = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2}]}
+{"node":1,"term":1,"what":"role","role":"StateCandidate"}
+"#;
+        let mut store = store_with_trace(&run.repeat(2));
+        let [first, second] = [1, 2].map(|position| {
+            store.run.timeline.seek(position);
+            crate::view_model::details::details(&store).events
+        });
+        assert!(!first.is_empty());
+        assert_eq!(first, second);
+    }
+
+    #[test]
     fn only_a_trace_with_progress_is_green() {
         let tones = |text: &str| {
             let store = store_with_trace(text);

@@ -158,3 +158,42 @@ fn a_cluster_that_waits_says_for_what() {
     assert_eq!(leaderless.headline, Sentence::Nobody);
     assert_eq!(leaderless.reasons, [Sentence::WaitsTimer]);
 }
+
+#[test]
+fn the_next_run_in_a_trace_file_is_not_a_crash() {
+    let run = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}
+{"node":1,"term":1,"what":"role","role":"StateCandidate"}
+{"node":1,"term":1,"what":"role","role":"StateLeader"}
+{"node":2,"term":1,"what":"crash"}
+"#;
+    let recording = trace::recording::Recording::open(&run.repeat(3)).expect("the trace is valid");
+    let mut timeline = Timeline::new(timeline::lab::Lab::Recording(recording));
+    let mut steps = Vec::new();
+    for _ in 0..9 {
+        timeline
+            .push(cluster::input::Input::Next)
+            .expect("the trace has another step");
+        steps.push(explain(&timeline));
+    }
+    let headlines = |at: usize| Vec::from_iter(steps[at].reports().map(|it| it.headline));
+    assert!(!headlines(0).contains(&Sentence::TraceRun));
+    for at in 3..9 {
+        // Each run is narrated like the first, with its recorded crash.
+        let mut expected = Vec::from_iter((at % 3 == 0).then_some(Sentence::TraceRun));
+        expected.extend(headlines(at % 3));
+        assert_eq!(headlines(at), expected, "step {at}");
+    }
+    assert_eq!(headlines(8), [Sentence::CrashSafe]);
+    let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| steps[3].headline_text(it));
+    assert!(
+        english.starts_with("The next run in the file starts (run 2)."),
+        "{english}"
+    );
+    assert!(
+        chinese.starts_with("文件中的下一次运行开始（第 2 次）。"),
+        "{chinese}"
+    );
+    timeline.seek(0);
+    timeline.seek(7);
+    assert!(text(&explain(&timeline)).contains("(run 3)"));
+}

@@ -99,7 +99,7 @@ impl State {
     }
 
     /// Replaces this state with the initial state of the next run. The events describe that as a
-    /// restart of the whole cluster.
+    /// restart of the whole cluster. [`super::RunBoundary`] keeps them out of the narration.
     pub(super) fn start_run(&mut self, initial: Self, events: &mut Vec<Event>) {
         self.advance_to(u64::MAX, events);
         for (id, node) in self.nodes.iter_mut().filter(|(_, node)| node.up) {

@@ -33,6 +33,10 @@ impl Judge<'_> {
 pub(super) const CHECKS: Checks = &[
     (&[S::Script], |j| j.oracle.lab.is_script()),
     (&[S::Trace], |j| j.oracle.lab.recording().is_some()),
+    (&[S::TraceRun], |j| {
+        let recording = j.oracle.lab.recording();
+        recording.is_some_and(|it| it.run_boundary().is_some())
+    }),
     (&[S::Nobody, S::TooFew], |j| j.oracle.leader().is_none()),
     (&[S::TooFew], |j| {
         let is_up = |id| j.oracle.node(id).is_some_and(|node| node.up);
