@@ -110,7 +110,7 @@ pub(crate) fn summary(run: &Run) -> String {
 }
 
 /// Plays an etcd test script or a trace to its end. Unlike scenarios, they open at their start.
-fn play_to_end(timeline: &mut Timeline) {
+pub(crate) fn play_to_end(timeline: &mut Timeline) {
     if !timeline.lab().is_interactive() {
         timeline.play_to(STEP_LIMIT);
     }

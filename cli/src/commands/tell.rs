@@ -1,7 +1,7 @@
 //! `raftglass tell`: prints the narration of a run.
 use crate::error::CliError;
 use crate::outcome::Outcome;
-use crate::script::{check_completed, play_file};
+use crate::script::{check_completed, play_file, play_to_end};
 use clap::Args;
 use std::path::PathBuf;
 use story::format::{Depth, time};
@@ -30,6 +30,7 @@ fn parse_locale(tag: &str) -> Result<Locale, String> {
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let (run, failure) = play_file(&options.file)?;
     let (mut timeline, locale) = (run.timeline, options.locale);
+    play_to_end(&mut timeline);
     let (end, mut last) = (timeline.position(), String::new());
     let depth = if options.details {
         Depth::Etcd

@@ -81,3 +81,23 @@ fn a_failing_script_is_traced_up_to_its_error() {
     assert_like(&out, "…StateCandidate…");
     assert_like(&err, "…a.raft:3: `leader == 1` does not hold…");
 }
+
+#[test]
+fn tell_narrates_every_run_of_a_trace() {
+    let run = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}
+{"node":1,"term":1,"what":"role","role":"StateCandidate"}
+{"node":1,"term":1,"what":"role","role":"StateLeader"}
+"#;
+    let dir = TestDir::new("trace-tell");
+    dir.write("a.jsonl", &run.repeat(2));
+    let text = dir.exits(0, "tell a.jsonl").out;
+    assert_eq!(
+        text.matches("The next run in the file starts").count(),
+        1,
+        "{text}"
+    );
+    assert!(
+        !text.contains("crash") && !text.contains("restart"),
+        "{text}"
+    );
+}
