@@ -122,7 +122,10 @@ export const show = (container, files) => {
     template.innerHTML = policy.createHTML(html);
     const box = template.content.firstChild;
     for (const name of ['class', 'data-theme']) box.setAttribute(name, root.getAttribute(name));
+    const wasStart = root.querySelector('.logs-start');
     patch(root, box);
+    // The elements are reused, so the result would inherit the scroll position of the start screen.
+    if (wasStart && !root.querySelector('.logs-start')) for (const element of [root, ...root.children]) element.scrollTop = 0;
     if (!root.isConnected) {
       container.replaceChildren(root);
       act('letter', parseFloat(getComputedStyle(root).fontSize));

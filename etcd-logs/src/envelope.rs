@@ -266,6 +266,9 @@ fn is_stack_trace(line: &[u8]) -> bool {
         b"exit status ",
         b"SIG",
         b"PC=0x",
+        b"[signal ",
+        b"runtime stack:",
+        b"panic(",
         b"\t",
     ];
     let call = line.split(|byte| *byte == b'(').next().unwrap_or_default();
@@ -276,5 +279,25 @@ fn is_stack_trace(line: &[u8]) -> bool {
     let is_register = words.next().is_some_and(|name| name.len() <= 6)
         && words.next().is_some_and(|value| value.starts_with(b"0x"))
         && words.next().is_none();
-    is_call || is_register || prefixes.iter().any(|prefix| line.starts_with(prefix))
+    // Pasting often turns the tab before a source location into spaces. zap prints the function
+    // above it without arguments.
+    let first_word = line.trim_ascii_start().split(|byte| *byte == b' ').next();
+    let first_word = first_word.unwrap_or_default();
+    let has = |part: &str| memmem::find(first_word, part.as_bytes()).is_some();
+    let is_location = has("/") && (has(".go:") || has(".s:"));
+    let packages = [
+        "go.etcd.io/",
+        "go.uber.org/",
+        "github.com/",
+        "runtime.",
+        "main.",
+    ];
+    let is_function = packages
+        .iter()
+        .any(|package| first_word.starts_with(package.as_bytes()));
+    is_call
+        || is_register
+        || is_location
+        || is_function
+        || prefixes.iter().any(|prefix| line.starts_with(prefix))
 }

@@ -70,7 +70,7 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
     (
         "05-only-the-victims-file",
         &[
-            "m2 lost contact for 13.8 s. Its log does not show whether the other members had a leader.",
+            "m2 had no leader for 13.8 s. Its log does not show whether the other members had a leader.",
         ],
         &["The cluster had no leader", "m1 was unresponsive", "m1 was"],
     ),

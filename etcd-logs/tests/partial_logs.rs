@@ -156,3 +156,28 @@ fn reads_a_tla_trace() {
     );
     assert_eq!(analysis.votes.len(), 1);
 }
+
+#[test]
+fn a_leaders_fatal_line_is_reported_without_the_other_logs() {
+    let text = &texts(&recording("paused"))[0];
+    let elected = text
+        .lines()
+        .position(|line| line.contains("elected leader"));
+    let lines: Vec<_> = text
+        .lines()
+        .take(elected.expect("an election") + 1)
+        .collect();
+    let log = lines.join("\n")
+        + r#"
+{"level":"fatal","ts":"2026-12-18T16:54:59.900Z","caller":"etcdserver/raft.go:1","msg":"failed to save Raft hard state and entries","error":"input/output error"}
+goroutine 1 [running]:
+go.etcd.io/etcd/server/v3/etcdserver.(*raftNode).start.func1
+    /src/server/etcdserver/raft.go:247 +0x5c
+"#;
+    let reader = read_named([("m1.log", log)]);
+    assert_eq!(reader.progress().unread, 0);
+    let summary = reader.analysis().summary(Language::English);
+    assert!(summary.starts_with("**m1** exited"), "{summary}");
+    assert!(summary.contains("input/output error"), "{summary}");
+    assert!(!summary.contains("The cluster had no leader"), "{summary}");
+}

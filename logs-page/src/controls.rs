@@ -95,14 +95,21 @@ impl Page {
     /// Renders the time zone switch and the button that returns to the start screen.
     fn render_analysis_tools(&self) -> String {
         let is_local = matches!(self.view.zone, Zone::Local(_));
-        format!(
+        let zones = format!(
             "<div class=\"segment\" role=\"group\" aria-label=\"{}\">\
              <button type=\"button\" data-act=\"zone\" data-first=\"0\" aria-pressed=\"{}\">UTC</button>\
-             <button type=\"button\" data-act=\"zone\" data-first=\"1\" aria-pressed=\"{is_local}\">{}</button></div>\
-             <button type=\"button\" class=\"top\" data-act=\"home\" data-name=\"other-files\">{}</button>",
+             <button type=\"button\" data-act=\"zone\" data-first=\"1\" aria-pressed=\"{is_local}\">{}</button></div>",
             self.text(templates::TIME_ZONE),
             !is_local,
-            self.text(templates::LOCAL_TIME),
+            self.text(templates::LOCAL_TIME)
+        );
+        format!(
+            "{}<button type=\"button\" class=\"top\" data-act=\"home\" data-name=\"other-files\">{}</button>",
+            if self.analysis.has_timestamps() {
+                zones.as_str()
+            } else {
+                ""
+            },
             self.text(templates::OTHER_FILES)
         )
     }

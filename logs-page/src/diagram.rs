@@ -149,7 +149,10 @@ impl Page {
                 VoteOutcome::Granted => "logs-vote",
                 _ => "logs-vote is-rejected",
             };
-            let (from, to) = (geometry.y(vote.voter), geometry.y(vote.candidate));
+            let (from, to) = (
+                geometry.y(self.lane(vote.voter)),
+                geometry.y(self.lane(vote.candidate)),
+            );
             let _ = write!(
                 svg,
                 "<path class=\"{class}\" d=\"M{x:.1} {from:.0}V{to:.0}\"/>"

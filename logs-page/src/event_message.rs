@@ -10,7 +10,10 @@ type Message = (Localized, Args);
 /// Describes an event, with member names between `**`. Returns `None` if it is not worth showing.
 pub(crate) fn event_text(analysis: &Analysis, event: &Event, language: Language) -> Option<String> {
     let (template, args) = message_for(analysis, event)?;
-    let author = author_id(analysis, event).map_or("?".to_owned(), |id| bold_name(analysis, id));
+    let author = match author_id(analysis, event) {
+        Some(id) => bold_name(analysis, id),
+        None => templates::UNKNOWN_MEMBER.format(language, &Args::new()),
+    };
     Some(template.format(language, &args.text("member", author)))
 }
 

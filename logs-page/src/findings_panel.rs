@@ -5,7 +5,7 @@ use crate::link::script_link;
 use crate::markup::{escape, to_html};
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Finding, LineLocation, Member, Note};
+use etcd_logs::{Certainty, Finding, LineLocation, Member, Note};
 use etcd_text::{Args, Localized};
 use std::ops::Range;
 
@@ -151,7 +151,10 @@ impl Page {
         } else {
             format!(
                 "<details><summary>{}</summary><p class=\"note\">{}</p></details>",
-                self.text(templates::ALTERNATIVES),
+                self.text(match finding.sure {
+                    Certainty::Proved => templates::OPEN_QUESTIONS,
+                    Certainty::Likely => templates::ALTERNATIVES,
+                }),
                 to_html(&explanation.unlike)
             )
         };
@@ -166,11 +169,12 @@ impl Page {
             )
         };
         format!(
-            "<article class=\"logs-finding is-open\" data-name=\"finding\">{heading}<p class=\"why\">{} {}</p>\
+            "<article class=\"logs-finding is-open\" data-name=\"finding\">{heading}<p class=\"why\">{}{}{}</p>\
              <p class=\"try\"><b>{}</b> {}</p>\
              <div class=\"deeds\">{copy}{replay}</div>{lesson}\
              {alternatives}{}</article>",
             to_html(&explanation.why),
+            self.view.language.sentence_separator(),
             to_html(&explanation.sure),
             self.text(templates::REMEDY),
             to_html(&explanation.remedy),
@@ -249,9 +253,16 @@ impl Page {
         } else {
             ""
         };
+        let time = if self.analysis.has_timestamps() {
+            format!(
+                "<time>{}</time>",
+                self.view.zone.clock_without_hour(event.at.0)
+            )
+        } else {
+            String::new()
+        };
         Some(format!(
-            "<li><button type=\"button\" class=\"logs-event\" data-act=\"event\" data-first=\"{index}\"{aria_current}><time>{}</time><span>{description}{quote}</span></button></li>",
-            self.view.zone.clock_without_hour(event.at.0)
+            "<li><button type=\"button\" class=\"logs-event\" data-act=\"event\" data-first=\"{index}\"{aria_current}>{time}<span>{description}{quote}</span></button></li>"
         ))
     }
 }

@@ -59,9 +59,9 @@ impl Geometry {
         self.from + (fraction * (self.until - self.from) as f64) as i64
     }
 
-    /// Returns the vertical position of the center of a member's lane.
-    pub(crate) fn y(&self, member: usize) -> f64 {
-        TOP_MARGIN + (member as f64 + 0.5) * self.lane_height
+    /// Returns the vertical position of the center of a lane.
+    pub(crate) fn y(&self, lane: usize) -> f64 {
+        TOP_MARGIN + (lane as f64 + 0.5) * self.lane_height
     }
 }
 
@@ -69,9 +69,8 @@ impl Page {
     /// Computes the layout from the measured size, the member names and the visible time range.
     pub(crate) fn geometry(&self) -> Geometry {
         let (view, members) = (&self.view, &self.analysis.members);
-        let name_widths = members
-            .iter()
-            .map(|member| self.text_width(&member.label()) * NAME_SCALE);
+        let name_widths =
+            (0..members.len()).map(|member| self.text_width(&self.lane_label(member)) * NAME_SCALE);
         let label_width = name_widths.fold(view.font_size * ROLE_WIDTH_EM, f64::max);
         Geometry {
             left: (label_width + LABEL_PADDING).min(view.width * MAX_LABEL_FRACTION),

@@ -5,6 +5,7 @@ use crate::page::Page;
 use crate::templates;
 use etcd_logs::{Role, Time, VoteOutcome};
 use etcd_text::Args;
+use std::cmp::Ordering;
 use std::fmt::Write;
 
 // The distances from the center of a lane down to the baselines of its labels.
@@ -22,9 +23,48 @@ const NAME_PADDING: f64 = 28.0;
 const NAME_CHARACTER_WIDTH_EM: f64 = 0.64;
 
 impl Page {
+    /// Returns, for each member with the same name, whether its log starts before or after this
+    /// member's. A member that is replaced keeps its name but gets a new id.
+    fn namesakes(&self, member: usize) -> impl Iterator<Item = Ordering> {
+        let members = &self.analysis.members;
+        let start = |member: usize| Some(self.spans[member].first()?.from);
+        let has_same_name = move |other: &usize| {
+            let (own, other) = (&members[member], &members[*other]);
+            own.name.is_some() && own.name == other.name && !own.foreign && !other.foreign
+        };
+        let others = (0..members.len()).filter(has_same_name);
+        others.filter_map(move |other| Some(start(other)?.cmp(&start(member)?)))
+    }
+
+    /// Returns the name of a member's lane, which says if the member was replaced later.
+    pub(crate) fn lane_label(&self, member: usize) -> String {
+        let name = self.analysis.members[member].label();
+        if self.namesakes(member).any(Ordering::is_gt) {
+            self.format(templates::REPLACED_MEMBER, Args::new().text("name", name))
+        } else {
+            name
+        }
+    }
+
+    /// Returns the position of a member's lane from the top. The lanes of members with the same
+    /// name are adjacent, and in the order in which the members joined.
+    pub(crate) fn lane(&self, member: usize) -> usize {
+        let members = &self.analysis.members;
+        let name = &members[member].name;
+        let start = |member: usize| (self.spans[member].first().map(|span| span.from), member);
+        let is_above = |other: &usize| {
+            if name.is_some() && members[*other].name == *name {
+                start(*other) < start(member)
+            } else {
+                *other < member
+            }
+        };
+        (0..members.len()).filter(is_above).count()
+    }
+
     /// Draws a member's name, and its role and last log entry at the cursor.
     pub(crate) fn draw_member_labels(&self, svg: &mut String, geometry: &Geometry, member: usize) {
-        let (y, name) = (geometry.y(member), self.analysis.members[member].label());
+        let (y, name) = (geometry.y(self.lane(member)), self.lane_label(member));
         let width_em = (geometry.left - NAME_PADDING) / self.view.font_size;
         let _ = write!(
             svg,
@@ -59,6 +99,7 @@ impl Page {
         let template = match span.map(|span| (span.role, span.leader)) {
             None if !self.analysis.members[member].has_log => templates::NO_LOG,
             _ if is_stalled => templates::STALLED,
+            None if self.namesakes(member).any(Ordering::is_lt) => templates::NOT_JOINED,
             None => templates::UNKNOWN,
             Some((None, _)) => templates::NOT_RUNNING,
             Some((Some(Role::Leader), _)) if is_stale() => templates::STALE_LEADER,

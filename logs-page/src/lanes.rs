@@ -83,7 +83,7 @@ struct Bar {
 impl Page {
     /// Draws a member's roles over time, colored by term.
     pub(crate) fn draw_role_bars(&self, svg: &mut String, geometry: &Geometry, member: usize) {
-        let y = geometry.y(member);
+        let y = geometry.y(self.lane(member));
         let leader_height =
             (geometry.lane_height / 2.0).clamp(MIN_LEADER_HEIGHT, MAX_LEADER_HEIGHT);
         let mut drawn_until = geometry.left - BAR_SPACING;
@@ -202,7 +202,7 @@ impl Page {
             let (left, right, y) = (
                 geometry.x(from),
                 geometry.x(until),
-                geometry.y(stall.member),
+                geometry.y(self.lane(stall.member)),
             );
             if !self.view.overlaps(from, until) || right - left < MIN_STALL_WIDTH {
                 continue;

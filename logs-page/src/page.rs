@@ -200,12 +200,32 @@ impl Page {
         template.format(self.view.language, &args)
     }
 
+    /// Returns whether there is a diagram to draw, which needs members and times.
+    fn has_timeline(&self) -> bool {
+        !self.analysis.members.is_empty() && self.analysis.has_timestamps()
+    }
+
+    /// Renders the findings without the diagram and its controls.
+    fn render_excerpt(&self) -> String {
+        let totals = if self.analysis.leaders.is_empty() {
+            String::new()
+        } else {
+            self.render_totals()
+        };
+        format!(
+            "<div class=\"logs-excerpt\">{totals}{}<p class=\"note\">{}</p></div>",
+            self.render_findings_panel(),
+            self.text(templates::PRIVACY)
+        )
+    }
+
     /// Renders the page as HTML.
     pub fn draw(&self) -> String {
         let body = match &self.screen {
             Screen::Start => self.render_start(),
             Screen::Reading { total_bytes, .. } => self.render_progress(*total_bytes),
             Screen::Comparison(comparison) => self.render_comparison(comparison),
+            Screen::Analysis if !self.has_timeline() => self.render_excerpt(),
             Screen::Analysis => format!(
                 "<div class=\"bench\"><section class=\"sheet\">{}{}{}</section>{}</div>{}",
                 self.render_totals(),

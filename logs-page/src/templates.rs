@@ -100,6 +100,8 @@ etcd_text::templates! {
     pub(crate) const ROLE_CANDIDATE = { en: "candidate", zh: "候选人" };
     pub(crate) const NOT_RUNNING = { en: "not running", zh: "未运行" };
     pub(crate) const UNKNOWN = { en: "unknown", zh: "未知" };
+    pub(crate) const NOT_JOINED = { en: "not joined", zh: "尚未加入" };
+    pub(crate) const REPLACED_MEMBER = { en: "{name} (old)", zh: "{name}（旧）" };
     pub(crate) const NO_LOG = { en: "log missing", zh: "缺少日志" };
     pub(crate) const LOG_END = { en: "index {index}", zh: "索引 {index}" };
     pub(crate) const LOG_END_TITLE = {
@@ -148,6 +150,7 @@ etcd_text::templates! {
     pub(crate) const LESSON = { en: "Lesson, {minutes} min", zh: "课程，{minutes} 分钟" };
     pub(crate) const REMEDY = { en: "What to do", zh: "处理建议" };
     pub(crate) const ALTERNATIVES = { en: "Other possible causes", zh: "其他可能的原因" };
+    pub(crate) const OPEN_QUESTIONS = { en: "What the logs cannot tell", zh: "日志无法说明的部分" };
     pub(crate) const EVIDENCE = { en: "Supporting log lines", zh: "相关日志行" };
     pub(crate) const EVENTS = { en: "Log events", zh: "日志事件" };
     pub(crate) const LINE = { en: "{file}, line {line}", zh: "{file}，第 {line} 行" };
@@ -178,6 +181,7 @@ etcd_text::templates! {
     pub(crate) const COLUMN_ENTRIES = { en: "Entries", zh: "日志条目" };
 
     // Log events. `member` is the member that logged the event.
+    pub(crate) const UNKNOWN_MEMBER = { en: "A member", zh: "某个成员" };
     pub(crate) const PROCESS_STARTED = { en: "{member} starts.", zh: "{member} 启动。" };
     pub(crate) const STOP_REQUESTED = {
         en: "{member} is asked to shut down.",

@@ -229,3 +229,42 @@ fn a_leader_is_not_stale_in_a_term_that_it_led_before_a_restore() {
     assert!(!markup.contains("logs-stale-leader term-2"), "{markup}");
     assert!(markup.contains("restored from a backup"), "{markup}");
 }
+
+#[test]
+fn an_excerpt_without_a_member_has_no_diagram() {
+    for time in ["", r#""ts":"2024-03-01T10:00:00.100Z","#] {
+        let line = format!(
+            r#"{{"level":"fatal",{time}"caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":"permission denied"}}"#
+        );
+        let mut reader = Reader::default();
+        reader.open("pasted", None);
+        reader.push(line.as_bytes());
+        reader.close();
+        let mut page = Page::new("en", |_| 0);
+        page.show_analysis(reader.analysis(), reader.progress());
+        let markup = page.draw();
+        for part in ["permission denied", "A member exits"] {
+            assert!(markup.contains(part), "{part}: {markup}");
+        }
+        for part in ["logs-picture", "logs-totals", "logs-footer"] {
+            assert!(!markup.contains(part), "{part}: {markup}");
+        }
+        for part in ["<time>", "UTC"] {
+            assert_eq!(markup.contains(part), !time.is_empty(), "{part}: {markup}");
+        }
+    }
+}
+
+#[test]
+fn a_replaced_member_has_its_own_label() {
+    let directory = Path::new(RECORDINGS).join("../recoveries/replaced-by-learner/after");
+    let markup = page(&directory).draw();
+    assert_eq!(markup.matches(" (old)</title>").count(), 1, "{markup}");
+}
+
+#[test]
+fn a_proved_finding_does_not_offer_other_causes() {
+    let markup = page(&Path::new(RECORDINGS).join("paused")).draw();
+    assert!(markup.contains("What the logs cannot tell"), "{markup}");
+    assert!(!markup.contains("Other possible causes"), "{markup}");
+}

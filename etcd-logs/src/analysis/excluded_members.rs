@@ -25,7 +25,7 @@ pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<F
     let found = find_foreign_member(history)
         .into_iter()
         .chain(find_removed_members(history))
-        .chain(find_failed_members(history))
+        .chain(find_failed_members(history, gaps))
         .chain(find_anonymous_exits(history));
     let findings: Vec<Finding> = found.filter(|cause| !is_known(cause)).collect();
     // If a leader's process exited, a gap already starts at that time.
@@ -96,9 +96,9 @@ fn find_removed_members(history: &History) -> Vec<Finding> {
     found
 }
 
-/// Returns a finding for each member's first process failure that did not end a leadership. The
+/// Returns a finding for each member's first process failure that no gap reports already. The
 /// finding lasts until a later process of that member stays up.
-fn find_failed_members(history: &History) -> Vec<Finding> {
+fn find_failed_members(history: &History, gaps: &[Gap]) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
         for (at, process) in processes.iter().enumerate() {
@@ -110,7 +110,9 @@ fn find_failed_members(history: &History) -> Vec<Finding> {
             let ended_leadership = |leadership: &Leadership| {
                 leadership.leader == member && leadership.until == Some(process.until)
             };
-            if history.leaderships.iter().any(ended_leadership) {
+            // Without the other members' logs, the end of a leadership may have no gap.
+            let has_gap = gaps.iter().any(|gap| gap.from == process.until);
+            if has_gap && history.leaderships.iter().any(ended_leadership) {
                 continue;
             }
             // The gap ends when a later process stays up.

@@ -16,7 +16,8 @@ pub struct Explanation {
     pub why: String,
     /// How certain the finding is, and which missing log would settle it.
     pub sure: String,
-    /// Other possible causes, and how to rule them out. Empty if there are none.
+    /// Other possible causes and how to rule them out or, for a proved finding, what the logs cannot
+    /// tell. Empty if there is nothing to add.
     pub unlike: String,
     /// What an operator should do. A step that can lose data appears only if the logs show that its
     /// precondition holds, and follows a backup.
@@ -54,6 +55,10 @@ impl Analysis {
         for (name, value) in &finding.values {
             args = match value {
                 Value::Count(count) => args.count(name, *count),
+                Value::Lasting(None) if self.has_timestamps() => {
+                    let start = Args::new().text("start", finding.from);
+                    args.text(name, templates::UNTIL_LAST_LINE.format(language, &start))
+                }
                 _ => args.text(name, format_value(value, &self.members, language)),
             };
         }

@@ -40,8 +40,8 @@ etcd_text::templates! {
         zh: " {duration}",
     };
     pub(super) const UNTIL_LAST_LINE = {
-        en: "until its log ends",
-        zh: "，直到日志结束",
+        en: "[from {start} ]until its log ends",
+        zh: "，[从 {start} ]直到日志结束",
     };
 
     // Sentences that can be added to any finding

@@ -17,10 +17,18 @@ etcd_text::templates! {
         zh: "{from}  {leader} 是领导者，任期 {term}，至少持续到 {until}",
     };
     pub(super) const MISSING_LOGS = { en: "Missing logs: {members}", zh: "缺少日志：{members}" };
+    pub(super) const UNPARSED_LINES = {
+        en: "{count} of {lines} {lines|line|lines} could not be parsed.",
+        zh: "{lines} 行中有 {count} 行无法解析。",
+    };
     pub(super) const SKIPPED_LINES = {
-        en: "{unread} of {lines} lines could not be parsed, and {left_out} were skipped because \
-             of the size limit.",
-        zh: "{lines} 行中有 {unread} 行无法读取，{left_out} 行因过多而未保留。",
+        en: "{count} of {lines} lines {count|was|were} skipped because of the size limit.",
+        zh: "{lines} 行中有 {count} 行因超出大小限制而被跳过。",
+    };
+    /// Replaces [`ALTERNATIVES`] if the finding is proved.
+    pub(super) const OPEN_QUESTIONS = {
+        en: "What the logs cannot tell: {text}",
+        zh: "日志无法说明的部分：{text}",
     };
     pub(super) const TIME_SPAN = { en: "{from}[ until {until}]", zh: "{from}[ 至 {until}]" };
     pub(super) const UNLABELLED = { en: "{text}", zh: "{text}" };

@@ -1,6 +1,6 @@
 //! Formats the analysis of etcd logs as text: the leaders, then the findings by severity.
 use super::templates;
-use etcd_logs::{Analysis, Finding, Leadership, Member, Note, ReadProgress, Time};
+use etcd_logs::{Analysis, Certainty, Finding, Leadership, Member, Note, ReadProgress, Time};
 use etcd_text::{Args, Language, Localized};
 
 /// Returns the report, or an empty string if the logs contain nothing to report.
@@ -31,12 +31,16 @@ pub(crate) fn format(
         paragraphs.push(format_finding(analysis, finding, language));
     }
     paragraphs.extend(notes.map(|note| note.trim_end().to_owned()));
-    if progress.unread > 0 || progress.left_out > 0 {
-        let args = Args::new()
-            .text("lines", progress.lines)
-            .text("unread", progress.unread)
-            .text("left_out", progress.left_out);
-        paragraphs.push(templates::SKIPPED_LINES.format(language, &args));
+    for (template, count) in [
+        (templates::UNPARSED_LINES, progress.unread),
+        (templates::SKIPPED_LINES, progress.left_out),
+    ] {
+        if count > 0 {
+            let args = Args::new()
+                .count("lines", progress.lines)
+                .count("count", count);
+            paragraphs.push(template.format(language, &args));
+        }
     }
     paragraphs.retain(|paragraph| !paragraph.is_empty());
     paragraphs.join("\n\n") + "\n"
@@ -83,7 +87,11 @@ fn format_finding(analysis: &Analysis, finding: &Finding, language: Language) ->
         for text in [&explanation.headline, &explanation.why, &explanation.sure] {
             add_line(templates::UNLABELLED, text);
         }
-        add_line(templates::ALTERNATIVES, &explanation.unlike);
+        let heading = match finding.sure {
+            Certainty::Proved => templates::OPEN_QUESTIONS,
+            Certainty::Likely => templates::ALTERNATIVES,
+        };
+        add_line(heading, &explanation.unlike);
         add_line(templates::ADVICE, &explanation.remedy);
     }
     let locations = finding

@@ -57,16 +57,16 @@ finding_table! {
     }
     CERTIFICATES {
         headline: {
-            en: "TLS certificates were rejected between members[: “{words}”]. [**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** lost contact {took}. Its log does not show whether the other members had a leader.]",
-            zh: "成员之间的 TLS 证书被拒绝[：“{words}”]。[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
+            en: "TLS certificates were rejected between members[: “{words}”]. [**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** had no leader {took}. Its log does not show whether the other members had a leader.]",
+            zh: "成员之间的 TLS 证书被拒绝[：“{words}”]。[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 与领导者失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
         },
         why: {
             en: "Certificates are checked only when a connection is opened, so the problem can stay hidden until a member restarts or reconnects.",
             zh: "证书只在建立连接时校验，因此问题可能直到成员重启或重连时才暴露。",
         },
         alternatives: {
-            en: "The rejected connection might come from a client or a health check. Compare its address with those of the members.",
-            zh: "被拒绝的连接也可能来自客户端或健康检查。请把它的地址与各成员的地址比对。",
+            en: "[{likely}The rejected connection might come from a client or a health check. Compare its address with those of the members.]",
+            zh: "[{likely}被拒绝的连接也可能来自客户端或健康检查。请把它的地址与各成员的地址比对。]",
         },
         advice: {
             en: "Inspect each peer certificate with `openssl x509 -noout -text -in FILE`. It must be within its validity period, list the member's address in its SANs, and be signed by a CA in `--peer-trusted-ca-file`. Reissue any that is not.",
@@ -75,8 +75,8 @@ finding_table! {
     }
     LOST_CONTACT {
         headline: {
-            en: "[**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** lost contact {took}. Its log does not show whether the other members had a leader.]",
-            zh: "[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
+            en: "[**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** had no leader {took}. Its log does not show whether the other members had a leader.]",
+            zh: "[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 与领导者失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
         },
         why: {
             en: "A member without a leader cannot serve writes or linearizable reads.[ Its connections to {silent} timed out.]",
