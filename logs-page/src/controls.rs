@@ -76,6 +76,7 @@ impl Page {
         let args = Args::new()
             .count("count", self.analysis.files.len() as u64)
             .flag("timed", self.analysis.has_timestamps())
+            .flag("lasts", date_and_time(from) != date_and_time(until))
             .text("from", date_and_time(from))
             .text(
                 "until",

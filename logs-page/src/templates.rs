@@ -12,8 +12,8 @@ etcd_text::templates! {
     pub(crate) const TIME_ZONE = { en: "Time zone", zh: "时区" };
     pub(crate) const OTHER_LANGUAGE = { en: "中文", zh: "English" };
     pub(crate) const FILES = {
-        en: "{count} {count|file|files}[{timed}, {from} to {until}]",
-        zh: "{count} 个文件[{timed}，{from} 至 {until}]",
+        en: "{count} {count|file|files}[{timed}, {from}][{lasts} to {until}]",
+        zh: "{count} 个文件[{timed}，{from}][{lasts} 至 {until}]",
     };
 
     // The start screen.

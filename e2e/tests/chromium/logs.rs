@@ -59,7 +59,7 @@ async fn the_example_is_replayed_in_the_simulator() -> Result {
     let page = &app.page;
     app.expect_accessible().await?;
     app.click("example").await?;
-    page.wait_for_text("[data-name=finding]", "停住了").await?;
+    page.wait_for_text("[data-name=finding]", "无响应").await?;
     app.expect_accessible().await?;
     // The link opens a new tab. Follow it in this tab instead.
     follow_link(&app, "[data-name=replay]", "href").await?;
