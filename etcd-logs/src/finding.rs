@@ -279,11 +279,10 @@ pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
     for finding in &mut all {
         let mut seen = Vec::new();
         finding.lines.retain(|line| {
-            let is_new = !seen.contains(line);
-            seen.push(*line);
-            is_new
+            let is_kept = seen.len() < MAX_EVIDENCE_LINES && !seen.contains(line);
+            seen.extend(is_kept.then_some(*line));
+            is_kept
         });
-        finding.lines.truncate(MAX_EVIDENCE_LINES);
     }
     all.sort_by_key(|finding| {
         let is_harmless = finding.kind.is_harmless();

@@ -15,6 +15,8 @@ pub(super) struct Membership {
     seen: Vec<Option<(Time, Time)>>,
     /// The time of the first removal or recovery.
     first_change: Option<Time>,
+    /// When each restore began a new history, sorted.
+    restores: Vec<Time>,
 }
 
 /// The voters that one member logged at one time.
@@ -74,6 +76,10 @@ impl Membership {
             });
             removed.extend(forced.map(|recovery| (member, recovery.at)));
         }
+        let recoveries = history.recoveries.iter();
+        let restores = recoveries.filter(|it| it.kind != RecoveryKind::Forced);
+        membership.restores = restores.map(|restore| restore.since).collect();
+        membership.restores.sort();
         let recovered = history.recoveries.iter().map(|recovery| recovery.since);
         membership.first_change = removed.iter().map(|(_, at)| *at).chain(recovered).min();
         for (member, at) in removed {
@@ -92,12 +98,9 @@ impl Membership {
 impl History {
     /// Returns when the history that contains `at` began, if it began with a restore.
     fn history_start(&self, at: Time) -> Option<Time> {
-        let restores = self
-            .recoveries
-            .iter()
-            .filter(|it| it.kind != RecoveryKind::Forced);
-        let starts = restores.map(|restore: &Recovery| restore.since);
-        starts.filter(|start| *start <= at).max()
+        let restores = &self.membership.restores;
+        let earlier = &restores[..restores.partition_point(|start| *start <= at)];
+        earlier.last().copied()
     }
 
     /// Returns whether a member has been removed by this time. etcd never accepts its id again,

@@ -8,6 +8,7 @@ use crate::collector::{Collector, Record};
 use crate::event::{EventKind, LineLocation};
 use crate::time::{SECOND, Time};
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 /// The term in which `etcdutl snapshot restore` writes the new log, and the term it leaves behind.
 const RESTORED_TERM: u64 = 1;
@@ -197,32 +198,68 @@ impl Restore {
 
     /// Returns whether this history replaced the old one. It did not if a minority split off from a
     /// cluster that is still running.
-    fn replaces_cluster(&self, collector: &Collector, roster: &Roster) -> bool {
+    fn replaces_cluster(&self, activity: &Activity, roster: &Roster) -> bool {
         let begin = self.starts[0].at.plus(-NODE_STARTUP);
-        let end = collector.records.iter().map(|record| record.at).max();
-        let recent = (self.completed()).max(end.unwrap_or(begin).plus(-STILL_RUNNING));
-        let count = roster.members.len();
-        let (mut is_old, mut is_running) = (vec![false; count], vec![false; count]);
-        let (mut old_voters, mut is_rejected) = (0, false);
+        let end = activity.end.unwrap_or(begin);
+        let recent = Some(self.completed().max(end.plus(-STILL_RUNNING)));
+        let has_entered = |id| self.starts.iter().any(|start| start.id == id);
+        let remains = |member: &usize| {
+            activity.first_term[*member].is_some_and(|at| at < begin)
+                && activity.last_line[*member] > recent
+                && !has_entered(roster.members[*member].id)
+        };
+        let remaining = (0..roster.members.len()).filter(remains).count();
+        let mut sizes = activity.voter_counts.iter();
+        let old_voters = sizes.rfind(|(_, at)| **at < begin).map_or(0, |it| *it.0);
+        let is_rejected = activity.last_mismatch > recent;
+        let entered = self.starts.len();
+        (remaining == 0 && !is_rejected) || (entered > remaining && entered > old_voters.max(2) / 2)
+    }
+}
+
+/// When the members were active. It is collected once, so that judging a restore does not take
+/// another pass over the records.
+#[derive(Default)]
+struct Activity {
+    /// When each member first logged its term.
+    first_term: Vec<Option<Time>>,
+    /// When each member wrote its last line.
+    last_line: Vec<Option<Time>>,
+    /// When each number of voters was first logged.
+    voter_counts: BTreeMap<usize, Time>,
+    /// When a message was last rejected for its cluster id.
+    last_mismatch: Option<Time>,
+    end: Option<Time>,
+}
+
+impl Activity {
+    fn new(collector: &Collector, roster: &Roster) -> Self {
+        let mut activity = Self {
+            first_term: vec![None; roster.members.len()],
+            last_line: vec![None; roster.members.len()],
+            ..Self::default()
+        };
+        let keep_earlier = |first: &mut Time, at: Time| *first = at.min(*first);
         for record in &collector.records {
+            let at = record.at;
+            activity.end = activity.end.max(Some(at));
             if let Some(member) = roster.author(collector, record.author) {
-                is_old[member] |= record.at < begin && own_term(&record.kind).is_some();
-                is_running[member] |= record.at > recent;
+                activity.last_line[member] = activity.last_line[member].max(Some(at));
+                if own_term(&record.kind).is_some() {
+                    keep_earlier(activity.first_term[member].get_or_insert(at), at);
+                }
             }
             match &record.kind {
-                EventKind::Voters(ids) if record.at < begin => {
-                    old_voters = old_voters.max(ids.len())
+                EventKind::Voters(ids) => {
+                    keep_earlier(activity.voter_counts.entry(ids.len()).or_insert(at), at);
                 }
-                EventKind::ClusterMismatch { .. } => is_rejected |= record.at > recent,
+                EventKind::ClusterMismatch { .. } => {
+                    activity.last_mismatch = activity.last_mismatch.max(Some(at));
+                }
                 _ => {}
             }
         }
-        let has_entered = |id| self.starts.iter().any(|start| start.id == id);
-        let remaining = (0..count)
-            .filter(|at| is_old[*at] && is_running[*at] && !has_entered(roster.members[*at].id))
-            .count();
-        let entered = self.starts.len();
-        (remaining == 0 && !is_rejected) || (entered > remaining && entered > old_voters.max(2) / 2)
+        activity
     }
 }
 
@@ -230,7 +267,10 @@ impl Restores {
     /// Finds the restores. `roster` may still regard the members before or after one as foreign.
     pub(super) fn find(collector: &Collector, roster: &Roster) -> Self {
         let mut all = group_starts(&find_starts(collector, roster), roster);
-        all.retain(|restore| restore.replaces_cluster(collector, roster));
+        if !all.is_empty() {
+            let activity = Activity::new(collector, roster);
+            all.retain(|restore| restore.replaces_cluster(&activity, roster));
+        }
         let mut highest = 0;
         for record in collector.records.iter().filter(|_| !all.is_empty()) {
             change_terms(&mut record.kind.clone(), |term| {
@@ -295,8 +335,9 @@ impl Restores {
                     && own_term(&record.kind).is_some_and(|term| term <= RESTORED_TERM);
                 record.at >= start.at.plus(if is_startup { -NODE_STARTUP } else { 0 })
             };
-            let mut entries = entries[host(roster, member)].iter();
-            if let Some((_, raise)) = entries.rfind(|(start, _)| is_after(start)) {
+            let entries = &entries[host(roster, member)];
+            let end = entries.partition_point(|it| it.0.at <= record.at.plus(NODE_STARTUP));
+            if let Some((_, raise)) = entries[..end].iter().rfind(|(start, _)| is_after(start)) {
                 change_terms(&mut record.kind, |term| *term += raise);
             }
         }

@@ -254,12 +254,14 @@ fn group_members(
     linked: &[u64],
 ) -> Vec<BTreeSet<u64>> {
     let mut groups: Vec<BTreeSet<u64>> = Vec::new();
-    let mut seen = BTreeSet::new();
+    let mut seen: BTreeSet<Vec<u64>> = BTreeSet::new();
     // Merges `ids` and every group that overlaps them into one group.
-    let mut join = |ids: BTreeSet<u64>| {
-        if ids.is_empty() || !seen.insert(ids.clone()) {
+    let mut join = |ids: &[u64]| {
+        if ids.is_empty() || seen.contains(ids) {
             return;
         }
+        seen.insert(ids.to_vec());
+        let ids = BTreeSet::from_iter(ids.iter().copied());
         let (mut overlapping, disjoint): (Vec<_>, Vec<_>) = std::mem::take(&mut groups)
             .into_iter()
             .partition(|group| !group.is_disjoint(&ids));
@@ -280,12 +282,12 @@ fn group_members(
             continue;
         };
         match &record.kind {
-            EventKind::Voters(ids) => join(ids.iter().copied().chain([id]).collect()),
+            EventKind::Voters(ids) => join(&[ids, &[id][..]].concat()),
             EventKind::LeaderChanged {
                 leader, previous, ..
             } => {
-                let leaders = leader.iter().chain(previous).filter(|id| **id != 0);
-                join(leaders.copied().chain([id]).collect());
+                let known = |other: &Option<u64>| other.filter(|it| *it != 0).unwrap_or(id);
+                join(&[id, known(leader), known(previous)]);
             }
             EventKind::VoteRequested { to: peer, .. }
             | EventKind::AnswerReceived { from: peer, .. }
@@ -294,22 +296,20 @@ fn group_members(
             | EventKind::PeerUnreachable {
                 peer: peer @ 1.., ..
             }
-            | EventKind::PeerReachable { peer } => join([id, *peer].into()),
-            EventKind::VoteAnswered { to, .. } if authors.contains_key(to) => {
-                join([id, *to].into())
-            }
+            | EventKind::PeerReachable { peer } => join(&[id, *peer]),
+            EventKind::VoteAnswered { to, .. } if authors.contains_key(to) => join(&[id, *to]),
             _ => {}
         }
     }
-    join(linked.iter().copied().collect());
-    authors.keys().for_each(|id| join([*id].into()));
+    join(linked);
+    authors.keys().for_each(|id| join(&[*id]));
     for (id, cluster) in &collector.clusters {
         let same = collector
             .clusters
             .iter()
             .filter(|(_, other)| *other == cluster);
         if authors.contains_key(id) {
-            join(same.map(|(id, _)| *id).collect());
+            join(&Vec::from_iter(same.map(|(id, _)| *id)));
         }
     }
     groups
