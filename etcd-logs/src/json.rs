@@ -71,11 +71,11 @@ impl<'a> Pairs<'a> {
     }
 
     /// Reads the rest of a string whose opening quote has been consumed.
-    #[inline]
+    #[inline(always)]
     fn read_string(&mut self) -> Option<&'a [u8]> {
         let start = self.at;
         loop {
-            let found = self.at + memchr2(b'"', b'\\', self.text.get(self.at..)?)?;
+            let found = self.at + find_quote_or_escape(self.text.get(self.at..)?)?;
             if self.text[found] == b'"' {
                 self.at = found + 1;
                 return Some(&self.text[start..found]);
@@ -143,6 +143,27 @@ impl<'a> Iterator for Pairs<'a> {
         }
         Some((key, self.read_value()?))
     }
+}
+
+/// Returns the offset of the first quote or backslash. Most strings in a log line are so short that
+/// testing eight bytes at a time finds their end before a call to `memchr2` would have begun.
+#[inline(always)]
+fn find_quote_or_escape(text: &[u8]) -> Option<usize> {
+    const WORD: usize = size_of::<u64>();
+    const SHORT_WORDS: usize = 4;
+    let repeat = |byte| u64::from_le_bytes([byte; WORD]);
+    // The lowest set bit is in the first zero byte.
+    let zero_bytes = |word: u64| word.wrapping_sub(repeat(1)) & !word & repeat(0x80);
+    let mut at = 0;
+    for word in text.as_chunks::<WORD>().0.iter().take(SHORT_WORDS) {
+        let word = u64::from_le_bytes(*word);
+        let found = zero_bytes(word ^ repeat(b'"')) | zero_bytes(word ^ repeat(b'\\'));
+        if found != 0 {
+            return Some(at + (found.trailing_zeros() / u8::BITS) as usize);
+        }
+        at += WORD;
+    }
+    Some(at + memchr2(b'"', b'\\', &text[at..])?)
 }
 
 /// Returns the value of a top-level key in a JSON object.
@@ -224,6 +245,21 @@ fn decode_unicode_escape(digits: &[u8]) -> Option<char> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn finds_the_first_quote_or_escape_at_every_offset() {
+        for filler in [b'!', b'#', b']', 0, 0xff] {
+            for offset in 0..50 {
+                let mut text = vec![filler; offset];
+                assert_eq!(find_quote_or_escape(&text), None);
+                for (first, second) in [(b'"', b'\\'), (b'\\', b'"')] {
+                    text.truncate(offset);
+                    text.extend([first, second].repeat(5));
+                    assert_eq!(find_quote_or_escape(&text), Some(offset));
+                }
+            }
+        }
+    }
 
     #[test]
     fn resolves_escapes() {

@@ -258,10 +258,7 @@ fn parse_unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
 fn parse_date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
     const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
     const MAX_MONTH_NAME: usize = 16;
-    let space = text
-        .iter()
-        .take(MAX_MONTH_NAME)
-        .position(|byte| *byte == b' ')?;
+    let space = memchr::memchr(b' ', &text[..text.len().min(MAX_MONTH_NAME)])?;
     let (name, rest) = (&text[..space], &text[space + 1..]);
     let day = parse_digits(rest, 0, 2)
         .or_else(|| parse_digits(rest, 1, 1).filter(|_| rest[0] == b' '))?;

@@ -24,26 +24,33 @@ impl<'a> Scanner<'a> {
         Some(self)
     }
 
-    /// Consumes a run of matching bytes. Returns `None` if the run is empty or longer than `max`.
-    fn take_run(&mut self, max: usize, matches: impl Fn(&u8) -> bool) -> Option<&'a str> {
-        let length = self.0.iter().take_while(|byte| matches(byte)).count();
-        if length == 0 || length > max {
-            return None;
+    /// Consumes up to `max` lowercase digits and returns their value. Returns `None` if there are
+    /// none or too many, or if the value overflows.
+    fn digits<const RADIX: u8>(&mut self, max: usize) -> Option<u64> {
+        let (mut value, mut length) = (0_u64, 0);
+        for &byte in self.0 {
+            let digit = match byte {
+                b'0'..=b'9' => byte - b'0',
+                b'a'..=b'f' if RADIX == 16 => byte - b'a' + 10,
+                _ => break,
+            };
+            value = value.checked_mul(RADIX.into())?.checked_add(digit.into())?;
+            length += 1;
         }
-        let (taken, rest) = self.0.split_at(length);
-        self.0 = rest;
-        std::str::from_utf8(taken).ok()
+        (1..=max).contains(&length).then(|| {
+            self.0 = &self.0[length..];
+            value
+        })
     }
 
     /// Consumes an id as etcd prints it: up to 16 lowercase hexadecimal digits.
     pub(super) fn id(&mut self) -> Option<u64> {
-        let digits = self.take_run(16, |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))?;
-        u64::from_str_radix(digits, 16).ok()
+        self.digits::<16>(16)
     }
 
     /// Consumes a decimal number.
     pub(super) fn number(&mut self) -> Option<u64> {
-        self.take_run(20, u8::is_ascii_digit)?.parse().ok()
+        self.digits::<10>(20)
     }
 
     /// Consumes a decimal number, which must be the last thing in the text.
