@@ -89,7 +89,7 @@ fn tell_narrates_every_run_of_a_trace() {
 {"node":1,"term":1,"what":"role","role":"StateLeader"}
 "#;
     let dir = TestDir::new("trace-tell");
-    dir.write("a.jsonl", &run.repeat(2));
+    dir.write("a.jsonl", run.repeat(2));
     let text = dir.exits(0, "tell a.jsonl").out;
     assert_eq!(
         text.matches("The next run in the file starts").count(),
