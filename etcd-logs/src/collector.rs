@@ -7,11 +7,13 @@ pub(crate) use quote::Quote;
 use crate::anomaly::{Anomaly, note_anomaly};
 use crate::envelope::Context;
 use crate::event::{EventKind, LineLocation};
-use crate::excerpt::MAX_EXCERPT_LINES;
 use crate::message::{Intervention, Message, PEER_REJECTED, Parsed, Timers, parse, parse_author};
 use crate::time::{MS, SECOND, Time, Timestamp};
 use contact::Contact;
 use std::collections::BTreeMap;
+
+/// The number of lines that are examined as a possible excerpt. Pasted text is rarely longer.
+pub(crate) const MAX_EXCERPT_LINES: usize = 1_000;
 
 /// An irrelevant line is recorded as [`EventKind::Alive`] if its source has had no record for at
 /// least this long, in microseconds.

@@ -2,14 +2,12 @@
 mod topics;
 
 use crate::analysis::Analysis;
+use crate::collector::MAX_EXCERPT_LINES;
 use crate::event::LineLocation;
 use crate::finding::{Finding, FindingKind};
 use crate::message::contains;
 use etcd_text::{Args, Language, Localized};
 use topics::TOPICS;
-
-/// How many lines are kept for [`Excerpt::notes`]. Pasted text is rarely longer.
-pub(crate) const MAX_EXCERPT_LINES: usize = 1_000;
 
 /// How many bytes of each line are kept.
 const MAX_LINE_BYTES: usize = 1_000;

@@ -172,9 +172,9 @@ impl Reader {
         analysis
     }
 
-    /// If `analysis`, the result of [`analysis`](Self::analysis), shows neither a leader nor a cause,
-    /// says what the first lines of the input mean and which lines are needed. Returns nothing
-    /// otherwise, or if the input does not concern etcd.
+    /// If `analysis`, the result of [`analysis`](Self::analysis), shows neither a leader nor a
+    /// cause, says what the first lines of the input mean and which lines are needed. Returns
+    /// nothing otherwise, or if the input does not concern etcd.
     pub fn notes(&self, analysis: &Analysis) -> Vec<Note> {
         self.excerpt.notes(analysis, self.progress.etcd > 0)
     }

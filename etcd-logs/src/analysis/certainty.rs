@@ -27,7 +27,7 @@ enum Evidence {
 }
 
 impl Evidence {
-    fn of(kind: FindingKind) -> Self {
+    fn needed_for(kind: FindingKind) -> Self {
         use FindingKind::*;
         match kind {
             StoodStill | Killed | Network | Mute | AllStoodStill | Unknown => Self::MemberLog,
@@ -93,7 +93,7 @@ impl Audit<'_> {
     /// Adds the caveats that apply to a finding. Returns whether any of them leaves another cause
     /// open, as opposed to being an additional warning.
     fn add_caveats(&self, finding: &mut Finding) -> bool {
-        let evidence = Evidence::of(finding.kind);
+        let evidence = Evidence::needed_for(finding.kind);
         let is_inferred = evidence != Evidence::Stated;
         let mut doubts = Vec::from_iter(self.incomplete_log(finding, evidence));
         let mut warnings = Vec::new();

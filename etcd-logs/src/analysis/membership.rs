@@ -184,7 +184,7 @@ impl History {
         let is_added = all
             .find(|it| it.voters.contains(&member))
             .is_some_and(|added| {
-                // A member that replays its log after a restart lists the old members one by one too.
+                // A restarted member also lists the old members one by one as it replays its log.
                 let mut events = self.events_between(self.start(), added.at).iter();
                 let last_role = events.rfind(|event| {
                     event.member == Some(added.author)

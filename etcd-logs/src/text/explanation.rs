@@ -16,8 +16,8 @@ pub struct Explanation {
     pub why: String,
     /// How certain the finding is, and which missing log would settle it.
     pub sure: String,
-    /// Other possible causes and how to rule them out or, for a proved finding, what the logs cannot
-    /// tell. Empty if there is nothing to add.
+    /// Other possible causes and how to rule them out or, for a proved finding, what the logs
+    /// cannot tell. Empty if there is nothing to add.
     pub unlike: String,
     /// What an operator should do. A step that can lose data appears only if the logs show that its
     /// precondition holds, and follows a backup.
