@@ -6,6 +6,7 @@ use std::{
     env, fs,
     path::{MAIN_SEPARATOR, Path, PathBuf},
     process::Command,
+    sync::LazyLock,
 };
 
 use anyhow::{Context, Result, bail, ensure};
@@ -67,7 +68,27 @@ pub(crate) fn root() -> PathBuf {
 
 /// Returns cargo's target directory.
 pub(crate) fn target_dir() -> PathBuf {
-    env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |dir| root().join(dir))
+    // If cargo cannot read the workspace, the next build reports the reason.
+    static DIR: LazyLock<PathBuf> = LazyLock::new(|| {
+        configured_target_dir(&mut cargo()).unwrap_or_else(|_| root().join("target"))
+    });
+    DIR.clone()
+}
+
+/// Asks `cargo` for its target directory, which variables and configuration files can change.
+fn configured_target_dir(cargo: &mut Command) -> Result<PathBuf> {
+    let metadata = output(cargo.args(["metadata", "--no-deps", "--format-version=1"]))?;
+    let metadata: serde_json::Value = serde_json::from_str(&metadata)?;
+    let dir = metadata["target_directory"].as_str();
+    Ok(dir.context("cargo names no target directory")?.into())
+}
+
+/// Returns the compiler flags of a published build, which must not contain local paths. They do not
+/// deny warnings, because `cargo install` builds the page with the user's compiler.
+fn published_flags() -> Vec<String> {
+    let dirs = [cargo_home(), Some(root())].into_iter().flatten();
+    dirs.map(|dir| format!("--remap-path-prefix={}=", dir.display()))
+        .collect()
 }
 
 fn cargo_home() -> Option<PathBuf> {
@@ -82,7 +103,7 @@ pub(crate) fn ensure_target() -> Result<()> {
         return Ok(());
     }
     run(Command::new("rustup").args(["target", "add", TARGET])).with_context(|| {
-        format!("the page needs the target {TARGET}; install it the way this Rust was installed")
+        format!("install the target {TARGET} in the same way as you installed Rust")
     })
 }
 
@@ -114,12 +135,7 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
         name,
     ]);
     if profile == Profile::Page {
-        // A published build must compile without warnings and must not contain local paths.
-        let mut flags = "-Dwarnings".to_owned();
-        for dir in [cargo_home(), Some(root())].into_iter().flatten() {
-            flags += &format!("\x1f--remap-path-prefix={}=", dir.display());
-        }
-        build.env("CARGO_ENCODED_RUSTFLAGS", flags);
+        build.env("CARGO_ENCODED_RUSTFLAGS", published_flags().join("\x1f"));
         // The other modules are not part of a first visit, and their speed matters more.
         if module == MODULE {
             build.arg("--").args(supported_size_options());
@@ -288,6 +304,31 @@ pub(crate) fn files_in(dir: &Path) -> Result<Vec<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_target_directory_follows_the_configuration_of_cargo() -> Result<()> {
+        let dir = env::temp_dir().join(format!("raftglass-config-{}", std::process::id()));
+        fs::create_dir_all(dir.join(".cargo"))?;
+        fs::write(dir.join("Cargo.toml"), "[workspace]")?;
+        fs::write(dir.join(".cargo/config.toml"), "build.target-dir = 'out'")?;
+        let mut cargo = cargo();
+        cargo.current_dir(&dir).env_remove("CARGO_TARGET_DIR");
+        let found = configured_target_dir(cargo.env_remove("CARGO_BUILD_TARGET_DIR"))?;
+        assert!(found.ends_with("out"), "{}", found.display());
+        Ok(fs::remove_dir_all(dir)?)
+    }
+
+    #[test]
+    fn a_warning_does_not_fail_a_published_build() -> Result<()> {
+        let dir = env::temp_dir().join(format!("raftglass-warning-{}", std::process::id()));
+        fs::create_dir_all(&dir)?;
+        fs::write(dir.join("unused.rs"), "fn unused() {}")?;
+        let mut rustc = Command::new("rustc");
+        rustc.args(["--crate-type=lib", "--emit=metadata", "--out-dir"]);
+        rustc.args([&dir, &dir.join("unused.rs")]);
+        output(rustc.args(published_flags()))?;
+        Ok(fs::remove_dir_all(dir)?)
+    }
 
     /// Course authors copy the site into their own. Site generators convert Markdown and files with
     /// front matter, and skip names that start with `_` or `.`. Jupyter Book runs every script in
