@@ -1,15 +1,25 @@
 //! Finds Chromium and its driver, or installs them.
 
-use std::{env, ffi::OsString, path::Path, process::Command};
+use std::{
+    env,
+    ffi::OsString,
+    path::{Path, PathBuf},
+    process::Command,
+};
 
-use anyhow::{Context, Result};
+use anyhow::{Result, anyhow, ensure};
+use walkdir::WalkDir;
 
-use crate::process::{is_installed, output, run};
+use crate::{
+    page::target_dir,
+    process::{is_installed, output, run},
+};
 
 /// The browsers to look for, in order of preference. The headless shell draws no window, which
 /// almost halves the test time. It needs its full path, because the command on Debian's PATH is a
 /// wrapper script that keeps running after the browser is killed.
-const BROWSERS: [&str; 7] = [
+const BROWSERS: [&str; 8] = [
+    "chrome-headless-shell",
     "/usr/lib/chromium/chromium-headless-shell",
     "chromium",
     "chromium-browser",
@@ -20,13 +30,8 @@ const BROWSERS: [&str; 7] = [
 ];
 const DRIVERS: [&str; 2] = ["chromedriver", "chromium.chromedriver"];
 
-const ADVICE: &str = "\
-the browser tests need Chromium or Chrome and the chromedriver of the same version:
-  Debian   sudo apt-get install chromium-headless-shell chromium-driver
-  Fedora   sudo dnf install chromium chromedriver
-  macOS    brew install --cask chromium chromedriver
-  others   npx @puppeteer/browsers install chrome@stable, and chromedriver@stable
-The variables CHROME and CHROMEDRIVER name programs that are not on PATH. `cargo test` runs everything that needs no browser.";
+/// The advice for Windows. The tests pass file descriptors to the browser through a shell script.
+const NEEDS_UNIX: &str = "Chromium is started through a Unix shell; on Windows, use WSL";
 
 /// The paths of a Chromium browser and its driver.
 #[derive(Debug)]
@@ -37,20 +42,32 @@ pub(crate) struct Browser {
 
 impl Browser {
     /// Finds a browser and its driver, first installing them if they are missing and that is
-    /// possible.
+    /// possible. The error says how to install them.
     pub(crate) fn find_or_install() -> Result<Self> {
-        if let Some(found) = Self::find() {
+        ensure!(cfg!(unix), NEEDS_UNIX);
+        let downloads = target_dir().join("browsers");
+        if let Some(found) = Self::find(&downloads)? {
             return Ok(found);
         }
-        install(&["chromium-headless-shell", "chromium-driver"])?;
-        Self::find().context(ADVICE)
+        if let Err(error) = install(&["chromium-headless-shell", "chromium-driver"]) {
+            println!("Cannot install Chromium: {error:#}");
+        }
+        Self::find(&downloads)?.ok_or_else(|| anyhow!(advice(&downloads)))
     }
 
-    fn find() -> Option<Self> {
-        Some(Self {
-            browser: find_program("CHROME", &BROWSERS)?,
-            driver: find_program("CHROMEDRIVER", &DRIVERS)?,
-        })
+    /// Looks in `downloads` and on PATH. Fails if a variable names a program that does not run.
+    fn find(downloads: &Path) -> Result<Option<Self>> {
+        let mut dirs = download_dirs(downloads);
+        dirs.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
+        let find = |variable: &str, names: &[&str]| match env::var_os(variable) {
+            None => Ok(find_program(names, &dirs)),
+            Some(program) if is_installed(&program) => Ok(Some(program)),
+            Some(program) => Err(anyhow!(
+                "{variable} is {program:?}, which does not run; correct or unset the variable"
+            )),
+        };
+        let found = find("CHROME", &BROWSERS)?.zip(find("CHROMEDRIVER", &DRIVERS)?);
+        Ok(found.map(|(browser, driver)| Self { browser, driver }))
     }
 
     /// Sets the environment variables that select the browser.
@@ -61,20 +78,41 @@ impl Browser {
     }
 }
 
-/// Returns the program named by the environment variable, or else the first of `names` on PATH that
-/// runs. The path is absolute, because chromedriver ignores PATH.
-fn find_program(variable: &str, names: &[&str]) -> Option<OsString> {
-    env::var_os(variable).or_else(|| {
-        let path = env::var_os("PATH")?;
-        let dirs: Vec<_> = env::split_paths(&path).collect();
-        let mut files = names.iter().flat_map(|name| {
-            dirs.iter()
-                .map(move |dir| dir.join(format!("{name}{}", env::consts::EXE_SUFFIX)))
-        });
-        files
-            .find(|file| file.is_file() && is_installed(file))
-            .map(Into::into)
-    })
+/// Returns the commands that install a browser. Chrome for Testing goes into `downloads`.
+fn advice(downloads: &Path) -> String {
+    let download = |name: &str| {
+        let dir = downloads.display();
+        format!("npx @puppeteer/browsers install {name}@stable --path '{dir}'")
+    };
+    format!(
+        "install Chromium or Chrome, and the chromedriver of the same version:
+  Debian          sudo apt-get install chromium-headless-shell chromium-driver
+  Fedora          sudo dnf install chromium chromedriver
+  macOS, Ubuntu,  {}
+  or not root     {}
+Set CHROME and CHROMEDRIVER to use programs that are not on PATH.",
+        download(BROWSERS[0]),
+        download(DRIVERS[0]),
+    )
+}
+
+/// Returns the directories of the programs that `@puppeteer/browsers` has put into `downloads` as
+/// `NAME/PLATFORM-VERSION/NAME-PLATFORM/NAME`, with the highest version first.
+fn download_dirs(downloads: &Path) -> Vec<PathBuf> {
+    let entries = WalkDir::new(downloads).min_depth(3).max_depth(3);
+    let entries = entries.into_iter().flatten();
+    let mut dirs: Vec<_> = entries.map(|entry| entry.into_path()).collect();
+    dirs.sort_by(|a, b| b.cmp(a));
+    dirs
+}
+
+/// Returns the first of `names` in `dirs` that runs. The result includes the directory, because
+/// chromedriver ignores PATH.
+fn find_program(names: &[&str], dirs: &[PathBuf]) -> Option<OsString> {
+    let files = names.iter();
+    let mut files = files.flat_map(|name| dirs.iter().map(move |dir| dir.join(name)));
+    let found = files.find(|file| file.is_file() && is_installed(file));
+    found.map(Into::into)
 }
 
 /// Installs Debian packages when running as root on Debian. Does nothing elsewhere.
@@ -94,4 +132,32 @@ pub(crate) fn install(packages: &[&str]) -> Result<()> {
         packages,
     ]
     .concat())
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::{fs, os::unix::fs::symlink, process};
+
+    use super::*;
+
+    #[test]
+    fn the_programs_that_the_advice_downloads_are_found() -> Result<()> {
+        let downloads = env::temp_dir().join(format!("raftglass-browsers-{}", process::id()));
+        // Any program that accepts `--version` can stand in for the browser.
+        let program = env!("CARGO");
+        for names in [&BROWSERS[..], &DRIVERS] {
+            let name = names[0];
+            let command = format!("install {name}@stable --path '{}'", downloads.display());
+            assert!(advice(&downloads).contains(&command));
+            let dirs = ["155.0.1", "156.0.1"]
+                .map(|version| downloads.join(format!("{name}/mac_arm-{version}/{name}-mac")));
+            for dir in &dirs {
+                fs::create_dir_all(dir)?;
+                symlink(program, dir.join(name))?;
+            }
+            let found = find_program(names, &download_dirs(&downloads));
+            assert_eq!(found, Some(dirs[1].join(name).into()));
+        }
+        Ok(fs::remove_dir_all(downloads)?)
+    }
 }

@@ -32,31 +32,35 @@ const NODE_PACKAGES: [&str; 6] = [
     "react-dom@19.2.0",
 ];
 
-/// Runs the additional steps until one fails.
-pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
-    if is_installed("trunk") {
-        report.step("trunk", || test_trunk_build(browser))?;
-    } else {
-        report.record_skipped("the trunk build, because trunk is not installed");
-    }
-    report.step("documentation", || {
+/// Runs the additional steps. Without a `browser`, runs only those that need none.
+pub(crate) fn steps(browser: Option<&Browser>, report: &mut Report) {
+    report.step("documentation", |_| {
         let mut doc = cargo();
         doc.args(["doc", "--workspace", "--no-deps"]);
         run(doc.env("RUSTDOCFLAGS", "-D warnings"))
-    })?;
-    report.step("package", || {
+    });
+    report.step("package", |_| {
         // The macro crate is in no registry, so it has to be packaged in the same command.
         let packages = ["--package=raft-core", "--package=raft-core-traced"];
         run(cargo()
             .args(["package", "--quiet", "--allow-dirty"])
             .args(packages))
-    })?;
-    report.step("released sources", released_sources::check)?;
-    report.step("more tools", install_tools)?;
-    report.step("all browser tests", || {
-        browser_tests(browser, "chromium", "", &[(ALL, "1".into())])
-    })?;
-    report.step("compatibility", || {
+    });
+    report.step("released sources", |_| released_sources::check());
+    let Some(browser) = browser else {
+        let what = "the trunk build, other browsers, site generators and the download size";
+        return report.record_skipped(format!("{what}: they run only with the browser tests"));
+    };
+    if is_installed("trunk") {
+        report.step("trunk", |report| test_trunk_build(browser, report));
+    } else {
+        report.record_skipped("the trunk build: run `cargo install --locked trunk`");
+    }
+    report.step("more tools", |_| install_tools());
+    report.step("all browser tests", |report| {
+        browser_tests(browser, "chromium", "", &[(ALL, "1".into())], report)
+    });
+    report.step("compatibility", |report| {
         let path = env::var_os("PATH").unwrap_or_default();
         let dirs = ["bin", "python/bin", "node_modules/.bin"].map(|dir| tools_dir().join(dir));
         let path = env::join_paths(dirs.into_iter().chain(env::split_paths(&path)))?;
@@ -64,12 +68,12 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
             ("PATH", path),
             ("PYTHONPATH", tools_dir().join("python").into()),
         ];
-        browser_tests(browser, "compat", "", &variables)
-    })
+        browser_tests(browser, "compat", "", &variables, report)
+    });
 }
 
 /// Builds the site with trunk in both profiles, and tests the app and the logs page of each build.
-fn test_trunk_build(browser: &Browser) -> Result<()> {
+fn test_trunk_build(browser: &Browser, report: &mut Report) -> Result<()> {
     let dist = target_dir().join("trunk");
     for flag in [None, Some("--release")] {
         let mut build = Command::new("trunk");
@@ -78,7 +82,7 @@ fn test_trunk_build(browser: &Browser) -> Result<()> {
         output_dir::check(&dist)?;
         let variables = [("RAFTGLASS_DIST", dist.clone().into())];
         for filter in ["one_entry::", "logs::"] {
-            browser_tests(browser, "chromium", filter, &variables)?;
+            browser_tests(browser, "chromium", filter, &variables, report)?;
         }
     }
     Ok(())

@@ -1,11 +1,11 @@
-//! Checks formatting and runs clippy on all Rust code: the workspace, the two WebAssembly modules
+//! Checks formatting and runs clippy on all Rust code: the workspace, the WebAssembly modules
 //! and the fuzzer.
 
 use anyhow::Result;
 
 use crate::{
     page,
-    process::{cargo, run},
+    process::{all, cargo, run},
 };
 
 /// The fuzzer is a separate workspace, so `--all` and `--workspace` do not include it.
@@ -13,37 +13,36 @@ const FUZZER: &str = "--manifest-path=raft-core/fuzz/Cargo.toml";
 
 /// Fails if rustfmt would change a file.
 pub(crate) fn check_format() -> Result<()> {
-    run(cargo().args(["fmt", "--all", "--check"]))?;
-    run(cargo().args(["fmt", "--check", FUZZER]))?;
-    run(cargo().args(["fmt", "--check", "--manifest-path=bench/raft-rs/Cargo.toml"]))
+    let selections = ["--all", FUZZER, "--manifest-path=bench/raft-rs/Cargo.toml"];
+    all(selections.map(|selection| run(cargo().args(["fmt", "--check", selection]))))
 }
 
-/// Fails on any compiler or clippy warning.
+/// Fails on any compiler or clippy warning in native code. Only the lints deny warnings, so that a
+/// new compiler cannot break a build.
 pub(crate) fn run_clippy() -> Result<()> {
-    clippy(&[
-        "--workspace",
-        "--all-targets",
-        "--features=e2e/browser,bench/simulator",
-    ])?;
-    // The workspace enables the feature `calls`, which users of these libraries do not.
-    clippy(&["--package=raft-core", "--package=cluster"])?;
-    // Code under `cfg(target_arch = "wasm32")` is invisible to the native run.
-    clippy(&[
-        "--target",
-        page::TARGET,
-        "--package",
-        page::MODULE,
-        "--package",
-        page::LOGS,
-    ])?;
-    // Without its default feature the fuzzer does not compile libFuzzer, which needs a C++
-    // compiler.
-    clippy(&[FUZZER, "--no-default-features"])
+    all([
+        clippy(&[
+            "--workspace",
+            "--all-targets",
+            "--features=e2e/browser,bench/simulator",
+        ]),
+        // The workspace enables the feature `calls`, which users of these libraries do not.
+        clippy(&["--package=raft-core", "--package=cluster"]),
+        // Without its default feature the fuzzer does not compile libFuzzer, which needs a C++
+        // compiler.
+        clippy(&[FUZZER, "--no-default-features"]),
+    ])
+}
+
+/// Fails on any warning in code under `cfg(target_arch = "wasm32")`, which the native run skips.
+pub(crate) fn run_clippy_for_wasm() -> Result<()> {
+    let packages = [page::MODULE, page::LOGS, page::PUZZLE].map(|name| ["--package", name]);
+    clippy(&[&["--target", page::TARGET], packages.as_flattened()].concat())
 }
 
 fn clippy(selection: &[&str]) -> Result<()> {
     run(cargo()
-        .arg("clippy")
+        .args(["clippy", "--keep-going"])
         .args(selection)
         .args(["--", "--deny=warnings"]))
 }

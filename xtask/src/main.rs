@@ -16,6 +16,7 @@ mod report;
 mod serve;
 mod single_file;
 mod suite;
+mod test_output;
 #[cfg(test)]
 mod tidy;
 mod traced_sources;

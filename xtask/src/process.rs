@@ -5,7 +5,7 @@ use std::{
     process::{Command, ExitCode, Stdio},
 };
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::page::{root, target_dir};
 
@@ -51,6 +51,14 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     }
 }
 
+/// Combines the results of independent commands into one that has all their errors.
+pub(crate) fn all(results: impl IntoIterator<Item = Result<()>>) -> Result<()> {
+    let errors = results.into_iter().filter_map(Result::err);
+    let errors: Vec<_> = errors.map(|error| format!("{error:#}")).collect();
+    ensure!(errors.is_empty(), "{}", errors.join("\n"));
+    Ok(())
+}
+
 /// Runs a command and returns its exit code.
 pub(crate) fn exit_code(command: &mut Command) -> Result<ExitCode> {
     let status = command
@@ -82,7 +90,8 @@ fn start_failure_message(command: &Command) -> String {
     format!("this could not be started:\n  {}", command_line(command))
 }
 
-fn command_line(command: &Command) -> String {
+/// Returns the program and arguments of a command, separated by spaces.
+pub(crate) fn command_line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     let words: Vec<_> = words.map(|word| word.to_string_lossy()).collect();
     words.join(" ")

@@ -1,16 +1,17 @@
 //! `cargo xtask test`: the checks for every change, and with `--all` those for a release.
 
-use std::{ffi::OsString, process::Command, thread};
+use std::{env, ffi::OsString, process::Command, thread};
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 
 use crate::{
     browser::Browser,
     dist, extras, lints,
     page::{self, root},
-    process::{Binaries, cargo, is_installed, run},
-    report::Report,
+    process::{Binaries, all, cargo, is_installed, run},
+    report::{MissingTool, Report},
     single_file,
+    test_output::run_tests,
 };
 
 /// The directory of etcd's test scripts, which are not part of this repository.
@@ -27,7 +28,7 @@ const BROWSER_THREADS: usize = 3;
 
 /// The cargo arguments that test every crate except xtask. xtask is already compiled, and testing
 /// it with the others would change its features and compile its libraries again.
-const TEST_WORKSPACE: [&str; 3] = ["test", "--workspace", "--exclude=xtask"];
+const TEST_WORKSPACE: [&str; 4] = ["test", "--no-fail-fast", "--workspace", "--exclude=xtask"];
 
 /// The set of checks to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,59 +39,83 @@ pub(crate) enum Scope {
     Release,
 }
 
-/// Runs the steps until one fails, and prints a summary.
-pub(crate) fn test(scope: Scope) -> Result<()> {
-    let mut report = Report::default();
-    let result = steps(scope, &mut report);
-    println!("\n== summary\n{}", report.table());
-    result
+/// The tools that the steps need. Each is `None` if it is missing and cannot be installed.
+struct Tools {
+    rustfmt: Option<()>,
+    clippy: Option<()>,
+    wasm_target: Option<()>,
+    browser: Option<Browser>,
 }
 
-fn steps(scope: Scope, report: &mut Report) -> Result<()> {
-    let browser = report.step("set-up", set_up)?;
+/// Runs every step that can run on this machine, even after a failure, and prints a summary.
+pub(crate) fn test(scope: Scope) -> Result<()> {
+    let mut report = Report::new(MissingTool::from_ci(env::var("CI").ok().as_deref()));
+    if let Some(tools) = report.step("set-up", |report| Ok(set_up(report))) {
+        steps(scope, &tools, &mut report);
+    }
+    println!("\n== summary\n{}", report.summary());
+    report.result()
+}
+
+fn steps(scope: Scope, tools: &Tools, report: &mut Report) {
     thread::scope(|threads| {
         // Compile the modules in parallel, so that no core idles during the last large crate. The
         // "page" step reports any error.
-        threads.spawn(dist::compile);
-        native_steps(report)
-    })?;
-    report.step("page", || {
-        single_file::write(&dist::build(None, Binaries::BuiltByTests)?, None)
-    })?;
-    if scope == Scope::Release {
-        return extras::steps(&browser, report);
+        if tools.wasm_target.is_some() {
+            threads.spawn(dist::compile);
+        }
+        native_steps(tools, report);
+    });
+    let site = tools.wasm_target.and_then(|()| {
+        report.step("page", |_| {
+            single_file::write(&dist::build(None, Binaries::BuiltByTests)?, None)
+        })
+    });
+    if site.is_none() && tools.browser.is_some() {
+        report.record_skipped("browser tests: they need the step \"page\" to pass");
     }
-    report.step("browser tests", || {
-        browser_tests(&browser, "chromium", "", &[])
-    })?;
+    let browser = site.and(tools.browser.as_ref());
+    if scope == Scope::Release {
+        return extras::steps(browser, report);
+    }
+    if let Some(browser) = browser {
+        report.step("browser tests", |report| {
+            browser_tests(browser, "chromium", "", &[], report)
+        });
+    }
     report.record_skipped(
-        "slow browser tests, other browsers, site generators, packages and released sources: `cargo xtask test --all`",
+        "slow browser tests, other browsers, site generators, packages and released sources: \
+         run `cargo xtask test --all`",
     );
-    Ok(())
 }
 
 /// Runs the steps that do not need the built site.
-fn native_steps(report: &mut Report) -> Result<()> {
-    report.step("format", lints::check_format)?;
-    report.step("lints", lints::run_clippy)?;
-    report.step("native tests", || {
-        run(cargo().args(["test", "--package=xtask"]))?;
-        run(cargo().args(TEST_WORKSPACE))
-    })?;
+fn native_steps(tools: &Tools, report: &mut Report) {
+    if tools.rustfmt.is_some() {
+        report.step("format", |_| lints::check_format());
+    }
+    if tools.clippy.is_some() {
+        report.step("lints", |_| {
+            let wasm = tools.wasm_target.map(|()| lints::run_clippy_for_wasm());
+            all(wasm.into_iter().chain([lints::run_clippy()]))
+        });
+    }
+    report.step("native tests", |report| {
+        all([
+            run_tests(cargo().args(["test", "--package=xtask"]), report),
+            run_tests(cargo().args(TEST_WORKSPACE), report),
+        ])
+    });
+    // Without these directories, the native tests have already reported what they skipped.
     if root().join(ETCD_SCRIPTS).is_dir() {
-        report.step("etcd's scripts", || {
+        report.step("etcd's scripts", |_| {
             let mut raftglass = Binaries::BuiltByTests.command("raftglass")?;
             run(raftglass.args(["conformance", ETCD_SCRIPTS]))
-        })?;
-    } else {
-        report.record_skipped(format!("etcd's scripts: {ETCD_SCRIPTS} does not exist"));
+        });
     }
     if root().join(ETCD_CALLS).is_dir() {
-        report.step("etcd's call trees", compare_call_trees)?;
-    } else {
-        report.record_skipped(format!("etcd's call trees: {ETCD_CALLS} does not exist"));
+        report.step("etcd's call trees", |_| compare_call_trees());
     }
-    Ok(())
 }
 
 /// Runs the test that compares `raftglass calls` with the recordings in [`ETCD_CALLS`].
@@ -100,15 +125,23 @@ fn compare_call_trees() -> Result<()> {
     run(cargo().args(TEST_WORKSPACE).args(selection))
 }
 
-/// Installs the missing Rust components and the WebAssembly target, and finds a browser.
-fn set_up() -> Result<Browser> {
-    for (program, component) in [("cargo-fmt", "rustfmt"), ("cargo-clippy", "clippy")] {
-        if !is_installed(program) {
-            run(Command::new("rustup").args(["component", "add", component]))?;
-        }
+/// Finds or installs the tools, and records the steps that cannot run without a missing tool.
+fn set_up(report: &mut Report) -> Tools {
+    Tools {
+        rustfmt: report.require("format", ensure_component("cargo-fmt", "rustfmt")),
+        clippy: report.require("lints", ensure_component("cargo-clippy", "clippy")),
+        wasm_target: report.require("page and its lints", page::ensure_target()),
+        browser: report.require("browser tests", Browser::find_or_install()),
     }
-    page::ensure_target()?;
-    Browser::find_or_install()
+}
+
+/// Installs a Rust component with rustup if its `program` is missing.
+fn ensure_component(program: &str, component: &str) -> Result<()> {
+    if is_installed(program) {
+        return Ok(());
+    }
+    run(Command::new("rustup").args(["component", "add", component]))
+        .with_context(|| format!("install {component} in the same way as you installed Rust"))
 }
 
 /// Runs the tests of the `e2e` test target `target` whose names contain `filter`, with the
@@ -119,6 +152,7 @@ pub(crate) fn browser_tests(
     target: &str,
     filter: &str,
     variables: &[(&str, OsString)],
+    report: &mut Report,
 ) -> Result<()> {
     let is_all = variables.iter().any(|(name, _)| *name == ALL);
     let mut command = cargo();
@@ -128,5 +162,5 @@ pub(crate) fn browser_tests(
         .args(["--", filter, &format!("--test-threads={BROWSER_THREADS}")])
         .args(is_all.then_some("--include-ignored"))
         .envs(variables.iter().map(|(name, value)| (name, value)));
-    run(browser.set_env(&mut command))
+    run_tests(browser.set_env(&mut command), report)
 }
