@@ -3,14 +3,14 @@
 
 use std::{
     fs,
-    path::{Component, Path, PathBuf},
+    path::{Path, PathBuf},
     sync::{Arc, Condvar, Mutex},
     thread,
     time::{Duration, SystemTime},
 };
 
 use anyhow::{Result, anyhow};
-use tiny_http::{Header, Request, Response, Server};
+use tiny_http::{Request, Response, Server};
 
 use crate::page::{self, Profile, files_in, root, target_dir};
 
@@ -115,31 +115,14 @@ fn source_fingerprint() -> (usize, Option<SystemTime>) {
 
 /// Responds with a file from `dir`. A request for `changed` blocks until the next build.
 fn respond(request: Request, dir: &Path, builds: &Builds) -> std::io::Result<()> {
-    let path = request.url().split(['?', '#']).next().unwrap_or_default();
-    let name = match path.trim_start_matches('/') {
-        "" => "index.html",
-        name => name,
-    };
-    if name == "changed" {
+    if request.url() == "/changed" {
         let count = builds.0.lock().expect("the lock is not poisoned");
         let before = *count;
         let next = builds.1.wait_while(count, |count| *count == before);
         drop(next);
         return request.respond(Response::empty(204));
     }
-    let is_normal = |part: Component| matches!(part, Component::Normal(_));
-    let file = dir.join(name);
-    if Path::new(name).components().all(is_normal) && file.is_file() {
-        let kind = mime_guess::from_path(name).first_or_octet_stream();
-        let kind = format!("Content-Type: {kind}");
-        let header = |text: &str| text.parse::<Header>().expect("a header");
-        let response = Response::from_file(fs::File::open(file)?)
-            .with_header(header(&kind))
-            .with_header(header("Cache-Control: no-cache"));
-        request.respond(response)
-    } else {
-        request.respond(Response::from_string("not here").with_status_code(404))
-    }
+    file_server::respond(request, |name| fs::read(dir.join(name)).ok())
 }
 
 #[cfg(test)]

@@ -2,7 +2,8 @@
 use crate::error::CliError;
 use crate::outcome::Outcome;
 use clap::Args;
-use tiny_http::{Header, Request, Response, Server};
+use std::thread;
+use tiny_http::Server;
 
 /// The name and content of each file of the web app. The list is empty in a debug build.
 static PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
@@ -30,26 +31,14 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         println!("Serving Raftglass at http://{address}/ (press Ctrl-C to stop)");
     }
     for request in server.incoming_requests() {
-        // Ignore errors of closed connections.
-        let _ignored = respond(request);
+        // A slow client must not delay the others. Ignore errors of closed connections.
+        thread::spawn(|| file_server::respond(request, embedded_file).ok());
     }
     Ok(Outcome::Passed)
 }
 
-/// Responds with the embedded file that the URL names, or with 404.
-fn respond(request: Request) -> std::io::Result<()> {
-    let path = request.url().split(['?', '#']).next().unwrap_or_default();
-    let name = match path.trim_start_matches('/') {
-        "" => "index.html",
-        name => name,
-    };
-    let Some((name, content)) = PAGE.iter().find(|(file, _)| *file == name) else {
-        return request.respond(Response::from_string("not found").with_status_code(404));
-    };
-    let kind = mime_guess::from_path(name).first_or_octet_stream();
-    let header = |text: String| text.parse::<Header>().expect("a header");
-    let response = Response::from_data(*content)
-        .with_header(header(format!("Content-Type: {kind}")))
-        .with_header(header("Cache-Control: no-cache".to_owned()));
-    request.respond(response)
+/// Returns the content of the embedded file with this name.
+fn embedded_file(name: &str) -> Option<Vec<u8>> {
+    let (_, content) = PAGE.iter().find(|(file, _)| *file == name)?;
+    Some(content.to_vec())
 }
