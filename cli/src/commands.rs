@@ -2,11 +2,13 @@
 
 pub(crate) mod calls;
 pub(crate) mod check;
+pub(crate) mod completions;
 pub(crate) mod conformance;
 pub(crate) mod find;
 pub(crate) mod fmt;
 pub(crate) mod link;
 pub(crate) mod logs;
+pub(crate) mod man;
 pub(crate) mod poster;
 pub(crate) mod run;
 pub(crate) mod serve;

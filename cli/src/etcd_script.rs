@@ -2,6 +2,7 @@
 mod diff;
 
 use crate::error::CliError;
+use crate::files;
 use crate::panics::catch;
 use crate::script::{check_violations, format_errors};
 use datadriven::Form;
@@ -28,7 +29,7 @@ pub(crate) fn check(file: &Path, source: &str) -> Result<String, CliError> {
 /// violation. Any other script passes if every output matches the recorded one. The error is a
 /// report that ends with a newline.
 pub(crate) fn compare(file: &Path, source: &str, probe: ProbeStrategy) -> Result<(), CliError> {
-    let name = &file.display().to_string();
+    let name = &files::name(file);
     let invalid = |error| CliError::Failed(format_errors(file, &[error]) + "\n");
     if is_scenario(source) {
         let options = OpenOptions {

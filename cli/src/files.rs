@@ -1,41 +1,66 @@
-//! Finds, reads and writes files, and prints to the standard streams.
+//! Finds, reads and writes files. `-` is standard input or standard output.
 use crate::error::CliError;
-use cluster::observe::escape_control_chars;
+use crate::output;
 use std::fmt::Display;
-use std::fs;
-use std::io::{self, Write};
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
+use std::process;
+use std::sync::atomic::{AtomicBool, Ordering};
 use walkdir::WalkDir;
+
+/// The maximum size of a text file. A trace of 200,000 events is about 50 MB.
+const MAX_BYTES: u64 = 256 << 20;
 
 /// A file or directory that cannot be read or written.
 #[derive(Debug, thiserror::Error)]
-#[error("{}: {reason}", path.display())]
+#[error("{name}: {reason}")]
 pub(crate) struct PathError {
-    pub path: PathBuf,
+    name: String,
     pub reason: String,
 }
 
 impl PathError {
     pub(crate) fn new(path: &Path, reason: impl Display) -> Self {
         Self {
-            path: path.to_path_buf(),
+            name: name(path),
             reason: reason.to_string(),
         }
     }
 }
 
-/// Returns `path` itself if it is a file. For a directory, returns the sorted paths of all files
-/// below it that have one of the `extensions`, and fails if there are none.
-pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, PathError> {
-    let metadata = fs::metadata(path).map_err(|error| PathError::new(path, error))?;
-    if metadata.is_file() {
+/// Whether `path` is `-`, which means standard input or standard output.
+pub(crate) fn is_dash(path: &Path) -> bool {
+    path.as_os_str() == "-"
+}
+
+/// Whether `path` is a file that can be rewritten, unlike `-`, a pipe or a built-in scenario.
+pub(crate) fn is_regular(path: &Path) -> bool {
+    !is_dash(path) && path.is_file()
+}
+
+/// Returns a path as messages show it, with control and bidirectional characters escaped.
+pub(crate) fn name(path: &Path) -> String {
+    if is_dash(path) {
+        return "<stdin>".to_owned();
+    }
+    etcd_text::escape_controls(&path.to_string_lossy())
+}
+
+/// Like [`find`], but also accepts the name of a built-in scenario.
+pub(crate) fn find_scripts(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, PathError> {
+    if !path.exists() && built_in_scenario(path).is_some() {
         return Ok(vec![path.to_path_buf()]);
     }
-    if !metadata.is_dir() {
-        return Err(PathError::new(
-            path,
-            io::Error::from(io::ErrorKind::NotADirectory),
-        ));
+    find(path, extensions)
+}
+
+/// Returns `path` itself unless it is a directory. For a directory, returns the sorted paths of all
+/// files below it that have one of the `extensions`, and fails if there are none.
+pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, PathError> {
+    let metadata = || fs::metadata(path).map_err(|error| PathError::new(path, error));
+    if is_dash(path) || !metadata()?.is_dir() {
+        return Ok(vec![path.to_path_buf()]);
     }
     // macOS writes a `._` metadata file next to each file on a foreign file system.
     let walk = WalkDir::new(path)
@@ -68,67 +93,128 @@ pub(crate) fn walk_error(root: &Path, error: &walkdir::Error) -> PathError {
     PathError::new(error.path().unwrap_or(root), reason)
 }
 
-/// The maximum size of a text file. A trace of 200,000 events is about 50 MB.
-const MAX_BYTES: u64 = 256 << 20;
+/// Opens a file, a pipe or standard input for reading.
+pub(crate) fn open(path: &Path) -> Result<Box<dyn Read>, PathError> {
+    static IS_STDIN_USED: AtomicBool = AtomicBool::new(false);
+    if !is_dash(path) {
+        let file = File::open(path).map_err(|error| PathError::new(path, error))?;
+        return Ok(Box::new(file));
+    }
+    if IS_STDIN_USED.swap(true, Ordering::Relaxed) {
+        let reason = "standard input was already read; pass `-` only once";
+        return Err(PathError::new(path, reason));
+    }
+    Ok(Box::new(io::stdin()))
+}
 
-/// Reads a text file. If the file does not exist but a built-in scenario has that name, returns the
-/// scenario.
+/// Reads the text of a file, a pipe or standard input.
 pub(crate) fn read(path: &Path) -> Result<String, PathError> {
     let fail = |reason: String| PathError::new(path, reason);
+    let limit = MAX_BYTES >> 20;
     let size = fs::metadata(path).map_or(0, |metadata| metadata.len());
-    if size > MAX_BYTES {
-        let (size, limit) = (size >> 20, MAX_BYTES >> 20);
+    if is_regular(path) && size > MAX_BYTES {
+        let size = size >> 20;
         return Err(fail(format!(
             "the file is {size} MB, but the limit is {limit} MB"
         )));
     }
-    match fs::read(path) {
-        Ok(bytes) => datadriven::decode(bytes).map_err(|error| fail(error.to_string())),
-        Err(error) => {
-            let scenario = path.to_str().and_then(script::library::source);
-            scenario
-                .map(str::to_owned)
-                .ok_or_else(|| fail(error.to_string()))
-        }
+    // A pipe has no size, and might never end.
+    let mut input = open(path)?.take(MAX_BYTES + 1);
+    let mut bytes = Vec::new();
+    let read = input.read_to_end(&mut bytes);
+    read.map_err(|error| fail(error.to_string()))?;
+    if input.limit() == 0 {
+        return Err(fail(format!("the input exceeds the limit of {limit} MB")));
     }
+    datadriven::decode(bytes).map_err(|error| fail(error.to_string()))
+}
+
+/// Like [`read`], but returns the built-in scenario with this name if there is no such file.
+pub(crate) fn read_script(path: &Path) -> Result<String, PathError> {
+    match built_in_scenario(path) {
+        Some(source) if !path.exists() || path.is_dir() => Ok(source.to_owned()),
+        _ => read(path),
+    }
+}
+
+fn built_in_scenario(path: &Path) -> Option<&'static str> {
+    path.to_str().and_then(script::library::source)
 }
 
 /// Creates a directory and its parents if they do not exist.
 pub(crate) fn create_dir(path: &Path) -> Result<(), PathError> {
-    fs::create_dir_all(path).map_err(|error| PathError {
-        path: path.to_path_buf(),
-        reason: match error.kind() {
-            io::ErrorKind::AlreadyExists | io::ErrorKind::NotADirectory => {
-                "expected a directory, found a file".to_string()
-            }
-            _ => error.to_string(),
-        },
+    if is_dash(path) {
+        return Err(PathError {
+            name: "-".to_owned(),
+            reason: "expected a directory, because several files are written".to_owned(),
+        });
+    }
+    fs::create_dir_all(path).map_err(|error| match error.kind() {
+        ErrorKind::AlreadyExists | ErrorKind::NotADirectory => {
+            PathError::new(path, "expected a directory, found a file")
+        }
+        _ => PathError::new(path, error),
     })
 }
 
-/// Prints to stdout or stderr, ignoring errors such as a closed pipe. Control characters are made
-/// visible, so that a file's content cannot control the terminal.
-pub(crate) fn print(mut out: impl Write, text: std::fmt::Arguments<'_>) {
-    let text = escape_control_chars(text.to_string().into());
-    let _ignored = out.write_all(text.as_bytes()).and_then(|()| out.flush());
+/// Writes `text` to the file given with `--out`, or else to stdout. Both get the same bytes.
+pub(crate) fn write_output(out: Option<&Path>, text: &str) -> Result<(), CliError> {
+    match out.filter(|path| !is_dash(path)) {
+        Some(path) => write(path, &output::visible(text)).map_err(CliError::Out),
+        None => {
+            output::print(text);
+            Ok(())
+        }
+    }
 }
 
-/// Writes `text` to the file given with `--out`, or else to stdout. A closed pipe is not an error.
-pub(crate) fn write_output(out: Option<&Path>, text: &str) -> Result<(), CliError> {
-    if let Some(path) = out {
-        return write(path, text).map_err(CliError::Out);
+/// Creates or replaces a regular file atomically, so that a full disk leaves the old content.
+/// Writes through a symbolic link, a pipe or a device, because a rename would replace it.
+pub(crate) fn write(path: &Path, text: &str) -> Result<(), PathError> {
+    if path.is_dir() {
+        return Err(PathError::new(path, "expected a file, found a directory"));
     }
-    match io::stdout().lock().write_all(text.as_bytes()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-            Err(CliError::Usage(format!("cannot write to stdout: {error}")))
-        }
+    let written = match fs::symlink_metadata(path) {
+        Ok(metadata) if !metadata.is_file() => fs::write(path, text),
+        Ok(metadata) => overwrite(path, text, metadata.permissions()),
+        Err(_) => replace(path, text, None),
+    };
+    match written {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(PathError::new(path, error)),
         _ => Ok(()),
     }
 }
 
-/// Creates or replaces a file atomically, through a temporary file with the extension `.part`.
-pub(crate) fn write(path: &Path, text: &str) -> Result<(), PathError> {
-    let part = path.with_extension("part");
-    let written = fs::write(&part, text).and_then(|()| fs::rename(&part, path));
-    written.map_err(|error| PathError::new(path, error))
+/// Replaces an existing regular file, and keeps its permissions.
+fn overwrite(path: &Path, text: &str, permissions: fs::Permissions) -> io::Result<()> {
+    // A rename would succeed even if the file is read-only.
+    OpenOptions::new().write(true).open(path)?;
+    replace(path, text, Some(permissions)).or_else(|error| match error.kind() {
+        // The file is writable, but its directory is not, or the file is a mount point.
+        ErrorKind::PermissionDenied | ErrorKind::ResourceBusy => fs::write(path, text),
+        _ => Err(error),
+    })
+}
+
+/// Writes a temporary file and renames it to `path`. Removes the temporary file on failure.
+fn replace(path: &Path, text: &str, permissions: Option<fs::Permissions>) -> io::Result<()> {
+    let (temporary, mut file) = create_temporary(path)?;
+    let written = permissions
+        .map_or(Ok(()), |permissions| file.set_permissions(permissions))
+        .and_then(|()| file.write_all(text.as_bytes()));
+    drop(file);
+    let renamed = written.and_then(|()| fs::rename(&temporary, path));
+    renamed.inspect_err(|_| drop(fs::remove_file(&temporary)))
+}
+
+/// Creates a file with an unused name in the directory of `path`.
+fn create_temporary(path: &Path) -> io::Result<(PathBuf, File)> {
+    let mut attempt = 0_u32;
+    loop {
+        let temporary = path.with_file_name(format!(".raftglass-{}-{attempt}.tmp", process::id()));
+        match File::create_new(&temporary) {
+            Err(error) if error.kind() == ErrorKind::AlreadyExists => attempt += 1,
+            created => return created.map(|file| (temporary, file)),
+        }
+    }
 }

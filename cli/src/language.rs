@@ -1,12 +1,11 @@
-//! The `--language` option of the commands that print in English or Chinese.
+//! The global `--language` option.
 use clap::ValueEnum;
-use puzzle::report::Language;
+use etcd_text::Language;
+use story::i18n::Locale;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum LanguageOption {
-    /// English.
     En,
-    /// Chinese.
     Zh,
 }
 
@@ -15,6 +14,15 @@ impl From<LanguageOption> for Language {
         match option {
             LanguageOption::En => Self::English,
             LanguageOption::Zh => Self::Chinese,
+        }
+    }
+}
+
+impl From<LanguageOption> for Locale {
+    fn from(option: LanguageOption) -> Self {
+        match option {
+            LanguageOption::En => Self::EN,
+            LanguageOption::Zh => Self::ZH,
         }
     }
 }

@@ -1,29 +1,31 @@
 //! The `raftglass` command-line tool.
 #![forbid(unsafe_code)]
 
-/// Like the standard `print!`, but escapes control characters and ignores a closed pipe.
+/// Like the standard `print!`, but escapes control characters and never panics.
 macro_rules! print {
-    ($($part:tt)*) => { $crate::files::print(std::io::stdout().lock(), format_args!($($part)*)) };
+    ($($part:tt)*) => { $crate::output::print(&format!($($part)*)) };
 }
 
-/// Like the standard `println!`, but escapes control characters and ignores a closed pipe.
+/// Like the standard `println!`, but escapes control characters and never panics.
 macro_rules! println {
     ($($part:tt)*) => { print!("{}\n", format_args!($($part)*)) };
 }
 
-/// Like the standard `eprintln!`, but escapes control characters and ignores a closed pipe.
+/// Like the standard `eprintln!`, but escapes control characters and never panics.
 macro_rules! eprintln {
-    ($($part:tt)*) => { $crate::files::print(std::io::stderr().lock(), format_args!("{}\n", format_args!($($part)*))) };
+    ($($part:tt)*) => { $crate::output::eprint(&format!("{}\n", format_args!($($part)*))) };
 }
 
 mod commands;
 mod error;
 mod etcd_script;
+mod examples;
 mod files;
 mod initial_logs;
 mod interrupt;
 mod language;
 mod outcome;
+mod output;
 mod panics;
 mod progress;
 mod script;
@@ -32,19 +34,37 @@ mod table;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
-    calls, check, conformance, find, fmt, link, logs, poster, run, serve, solve, swarm, tell,
-    trace, wal, worksheet,
+    calls, check, completions, conformance, find, fmt, link, logs, man, poster, run, serve, solve,
+    swarm, tell, trace, wal, worksheet,
 };
 use error::CliError;
+use language::LanguageOption;
 use outcome::{EXIT_CODES, Outcome};
 use std::process::ExitCode;
 
+/// The help is wrapped at this many columns, or at the width of a narrower terminal.
+const MAX_HELP_WIDTH: usize = 100;
+
+/// Lists a global option after the options of the command.
+const GLOBAL_OPTION_ORDER: usize = 100;
+
 /// A simulator and visualizer for etcd's Raft library.
 #[derive(Debug, Parser)]
-#[command(name = "raftglass", version, after_help = EXIT_CODES)]
+#[command(name = "raftglass", version, max_term_width = MAX_HELP_WIDTH)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
+    /// The language of `tell`, `solve`, `worksheet`, `logs` and `wal`: English or Chinese. The
+    /// other commands always print English.
+    #[arg(
+        long,
+        global = true,
+        visible_alias = "locale",
+        value_enum,
+        default_value_t = LanguageOption::En,
+        display_order = GLOBAL_OPTION_ORDER
+    )]
+    language: LanguageOption,
 }
 
 #[derive(Debug, Subcommand)]
@@ -100,48 +120,120 @@ enum Command {
     Fmt(fmt::Options),
     /// Print the script language reference (docs/script-language.md).
     Reference,
+    /// Print a completion script for a shell.
+    Completions(completions::Options),
+    /// Print a man page, or write the pages of all commands to a directory.
+    Man(man::Options),
 }
 
-/// Parses the command line, adding the exit codes to every subcommand's help. Exits if it is
-/// invalid.
-fn parse_command() -> Command {
-    let cli = Cli::command().mut_subcommands(|command| command.after_help(EXIT_CODES));
-    let matches = cli.get_matches();
-    match Cli::from_arg_matches(&matches) {
-        Ok(cli) => cli.command,
-        Err(error) => error.exit(),
+/// Returns the definition of the command line, with examples and exit codes in every help.
+fn definition() -> clap::Command {
+    let with_footer = |command: clap::Command| {
+        let lines = examples::lines(command.get_name());
+        let examples: String = lines.map(|line| format!("  {line}\n")).collect();
+        command.after_help(format!("Examples:\n{examples}\n{EXIT_CODES}"))
+    };
+    with_footer(Cli::command()).mut_subcommands(with_footer)
+}
+
+/// Prints the help, the version or an argument error. clap's own printing would ignore a full disk,
+/// and would not escape the arguments that it quotes.
+fn print_parse_result(error: &clap::Error) -> Outcome {
+    let text = error.render().to_string();
+    if error.use_stderr() {
+        for line in text.lines() {
+            eprintln!("{}", etcd_text::escape_controls(line));
+        }
+        Outcome::UsageError
+    } else {
+        print!("{text}");
+        Outcome::Passed
     }
 }
 
 fn main() -> ExitCode {
-    let outcome = dispatch(&parse_command()).unwrap_or_else(|error| {
-        eprintln!("{error}");
-        error.outcome()
-    });
+    let matches = definition().try_get_matches();
+    let outcome = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
+        Ok(cli) => dispatch(&cli).unwrap_or_else(|error| {
+            eprintln!("{error}");
+            error.outcome()
+        }),
+        Err(error) => print_parse_result(&error),
+    };
+    if let Some(error) = output::write_error() {
+        eprintln!("cannot write to stdout: {error}");
+        return Outcome::UsageError.into();
+    }
     outcome.into()
 }
 
-fn dispatch(command: &Command) -> Result<Outcome, CliError> {
-    match command {
+fn dispatch(cli: &Cli) -> Result<Outcome, CliError> {
+    match &cli.command {
         Command::Conformance(options) => Ok(conformance::run(options)),
         Command::Check(options) => check::run(options),
         Command::Link(options) => link::run(options),
         Command::Run(options) => run::run(options),
-        Command::Tell(options) => tell::run(options),
+        Command::Tell(options) => tell::run(options, cli.language.into()),
         Command::Calls(options) => calls::run(options),
-        Command::Solve(options) => solve::run(options),
-        Command::Worksheet(options) => worksheet::run(options),
+        Command::Solve(options) => solve::run(options, cli.language.into()),
+        Command::Worksheet(options) => worksheet::run(options, cli.language.into()),
         Command::Serve(options) => serve::run(options),
         Command::Swarm(options) => swarm::run(options),
         Command::Find(options) => find::run(options),
         Command::Trace(options) => trace::run(options),
         Command::Poster(options) => poster::run(options),
-        Command::Logs(options) => logs::run(options),
-        Command::Wal(options) => wal::run(options),
+        Command::Logs(options) => logs::run(options, cli.language.into()),
+        Command::Wal(options) => wal::run(options, cli.language.into()),
         Command::Fmt(options) => Ok(fmt::run(options)),
+        Command::Completions(options) => Ok(completions::run(options, definition())),
+        Command::Man(options) => man::run(options, definition()),
         Command::Reference => {
             print!("{}", ::script::reference());
             Ok(Outcome::Passed)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::error::ErrorKind;
+
+    /// Returns the arguments of each call of `raftglass` in a shell command line.
+    fn calls(line: &str) -> Vec<Vec<&str>> {
+        let line = line.trim_end_matches(")\"");
+        let calls = line.split("raftglass ").skip(1).map(|call| {
+            let call = call.split(['|', '<', '>']).next().unwrap_or_default();
+            let mut args = vec!["raftglass"];
+            for (at, part) in call.split('\'').enumerate() {
+                match at % 2 {
+                    0 => args.extend(part.split_whitespace()),
+                    _ => args.push(part),
+                }
+            }
+            args
+        });
+        calls.collect()
+    }
+
+    #[test]
+    fn every_command_has_examples_with_valid_arguments() {
+        let cli = definition();
+        cli.clone().debug_assert();
+        for command in cli.get_subcommands() {
+            let name = command.get_name();
+            let call = format!("raftglass {name}");
+            let mut lines = examples::lines(name);
+            assert!(lines.any(|line| line.contains(&call)), "{name}");
+        }
+        for (_, _, line) in examples::EXAMPLES {
+            let calls = calls(line);
+            assert!(!calls.is_empty(), "{line}");
+            for args in calls {
+                if let Err(error) = cli.clone().try_get_matches_from(args) {
+                    assert_eq!(error.kind(), ErrorKind::DisplayHelp, "{line}: {error}");
+                }
+            }
         }
     }
 }

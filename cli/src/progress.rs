@@ -1,7 +1,7 @@
 //! Reports the progress of a search on stderr: as a bar on a terminal, otherwise as a line every
 //! few seconds.
 use indicatif::{ProgressBar, ProgressStyle};
-use std::io::{self, IsTerminal, Write};
+use std::io::{self, IsTerminal};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
@@ -48,8 +48,7 @@ impl Progress {
 
     /// Prints a result to stdout.
     pub(crate) fn result(&self, text: &str) {
-        // Ignore a closed pipe, because the scripts are already written to files.
-        let _ignored = self.bar.suspend(|| writeln!(io::stdout(), "{text}"));
+        self.bar.suspend(|| println!("{text}"));
     }
 
     /// Removes the bar.

@@ -19,7 +19,7 @@ pub(crate) fn play_file(file: &Path) -> Result<(Run, Option<ScriptError>), CliEr
 
 /// Like [`play_file`], but also returns the source text.
 pub(crate) fn read_and_play(file: &Path) -> Result<(String, Run, Option<ScriptError>), CliError> {
-    let source = files::read(file)?;
+    let source = files::read_script(file)?;
     match script::play_until_error(&source, &OpenOptions::default()) {
         Ok((run, failure)) => {
             print_warnings(file, &source, &run);
@@ -59,7 +59,7 @@ pub(crate) fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> S
             .column()
             .map_or(String::new(), |column| format!(":{column}"));
         let (line, reason) = (error.line(), error.reason());
-        format!("{}:{line}{column}: {kind}{reason}", file.display())
+        format!("{}:{line}{column}: {kind}{reason}", files::name(file))
     };
     errors.iter().map(line).collect::<Vec<_>>().join("\n")
 }
@@ -68,7 +68,7 @@ pub(crate) fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> S
 pub(crate) fn check_violations(file: &Path, run: &Run) -> Result<(), CliError> {
     match describe_unexpected_violation(run) {
         None => Ok(()),
-        Some(text) => Err(CliError::Failed(format!("{}: {text}", file.display()))),
+        Some(text) => Err(CliError::Failed(format!("{}: {text}", files::name(file)))),
     }
 }
 

@@ -2,17 +2,16 @@
 use crate::error::CliError;
 use crate::files::PathError;
 use crate::outcome::Outcome;
+use crate::output::{self, BufferedStdout};
 use crate::script::{STEP_LIMIT, check_completed, play_file, resolve_position};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
-use cluster::observe::escape_control_chars;
 use inspector::{etcd_tree, text};
 use raft_core::NodeId;
 use raft_core::calls::{self, Call, Value};
 use script::command_text;
 use serde::Serialize;
-use std::io::{self, BufWriter, ErrorKind, Write};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use timeline::Timeline;
@@ -20,7 +19,8 @@ use timeline::lab::Lab;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A scenario file, the name of a built-in scenario, or an etcd interaction test.
+    /// A scenario file, an etcd interaction test, the name of a built-in scenario, or `-` for
+    /// standard input.
     file: PathBuf,
     /// Print only the step that leads to this mark or position.
     #[arg(long, value_name = "MARK|N")]
@@ -85,11 +85,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let prints_all_commands = options.node.is_none() || format == Format::Etcd;
     let steps = replay(&mut timeline, positions, options.node)
         .filter(|step| !step.calls.is_empty() || (prints_all_commands && step.command.is_some()));
-    if let Err(error) = print_steps(steps, format)
-        && error.kind() != ErrorKind::BrokenPipe
-    {
-        return Err(CliError::Usage(format!("cannot print the calls: {error}")));
-    }
+    print_steps(steps, format);
     check_completed(file, failure)?;
     Ok(Outcome::Passed)
 }
@@ -139,35 +135,31 @@ fn started_command(timeline: &Timeline) -> Option<String> {
     script_command.or_else(|| action.as_ref().map(command_text))
 }
 
-fn print_steps(mut steps: impl Iterator<Item = Step>, format: Format) -> io::Result<()> {
-    let mut out = BufWriter::new(io::stdout().lock());
+fn print_steps(steps: impl Iterator<Item = Step>, format: Format) {
+    let steps = steps.take_while(|_| !output::is_stdout_closed());
+    let mut out = BufferedStdout::default();
     match format {
-        Format::Text => steps.try_for_each(|step| print_text(&mut out, &step))?,
-        Format::Etcd => steps.try_for_each(|step| print_etcd(&mut out, &step))?,
-        Format::Json => print_json(&mut out, steps)?,
+        Format::Text => steps.for_each(|step| print_text(&mut out, &step)),
+        Format::Etcd => steps.for_each(|step| print_etcd(&mut out, &step)),
+        Format::Json => print_json(&mut out, steps),
     }
-    out.flush()
 }
 
-/// Makes control characters visible, so that a script cannot control the terminal.
-fn printable(command: &str) -> impl std::fmt::Display {
-    escape_control_chars(command.to_owned().into())
-}
-
-fn print_etcd(out: &mut impl Write, step: &Step) -> io::Result<()> {
+fn print_etcd(out: &mut BufferedStdout, step: &Step) {
     if let Some(command) = &step.command {
-        writeln!(out, "> {}", printable(command))?;
+        writeln!(out, "> {command}");
     }
-    let lines = etcd_tree::lines(&step.calls);
-    lines.iter().try_for_each(|line| writeln!(out, "{line}"))
+    for line in etcd_tree::lines(&step.calls) {
+        writeln!(out, "{line}");
+    }
 }
 
 /// Prints a step as a tree. A message that a call passes on unchanged is not repeated.
-fn print_text(out: &mut impl Write, step: &Step) -> io::Result<()> {
-    write!(out, "> step {} at {} ms", step.position, step.ms)?;
+fn print_text(out: &mut BufferedStdout, step: &Step) {
+    write!(out, "> step {} at {} ms", step.position, step.ms);
     match &step.command {
-        Some(command) => writeln!(out, ": {}", printable(command))?,
-        None => writeln!(out)?,
+        Some(command) => writeln!(out, ": {command}"),
+        None => writeln!(out),
     }
     let mut callers: Vec<&Call> = Vec::new();
     for call in &step.calls {
@@ -178,10 +170,9 @@ fn print_text(out: &mut impl Write, step: &Step) -> io::Result<()> {
         };
         let arguments = text::join(call.arguments().filter(|argument| !is_repeated(argument)));
         let line = text::format_call(text::name(call), &arguments, text::result(call).as_deref());
-        writeln!(out, "n{} {}{line}", call.node, "  ".repeat(call.depth))?;
+        writeln!(out, "n{} {}{line}", call.node, "  ".repeat(call.depth));
         callers.push(call);
     }
-    Ok(())
 }
 
 /// The JSON form of a [`Step`].
@@ -220,17 +211,17 @@ impl From<&Call> for JsonCall {
 }
 
 /// Prints an array with one step per line, without holding the whole run in memory.
-fn print_json(out: &mut impl Write, steps: impl Iterator<Item = Step>) -> io::Result<()> {
-    write!(out, "[")?;
+fn print_json(out: &mut BufferedStdout, steps: impl Iterator<Item = Step>) {
+    write!(out, "[");
     for (index, step) in steps.enumerate() {
-        writeln!(out, "{}", if index == 0 { "" } else { "," })?;
+        writeln!(out, "{}", if index == 0 { "" } else { "," });
         let step = JsonStep {
             position: step.position,
             ms: step.ms,
             command: step.command.as_deref(),
             calls: step.calls.iter().map(JsonCall::from).collect(),
         };
-        serde_json::to_writer(&mut *out, &step)?;
+        write!(out, "{}", output::json(&step));
     }
-    writeln!(out, "\n]")
+    writeln!(out, "\n]");
 }

@@ -16,7 +16,8 @@ use trace::recording::{CHECKED_INVARIANTS, Finding, Liveness, Recording};
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// Scripts, traces, directories or links to check. Directories are searched for `*.raft`,
-    /// `*.txt` and `*.jsonl`. A link is a full URL or just its `#r1.…` fragment.
+    /// `*.txt` and `*.jsonl`. A link is a full URL or just its `#r1.…` fragment. You can also pass
+    /// the name of a built-in scenario, or `-` for standard input.
     #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
     paths: Vec<PathBuf>,
     /// Grade a file of challenge results and exercises. Each line has an optional name and a link.
@@ -60,22 +61,19 @@ fn check_all(paths: &[PathBuf]) -> Outcome {
             record(link::check(text));
             continue;
         }
-        let files = match files::find(path, &["raft", "jsonl", "txt"]) {
+        let files = match files::find_scripts(path, &["raft", "jsonl", "txt"]) {
             Ok(files) => files,
             Err(error) => {
                 record(Err(error.into()));
                 continue;
             }
         };
-        for file in files
-            .iter()
-            .filter(|file| path.is_file() || is_script(file))
-        {
+        for file in files.iter().filter(|file| *file == path || is_script(file)) {
             let result = match lesson::kind_of(file) {
                 Some(kind) if path.is_dir() => lesson::check(kind, file),
                 _ => check_file(file),
             };
-            record(result.map(|line| format!("{}: {line}", file.display())));
+            record(result.map(|line| format!("{}: {line}", files::name(file))));
         }
     }
     Outcome::report_counts(&results)
@@ -101,14 +99,17 @@ fn is_script(file: &Path) -> bool {
 /// Checks a script or a trace, and returns its summary line. Also prints a scenario's own output
 /// and any warnings.
 fn check_file(file: &Path) -> Result<String, CliError> {
-    let source = files::read(file)?;
+    let source = files::read_script(file)?;
+    if link::is_only_a_link(&source) {
+        return link::check(source.trim());
+    }
     if !script::is_scenario(&source) && !trace::is_trace(&source) {
         return etcd_script::check(file, &source);
     }
     let played = script::play_until_error(&source, &OpenOptions::default());
     let (run, failure) = played.map_err(|errors| CliError::Failed(format_errors(file, &errors)))?;
     for print in &run.prints {
-        println!("{}:{print}", file.display());
+        println!("{}:{print}", files::name(file));
     }
     print_warnings(file, &source, &run);
     check_completed(file, failure)?;
@@ -122,7 +123,7 @@ fn check_file(file: &Path) -> Result<String, CliError> {
 /// Checks a trace and returns its summary. Fails if the trace has findings, with a line for
 /// each, or if it has likely typos.
 fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
-    let file = file.display();
+    let file = files::name(file);
     let mut findings = String::new();
     for Finding {
         line, violation, ..

@@ -12,13 +12,15 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// Script files, or directories to search for `*.txt` and `*.raft`. The test type (interaction,
-    /// quorum or confchange) is detected from the commands in each file.
+    /// quorum or confchange) is detected from the commands in each file. You can also pass the
+    /// name of a built-in scenario, or `-` for standard input.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
     /// How a leader searches for the last matching entry: decrement, last-index or term-hint.
     #[arg(long, default_value = "term-hint")]
     probe: ProbeStrategy,
-    /// Overwrite the recorded output with the actual output instead of comparing them.
+    /// Overwrite the recorded output with the actual output instead of comparing them. A script
+    /// from standard input or a pipe is printed instead.
     #[arg(long)]
     rewrite: bool,
 }
@@ -26,9 +28,17 @@ pub(crate) struct Options {
 /// Runs every script. A path without scripts counts as a failure.
 pub(crate) fn run(options: &Options) -> Outcome {
     panics::silence();
+    // The output of a filter must contain nothing but the script.
+    if let [path] = &options.paths[..]
+        && options.rewrite
+        && (files::is_dash(path) || (path.exists() && !path.is_file() && !path.is_dir()))
+    {
+        let result = rewrite(path, options.probe).inspect_err(|error| eprintln!("{error}"));
+        return Outcome::from_passed(result.is_ok());
+    }
     let mut results = Vec::new();
     for path in &options.paths {
-        match files::find(path, &["txt", "raft"]) {
+        match files::find_scripts(path, &["txt", "raft"]) {
             Ok(files) => results.extend(files.iter().map(|file| process_file(file, options))),
             Err(error) => {
                 println!("{error}\n");
@@ -44,7 +54,7 @@ fn process_file(file: &Path, options: &Options) -> bool {
     let result = if options.rewrite {
         rewrite(file, options.probe).map_err(CliError::from)
     } else {
-        files::read(file)
+        files::read_script(file)
             .map_err(|error| CliError::Failed(format!("{error}\n")))
             .and_then(|source| etcd_script::compare(file, &source, options.probe))
     };
@@ -53,13 +63,15 @@ fn process_file(file: &Path, options: &Options) -> bool {
 
 /// Replaces the recorded outputs of a script with the current ones.
 fn rewrite(file: &Path, probe: ProbeStrategy) -> Result<(), PathError> {
-    let old = files::read(file)?;
+    let old = files::read_script(file)?;
     let new = panics::catch(|| script::rewrite(&old, probe))
         .map_err(|reason| PathError::new(file, format!("raft panicked: {reason}")))?
         .map_err(|error| PathError::new(file, error))?;
-    if new != old {
-        std::fs::write(file, new).map_err(|error| PathError::new(file, error))?;
-        println!("{}: rewritten", file.display());
+    if !files::is_regular(file) {
+        print!("{new}");
+    } else if new != old {
+        files::write(file, &new)?;
+        println!("{}: rewritten", files::name(file));
     }
     Ok(())
 }

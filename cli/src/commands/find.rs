@@ -112,7 +112,7 @@ fn write_script(options: &Options, search: &Search, found: &Found) -> Result<Out
         print!("{script}");
         return Ok(Outcome::Failed);
     }
-    let Some(path) = &options.out else {
+    let Some(path) = options.out.as_deref().filter(|path| !files::is_dash(path)) else {
         print!("{script}");
         return Ok(Outcome::Passed);
     };
@@ -121,7 +121,7 @@ fn write_script(options: &Options, search: &Search, found: &Found) -> Result<Out
         print!("{script}");
         return Err(CliError::Out(error));
     }
-    eprintln!("written to {}", path.display());
+    eprintln!("written to {}", files::name(path));
     Ok(Outcome::Passed)
 }
 

@@ -1,6 +1,6 @@
 //! `raftglass fmt`: formats scenarios in the canonical form.
 use crate::error::CliError;
-use crate::files::{self, PathError};
+use crate::files;
 use crate::outcome::Outcome;
 use crate::script::format_errors;
 use clap::Args;
@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// Scenario files, or directories to search for `*.raft`.
+    /// Scenario files, or directories to search for `*.raft`. A script from standard input (`-`) or
+    /// a pipe is printed instead of rewritten, and so is a built-in scenario.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
     /// Fail if a file needs formatting, without modifying it.
@@ -20,12 +21,17 @@ pub(crate) struct Options {
 /// invalid, or if it would change under `--check`.
 pub(crate) fn run(options: &Options) -> Outcome {
     let mut passed = true;
-    let mut fail = |error: CliError| {
-        println!("{error}");
-        passed = false;
-    };
     for path in &options.paths {
-        match files::find(path, &["raft"]) {
+        let mut fail = |error: CliError| {
+            // An editor replaces its text with the output of `fmt -`.
+            if files::is_dash(path) {
+                eprintln!("{error}");
+            } else {
+                println!("{error}");
+            }
+            passed = false;
+        };
+        match files::find_scripts(path, &["raft"]) {
             Ok(files) => {
                 for file in files {
                     format_file(&file, options).unwrap_or_else(&mut fail);
@@ -39,15 +45,17 @@ pub(crate) fn run(options: &Options) -> Outcome {
 
 /// Rewrites a file if it is not in the canonical form. With `--check`, fails instead.
 fn format_file(file: &Path, options: &Options) -> Result<(), CliError> {
-    let name = file.display();
-    let source = files::read(file)?;
+    let name = files::name(file);
+    let source = files::read_script(file)?;
     let new =
         script::format(&source).map_err(|errors| CliError::Failed(format_errors(file, &errors)))?;
-    if new != source {
+    if !options.check && !files::is_regular(file) {
+        print!("{new}");
+    } else if new != source {
         if options.check {
             return Err(CliError::Failed(format!("{name}: needs formatting")));
         }
-        std::fs::write(file, new).map_err(|error| PathError::new(file, error))?;
+        files::write(file, &new)?;
         println!("{name}: formatted");
     }
     Ok(())

@@ -3,6 +3,7 @@
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::outcome::Outcome;
+use crate::output;
 use clap::{Args, ValueEnum};
 use etcd_logs::{Language, Reader};
 use std::fs::File;
@@ -27,9 +28,6 @@ pub(crate) struct Options {
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// The language of the text report.
-    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
-    language: LanguageOption,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -40,16 +38,8 @@ enum Format {
     Json,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum LanguageOption {
-    /// English.
-    En,
-    /// Chinese.
-    Zh,
-}
-
 /// Reads the logs and prints the analysis. Fails if nothing in them concerns etcd.
-pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
     let mut reader = Reader::default();
     for path in &options.files {
         read_path(&mut reader, path)?;
@@ -58,15 +48,11 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let analysis = reader.analysis();
     let progress = reader.progress();
     let notes = reader.notes(&analysis);
-    let language = match options.language {
-        LanguageOption::En => Language::English,
-        LanguageOption::Zh => Language::Chinese,
-    };
     let printed = match options.format {
-        Format::Json => json::format(&analysis, &notes, &progress),
+        Format::Json => output::escape_json(&json::format(&analysis, &notes, &progress)),
         Format::Text => text::format(&analysis, &notes, &progress, language),
     };
-    files::write_output(None, &printed)?;
+    print!("{printed}");
     for (name, problem) in &analysis.unreadable {
         eprintln!("{name} {}", problem.describe(language));
     }
@@ -93,9 +79,9 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
 /// Feeds a file, all files below a directory, or standard input (`-`) to the reader.
 fn read_path(reader: &mut Reader, path: &Path) -> Result<(), PathError> {
     let fail = |error: io::Error| PathError::new(path, error);
-    if path == Path::new("-") {
+    if files::is_dash(path) {
         reader.open("-", unix_millis(SystemTime::now()));
-        return push_all(reader, io::stdin().lock()).map_err(fail);
+        return push_all(reader, files::open(path)?).map_err(fail);
     }
     if !path.is_dir() {
         return read_file(reader, path);

@@ -8,7 +8,8 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A scenario, a lesson script, an etcd interaction test or a trace.
+    /// A scenario, a lesson script, an etcd interaction test or a trace. You can also pass the name
+    /// of a built-in scenario, or `-` for standard input.
     file: PathBuf,
     /// The mark or step number to render. The default is the step at which the web app opens the
     /// script.

@@ -1,12 +1,13 @@
 //! `raftglass run`: plays a script and prints its events.
 use crate::error::CliError;
+use crate::files;
 use crate::outcome::Outcome;
+use crate::output::{self, BufferedStdout};
 use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent, NodeEvent};
 use script::{Question, command_text};
 use serde::Serialize;
-use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::PathBuf;
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -14,7 +15,7 @@ use timeline::lab::Lab;
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// A scenario, an etcd interaction test or a trace. You can also pass the name of a built-in
-    /// scenario, such as `figure-8`.
+    /// scenario, such as `figure-8`, or `-` for standard input.
     file: PathBuf,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
@@ -42,14 +43,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         remarks.extend(run.asks.iter().map(answer_remark));
         remarks.sort_by_key(|(position, _)| *position);
     }
-    let differs = match print_all(&mut run.timeline, options.format, &remarks) {
-        Ok(differs) => differs,
-        Err(error) if error.kind() == ErrorKind::BrokenPipe => return Ok(Outcome::Passed),
-        Err(error) => {
-            let reason = format!("cannot print the events: {error}");
-            return Err(CliError::Usage(reason));
-        }
-    };
+    let differs = print_all(&mut run.timeline, options.format, &remarks);
     check_completed(file, failure)?;
     if let Some(line) = differs {
         if let Lab::Interaction(interaction) = run.timeline.lab() {
@@ -58,7 +52,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         return Err(CliError::Failed(format!(
             "{}:{line}: the output differs from the recorded output; run `raftglass conformance` \
              to see the diff",
-            file.display()
+            files::name(file)
         )));
     }
     check_violations(file, &run)?;
@@ -81,8 +75,8 @@ fn print_all(
     timeline: &mut Timeline,
     format: Format,
     remarks: &[(usize, String)],
-) -> io::Result<Option<usize>> {
-    let mut out = BufWriter::new(io::stdout().lock());
+) -> Option<usize> {
+    let mut out = BufferedStdout::default();
     let mut differs = None;
     timeline.seek(0);
     let end = if timeline.lab().is_interactive() {
@@ -93,12 +87,15 @@ fn print_all(
     let mut remarks = remarks.iter().peekable();
     loop {
         while let Some((_, text)) = remarks.next_if(|(at, _)| *at <= timeline.position()) {
-            writeln!(out, "{text}")?;
+            writeln!(out, "{text}");
         }
         if timeline.position() >= end || !timeline.step() {
             break;
         }
-        print_step(&mut out, timeline, format)?;
+        // The rest is played even if nobody reads it, because it decides the exit code.
+        if !output::is_stdout_closed() {
+            print_step(&mut out, timeline, format);
+        }
         differs = differs.or_else(|| {
             timeline
                 .events()
@@ -106,8 +103,7 @@ fn print_all(
                 .find_map(line_with_different_output)
         });
     }
-    out.flush()?;
-    Ok(differs)
+    differs
 }
 
 /// Returns the script line of a command whose output differs from the recorded one.
@@ -124,7 +120,7 @@ fn line_with_different_output(event: &Event) -> Option<usize> {
 }
 
 /// Prints the input and the events of the step that was just played.
-fn print_step(out: &mut impl Write, timeline: &Timeline, format: Format) -> io::Result<()> {
+fn print_step(out: &mut BufferedStdout, timeline: &Timeline, format: Format) {
     if let (Format::Text, true, Some(input)) = (
         format,
         timeline.lab().is_interactive(),
@@ -132,13 +128,12 @@ fn print_step(out: &mut impl Write, timeline: &Timeline, format: Format) -> io::
     ) {
         let command = command_text(&input);
         if command != "step" {
-            writeln!(out, "{command}")?;
+            writeln!(out, "{command}");
         }
     }
     for event in timeline.events() {
-        print_event(out, timeline, event, format)?;
+        print_event(out, timeline, event, format);
     }
-    Ok(())
 }
 
 /// The JSON form of an event, with its position and time.
@@ -151,12 +146,7 @@ struct JsonEvent<'a> {
 }
 
 /// Prints one event, unless the format omits it.
-fn print_event(
-    out: &mut impl Write,
-    timeline: &Timeline,
-    event: &Event,
-    format: Format,
-) -> io::Result<()> {
+fn print_event(out: &mut BufferedStdout, timeline: &Timeline, event: &Event, format: Format) {
     let (position, ms) = (timeline.position(), timeline.lab().now_ms());
     match (format, event) {
         (Format::Text, Event::Node(NodeEvent::Raft { event, .. })) => writeln!(out, "  {event}"),
@@ -165,7 +155,7 @@ fn print_event(
         }
         (Format::Text, Event::Lab(LabEvent::ScriptCommand { text, .. })) => writeln!(out, "{text}"),
         (Format::Text, Event::Lab(LabEvent::Violated { .. })) => writeln!(out, "  {event}"),
-        (Format::Text, _) => Ok(()),
+        (Format::Text, _) => {}
         (Format::Events, event) => writeln!(out, "{position} {ms}ms {event}"),
         (Format::Jsonl, event) => {
             let line = JsonEvent {
@@ -173,8 +163,7 @@ fn print_event(
                 ms,
                 event,
             };
-            serde_json::to_writer(&mut *out, &line)?;
-            writeln!(out)
+            writeln!(out, "{}", output::json(&line));
         }
     }
 }

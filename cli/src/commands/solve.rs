@@ -1,22 +1,15 @@
 //! `raftglass solve`: answers a log puzzle, or prints the proof of one answer as a script.
 use crate::error::CliError;
-use crate::files::{self, PathError};
-use crate::language::LanguageOption;
+use crate::files;
 use crate::outcome::Outcome;
+use crate::output;
 use clap::{Args, ValueEnum};
 use puzzle::Puzzle;
 use puzzle::report::{self, Language};
-use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 mod json;
 mod proof;
-
-/// The name of standard input in messages.
-const STDIN_NAME: &str = "<stdin>";
-
-/// How much of standard input is read. It exceeds the parser's limit even in UTF-16.
-const MAX_STDIN_BYTES: u64 = 4 * puzzle::parse::MAX_BYTES as u64;
 
 etcd_text::templates! {
     const SCRIPT_ONLY = {
@@ -35,9 +28,6 @@ pub(crate) struct Options {
     format: Option<Format>,
     #[command(flatten)]
     run: proof::Selection,
-    /// The language of the answers and of messages about the input.
-    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
-    language: LanguageOption,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -53,8 +43,7 @@ enum Format {
 }
 
 /// Prints the answers. "No" and "unknown" are answers too, so they fail only if a script is wanted.
-pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
-    let language = Language::from(options.language);
+pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
     let format = match (options.format, options.run.is_set()) {
         (None, false) => Format::Text,
         (None | Some(Format::Script), true) => Format::Script,
@@ -66,41 +55,26 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     };
     let puzzle = read_puzzle(&options.file, language)?;
     let solution = puzzle::solve(&puzzle);
-    let output = match format {
+    let text = match format {
         Format::Text => report::text(&puzzle, &solution, language),
-        Format::Json => json::format(&puzzle, &solution, language),
+        Format::Json => output::escape_json(&json::format(&puzzle, &solution, language)),
         Format::Svg => puzzle::figure::svg(&puzzle, language),
         Format::Script => options.run.script(&puzzle, &solution, language)?,
     };
-    // Labels come from the input, so they must not be able to control the terminal.
-    let output = cluster::observe::escape_control_chars(output.into());
-    files::write_output(None, &output)?;
+    print!("{text}");
     Ok(Outcome::Passed)
 }
 
 /// Reads and parses a puzzle, and prints the parser's notes.
 fn read_puzzle(path: &Path, language: Language) -> Result<Puzzle, CliError> {
-    let (name, text) = if path == Path::new("-") {
-        (STDIN_NAME.to_owned(), read_stdin()?)
-    } else {
-        (path.display().to_string(), files::read(path)?)
-    };
+    let (name, text) = (files::name(path), files::read(path)?);
     let parsed = puzzle::parse::parse(&text).map_err(|error| {
         let message = report::error(&error.cause, language);
         CliError::Failed(format!("{name}:{}:{}: {message}", error.line, error.column))
     })?;
     for note in &parsed.notes {
         let message = report::note(&note.reading, language);
-        let message = cluster::observe::escape_control_chars(message.into());
         eprintln!("{name}:{}: {}{message}", note.line, NOTE.get(language));
     }
     Ok(parsed.puzzle)
-}
-
-fn read_stdin() -> Result<String, PathError> {
-    let name = Path::new(STDIN_NAME);
-    let mut bytes = Vec::new();
-    let read = io::stdin().take(MAX_STDIN_BYTES).read_to_end(&mut bytes);
-    read.map_err(|error| PathError::new(name, error))?;
-    datadriven::decode(bytes).map_err(|error| PathError::new(name, error))
 }

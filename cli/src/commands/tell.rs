@@ -1,6 +1,7 @@
 //! `raftglass tell`: prints the narration of a run.
 use crate::error::CliError;
 use crate::outcome::Outcome;
+use crate::output;
 use crate::script::{check_completed, play_file, play_to_end};
 use clap::Args;
 use std::path::PathBuf;
@@ -10,26 +11,18 @@ use story::rich_text::plain;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A scenario file, the name of a built-in scenario, or a trace.
+    /// A scenario file, a trace, the name of a built-in scenario, or `-` for standard input.
     file: PathBuf,
-    /// The language of the narration: en or zh.
-    #[arg(long, visible_alias = "language", default_value = "en", value_parser = parse_locale)]
-    locale: Locale,
     /// Use etcd's names instead of the paper's, and include etcd-specific mechanisms.
     #[arg(long)]
     details: bool,
 }
 
-fn parse_locale(tag: &str) -> Result<Locale, String> {
-    let known = || Locale::all().find(|locale| locale.tag() == tag);
-    known().ok_or_else(|| "expected en or zh".to_owned())
-}
-
 /// Prints each notable report with its time and reasons. A routine report that repeats the previous
 /// line is skipped.
-pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError> {
     let (run, failure) = play_file(&options.file)?;
-    let (mut timeline, locale) = (run.timeline, options.locale);
+    let mut timeline = run.timeline;
     play_to_end(&mut timeline);
     let (end, mut last) = (timeline.position(), String::new());
     let depth = if options.details {
@@ -38,7 +31,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         Depth::Paper
     };
     timeline.seek(0);
-    while timeline.position() < end {
+    while timeline.position() < end && !output::is_stdout_closed() {
         timeline.step();
         // Most steps have nothing to report, and are not worth a forecast.
         let step = story::describe_step(timeline.lab(), timeline.events(), depth);

@@ -2,6 +2,7 @@
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::outcome::Outcome;
+use crate::output;
 use crate::script::{check_completed, play_file, resolve_position};
 use clap::{ArgAction, Args, ValueEnum};
 use std::path::PathBuf;
@@ -10,7 +11,8 @@ use trace::{Trace, jsonl, shiviz};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A scenario, an etcd interaction test or a trace.
+    /// A scenario, an etcd interaction test or a trace. You can also pass the name of a
+    /// built-in scenario, or `-` for standard input.
     file: PathBuf,
     /// The output format.
     #[arg(long, value_enum)]
@@ -50,7 +52,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let trace = selected_trace(&mut run.timeline, options)?;
     let text = match options.format {
         Format::Shiviz => shiviz(&trace),
-        Format::Jsonl => jsonl(&trace),
+        Format::Jsonl => output::escape_json(&jsonl(&trace)),
         Format::Svg => {
             eprintln!(
                 "--format svg: sequence diagrams are no longer supported; rendering the last step \

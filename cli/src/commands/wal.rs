@@ -1,17 +1,15 @@
 //! `raftglass wal`: compares the logs of an etcd cluster's members, read from their data
 //! directories.
 use crate::error::CliError;
-use crate::files::{self, PathError};
-use crate::language::LanguageOption;
+use crate::files;
 use crate::outcome::Outcome;
-use crate::table;
+use crate::{output, table};
 use clap::{Args, ValueEnum};
 use etcd_text::Language;
 use etcd_wal::{Cluster, Member, Reader};
 use serde_json::{Value, json};
 use std::fmt::Write;
-use std::fs::File;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 etcd_text::templates! {
     const LOGS_MATCH = { en: "All logs match up to index {index}.", zh: "所有日志在索引 {index} 及之前一致。" };
@@ -29,7 +27,7 @@ etcd_text::templates! {
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// Each member's data directory or its files, optionally compressed as `.gz`, `.tar.gz` or
-    /// `.zip`.
+    /// `.zip`. With `-`, standard input is read as an archive or as one WAL file.
     #[arg(required = true, value_name = "MEMBER")]
     members: Vec<PathBuf>,
     /// The output format.
@@ -38,9 +36,6 @@ pub(crate) struct Options {
     /// Show values as well as keys. The JSON output always includes values.
     #[arg(long)]
     values: bool,
-    /// The language of the text report.
-    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
-    language: LanguageOption,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -55,14 +50,12 @@ enum Format {
 }
 
 /// Reads the data directories and prints the comparison.
-pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
-    let language = Language::from(options.language);
+pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
     let mut reader = Reader::new(options.values || options.format == Format::Json);
     for member in &options.members {
         let found = files::find(member, &["wal", "snap", "gz", "tgz", "tar", "zip"]);
         for path in found? {
-            let mut file = File::open(&path).map_err(|error| PathError::new(&path, error))?;
-            reader.add(&path.to_string_lossy(), &mut file);
+            reader.add(&input_name(&path), &mut files::open(&path)?);
         }
     }
     let cluster = reader
@@ -75,11 +68,23 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     }
     let printed = match options.format {
         Format::Text => comparison_text(&cluster, language),
-        Format::Json => format!("{}\n", comparison_json(&cluster)),
+        Format::Json => output::json(&comparison_json(&cluster)) + "\n",
         Format::Script => cluster.script(),
     };
-    files::write_output(None, &printed)?;
+    print!("{printed}");
     Ok(Outcome::Passed)
+}
+
+/// Returns the name that the reader gets for an input. The reader recognizes an archive by its
+/// content but a WAL file by its extension, which standard input and most pipes lack.
+fn input_name(path: &Path) -> String {
+    if files::is_dash(path) {
+        "stdin.wal".to_owned()
+    } else if path.is_file() || path.extension().is_some() {
+        path.to_string_lossy().into_owned()
+    } else {
+        format!("{}.wal", path.to_string_lossy())
+    }
 }
 
 /// Returns the comparison as JSON. docs/command-line.md documents the fields.

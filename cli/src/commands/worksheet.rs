@@ -1,7 +1,6 @@
 //! `raftglass worksheet`: writes one exercise per student, with an answer key.
 use crate::error::CliError;
 use crate::files::{self, PathError};
-use crate::language::LanguageOption;
 use crate::outcome::Outcome;
 use crate::table;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -20,7 +19,7 @@ const PAGE: &str = "puzzle.html";
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A file with one student's name per line.
+    /// A file with one student's name per line, or `-` for standard input.
     #[arg(required_unless_present = "students")]
     names: Option<PathBuf>,
     /// Write this many sheets with a blank for the name, instead of reading names.
@@ -43,9 +42,6 @@ pub(crate) struct Options {
     /// The URL of the web app. With it, each sheet has a link for answering online.
     #[arg(long, value_name = "URL")]
     base: Option<String>,
-    /// The language of the worksheet and the key.
-    #[arg(long, visible_alias = "locale", value_enum, default_value_t = LanguageOption::En)]
-    language: LanguageOption,
 }
 
 fn level_parser() -> impl TypedValueParser<Value = Level> {
@@ -54,12 +50,11 @@ fn level_parser() -> impl TypedValueParser<Value = Level> {
 }
 
 /// Generates the exercises and writes all files.
-pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
     let students = match &options.names {
         Some(file) => read_names(file)?,
         None => vec![None; options.students.map_or(0, usize::from)],
     };
-    let language = Language::from(options.language);
     let page_url = options.base.as_deref().map(|base| page_url(base, language));
     let exercises = distinct_exercises(options.seed, options.level);
     let sheet = |(student, exercise)| Sheet {
@@ -73,7 +68,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let noun = if count == 1 { "exercise" } else { "exercises" };
     println!(
         "wrote {count} {level} {noun} to {}: worksheet.html, key.html, links.csv and figures/",
-        options.out.display()
+        files::name(&options.out)
     );
     Ok(Outcome::Passed)
 }

@@ -23,6 +23,20 @@ fn a_link_is_described_and_its_goal_is_met() {
 }
 
 #[test]
+fn a_challenge_result_opens_at_the_chosen_step() {
+    let dir = TestDir::new("link-challenge");
+    dir.write("a.raft", CHALLENGE);
+    let position = |options: &str| {
+        let link = dir.exits(0, &format!("link a.raft --challenge mine {options}"));
+        let link = course::link::Link::parse(&link.out).expect("the link is valid");
+        assert_eq!(course::challenge::challenge_id(&link), Some("mine"));
+        link.position.expect("a result has a position")
+    };
+    assert_eq!(position("--at 2"), 2);
+    assert_eq!(position("--at led") + 1, position(""));
+}
+
+#[test]
 fn an_unmet_goal_fails() {
     let dir = TestDir::new("link-not-met");
     dir.write("a.raft", CHALLENGE.replace("leader == 2", "leader == 3"));

@@ -20,6 +20,8 @@ pub(crate) fn repo_path(path: &str) -> PathBuf {
 pub(crate) fn command(args: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftglass"));
     command.args(args).current_dir(repo_path(""));
+    // The help is wrapped at this width.
+    command.env_remove("COLUMNS");
     command
 }
 
@@ -75,6 +77,11 @@ impl TestDir {
 
     /// Runs a command line. Double quotes group words into one argument.
     pub(crate) fn run(&self, line: &str) -> Output {
+        self.command(line).output().expect("the binary runs")
+    }
+
+    /// Returns the command that [`Self::run`] runs.
+    pub(crate) fn command(&self, line: &str) -> Command {
         let mut command = command(&[]);
         command.current_dir(&self.0);
         for (at, part) in line.split('"').enumerate() {
@@ -83,7 +90,30 @@ impl TestDir {
                 _ => command.arg(part),
             };
         }
-        command.output().expect("the binary runs")
+        command
+    }
+
+    /// Runs a shell script in which `$RAFTGLASS` is the binary, and asserts its exit code.
+    #[cfg(unix)]
+    #[track_caller]
+    pub(crate) fn shell(&self, code: i32, script: &str) -> Printed {
+        let script = script.replace("$RAFTGLASS", "\"$0\"");
+        let mut shell = Command::new("sh");
+        shell.args(["-c", &script, env!("CARGO_BIN_EXE_raftglass")]);
+        let output = shell.current_dir(&self.0).output().expect("sh runs");
+        let (out, err) = (stdout(&output), stderr(&output));
+        assert_eq!(output.status.code(), Some(code), "{script}\n{out}{err}");
+        Printed { out, err }
+    }
+
+    /// Returns the sorted names in the directory.
+    pub(crate) fn names(&self) -> Vec<String> {
+        let entries = fs::read_dir(&self.0)
+            .expect("the directory exists")
+            .flatten();
+        let mut names = Vec::from_iter(entries.map(|it| it.file_name().display().to_string()));
+        names.sort();
+        names
     }
 
     /// Runs a command line and asserts its exit code.

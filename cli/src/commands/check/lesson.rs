@@ -26,7 +26,7 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
             message: format!("warning: {}", remark.message),
             ..remark.clone()
         };
-        eprintln!("{}/{warning}", dir.display());
+        eprintln!("{}/{warning}", files::name(dir));
     }
     if let Some(warning) = initial_logs::script_warning(&source) {
         eprintln!("{}", format_lines(script, "warning: ", &[warning]));
@@ -37,7 +37,7 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
     let lines = report
         .problems
         .iter()
-        .map(|problem| format!("{}/{problem}", dir.display()));
+        .map(|problem| format!("{}/{problem}", files::name(dir)));
     Err(CliError::Failed(lines.collect::<Vec<_>>().join("\n")))
 }
 

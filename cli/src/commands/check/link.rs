@@ -12,6 +12,11 @@ pub(super) fn is_link(text: &str) -> bool {
     looks_like_one && !Path::new(text).exists()
 }
 
+/// Whether the content of a file is a single link, such as the output of `raftglass link`.
+pub(super) fn is_only_a_link(source: &str) -> bool {
+    source.contains("#r1.") && !source.trim().contains(char::is_whitespace)
+}
+
 /// Replays a link and returns a report. The report is the error if the link is invalid, its script
 /// fails, a goal is not met, or an invariant is violated unexpectedly.
 pub(super) fn check(text: &str) -> Result<String, CliError> {

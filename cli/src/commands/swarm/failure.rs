@@ -49,7 +49,7 @@ impl Failure {
             Ok(()) => format!(
                 "{description}\n  {} steps in {}; {}",
                 self.inputs.len(),
-                path.display(),
+                files::name(&path),
                 self.replay()
             ),
             Err(error) => format!("{description}\n  {error}"),
