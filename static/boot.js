@@ -1,8 +1,10 @@
-// Starts the page. Every query parameter is passed on as an option, so that the page can report unknown ones.
-import { BASE, keepKeys, load, poster, trouble } from './load.js';
+// Starts the page. Query parameters are passed on as options, so that the page can report unknown ones.
+import { BASE, cacheLater, keepKeys, load, poster, trouble } from './load.js';
 
 const app = document.getElementById('app');
 const query = Object.fromEntries(new URLSearchParams(location.search));
+// Only the element sets `home`. From a URL, it would point shared links and "Open full" at any site.
+delete query.home;
 const chinese = (query.locale ?? navigator.language).startsWith('zh');
 // Mirrors `Options::opens_start_page`, except that an unknown parameter gets the default poster.
 const isStartPage = Object.keys(query).every((name) => ['locale', 'theme'].includes(name));
@@ -42,18 +44,6 @@ const showProgress = () => {
   return (share) => { if (share <= 1) progress.value = share; };
 };
 
-// When the service worker caches all files, in milliseconds after the start. Earlier, it would compete with the first steps.
-const OFFLINE_AFTER = 10_000;
-
-// Registers the service worker for offline use, except in frames.
-const registerWorker = async () => {
-  try {
-    if (!worker || window.top !== window || !location.protocol.startsWith('http')) return;
-    const policy = globalThis.trustedTypes?.createPolicy('raftglass-offline', { createScriptURL: (url) => url });
-    await navigator.serviceWorker.register(policy?.createScriptURL(worker) ?? worker);
-  } catch { /* the page still works online */ }
-};
-
 // Switches to the page about logs when logs of etcd are dropped or chosen.
 const fileListeners = new AbortController();
 const openLogs = (page) => async ({ target, dataTransfer }) => {
@@ -82,7 +72,7 @@ try {
   });
   for (const kind of ['drop', 'change']) app.addEventListener(kind, openLogs(page), { capture: true, signal: fileListeners.signal });
   document.documentElement.dataset.ready = 'true';
-  setTimeout(registerWorker, OFFLINE_AFTER);
+  cacheLater();
 } catch (error) {
   pressKept();
   const { message } = await trouble(error, chinese);

@@ -1,5 +1,5 @@
-// The element in a frame. Query parameters become its attributes. The host page can control it by messages if its origin is
-// the frame's own or the one in the parameter `origin`. See docs/embedding.md.
+// The element in a frame. Query parameters become its attributes. The host page can control it by messages if it has the origin
+// in the parameter `origin`, which defaults to the origin of the frame's URL. See docs/embedding.md.
 import { NAMES } from './raft-glass.js';
 
 const query = new URLSearchParams(location.search);
@@ -36,13 +36,18 @@ for (const name of ['ready', 'step', 'answer', 'goal', 'violation', 'error']) {
 element.addEventListener('raftglass-resize', ({ detail }) => post({ type: 'resize', height: detail.height }, '*'));
 
 const api = element.glass(1);
+// A host page that echoes messages must not start an endless exchange of replies.
 const isCall = (data) =>
-  typeof data === 'object' && data !== null && data.raftglass === 1
-  && (typeof data.id === 'string' || typeof data.id === 'number')
-  && typeof data.type === 'string' && Object.hasOwn(api, data.type) && typeof api[data.type] === 'function';
+  typeof data?.raftglass === 'number' && ['string', 'number'].includes(typeof data.id) && data.type !== 'reply';
+const call = ({ raftglass: version, type, args }) => {
+  if (version !== 1) return element.glass(version).ready;
+  if (type === 'ready') return api.ready;
+  const calls = Object.keys(api).filter((name) => name !== 'version');
+  if (calls.includes(type)) return api[type](Array.isArray(args) ? args[0] : undefined);
+  const found = typeof type === 'string' ? type.slice(0, 40) : 'no name';
+  return { ok: false, error: { code: 'call-unknown', message: `type: expected one of ${calls.join(', ')}, found ${found}` } };
+};
 addEventListener('message', async (event) => {
   if (!host || event.source !== host || event.origin !== origin || !isCall(event.data)) return;
-  const { id, type, args } = event.data;
-  const result = await api[type](Array.isArray(args) ? args[0] : undefined);
-  post({ id, type: 'reply', ...result });
+  post({ id: event.data.id, type: 'reply', ...await call(event.data) });
 });

@@ -108,6 +108,19 @@ const checkLogs = async (logs, locale) => {
   return (await solver).checkLogs(logs, locale);
 };
 
+/** When the service worker caches all files, in milliseconds after the start. Earlier, it would compete with the first steps. */
+const OFFLINE_AFTER = 10_000;
+
+/** Registers the service worker for offline use after a delay, except in frames. Only published builds name a worker. */
+export const cacheLater = () => setTimeout(async () => {
+  const worker = document.querySelector('meta[name=offline]')?.content;
+  try {
+    if (!worker || window.top !== window || !location.protocol.startsWith('http')) return;
+    const policy = globalThis.trustedTypes?.createPolicy('raftglass-offline', { createScriptURL: (url) => url });
+    await navigator.serviceWorker.register(policy?.createScriptURL(worker) ?? worker);
+  } catch { /* the page still works online */ }
+}, OFFLINE_AFTER);
+
 /** The keys that are kept: those that a page has a use for, and that the browser has none for outside of it. */
 const KEPT = /^(.|Enter|Home|End|Arrow\w+|Page\w+)$/;
 
@@ -147,6 +160,10 @@ const MESSAGES = {
     'The server does not have this file: {file}. Copy the whole Raftglass directory to the server.',
     '服务器上没有此文件：{file}。请把 Raftglass 的整个目录复制到服务器。',
   ],
+  network: [
+    'Could not download {file}. Check your network connection and try again.',
+    '无法下载 {file}。请检查网络连接后重试。',
+  ],
   type: [
     'The server sends {file} with the content type {type}. Configure it to send scripts as text/javascript.',
     '服务器返回的 {file} 的内容类型是 {type}。请把脚本的内容类型配置为 text/javascript。',
@@ -154,7 +171,8 @@ const MESSAGES = {
   other: ['Raftglass could not start: {message}', 'Raftglass 无法启动：{message}'],
 };
 
-const translate = (name, chinese, values = {}) =>
+/** Returns one of `MESSAGES` with its placeholders filled in. */
+export const translate = (name, chinese, values = {}) =>
   MESSAGES[name][chinese ? 1 : 0].replace(/\{(\w+)\}/g, (_, key) => values[key] ?? '');
 
 // Whether the page's policy blocked a script or a request.

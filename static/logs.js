@@ -1,4 +1,5 @@
 // The page about the logs of etcd: shows what the worker renders, and sends it the user's actions. Files stay in the browser.
+import { cacheLater, translate } from './load.js';
 
 const policy = globalThis.trustedTypes?.createPolicy('raftglass-logs', { createHTML: (text) => text, createScriptURL: (url) => url })
   ?? { createHTML: (text) => text, createScriptURL: (url) => url };
@@ -71,9 +72,13 @@ const copy = (text) => {
   return document.execCommand('copy');
 };
 
-const EXAMPLE = ['m1.log', 'm2.log', 'm3.log'];
-const example = () => Promise.all(EXAMPLE.map(async (name) => {
-  const response = await fetch(urlOf(`logs-example/${name}`));
+const EXAMPLE = ['m1', 'm2', 'm3'];
+const example = (chinese) => Promise.all(EXAMPLE.map(async (member) => {
+  const [name, file] = [`${member}.log`, urlOf(`logs-example/${member}.bin`)];
+  const response = await fetch(file).catch(() => { throw new Error(translate('network', chinese, { file })); });
+  // Some servers send their index.html in place of a missing file.
+  const isMissing = !response.ok || response.headers.get('content-type')?.startsWith('text/html');
+  if (isMissing) throw new Error(translate('missing', chinese, { file }));
   return [name, new File([await response.blob()], name)];
 }));
 
@@ -159,7 +164,13 @@ export const show = (container, files) => {
       showsProof = button.dataset.act === 'proof';
       act(button.dataset.act, Number(button.dataset.first ?? 0), -1);
     } else if (target.closest('[data-name=stop]')) worker.postMessage({ stop: true });
-    else if (target.closest('[data-name=example]')) read(await example());
+    else if (target.closest('[data-name=example]')) {
+      example(language.startsWith('zh')).then(read, ({ message }) => {
+        const problem = root.querySelector('.logs-start .problem');
+        problem.textContent = message;
+        reveal(problem);
+      });
+    }
   });
   root.addEventListener('change', async ({ target }) => {
     if (target.type === 'file') read(await filesOf([], [...target.files]));
@@ -229,4 +240,7 @@ export const show = (container, files) => {
 };
 
 const own = document.querySelector('#app[data-page=logs]');
-if (own) show(own);
+if (own) {
+  show(own);
+  cacheLater();
+}

@@ -1,4 +1,5 @@
 // Starts the puzzle page. Site generators may add this script to other pages, where it does nothing.
+import { cacheLater } from './load.js';
 import init, { mount } from './raftglass-puzzle.js';
 
 const root = document.querySelector('[data-page=puzzle]');
@@ -15,6 +16,7 @@ if (root) {
     await init();
     mount(root);
     document.documentElement.dataset.ready = 'true';
+    cacheLater();
   } catch (error) {
     const message = root.querySelector('.boot');
     message?.setAttribute('role', 'alert');

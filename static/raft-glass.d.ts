@@ -1,5 +1,8 @@
 // Types of `<raft-glass>` and its interface, version 1. docs/embedding.md explains them.
 
+// @ts-ignore: React is optional. Without its types, the JSX declarations at the end have no effect.
+import type { DetailedHTMLProps, HTMLAttributes } from 'react';
+
 /** Answers are values: nothing here throws or is rejected. */
 export type Answer<T = null> =
   | { ok: true; value: T }
@@ -118,4 +121,25 @@ declare global {
     'raft-glass': RaftGlass;
   }
   interface HTMLElementEventMap extends RaftGlassEvents {}
+}
+
+/** The attributes of the element. */
+export interface RaftGlassAttributes extends Options {
+  /** Shows a log puzzle instead of a run: `1 2 2 4 / 1 2 3 / 1 2 2`. */
+  puzzle?: string;
+  loading?: 'lazy' | 'eager';
+}
+
+/** Event handlers as JSX props, such as `onraftglass-step`. They need React 19. */
+export type RaftGlassEventProps = {
+  [Name in keyof RaftGlassEvents as `on${Name}`]?: (event: RaftGlassEvents[Name]) => void;
+};
+
+// @ts-ignore: see the import.
+declare module 'react' {
+  namespace JSX {
+    interface IntrinsicElements {
+      'raft-glass': DetailedHTMLProps<HTMLAttributes<RaftGlass>, RaftGlass> & RaftGlassAttributes & RaftGlassEventProps;
+    }
+  }
 }

@@ -13,6 +13,7 @@ use crate::{
     HELP,
     browser::Browser,
     dist,
+    licenses::{Licenses, Product},
     page::{root, target_dir},
     process::{Binaries, cargo, exit_code, output, run as run_command},
     serve, single_file,
@@ -55,6 +56,12 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
             reject_extra_args(args)?;
             single_file::write(&dist::build(None, Binaries::BuildOnDemand)?, to)?;
+        }
+        "licenses" => {
+            let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
+            reject_extra_args(args)?;
+            let to = to.context("expected a directory: cargo xtask licenses DIR")?;
+            Licenses::collect(Product::Cli)?.write(&to)?;
         }
         "conformance" => return conformance(args.finish()),
         "shots" => shots(args.finish())?,

@@ -10,7 +10,9 @@ use anyhow::{Context, Result, bail};
 use base64::{Engine, prelude::BASE64_STANDARD};
 
 use crate::{
-    function_order, output_dir,
+    function_order,
+    licenses::{Licenses, Product},
+    output_dir,
     page::{self, APP, Profile, files_in, root},
     process::{Binaries, run},
 };
@@ -21,7 +23,7 @@ const CSP: &str = include_str!("../csp.txt").trim_ascii();
 /// The policy is inserted after this element, before anything that it governs.
 const CHARSET: &str = "<meta charset=\"utf-8\">";
 
-/// The element that makes `boot.js` register the service worker. `embed.html` omits it, because
+/// The element that makes a page register the service worker. `embed.html` omits it, because
 /// embeds are not cached.
 const OFFLINE: &str = "\n  <meta name=\"offline\" content=\"sw.js\">";
 
@@ -47,6 +49,7 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
     // Report a wrong directory now, not after minutes of compiling.
     output_dir::check(&dir)?;
     let modules = compile()?;
+    let licenses = Licenses::collect(Product::Site)?;
     output_dir::clear(&dir)?;
     for module in modules {
         page::bind(&module, &dir)?;
@@ -61,6 +64,7 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
         .arg(dir.join(APP).join("posters")))?;
     add_policy(&dir)?;
     add_content_hash(&dir)?;
+    licenses.write(&dir)?;
     complete_service_worker(&dir)?;
     Ok(dir)
 }
@@ -84,12 +88,12 @@ fn minify(dir: &Path) -> Result<()> {
 }
 
 /// Writes the Content-Security-Policy into each page, because many hosts cannot set headers. Also
-/// adds [`OFFLINE`] to `index.html`.
+/// adds [`OFFLINE`] to the pages that link the manifest.
 fn add_policy(dir: &Path) -> Result<()> {
     for (page, offline) in [
         ("index.html", OFFLINE),
-        ("logs.html", ""),
-        ("puzzle.html", ""),
+        ("logs.html", OFFLINE),
+        ("puzzle.html", OFFLINE),
         ("embed.html", ""),
     ] {
         let policy = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{CSP}\">");

@@ -22,14 +22,17 @@ const GECKODRIVER: &str = "geckodriver@0.37.1";
 /// Site generators from PyPI. Jupyter Book also installs Sphinx.
 const PYTHON_PACKAGES: [&str; 2] = ["mkdocs==1.6.1", "jupyter-book==1.0.4.post1"];
 
-/// Site generators from npm, with their peer dependencies.
-const NODE_PACKAGES: [&str; 6] = [
+/// Site generators from npm with their peer dependencies, and TypeScript to check the JSX types.
+const NODE_PACKAGES: [&str; 9] = [
     "vitepress@1.6.4",
     "@docusaurus/core@3.10.2",
     "@docusaurus/plugin-content-pages@3.10.2",
     "@docusaurus/theme-classic@3.10.2",
     "react@19.2.0",
     "react-dom@19.2.0",
+    "@marp-team/marp-cli@4.5.1",
+    "@types/react@19.3.4",
+    "typescript@5.9.3",
 ];
 
 /// Runs the additional steps. Without a `browser`, runs only those that need none.
@@ -105,6 +108,7 @@ fn install_tools() -> Result<()> {
         "xvfb",
         "hugo",
         "jekyll",
+        "pandoc",
     ]));
     if !is_installed("geckodriver") && !is_installed(tools_dir().join("bin/geckodriver")) {
         warn_on_error(run(cargo()

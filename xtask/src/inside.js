@@ -19,6 +19,7 @@ const load = async (options) => {
   for (const name of needs(options)) learn(name, files.get(href(name)));
   return { mount };
 };
+const cacheLater = () => {};
 const keepKeys = () => () => {};
 const poster = () => null;
 const trouble = async (error) => ({ message: `Raftglass: ${error?.message ?? error}` });

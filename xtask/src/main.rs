@@ -7,6 +7,7 @@ mod commands;
 mod dist;
 mod extras;
 mod function_order;
+mod licenses;
 mod lints;
 mod output_dir;
 mod page;
@@ -30,6 +31,7 @@ cargo xtask test                 format, lints, native tests, scripts, and the b
 cargo xtask test --all           also Firefox and WebKit, site generators, documentation, packages, released sources, weight
 cargo xtask build [FOLDER]       the page as static files in dist/ or FOLDER, which must be empty or an earlier build
 cargo xtask single-file [PATH]   the page as one file that opens from a disk: dist/raftglass.html, or PATH
+cargo xtask licenses DIR         writes the licence files that must accompany a CLI binary for this system into DIR
 cargo xtask conformance PATH...  runs etcd's test scripts (files or folders) and shows the first difference of each
 cargo xtask shots [MOMENT...]    pictures of the page at its named moments, at four sizes, in target/shots
 cargo xtask bench                instructions per proposal, seeks, and frames of the page

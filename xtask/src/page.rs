@@ -204,9 +204,9 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
         })?;
     }
     // Drop `.gz`: some servers would make the browser decompress the files, so their hashes would
-    // not match.
+    // not match. Drop `.log`, because many projects have it in their `.gitignore`.
     copy(EXAMPLE, &dir.join(APP).join("logs-example"), |name| {
-        name.replace(".gz", "")
+        name.replace(".log.gz", ".bin")
     })?;
     let sources = serde_json::to_string(&traced_sources::collect(&root())?)?;
     fs::write(dir.join(APP).join("inspector/source.json"), sources)?;
@@ -216,7 +216,8 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
 /// Whether a file in `static/` needs a stable URL because users or browsers request it directly.
 fn needs_stable_url(name: &str) -> bool {
     let endings = [".html", ".d.ts", ".svg", ".png", ".webmanifest"];
-    endings.iter().any(|end| name.ends_with(end)) || ["package.json", "sw.js"].contains(&name)
+    let names = ["package.json", "README.txt", "sw.js"];
+    endings.iter().any(|end| name.ends_with(end)) || names.contains(&name)
 }
 
 /// Copies `index.html` into the site `dir`.
@@ -327,6 +328,21 @@ mod tests {
         rustc.args(["--crate-type=lib", "--emit=metadata", "--out-dir"]);
         rustc.args([&dir, &dir.join("unused.rs")]);
         output(rustc.args(published_flags()))?;
+        Ok(fs::remove_dir_all(dir)?)
+    }
+
+    /// A project that commits its copy of the site must not lose files to the usual `.gitignore` of
+    /// Node.js or Python projects.
+    #[test]
+    fn common_gitignore_patterns_match_no_static_file() -> Result<()> {
+        let dir = env::temp_dir().join(format!("raftglass-ignored-{}", std::process::id()));
+        copy_static(&dir)?;
+        let endings = [".log", ".local", ".gz", ".tgz", ".map", ".tmp", ".manifest"];
+        let parts = ["logs", "dist", "build", "lib", "out", "tmp", "target"];
+        for name in files_in(&dir)? {
+            assert!(!endings.iter().any(|end| name.ends_with(end)), "{name}");
+            assert!(!name.split('/').any(|part| parts.contains(&part)), "{name}");
+        }
         Ok(fs::remove_dir_all(dir)?)
     }
 

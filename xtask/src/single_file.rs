@@ -13,6 +13,7 @@ use base64::{Engine, prelude::BASE64_STANDARD};
 
 use crate::{
     dist::{self, integrity},
+    licenses,
     page::{MODULE, files_in, root},
 };
 
@@ -21,7 +22,8 @@ use crate::{
 const EMBEDDED_FILES: &str = include_str!("inside.js");
 
 /// The only import of `boot.js`.
-const IMPORT: &str = "import { BASE, keepKeys, load, poster, trouble } from './load.js';\n";
+const IMPORT: &str =
+    "import { BASE, cacheLater, keepKeys, load, poster, trouble } from './load.js';\n";
 
 /// Writes the site in `dist` as one HTML file at `to`, by default `raftglass.html` in `dist`.
 pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
@@ -52,11 +54,19 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
     // A `</script>` in the texts would end their element.
     let texts = serde_json::to_string(&texts)?.replace('<', "\\u003c");
     let module = BASE64_STANDARD.encode(fs::read(dist.join(format!("{app}/{MODULE}_bg.wasm")))?);
+    let mut notices = String::new();
+    for name in licenses::FILES {
+        notices += &format!("\n{name}\n\n{}", read(name)?);
+    }
+    ensure!(
+        !notices.contains("-->"),
+        "--> in a licence text would end its HTML comment"
+    );
     let page = format!(
         "{}<body>\n  <main id=\"app\"></main>\n  \
          <script type=\"application/json\" id=\"raftglass-files\">{texts}</script>\n  \
          <script type=\"text/plain\" id=\"raftglass-module\">{module}</script>\n  \
-         <script type=\"module\">{script}</script>\n</body>\n</html>\n",
+         <script type=\"module\">{script}</script>\n</body>\n</html>\n<!--{notices}-->\n",
         embedded_head(&read("index.html")?, &integrity(script.as_bytes()), read)?
     );
     fs::write(&to, page).with_context(|| format!("{} cannot be written", to.display()))?;

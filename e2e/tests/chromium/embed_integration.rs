@@ -2,7 +2,7 @@
 
 use crate::app::App;
 use crate::host_page::{add_element, open_host_page, open_host_page_with, wait_inside};
-use e2e::{Page, Result, Site, Size, dist_dir};
+use e2e::{Page, Result, Site, Size, dist_dir, workspace};
 use serde_json::json;
 
 const CARD: &str = "el.shadowRoot.querySelector('.card')";
@@ -237,4 +237,100 @@ async fn a_screen_reader_gets_each_card_once() -> Result {
     assert!(announced.contains("can still be elected"), "{announced}");
     assert_ne!(page.focused().await?, "body \"\"");
     app.finish().await
+}
+
+/// Compares the computed styles of two elements, one of them in a container that sets inherited
+/// properties and every variable that the element's style sheets use.
+#[tokio::test]
+async fn an_element_ignores_inherited_styles() -> Result {
+    const FIND_DIFFERENCES: &str = r#"
+        const sheets = [...plain.shadowRoot.querySelectorAll('link')].map(async ({ href }) => (await fetch(href)).text());
+        const variables = (await Promise.all(sheets)).join().matchAll(/var\((--[\w-]+)/g);
+        el.style.cssText = `text-align: center; letter-spacing: 3px; word-spacing: 9px; text-indent: 2em; direction: rtl;
+          text-transform: uppercase; white-space: pre; text-shadow: 1px 1px red; font: italic 30px/3 serif; cursor: wait;
+          list-style: square; word-break: break-all; stroke: red; text-anchor: end; -webkit-text-fill-color: red`;
+        for (const [, name] of variables) el.style.setProperty(name, '37px');
+        const names = [...[...el.style].filter((name) => !name.startsWith('--')), 'width', 'height', 'color', 'fill'];
+        await document.fonts.ready;
+        await new Promise((done) => setTimeout(done, 500));
+        const [expected, found] = [plain, el].map((host) => [...host.shadowRoot.querySelectorAll('.raftglass, .raftglass *')]);
+        const value = (part, name) => getComputedStyle(part).getPropertyValue(name);
+        if (expected.length < 50 || expected.length !== found.length) return ['the number of elements'];
+        return names.filter((name) => expected.some((part, at) => value(part, name) !== value(found[at], name)));"#;
+    let attributes = "{ lesson: '07', theme: 'light', loading: 'eager' }";
+    let (_site, page) = open_host_page_with(attributes).await?;
+    page.js("window.plain = el").await?;
+    add_element(&page, attributes).await?;
+    assert_eq!(page.js(FIND_DIFFERENCES).await?, json!([]));
+    // Slide decks hide slides this way.
+    page.js("el.style.visibility = 'hidden'").await?;
+    page.until(&format!("getComputedStyle({CARD}).visibility === 'hidden'"))
+        .await?;
+    page.finish().await
+}
+
+#[tokio::test]
+async fn the_home_parameter_cannot_point_links_at_another_page() -> Result {
+    let site = Site::dist("/").await?;
+    let page = Page::open(Size::DESKTOP).await?;
+    page.add_init_script("window.open = (url) => { window.opened = url; return window; }")
+        .await?;
+    let query = format!(
+        "?scenario=figure-8&controls=mini&home={}",
+        site.url("other")
+    );
+    for name in ["index.html", "embed.html"] {
+        page.goto(&site.url(&format!("{name}{query}"))).await?;
+        page.until("window.button = (document.querySelector('raft-glass')?.shadowRoot ?? document).querySelector('.open-full-page button'), !!button")
+            .await?;
+        page.js("button.click()").await?;
+        let opened = page.until("window.opened?.split(/[?#]/)[0]").await?;
+        assert_eq!(opened, site.url("index.html"), "{name}");
+    }
+    page.finish().await
+}
+
+#[tokio::test]
+async fn a_frame_replies_to_unknown_calls_and_versions() -> Result {
+    let (_site, page) = open_host_page().await?;
+    page.js("window.frame = put('iframe', { src: 'raftglass/embed.html', title: 'A run' })")
+        .await?;
+    page.until("messages.some(({ name }) => name === 'ready')")
+        .await?;
+    let replies = page
+        .js("const calls = [[1, 'dance'], [1, 'constructor'], [1, 'version'], [1], [2, 'step'], [1, 'ready'], [1, 'reply']];
+             calls.forEach(([raftglass, type], id) => frame.contentWindow.postMessage({ raftglass, id, type }, location.origin));
+             await ask(frame, 'state');
+             return calls.map((_, at) => messages.find(({ id }) => id === at)).map((reply) => reply?.error?.code ?? reply?.ok ?? null);")
+        .await?;
+    let unknown = "call-unknown";
+    let expected = json!([
+        unknown,
+        unknown,
+        unknown,
+        unknown,
+        "version-unknown",
+        true,
+        null
+    ]);
+    assert_eq!(replies, expected);
+    page.finish().await
+}
+
+/// Checks what docs/embedding.md says about iframes without an origin.
+#[tokio::test]
+async fn a_sandboxed_frame_accepts_calls_if_its_server_allows_all_origins() -> Result {
+    let site = Site::course(&workspace().join("e2e/pages"), false).await?;
+    let page = Page::open_url(&site.url("course.html")).await?;
+    page.until("!!window.put").await?;
+    page.js("addEventListener('message', ({ origin }) => { window.sender = origin; });
+         window.frame = put('iframe', { sandbox: 'allow-scripts', src: 'raftglass/embed.html?nodes=5', title: 'A run' })")
+        .await?;
+    page.until("messages.some(({ name }) => name === 'ready')")
+        .await?;
+    let found = page
+        .js("return [(await ask(frame, 'state')).value.nodes.length, sender]")
+        .await?;
+    assert_eq!(found, json!([5, "null"]));
+    page.close().await
 }

@@ -7,9 +7,9 @@ use e2e::{Result, Size, workspace};
 const DROP_LOGS: &str = "
   const dataTransfer = new DataTransfer();
   const { BASE } = await import(document.querySelector('[href$=\"load.js\"]').href);
-  for (const name of ['m1.log', 'm3.log']) {
-    const file = await (await fetch(`${BASE}logs-example/${name}`)).blob();
-    dataTransfer.items.add(new File([file], name));
+  for (const name of ['m1', 'm3']) {
+    const file = await (await fetch(`${BASE}logs-example/${name}.bin`)).blob();
+    dataTransfer.items.add(new File([file], `${name}.log`));
   }
   const event = new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true });
   document.querySelector('.raftglass').dispatchEvent(event);";
@@ -134,5 +134,30 @@ async fn data_directories_are_compared_and_simulated() -> Result {
     follow_link(&app, "[data-name=copy-link]", "data-copy").await?;
     page.wait_for_text("[data-name=why]", "m1 has three entries")
         .await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn an_example_that_cannot_be_fetched_is_reported() -> Result {
+    let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &app.page;
+    page.js("window.original = fetch").await?;
+    let missing = "The server does not have this file";
+    for (response, expected) in [
+        ("new Response('Not found', { status: 404 })", missing),
+        ("Promise.reject(new TypeError())", "Could not download"),
+        (
+            "new Response('<p>', { headers: { 'content-type': 'text/html' } })",
+            missing,
+        ),
+    ] {
+        page.js(&format!("window.fetch = async () => {response}"))
+            .await?;
+        app.click("example").await?;
+        page.wait_for_text(".problem[role=alert]", expected).await?;
+    }
+    page.js("window.fetch = original").await?;
+    app.click("example").await?;
+    page.wait_for_element("[data-name=finding]").await?;
     app.finish().await
 }

@@ -247,3 +247,39 @@ async fn the_single_file_works_with_lessons_in_both_languages() -> Result {
     }
     page.finish().await
 }
+
+#[tokio::test]
+async fn a_visit_to_the_logs_or_puzzle_page_alone_installs_the_worker() -> Result {
+    // Skips the ten seconds before the registration.
+    const NO_DELAY: &str = "{
+        const later = setTimeout;
+        window.setTimeout = (run, ms) => later(run, ms === 10_000 ? 0 : ms);
+      }";
+    let page = Page::open(Size::DESKTOP).await?;
+    page.add_init_script(NO_DELAY).await?;
+    for name in ["logs", "puzzle"] {
+        let site = Site::dist(name).await?;
+        page.goto(&site.url(&format!("{name}.html"))).await?;
+        let scope = "(await navigator.serviceWorker.getRegistration())?.scope";
+        assert_eq!(page.until(scope).await?, site.url(""));
+        // Each copy on a host must be a separate application.
+        let manifest = page.cdp("Page.getAppManifest", json!({})).await?;
+        assert_eq!(manifest["manifest"]["id"], site.url(""));
+    }
+    page.close().await
+}
+
+#[test]
+fn the_site_and_the_single_file_include_the_licences() -> Result {
+    let single_file = read(&dist_dir(), "raftglass.html")?;
+    for (name, expected) in [
+        ("LICENSE.txt", "TERMS AND CONDITIONS FOR USE"),
+        ("NOTICE.txt", "etcd-io/raft is Copyright"),
+        ("THIRD-PARTY-LICENSES.txt", "Permission is hereby granted"),
+    ] {
+        let text = read(&dist_dir(), name)?;
+        assert!(text.contains(expected), "{name}");
+        assert!(single_file.contains(&text), "{name}");
+    }
+    Ok(())
+}

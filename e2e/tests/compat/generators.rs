@@ -26,6 +26,8 @@ Sphinx | sphinx-build . site | site | conf.py SETTING | embed.html EMBED | index
 Jupyter Book 1 | jupyter-book build . | _build/html | _config.yml SETTING | _toc.yml {format: jb-book, root: index} | index.md # Week 5\n\nEMBED
 VitePress | vitepress build | .vitepress/dist | .vitepress/config.mjs export default { SETTING } | index.md <raft-glass v-pre lesson="08"></raft-glass>
 Docusaurus | docusaurus build | build | src/pages/index.mdx <raft-glass lesson="08"></raft-glass> | docusaurus.config.js export default { SETTING, title: 'x', url: 'https://course.example', baseUrl: '/', plugins: ['@docusaurus/plugin-content-pages'], themes: ['@docusaurus/theme-classic'] }
+Marp | marp --no-stdin SETTING index.md | . | index.md # Week 5\n\nEMBED
+pandoc | pandoc --standalone --embed-resources --output=index.html index.md | . | index.md <script type="module" SETTING src="raftglass/raft-glass.js"></script>\n\n<raft-glass lesson="08"></raft-glass>
 "#;
 
 /// Returns the last inline code span in a piece of Markdown.
@@ -42,7 +44,8 @@ fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBu
     let cells: Vec<_> = row.expect(name).split('|').collect();
     let example = README.split("```").nth(1).expect("the script and the tag");
     let example = example.trim_start_matches("html\n");
-    let (program, arguments) = command.split_once(' ').unwrap_or((command, ""));
+    let command = command.replace("SETTING", last_code_span(cells[3]));
+    let (program, arguments) = command.split_once(' ').unwrap_or((&command, ""));
     // Node.js finds the generator's packages in a parent directory.
     let root = Path::new(env!("CARGO_TARGET_TMPDIR"))
         .join("sites")

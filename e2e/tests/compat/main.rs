@@ -3,6 +3,7 @@
 
 mod browsers;
 mod generators;
+mod package;
 mod weight;
 
 use std::io::Write;
