@@ -66,41 +66,65 @@ fn invalid_options_are_usage_errors() {
     }
 }
 
+#[cfg(not(unix))]
+#[test]
+fn interrupts() {
+    use std::io::{Write, stderr};
+    let _ = writeln!(
+        stderr(),
+        "skipped: interrupting a swarm: run the tests in WSL"
+    );
+}
+
 #[cfg(unix)]
 mod interrupts {
     use super::count_files;
-    use crate::support::{assert_like, command, empty_dir, path_str, stdout};
-    use std::io::{BufRead, BufReader};
+    use crate::support::{assert_like, command, empty_dir, path_str};
+    use std::io::{self, BufRead, BufReader};
     use std::process::{Child, Command, Stdio};
 
-    /// Starts an endless swarm and waits until its interrupt handler is installed. Returns the
+    /// A running swarm. Dropping it kills the process, so that a failed test leaves none behind.
+    struct Swarm(Child);
+
+    impl Drop for Swarm {
+        fn drop(&mut self) {
+            let _ = self.0.kill();
+            let _ = self.0.wait();
+        }
+    }
+
+    /// Starts a long swarm and waits until its interrupt handler is installed. Returns the
     /// process and the remaining lines of its stderr.
-    fn start_swarm(args: &[&str]) -> (Child, impl Iterator<Item = String> + use<>) {
-        let mut child = command(&["swarm", "--jobs", "2", "--seeds", "0..1000000000"])
+    fn start_swarm(args: &[&str]) -> (Swarm, impl Iterator<Item = String> + use<>) {
+        let child = command(&["swarm", "--jobs", "2", "--seeds", "0..1000000000"])
+            // The limit ends the swarm even if the test process is killed.
+            .args(["--minutes", "5"])
             .args(args)
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
             .expect("the binary runs");
-        let stderr = BufReader::new(child.stderr.take().expect("it is piped"));
+        let mut swarm = Swarm(child);
+        let stderr = BufReader::new(swarm.0.stderr.take().expect("it is piped"));
         let mut lines = stderr.lines().map_while(Result::ok);
         assert_like(&lines.next().expect("it prints a line"), "running seeds …");
-        (child, lines)
+        (swarm, lines)
     }
 
-    fn interrupt(child: &Child) {
-        let id = child.id().to_string();
-        let done = Command::new("kill").args(["-INT", &id]).status();
+    fn interrupt(swarm: &Swarm) {
+        // The shell's `kill` also exists on systems without procps.
+        let kill = format!("kill -INT {}", swarm.0.id());
+        let done = Command::new("sh").args(["-c", &kill]).status();
         assert!(done.expect("`kill` runs").success());
     }
 
     #[test]
     fn the_first_interrupt_ends_a_swarm_after_the_current_runs() {
-        let (child, lines) = start_swarm(&[]);
-        interrupt(&child);
-        let output = child.wait_with_output().expect("the process exits");
-        assert_eq!(output.status.code(), Some(130));
-        assert_like(&stdout(&output), "… events, 0 violations\n");
+        let (mut swarm, lines) = start_swarm(&[]);
+        interrupt(&swarm);
+        let out = io::read_to_string(swarm.0.stdout.take().expect("it is piped"));
+        assert_eq!(swarm.0.wait().expect("the process exits").code(), Some(130));
+        assert_like(&out.expect("it is text"), "… events, 0 violations\n");
         let rest: String = lines.collect();
         assert_like(&rest, "…interrupted: finishing the current runs…");
         assert_like(&rest, "…stopped early; continue with --seeds …");
@@ -110,16 +134,16 @@ mod interrupts {
     fn failures_are_written_before_they_are_reported() {
         let out = empty_dir("swarm-interrupted");
         // Shrinking this violation takes a while.
-        let (mut child, mut lines) =
+        let (mut swarm, mut lines) =
             start_swarm(&["--rule-off", "log-matching-check", "--out", path_str(&out)]);
         assert!(lines.any(|line| line.contains("is violated")));
         let written = count_files(&out);
         assert!(written > 0, "it is written before it is reported");
-        interrupt(&child);
+        interrupt(&swarm);
         // Wait until the first interrupt was handled.
         lines.find(|line| line.starts_with("interrupted"));
-        interrupt(&child);
-        let code = child.wait().expect("the process exits").code();
+        interrupt(&swarm);
+        let code = swarm.0.wait().expect("the process exits").code();
         assert!(matches!(code, Some(1 | 130)), "{code:?}");
         assert!(count_files(&out) >= written);
     }
