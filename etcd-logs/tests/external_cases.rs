@@ -15,7 +15,7 @@ fn external_directory(name: &str) -> Option<PathBuf> {
     if !directory.is_dir() {
         let _ = writeln!(
             std::io::stderr(),
-            "skipped: shared/{name} does not exist next to the repository"
+            "skipped: recorded etcd logs: put them in ../shared/{name}"
         );
         return None;
     }

@@ -83,8 +83,9 @@ impl Cluster {
         let process = self.processes[index]
             .as_ref()
             .expect("the member should be running");
-        let sent = Command::new("kill")
-            .args([signal, &process.id().to_string()])
+        // The shell's `kill` also exists on systems without procps.
+        let sent = Command::new("sh")
+            .args(["-c", &format!("kill {signal} {}", process.id())])
             .status();
         assert!(sent.expect("`kill` should run").success());
     }
@@ -135,9 +136,12 @@ fn diagnoses_faults_injected_into_a_real_cluster() {
         .arg("--version")
         .stdout(Stdio::null())
         .status();
-    if installed.is_err() {
+    if installed.is_err() || !cfg!(unix) {
         // Avoid `eprintln`, whose output is shown only when a test fails.
-        let _ = writeln!(io::stderr(), "skipped: etcd is not installed");
+        let _ = writeln!(
+            io::stderr(),
+            "skipped: faults in a real cluster: install etcd (Debian: etcd-server) on a Unix system"
+        );
         return;
     }
     let mut cluster = Cluster::start();

@@ -2,6 +2,7 @@
 //! The test is skipped if that directory is missing.
 use etcd_wal::{Cluster, Reader};
 use std::fs::File;
+use std::io::Write as _;
 use std::path::Path;
 use walkdir::WalkDir;
 
@@ -85,7 +86,10 @@ fn read(directory: &Path) -> Cluster {
 #[test]
 fn every_recording_matches_its_truth() {
     if !Path::new(CASES).is_dir() {
-        eprintln!("skipped: {CASES} is missing");
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: recorded data directories: put them in ../shared/cases/etcd/wal"
+        );
         return;
     }
     for case in TRUTHS {

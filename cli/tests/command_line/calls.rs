@@ -3,6 +3,7 @@ use crate::support::{TestDir, assert_like, exits, path_str, raftglass, repo_path
 use expect_test::expect;
 use serde_json::Value;
 use std::fs;
+use std::io::Write as _;
 
 const SINGLE_NODE: &str = "\
 add-nodes 1 voters=(1) index=2
@@ -35,7 +36,10 @@ mark back
 #[test]
 fn call_trees_equal_the_recordings_of_etcd() {
     let Ok(recordings) = fs::read_dir(repo_path("../shared/design/inspector/calls")) else {
-        println!("skipped: etcd's call trees are not beside this project");
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: etcd's call trees: put the recordings in ../shared/design/inspector/calls"
+        );
         return;
     };
     let mut paths: Vec<_> = recordings.flatten().map(|entry| entry.path()).collect();

@@ -6,6 +6,7 @@ use e2e::{Page, Result, Size, workspace};
 use etcd_logs::Language;
 use serde_json::{Value, json};
 use std::fs;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
@@ -16,7 +17,10 @@ type Files = Vec<(String, PathBuf)>;
 #[tokio::test]
 async fn every_recorded_case_is_explained_in_both_languages() -> Result {
     let Ok(root) = workspace().join("../shared/cases/etcd").canonicalize() else {
-        println!("skipped: the etcd cases are not beside this project");
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: etcd incidents on the logs page: put the recordings in ../shared/cases/etcd"
+        );
         return Ok(());
     };
     let app = App::open_page(Size::DESKTOP, "logs.html").await?;

@@ -65,7 +65,9 @@ fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBu
     let mut tool = Command::new(program);
     tool.args(arguments.split_whitespace()).current_dir(&root);
     let Ok(output) = tool.output() else {
-        report_skipped(&format!("there is no {program}"));
+        report_skipped(&format!(
+            "a site made by {program}: install {program} on PATH"
+        ));
         return Ok(None);
     };
     let printed = String::from_utf8_lossy(&output.stderr) + String::from_utf8_lossy(&output.stdout);

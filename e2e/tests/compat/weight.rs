@@ -44,7 +44,7 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
             .args(paths)
             .output()
         else {
-            report_skipped("the weight of the page: no node");
+            report_skipped("the download size: install Node.js");
             return Ok(());
         };
         let compressed = String::from_utf8_lossy(&compressed.stdout);

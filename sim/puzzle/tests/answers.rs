@@ -1,5 +1,6 @@
 //! Compares the solver with known answers: an exhaustive search, and questions from courses.
 
+use std::io::Write as _;
 use std::{fs, path::Path};
 
 use puzzle::{
@@ -105,7 +106,10 @@ fn agrees_with_the_recorded_exhaustive_search() {
     let path =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/design/puzzles/answers.jsonl");
     let Ok(answers) = fs::read_to_string(&path) else {
-        eprintln!("skipped: {} is missing", path.display());
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: recorded puzzle answers: put them in ../shared/design/puzzles/answers.jsonl"
+        );
         return;
     };
     assert!(!answers.is_empty());

@@ -1,5 +1,6 @@
 //! Loads the test scripts: this project's own, and etcd's if they are available next to the
 //! project.
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 /// A script's path and text.
@@ -18,7 +19,10 @@ pub(crate) fn etcd_scripts(suite: &str) -> Option<Vec<ScriptFile>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/conformance");
     let directory = root.join(suite);
     if !directory.is_dir() {
-        println!("skipped: etcd's {suite} scripts are not beside this project");
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: etcd's {suite} scripts: copy them to ../shared/conformance/{suite}"
+        );
         return None;
     }
     Some(scripts_in(&directory))

@@ -7,6 +7,7 @@ use crate::view_model::fixture::{
 };
 use crate::view_model::{logs, network_diagram, timeline_pane};
 use script::{self, OpenOptions};
+use std::io::Write as _;
 use std::path::Path;
 use timeline::{Stop, Timeline};
 
@@ -82,7 +83,10 @@ async fn etcd_test_scripts_can_be_drawn_throughout() {
     let directory =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/conformance/interaction");
     let Ok(files) = std::fs::read_dir(&directory) else {
-        println!("skipped: {} is absent", directory.display());
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: etcd's interaction scripts: copy them to ../shared/conformance/interaction"
+        );
         return;
     };
     for file in files {
