@@ -16,6 +16,7 @@ macro_rules! eprintln {
     ($($part:tt)*) => { $crate::output::eprint(&format!("{}\n", format_args!($($part)*))) };
 }
 
+mod class_list;
 mod commands;
 mod error;
 mod etcd_script;

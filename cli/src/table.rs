@@ -18,28 +18,43 @@ pub(crate) fn format<Row: AsRef<[String]>>(rows: &[Row]) -> String {
     rows.iter().map(line).collect()
 }
 
-/// Returns the number of terminal columns that `text` fills. A CJK character fills two.
+/// Returns the number of terminal columns that `text` fills.
 fn display_width(text: &str) -> usize {
-    let is_wide = |c: &char| matches!(c, '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}');
-    text.chars().count() + text.chars().filter(is_wide).count()
+    let width = |c: char| match u32::from(c) {
+        // Combining accents, zero-width characters and variation selectors.
+        0x300..=0x36f | 0x200b..=0x200f | 0x3099..=0x309a | 0xfe00..=0xfe0f => 0,
+        // Chinese, Japanese and Korean characters, full-width forms and emoji.
+        0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff | 0x2_0000..=0x3_ffff => 2,
+        0xff01..=0xff60 | 0x1_f300..=0x1_faff => 2,
+        _ => 1,
+    };
+    text.chars().map(width).sum()
 }
 
-/// Formats rows as CSV (RFC 4180). A cell that a spreadsheet would evaluate as a formula gets a
-/// leading apostrophe.
-pub(crate) fn csv<Row: AsRef<[String]>>(rows: &[Row]) -> String {
-    let escape_formula = |cell: &String| {
-        if cell.starts_with(['=', '+', '-', '@']) {
-            format!("'{cell}")
-        } else {
-            cell.clone()
+/// Puts an apostrophe before text that a spreadsheet would evaluate as a formula. In many locales a
+/// spreadsheet splits lines at semicolons, even inside quotes, so a cell can also start there.
+fn escape_formulas(cell: &str) -> String {
+    let mut escaped = String::new();
+    for part in cell.split_inclusive([';', '\t', '\r', '\n']) {
+        let start = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
+        if start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) {
+            escaped.push('\'');
         }
-    };
+        escaped += part;
+    }
+    escaped
+}
+
+/// Formats rows as CSV (RFC 4180) in which no cell is a formula.
+pub(crate) fn csv<Row: AsRef<[String]>>(rows: &[Row]) -> String {
     let mut writer = csv::WriterBuilder::new()
         .terminator(csv::Terminator::CRLF)
+        // The writer quotes every cell that contains the comment character.
+        .comment(Some(b';'))
         .from_writer(Vec::new());
     for row in rows {
         writer
-            .write_record(row.as_ref().iter().map(escape_formula))
+            .write_record(row.as_ref().iter().map(|cell| escape_formulas(cell)))
             .expect("writing to memory cannot fail");
     }
     let bytes = writer.into_inner().expect("writing to memory cannot fail");

@@ -74,9 +74,9 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
 }
 
 fn read_names(file: &Path) -> Result<Vec<Option<String>>, PathError> {
-    let text = files::read(file)?;
-    let names = text.lines().map(str::trim).filter(|name| !name.is_empty());
-    let names = Vec::from_iter(names.map(|name| Some(name.replace('\t', " "))));
+    let students = crate::class_list::read(file)?.into_iter();
+    let names = students.map(|student| Some(student.name).filter(|name| !name.is_empty()));
+    let names = Vec::from_iter(names);
     if names.is_empty() || names.len() > usize::from(MAX_STUDENTS) {
         let found = names.len();
         let reason = format!("expected 1 to {MAX_STUDENTS} names, one per line, found {found}");

@@ -1,6 +1,7 @@
 //! Tests of the binary: exit codes and output.
 mod aliases;
 mod calls;
+mod class_lists;
 mod docs;
 mod files;
 mod find;

@@ -1,0 +1,167 @@
+//! Reads the students of a class and their links from a plain list, a table or a file of mails.
+mod columns;
+mod links;
+mod mail;
+mod names;
+mod records;
+#[cfg(test)]
+mod tests;
+
+use crate::files::{self, PathError};
+use columns::Header;
+use links::Found;
+use records::Record;
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// The extensions of workbooks, which have to be exported before they can be read.
+const WORKBOOKS: [&str; 4] = ["xlsx", "xls", "ods", "numbers"];
+
+/// One row of a table, line of a list or mail.
+#[derive(Debug)]
+pub(crate) struct Student {
+    /// The number of the line on which the student's entry starts, from 1.
+    pub line: usize,
+    /// Empty if the entry has no name.
+    pub name: String,
+    /// The mail address or ID, which distinguishes students with the same name. It can be empty.
+    id: String,
+    pub links: Vec<Submission>,
+}
+
+/// A link that a student handed in.
+#[derive(Debug)]
+pub(crate) struct Submission {
+    /// The URL fragment, including the `#`.
+    pub fragment: String,
+    /// The text before the link on its line, unless that text is the student's name.
+    pub label: String,
+}
+
+/// Reads the students in a file, in the file's order.
+pub(crate) fn read(file: &Path) -> Result<Vec<Student>, PathError> {
+    let text = files::read(file).map_err(|error| {
+        let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
+        if file.is_file() && WORKBOOKS.iter().any(|workbook| extension == *workbook) {
+            let reason = "expected text or CSV, found a workbook; save it as \"CSV UTF-8\"";
+            PathError::new(file, reason)
+        } else {
+            error
+        }
+    })?;
+    Ok(parse(&text))
+}
+
+fn parse(text: &str) -> Vec<Student> {
+    // A link that was exported from an HTML page has `&amp;` between its parameters.
+    let text = mail::decode(text).replace("&amp;", "&");
+    let text = links::unwrap_lines(&text);
+    let mut students = match Header::find(&text) {
+        Some(header) => from_table(&text, &header),
+        None => {
+            let (before, mails) = mail::split(&text);
+            let mut students = from_list(before);
+            if !mails.is_empty() {
+                students.retain(|student| !student.links.is_empty());
+            }
+            students.extend(mails);
+            students
+        }
+    };
+    distinguish_namesakes(&mut students);
+    students
+}
+
+fn from_table(text: &str, header: &Header) -> Vec<Student> {
+    let rows = records::split(text, std::slice::from_ref(&header.delimiter));
+    let rows = rows.filter(|row| header.is_student(row));
+    let student = |row: Record<'_>| {
+        let mut student = from_line(&row);
+        if let Some((name, id)) = header.identify(&row) {
+            (student.name, student.id) = (name, id);
+            for link in &mut student.links {
+                link.label.clear();
+            }
+        }
+        student
+    };
+    rows.map(student).collect()
+}
+
+fn from_list(text: &str) -> Vec<Student> {
+    let mut students: Vec<Student> = Vec::new();
+    for record in records::split(text, &records::DELIMITERS) {
+        let student = from_line(&record);
+        match students.last_mut() {
+            // Mail programs move a long link to the line after the name.
+            Some(last)
+                if student.name.is_empty()
+                    && last.links.is_empty()
+                    && last.line + 1 == student.line =>
+            {
+                last.links = student.links;
+            }
+            _ => students.push(student),
+        }
+    }
+    students
+}
+
+/// Reads a record without the help of a header. The name is the text before the first link, or
+/// else the text after it.
+fn from_line(record: &Record<'_>) -> Student {
+    let text = record.text;
+    let found = links::find(text);
+    let mut links = submissions(text, &found);
+    let name = match found.first() {
+        None => names::from_cells(text),
+        Some(first) => {
+            let name = names::before_link(&text[..first.range.start]);
+            let end = found.get(1).map_or(text.len(), |next| next.range.start);
+            if name.is_empty() {
+                names::after_link(&text[first.range.end..end])
+            } else {
+                name
+            }
+        }
+    };
+    if let Some(first) = links.first_mut() {
+        first.label.clear();
+    }
+    Student {
+        line: record.line,
+        name,
+        id: String::new(),
+        links,
+    }
+}
+
+/// Returns the distinct links among those found in `text`, with their labels.
+fn submissions(text: &str, found: &[Found]) -> Vec<Submission> {
+    let submission = |at: usize| {
+        let from = at.checked_sub(1).map_or(0, |last| found[last].range.end);
+        let before = &text[from..found[at].range.start];
+        let line = before.rsplit('\n').next().unwrap_or_default();
+        Submission {
+            fragment: found[at].fragment.clone(),
+            label: names::after_link(&names::before_link(line)),
+        }
+    };
+    links::distinct(found).into_iter().map(submission).collect()
+}
+
+/// Appends the mail address or ID to each name that belongs to more than one student.
+fn distinguish_namesakes(students: &mut [Student]) {
+    let mut by_name: BTreeMap<String, Vec<&mut Student>> = BTreeMap::new();
+    for student in students.iter_mut().filter(|student| !student.id.is_empty()) {
+        let namesakes = by_name.entry(student.name.clone()).or_default();
+        namesakes.push(student);
+    }
+    for namesakes in by_name.into_values() {
+        if namesakes.iter().any(|other| other.id != namesakes[0].id) {
+            for student in namesakes {
+                student.name = format!("{} ({})", student.name, student.id);
+            }
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! Finds the header of a table, and the columns that identify a student.
+use super::records::{self, Record};
+use super::{links, names};
+
+/// The number of records at the start of a file that are searched for a header.
+const MAX_TITLE_ROWS: usize = 30;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    FullName,
+    FirstName,
+    LastName,
+    Mail,
+    Id,
+    Link,
+    Other,
+}
+
+/// The headings of each kind of column, in lower case. The more specific kinds come first.
+const HEADINGS: [(Column, &str); 7] = [
+    (
+        Column::FullName,
+        "full name,first and last name,first last name,last name first name,first name last name,\
+         vollständiger name,nom complet,nombre completo,姓名,全名",
+    ),
+    (
+        Column::FirstName,
+        "first name,firstname,given name,forename,vorname,prénom,名,名字",
+    ),
+    (
+        Column::LastName,
+        "last name,lastname,family name,surname,nachname,nom de famille,apellido,apellidos,姓,姓氏",
+    ),
+    (
+        Column::Mail,
+        "email,e mail,mail,email address,e mail address,e mail adresse,courriel,邮箱,电子邮件",
+    ),
+    (
+        Column::Id,
+        "student id,student number,id number,username,user name,login,matrikelnummer,学号,用户名",
+    ),
+    (Column::Link, "link,links,url,链接"),
+    (
+        Column::FullName,
+        "name,names,your name,student name,student,students,who,nom,nombre,nome,naam,氏名,学生",
+    ),
+];
+
+/// Headings that identify a column only if they are the whole cell.
+const WHOLE_CELL_ONLY: [&str; 7] = ["student", "students", "who", "名", "姓", "学生", "nombre"];
+
+/// Words that show that a heading such as "Course name" is not about the student.
+const OTHER_THINGS: &str =
+    "course,class,file,group,team,challenge,exercise,assignment,quiz,section,tutor,teacher,partner";
+
+/// The first cells of the rows that Moodle and Canvas add to the students.
+const SUMMARY_ROWS: [&str; 3] = ["Overall average", "Group average", "Points Possible"];
+
+/// The row of a table that names its columns.
+pub(super) struct Header {
+    pub delimiter: char,
+    line: usize,
+    cells: Vec<String>,
+    columns: Vec<Column>,
+}
+
+impl Header {
+    /// Returns the row above the first link that looks most like a header, with any delimiter.
+    pub(super) fn find(text: &str) -> Option<Self> {
+        let has_links = !links::find(text).is_empty();
+        let mut best: Option<((usize, usize), Self)> = None;
+        for delimiter in records::DELIMITERS {
+            let delimiters = [delimiter];
+            let rows = Vec::from_iter(records::split(text, &delimiters).take(MAX_TITLE_ROWS));
+            let first_link = rows
+                .iter()
+                .position(|row| !links::find(row.text).is_empty());
+            let (above, below) = rows.split_at(first_link.unwrap_or(rows.len()));
+            let mails = above.iter().position(|row| super::mail::starts(row.text));
+            for row in &above[..mails.unwrap_or(above.len())] {
+                let header = Self {
+                    delimiter,
+                    line: row.line,
+                    cells: row.cells.clone(),
+                    columns: row.cells.iter().map(|cell| column(cell)).collect(),
+                };
+                let is_header = header.has_known_headings(has_links)
+                    || below.first().is_some_and(|data| header.describes(data))
+                    || (has_links && row.line == rows[0].line && mentions_links(row.text));
+                let rank = (header.known_columns(), header.cells.len());
+                if is_header && best.as_ref().is_none_or(|(best, _)| rank > *best) {
+                    best = Some((rank, header));
+                }
+            }
+        }
+        best.map(|(_, header)| header)
+    }
+
+    fn known_columns(&self) -> usize {
+        let known = |column: &&Column| **column != Column::Other;
+        self.columns.iter().filter(known).count()
+    }
+
+    /// Whether a cell is exactly a known heading, or two cells contain one. In a file without
+    /// links, "Link" is a surname.
+    fn has_known_headings(&self, has_links: bool) -> bool {
+        let mut exact = self.cells.iter().filter_map(|cell| exact_column(cell));
+        exact.any(|column| has_links || column != Column::Link) || self.known_columns() > 1
+    }
+
+    /// Recognizes a header in any language: it has words above the dates or mail addresses.
+    fn describes(&self, data: &Record<'_>) -> bool {
+        let is_words = |cell: &String| !cell.is_empty() && !names::is_metadata(cell);
+        let is_date_or_address = |cell: &String| names::is_metadata(cell) && !cell.contains("://");
+        self.cells.len() >= data.cells.len()
+            && self.cells.iter().all(is_words)
+            && data.cells.iter().any(is_date_or_address)
+    }
+
+    /// Whether `row` is a student's row, rather than a title, a header or a summary.
+    pub(super) fn is_student(&self, row: &Record<'_>) -> bool {
+        let first = row.cells.first().map_or("", String::as_str);
+        row.line > self.line && row.cells != self.cells && !SUMMARY_ROWS.contains(&first)
+    }
+
+    /// Returns the student's name, and the mail address or ID. Returns `None` if the row has
+    /// neither, or if its cells do not line up with the header.
+    pub(super) fn identify(&self, row: &Record<'_>) -> Option<(String, String)> {
+        if row.cells.len() > self.cells.len() || self.cells.len() == 1 {
+            return None;
+        }
+        let cell = |wanted: Column| {
+            let cells = self.columns.iter().zip(&row.cells);
+            let mut cells = cells.filter(|(column, _)| **column == wanted);
+            // Microsoft Forms writes "anonymous" if the student was not signed in.
+            let filled = cells.find(|(_, cell)| !cell.is_empty() && *cell != "anonymous");
+            let filled = filled.filter(|(_, cell)| links::find(cell).is_empty());
+            filled.map(|(_, cell)| names::single_line(cell))
+        };
+        let id = cell(Column::Mail).or_else(|| cell(Column::Id));
+        let parts = [Column::FirstName, Column::LastName, Column::FullName].map(cell);
+        let name = match parts {
+            [Some(first), Some(last), _] => names::join(&first, &last),
+            // Beside a column of first names, "Name" is the last name.
+            [Some(first), None, Some(name)] if !name.contains(&first) => names::join(&first, &name),
+            [None, Some(last), Some(name)] if !name.contains(&last) => names::join(&name, &last),
+            [first, last, name] => name.or(first).or(last).or_else(|| id.clone())?,
+        };
+        Some((name, id.unwrap_or_default()))
+    }
+}
+
+/// Returns the words of a heading in lower case, separated by single spaces. Digits are dropped,
+/// because forms number their questions.
+fn words(cell: &str) -> String {
+    let words = cell.split(|c: char| !c.is_alphabetic());
+    let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
+    words.join(" ").to_lowercase()
+}
+
+fn contains_heading(words: &str, heading: &str) -> bool {
+    // Chinese has no spaces between words.
+    let is_chinese = heading.starts_with(names::is_chinese);
+    format!(" {words} ").contains(&format!(" {heading} ")) || is_chinese && words.contains(heading)
+}
+
+fn find_heading(matches: impl Fn(&str) -> bool) -> Option<Column> {
+    let mut kinds = HEADINGS.iter();
+    let kind = kinds.find(|(_, headings)| headings.split(',').any(&matches));
+    kind.map(|(column, _)| *column)
+}
+
+/// Returns the kind of column if the whole cell is a heading, unlike "Student 1".
+fn exact_column(cell: &str) -> Option<Column> {
+    let words = words(cell);
+    find_heading(|heading| heading == words).filter(|_| !cell.contains(char::is_numeric))
+}
+
+fn column(cell: &str) -> Column {
+    let words = words(cell);
+    let contains = |heading: &str| contains_heading(&words, heading);
+    let column = exact_column(cell)
+        .or_else(|| find_heading(|part| !WHOLE_CELL_ONLY.contains(&part) && contains(part)));
+    let is_other = names::is_metadata(cell) || OTHER_THINGS.split(',').any(contains);
+    match column {
+        Some(column) if column == Column::Link || !is_other => column,
+        _ => Column::Other,
+    }
+}
+
+fn mentions_links(line: &str) -> bool {
+    let words = words(line);
+    let mut headings = HEADINGS.iter().filter(|(kind, _)| *kind == Column::Link);
+    headings.any(|(_, all)| all.split(',').any(|link| contains_heading(&words, link)))
+        && !line.contains("://")
+}

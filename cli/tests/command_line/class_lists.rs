@@ -1,0 +1,108 @@
+//! `check --links` and `worksheet` with class lists as forms and spreadsheets export them.
+use crate::support::{TestDir, assert_like};
+use expect_test::expect;
+
+const EXERCISE: &str = "https://example.org/puzzle.html#exercise=6&level=easy&v=1&reachable=no";
+
+/// Returns a link that reaches the goal of `01-two-leaders`.
+fn result() -> &'static str {
+    let released = include_str!("../../../released/4d8aadc/results.txt");
+    released.split(' ').next().expect("it begins with a link")
+}
+
+#[test]
+fn a_spreadsheet_with_a_title_and_two_links_is_graded() {
+    let dir = TestDir::new("class-spreadsheet");
+    let link = result();
+    let table = format!(
+        "sep=;\r\nWeek 5;;\r\nTimestamp;Email Address;Name;Link 1;Link 2\r\n\
+         2026/12/01 10:15:02 AM GMT+1;s00482913@students.university.example;Zoe\u{308};\
+         ({link});{EXERCISE}.\r\n;;李雷;\"Here:\r\n{link}\";\r\n"
+    );
+    let units = "\u{feff}".encode_utf16().chain(table.encode_utf16());
+    dir.write("a.csv", Vec::from_iter(units.flat_map(u16::to_le_bytes)));
+    expect![[r#"
+        who   challenge        result   inputs  par  score  why
+        Zoe   01-two-leaders   reached  1       1           link 1 of 2
+        Zoe   exercise 6 easy  reached               100%   link 2 of 2
+        李雷  01-two-leaders   reached  1       1
+        3 of 3 reached their goal
+    "#]]
+    .assert_eq(&(dir.exits(0, "check --links a.csv").out).replace('\u{308}', ""));
+}
+
+#[test]
+fn no_cell_becomes_a_formula() {
+    let dir = TestDir::new("class-formulas");
+    let names = ["Ada;=1+1", "=1+1", "\u{7}@SUM(1)", "Ben; Okri", "Mary-Jo"];
+    let lines = names.map(|name| format!("{name} {}\n", result()));
+    dir.write("a.txt", lines.concat());
+    expect![[r#"
+        who,challenge,result,inputs,par,why
+        "Ada;'=1+1",01-two-leaders,reached,1,1,
+        '=1+1,01-two-leaders,reached,1,1,
+        '@SUM(1),01-two-leaders,reached,1,1,
+        "Ben; Okri",01-two-leaders,reached,1,1,
+        Mary-Jo,01-two-leaders,reached,1,1,
+    "#]]
+    .assert_eq(&(dir.exits(0, "check --links a.txt --csv").out).replace('\r', ""));
+}
+
+#[test]
+fn a_long_name_is_shortened_only_in_the_table() {
+    let dir = TestDir::new("class-long-name");
+    let name = "Ada ".repeat(40) + "Lovelace";
+    dir.write("a.txt", format!("{name} {}", result()));
+    assert!((dir.exits(0, "check --links a.txt --csv").out).contains(&name));
+    assert!((dir.exits(0, "check --links a.txt").out).contains("Ada…  01-two"));
+}
+
+/// Only Linux enforces `ulimit -v`.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_heavy_link_does_not_stop_the_others() {
+    let dir = TestDir::new("class-heavy");
+    let script = course::link::Link::parse(result())
+        .expect("the link is valid")
+        .script;
+    let heavy = course::challenge::result_link(
+        "01-two-leaders",
+        script + "tick 1 100000\nexpect up(9)\n",
+        0,
+    );
+    let (heavy, link) = (heavy.encode().expect("the link is short"), result());
+    dir.write("a.txt", format!("Ada {link}\nBen {heavy}\nChi {link}\n"));
+    let output = std::process::Command::new("sh")
+        .args(["-c", "ulimit -v 300000; exec \"$0\" check --links a.txt"])
+        .arg(env!("CARGO_BIN_EXE_raftglass"))
+        .current_dir(&dir.0)
+        .output()
+        .expect("the shell runs");
+    let rows = "…Ada…reached…Ben…refused…Chi…reached…2 of 3 reached their goal\n";
+    assert_like(&crate::support::stdout(&output), rows);
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn a_worksheet_takes_its_names_from_an_export() {
+    let dir = TestDir::new("class-worksheet");
+    let table = "Participants\n\nFirst name,Last name,Email address\nAda,Lovelace,a@uni.example\n\
+        Ben,\"Okri, Jr.\",b@uni.example\n";
+    dir.write("a.csv", table);
+    dir.exits(0, "worksheet a.csv --level easy --seed 2 --out a");
+    let links =
+        "name,exercise,link\r\nAda Lovelace,exercise 2…\n\"Ben Okri, Jr.\",exercise 3…v=1\r\n";
+    assert_like(&dir.read("a/links.csv"), links);
+}
+
+#[test]
+fn a_workbook_is_rejected_with_advice() {
+    let dir = TestDir::new("class-workbook");
+    dir.write("a.xlsx", b"PK\x03\x04");
+    for line in ["check --links a.xlsx", "worksheet a.xlsx --out a"] {
+        assert_like(
+            &dir.exits(2, line).err,
+            "a.xlsx: …save it as \"CSV UTF-8\"\n",
+        );
+    }
+}
