@@ -19,7 +19,7 @@ const PAGE: &str = "puzzle.html";
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// A file with one student's name per line, or `-` for standard input.
+    /// A file with one name per line, or a class list in CSV, or `-` for standard input.
     #[arg(required_unless_present = "students")]
     names: Option<PathBuf>,
     /// Write this many sheets with a blank for the name, instead of reading names.
