@@ -1,27 +1,55 @@
 #!/bin/sh
-# Adds the built page to the branch gh-pages of this repository and pushes it. Others may publish at the same time: then this
-# page is added to theirs.
+# Adds the built page to the branch gh-pages of this repository and pushes it. If another run publishes at the same time,
+# tries again on top of its commit. Creates no local branch or worktree.
 #
 # usage: hosting/push.sh DIST [VERSION]
 set -eu
 
-site=$(mktemp -d)
-trap 'git worktree remove --force "$site"' EXIT
-git worktree add --quiet --detach "$site"
+fail() {
+    echo "push: $*" >&2
+    exit 1
+}
+
+[ $# -ge 1 ] || fail "usage: hosting/push.sh DIST [VERSION]"
+repository=$(git rev-parse --absolute-git-dir)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 1' HUP INT TERM
+site=$work/site
+
+# Runs git on the site, with an index of its own.
+site_git() {
+    GIT_INDEX_FILE=$work/index git -C "$site" --git-dir="$repository" --work-tree="$site" \
+        -c user.name=pages -c user.email=pages@users.noreply.github.com "$@"
+}
+
+# Prints the commit of the remote branch, or nothing if the branch does not exist.
+remote_commit() {
+    line=$(git ls-remote origin refs/heads/gh-pages) || fail "cannot reach the remote origin; see git's message above"
+    echo "$line" | cut -f 1
+}
+
+# Skip the history in a shallow clone, but do not make a full clone shallow.
+depth=
+[ "$(git rev-parse --is-shallow-repository)" = false ] || depth=--depth=1
 
 for attempt in 1 2 3 4 5 6 7 8; do
-    if git -C "$site" fetch --quiet --depth=1 origin gh-pages; then
-        git -C "$site" checkout --quiet --force --detach FETCH_HEAD
-    else
-        git -C "$site" checkout --quiet --orphan "new-$attempt"
-        git -C "$site" rm -r --quiet --force .
+    rm -rf "$site" "$work/index"
+    mkdir "$site"
+    parent=$(remote_commit)
+    if [ -n "$parent" ]; then
+        git fetch --quiet ${depth:+"$depth"} origin refs/heads/gh-pages
+        parent=$(git rev-parse FETCH_HEAD)
+        site_git read-tree --reset -u "$parent"
     fi
     "$(dirname "$0")/publish.sh" "$1" "$site" "${2:-}"
-    git -C "$site" add --all
-    git -C "$site" -c user.name=pages -c user.email=pages@users.noreply.github.com \
-        commit --quiet --allow-empty --message "publish ${2:-main} at $(git rev-parse HEAD)"
-    git -C "$site" push --quiet origin HEAD:refs/heads/gh-pages && exit
-    echo "push: attempt $attempt was overtaken" >&2
+    site_git add --all --force
+    tree=$(site_git write-tree)
+    commit=$(site_git commit-tree ${parent:+-p "$parent"} -m "publish ${2:-main} at $(git rev-parse HEAD)" "$tree")
+    git push --quiet origin "$commit:refs/heads/gh-pages" && exit
+    now=$(remote_commit)
+    [ "$now" != "$parent" ] || fail "origin rejected the push to gh-pages; see git's message above"
+    echo "push: gh-pages changed during attempt $attempt" >&2
     sleep "$attempt"
 done
-exit 1
+fail "gh-pages changed during every attempt; try again later"

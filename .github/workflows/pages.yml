@@ -1,14 +1,14 @@
-# Publishes the page on GitHub Pages: main at the top, each tag v1.2.3 under v/1.2.3/, where it stays for ever.
-# In the settings of the repository, Pages must be set to "Deploy from a branch": gh-pages, / (root).
+# Publishes the site on GitHub Pages: main at the top level, and each release v1.2.3 permanently under v/1.2.3/.
+# In the repository's settings, set Pages to "Deploy from a branch": gh-pages, / (root).
 name: pages
 
 on:
   push:
     branches: [main]
-    tags: ['v*']
+  workflow_call: # by release.yml, after the tag has passed its tests
 
 permissions:
-  contents: write # the branch gh-pages
+  contents: read
 
 # A waiting run is dropped when a newer one of its group comes. For main that is right; each tag has a group of its own.
 concurrency:
@@ -18,6 +18,9 @@ jobs:
   publish:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    permissions:
+      contents: write # the branch gh-pages
+      pages: write # the build request
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
@@ -28,3 +31,8 @@ jobs:
         run: hosting/push.sh dist "$VERSION"
         env:
           VERSION: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
+      # A push with GITHUB_TOKEN does not start a Pages build.
+      - name: Request a Pages build
+        run: gh api --method POST "repos/$GITHUB_REPOSITORY/pages/builds"
+        env:
+          GH_TOKEN: ${{ github.token }}

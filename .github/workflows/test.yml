@@ -1,4 +1,4 @@
-# Every pull request passes `cargo xtask test`; once a week main passes what a release has to, too.
+# Runs `cargo xtask test` for every change, and with `--all` once a week and before a release.
 name: test
 
 on:
@@ -7,6 +7,12 @@ on:
     branches: [main]
   schedule:
     - cron: '17 3 * * 1'
+  workflow_call:
+    inputs:
+      all:
+        description: Also run the checks for a release
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -14,7 +20,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
@@ -22,4 +28,6 @@ jobs:
       - name: Install Rust
         run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
       - name: Test
-        run: cargo xtask test ${{ github.event_name == 'schedule' && '--all' || '' }}
+        run: cargo xtask test ${{ (inputs.all || github.event_name == 'schedule') && '--all' || '' }}
+        env:
+          CHROME: /usr/bin/google-chrome # the runner's chromedriver matches this browser, not its Chromium

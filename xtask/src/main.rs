@@ -7,6 +7,8 @@ mod commands;
 mod dist;
 mod extras;
 mod function_order;
+#[cfg(test)]
+mod hosting;
 mod licenses;
 mod lints;
 mod output_dir;

@@ -8,7 +8,7 @@ use std::{
 use proc_macro2::{TokenStream, TokenTree};
 use walkdir::{DirEntry, WalkDir};
 
-use crate::page::root;
+use crate::{page::root, test_output::SKIPPED};
 
 /// rustfmt's `max_width`, which rustfmt itself does not apply to comments.
 const MAX_WIDTH: usize = 100;
@@ -139,6 +139,16 @@ fn retired_names_appear_only_in_deprecated_aliases() {
         }
     }
     assert!(found.is_empty(), "{found:#?}");
+}
+
+/// The harness hides what a passing test prints with these macros.
+#[test]
+fn skipped_tests_report_to_the_real_stderr() {
+    for Source { path, text } in sources("") {
+        let text: String = text.split_whitespace().collect();
+        let hidden = format!("println!(\"{}", SKIPPED.trim_end());
+        assert!(!text.contains(&hidden), "{path}: use writeln!(stderr(), …)");
+    }
 }
 
 #[test]

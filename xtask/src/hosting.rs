@@ -1,0 +1,177 @@
+//! Tests of the scripts in `hosting/` and of the workflows that call them.
+
+use std::fs;
+
+use crate::page::root;
+
+/// Returns the text of one job of a workflow.
+fn job(workflow: &str, name: &str) -> String {
+    let file = root().join(format!(".github/workflows/{workflow}.yml"));
+    let text = fs::read_to_string(file).expect("the workflow exists");
+    let (_, rest) = text.split_once(&format!("\n  {name}:\n")).expect(name);
+    let lines = rest.lines().take_while(|line| line.starts_with("    "));
+    lines.map(|line| format!("{line}\n")).collect()
+}
+
+#[test]
+fn a_release_is_published_only_when_it_is_tested_and_complete() {
+    let jobs = [
+        ("version", "hosting/check-tag.sh"),
+        ("test", "workflows/test.yml"),
+        ("draft", "gh release create \"$TAG\" --draft "),
+        ("cli", "target: x86_64-unknown-linux-musl"),
+        ("publish", "SHA256SUMS"),
+        ("pages", "workflows/pages.yml"),
+    ];
+    for (name, action) in jobs {
+        let text = job("release", name);
+        assert!(text.contains(action), "{name}");
+        assert_eq!(text.contains("--draft=false"), name == "publish", "{name}");
+    }
+    for ((before, _), (name, _)) in jobs.iter().zip(&jobs[1..]) {
+        let needs = format!("needs: {before}\n");
+        assert!(job("release", name).contains(&needs), "{name}");
+    }
+}
+
+#[test]
+fn a_pages_build_is_requested_after_the_push() {
+    let text = job("pages", "publish");
+    let (_, after) = text.split_once("hosting/push.sh").expect("it pushes");
+    assert!(after.contains("/pages/builds") && text.contains("pages: write"));
+}
+
+#[cfg(unix)]
+mod scripts {
+    use std::{
+        env, fs,
+        io::{self, Write},
+        path::PathBuf,
+        process::{self, Command},
+    };
+
+    use anyhow::Result;
+
+    use crate::{
+        page::root,
+        process::{is_installed, output},
+    };
+
+    /// A temporary directory with a repository `work`, its remote `origin`, and a site `dist`.
+    struct Checkout(PathBuf);
+
+    impl Checkout {
+        /// Returns `None` if git is missing.
+        fn new(test: &str) -> Result<Option<Self>> {
+            if !is_installed("git") {
+                writeln!(io::stderr(), "skipped: hosting/push.sh: install git")?;
+                return Ok(None);
+            }
+            let dir = env::temp_dir().join(format!("raftglass-{test}-{}", process::id()));
+            fs::create_dir_all(dir.join("work"))?;
+            let checkout = Self(dir);
+            checkout.shell(
+                "git init --bare ../origin; git init; git remote add origin ../origin
+                 echo source > source; git add source
+                 git -c user.name=a -c user.email=a@example.com commit --message=first
+                 mkdir ../dist; echo 1 > ../dist/sw.js",
+            )?;
+            Ok(Some(checkout))
+        }
+
+        /// Runs shell commands in `work`, without the user's git settings. `$0` is `push.sh`.
+        fn shell(&self, script: &str) -> Result<String> {
+            let mut shell = Command::new("sh");
+            shell
+                .args(["-ec", script])
+                .arg(root().join("hosting/push.sh"));
+            shell
+                .env_clear()
+                .envs(env::var_os("PATH").map(|path| ("PATH", path)));
+            output(shell.current_dir(self.0.join("work")))
+        }
+
+        fn local_state(&self) -> Result<String> {
+            self.shell(
+                "git branch; git worktree list; git status --short
+                 git rev-parse --is-shallow-repository",
+            )
+        }
+
+        fn published_files(&self) -> Result<String> {
+            self.shell("git -C ../origin ls-tree -r --name-only gh-pages")
+        }
+    }
+
+    impl Drop for Checkout {
+        fn drop(&mut self) {
+            let _ = fs::remove_dir_all(&self.0);
+        }
+    }
+
+    #[test]
+    fn a_failed_push_names_its_cause_and_leaves_nothing_behind() -> Result<()> {
+        let Some(checkout) = Checkout::new("push-fails")? else {
+            return Ok(());
+        };
+        let before = checkout.local_state()?;
+        for (fault, cause, repair) in [
+            (
+                "mv ../origin ../away",
+                "push: cannot reach the remote origin",
+                "mv ../away ../origin",
+            ),
+            (
+                "git -C ../origin config receive.hideRefs refs/heads",
+                "push: origin rejected the push",
+                "git -C ../origin config --unset receive.hideRefs",
+            ),
+        ] {
+            checkout.shell(fault)?;
+            let error = checkout.shell("\"$0\" ../dist").expect_err(fault);
+            let error = error.to_string();
+            assert!(
+                error.contains(cause) && !error.contains("attempt"),
+                "{error}"
+            );
+            assert_eq!(checkout.local_state()?, before);
+            checkout.shell(repair)?;
+        }
+        checkout.shell("\"$0\" ../dist")?;
+        assert_eq!(checkout.published_files()?, ".nojekyll\nsw.js\n");
+        Ok(())
+    }
+
+    #[test]
+    fn a_version_survives_later_and_simultaneous_pushes() -> Result<()> {
+        let Some(checkout) = Checkout::new("push-race")? else {
+            return Ok(());
+        };
+        let before = checkout.local_state()?;
+        // The hook publishes a version while the push of main is in progress.
+        checkout.shell(
+            "touch ../dist/old; \"$0\" ../dist; rm ../dist/old
+             hook=.git/hooks/pre-push; mkdir -p .git/hooks
+             printf '#!/bin/sh\\nrm %s; \"%s\" ../dist v1.0.0' $hook \"$0\" > $hook; chmod +x $hook
+             \"$0\" ../dist",
+        )?;
+        let files = ".nojekyll\nsw.js\nv/1.0.0/sw.js\n";
+        assert_eq!(checkout.published_files()?, files);
+        let again = checkout.shell("\"$0\" ../dist v1.0.0");
+        let error = again.expect_err("the version exists").to_string();
+        assert!(error.contains("v/1.0.0 is published already"), "{error}");
+        assert_eq!(checkout.local_state()?, before);
+        Ok(())
+    }
+
+    #[test]
+    fn only_the_tag_of_the_current_version_is_accepted() {
+        let check = |tag: &str| output(Command::new(root().join("hosting/check-tag.sh")).arg(tag));
+        let version = env!("CARGO_PKG_VERSION");
+        check(&format!("v{version}")).expect("the tag matches");
+        for tag in [version, "v9.9.9", "v", &format!("v{version}-rc1")] {
+            let error = check(tag).expect_err(tag).to_string();
+            assert!(error.contains(&format!("expected v{version} ")), "{error}");
+        }
+    }
+}
