@@ -24,6 +24,10 @@ const SOURCES: [&str; 14] = [
 ];
 
 fn main() {
+    // Windows gives the main thread a stack of 1 MB. The depth limits are tested with Linux's 8 MB.
+    if cargo_variable("TARGET").ends_with("-msvc") {
+        println!("cargo:rustc-link-arg-bins=/STACK:{}", 8 << 20);
+    }
     let root = Path::new(&cargo_variable("CARGO_MANIFEST_DIR")).join("..");
     let out = PathBuf::from(cargo_variable("OUT_DIR"));
     let write_list = |name: &str, items: Vec<String>| {

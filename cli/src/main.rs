@@ -51,7 +51,8 @@ const GLOBAL_OPTION_ORDER: usize = 100;
 
 /// A simulator and visualizer for etcd's Raft library.
 #[derive(Debug, Parser)]
-#[command(name = "raftglass", version, max_term_width = MAX_HELP_WIDTH)]
+// Without `bin_name`, the usage line would show `raftglass.exe` on Windows.
+#[command(name = "raftglass", bin_name = "raftglass", version, max_term_width = MAX_HELP_WIDTH)]
 struct Cli {
     #[command(subcommand)]
     command: Command,

@@ -39,7 +39,7 @@ fn files(name: &str) -> Vec<(String, Vec<u8>)> {
             .strip_prefix(&root)
             .expect("the file is in the recording");
         (
-            relative.to_string_lossy().into_owned(),
+            relative.to_string_lossy().replace('\\', "/"),
             fs::read(&path).expect("the file is readable"),
         )
     };

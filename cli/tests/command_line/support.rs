@@ -31,11 +31,45 @@ pub(crate) fn raftglass(args: &[&str]) -> Output {
 }
 
 pub(crate) fn stdout(output: &Output) -> String {
-    String::from_utf8_lossy(&output.stdout).into_owned()
+    portable_text(&output.stdout)
 }
 
 pub(crate) fn stderr(output: &Output) -> String {
-    String::from_utf8_lossy(&output.stderr).into_owned()
+    portable_text(&output.stderr)
+}
+
+/// Decodes output. The tests expect `/` in paths, also on Windows.
+fn portable_text(bytes: &[u8]) -> String {
+    let text = String::from_utf8_lossy(bytes);
+    if cfg!(windows) {
+        with_slashes(&text)
+    } else {
+        text.into_owned()
+    }
+}
+
+/// Replaces `\` with `/` in the paths of files, but not in escapes such as `\u{1b}`.
+fn with_slashes(text: &str) -> String {
+    let is_in_path = |c: char| c.is_alphanumeric() || "\\/._-".contains(c);
+    let convert = |word: &str| {
+        let path = word.trim_end_matches(|c: char| !c.is_alphanumeric());
+        match path.rsplit_once('.') {
+            Some((_, extension)) if extension.chars().all(char::is_alphabetic) => {
+                // JSON doubles each backslash.
+                path.replace(r"\\", "/").replace('\\', "/") + &word[path.len()..]
+            }
+            _ => word.to_owned(),
+        }
+    };
+    let words = text.split_inclusive(|c| !is_in_path(c));
+    words.map(convert).collect()
+}
+
+#[test]
+fn windows_paths_get_slashes_and_escapes_stay() {
+    let text = r#"a\b\c.raft:1: "d\\e.md" \u{1b} "f\ng" "h.md\"" i\j.log."#;
+    let expected = r#"a/b/c.raft:1: "d/e.md" \u{1b} "f\ng" "h.md\"" i/j.log."#;
+    assert_eq!(with_slashes(text), expected);
 }
 
 pub(crate) fn path_str(path: &Path) -> &str {
@@ -129,6 +163,7 @@ impl TestDir {
 /// Asserts that all of `text` matches a pattern in which `…` matches anything.
 #[track_caller]
 pub(crate) fn assert_like(text: &str, pattern: &str) {
+    let pattern = portable_text(pattern.as_bytes());
     let mut parts = pattern.split('…');
     let (start, end) = parts.next().zip(parts.next_back()).expect("it has a `…`");
     let mut rest = text.strip_prefix(start);

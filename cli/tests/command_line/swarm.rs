@@ -68,11 +68,11 @@ fn invalid_options_are_usage_errors() {
 
 #[cfg(not(unix))]
 #[test]
-fn interrupts() {
+fn tests_that_need_unix_are_reported_as_skipped() {
     use std::io::{Write, stderr};
     let _ = writeln!(
         stderr(),
-        "skipped: interrupting a swarm: run the tests in WSL"
+        "skipped: tests of signals, pipes and full disks: use WSL"
     );
 }
 
