@@ -281,7 +281,7 @@ async fn the_home_parameter_cannot_point_links_at_another_page() -> Result {
     );
     for name in ["index.html", "embed.html"] {
         page.goto(&site.url(&format!("{name}{query}"))).await?;
-        page.until("window.button = (document.querySelector('raft-glass')?.shadowRoot ?? document).querySelector('.open-full-page button'), !!button")
+        page.until("window.button = (document.querySelector('raft-glass')?.shadowRoot ?? document).querySelector('[data-name=open-whole]'), !!button")
             .await?;
         page.js("button.click()").await?;
         let opened = page.until("window.opened?.split(/[?#]/)[0]").await?;
