@@ -1,6 +1,6 @@
 //! Finds the header of a table, and the columns that identify a student.
 use super::records::{self, Record};
-use super::{links, names};
+use super::{links, mail, names};
 
 /// The number of records at the start of a file that are searched for a header.
 const MAX_TITLE_ROWS: usize = 30;
@@ -76,8 +76,10 @@ impl Header {
                 .iter()
                 .position(|row| !links::find(row.text).is_empty());
             let (above, below) = rows.split_at(first_link.unwrap_or(rows.len()));
-            let mails = above.iter().position(|row| super::mail::starts(row.text));
-            for row in &above[..mails.unwrap_or(above.len())] {
+            if above.iter().any(|row| mail::starts(row.text)) {
+                return None;
+            }
+            for row in above {
                 let header = Self {
                     delimiter,
                     line: row.line,

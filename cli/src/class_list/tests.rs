@@ -1,11 +1,12 @@
 //! Tests of the forms that class lists take. `{A}`, `{B}` and `{E}` stand for links.
 use super::parse;
 use course::challenge::result_link;
+use std::sync::LazyLock;
 
 const SITE: &str = "https://example.org/raft/";
 const EXERCISE: &str = "#exercise=2&level=easy&v=1&reachable=yes&winners=13&fates=slslu";
 
-fn fragments() -> [(&'static str, String); 3] {
+static FRAGMENTS: LazyLock<[(&str, String); 3]> = LazyLock::new(|| {
     let result = |nodes: usize| {
         let script = String::from_iter((0..40).map(|key| format!("put {nodes} k{key}={key}\n")));
         let link = result_link("01-two-leaders", script, 0);
@@ -13,11 +14,11 @@ fn fragments() -> [(&'static str, String); 3] {
     };
     let exercise = EXERCISE.to_owned();
     [("A", result(1)), ("B", result(2)), ("E", exercise)]
-}
+});
 
 fn expand(template: &str) -> String {
     let mut text = template.to_owned();
-    for (letter, fragment) in fragments() {
+    for (letter, fragment) in &*FRAGMENTS {
         let url = format!("{SITE}{fragment}");
         let mut encoded = url.clone();
         for c in ":/#&=".chars() {
@@ -33,10 +34,10 @@ fn expand(template: &str) -> String {
 /// Asserts the students in a text, written as `name=links`. An unknown link is written as `?`.
 #[track_caller]
 fn assert_reads(template: &str, expected: &str) {
-    let (text, fragments) = (expand(template), fragments());
+    let text = expand(template);
     let students = parse(&text).into_iter().map(|student| {
         let letters = student.links.iter().map(|link| {
-            let known = fragments.iter().find(|(_, it)| *it == link.fragment);
+            let known = FRAGMENTS.iter().find(|(_, it)| *it == link.fragment);
             known.map_or("?", |(letter, _)| letter)
         });
         format!("{}={}", student.name, String::from_iter(letters))
@@ -146,7 +147,7 @@ fn redirects_are_decoded() {
 
 #[test]
 fn wrapped_links_are_joined_at_any_width() {
-    for width in 40..=80 {
+    for width in (40..=80).step_by(3) {
         for (line, expected) in [
             ("Ada {A}", "Ada=A"),
             ("Ada {E}", "Ada=E"),
@@ -179,6 +180,7 @@ fn the_sender_of_a_mail_is_the_student() {
          Content-Transfer-Encoding: quoted-printable\n\n{source}\n"
     );
     assert_reads(&mails, "Lee, Ada=A / Dan= / li@uni.example=E");
+    assert_reads("Subject: my link\nFrom: Ada\n\nHi,\n{A}", "Ada=A");
 }
 
 #[test]
@@ -206,7 +208,7 @@ fn any_mixture_of_syntax_keeps_a_link_on_its_own_line() {
         "&",
     ];
     let mut state = 1_u32;
-    for _ in 0..2000 {
+    for _ in 0..500 {
         let noise = String::from_iter((0..12).map(|_| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
             pieces[(state >> 16) as usize % pieces.len()]

@@ -106,3 +106,13 @@ fn a_workbook_is_rejected_with_advice() {
         );
     }
 }
+
+#[test]
+fn a_list_without_students_fails_with_a_reason() {
+    let dir = TestDir::new("class-empty");
+    dir.write("a.csv", "Name,Link\n");
+    assert_like(
+        &dir.exits(1, "check --links a.csv").err,
+        "a.csv: …found no students\n",
+    );
+}

@@ -43,6 +43,10 @@ pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outco
         return work(challenges);
     }
     let students = class_list::read(file)?;
+    if students.is_empty() {
+        let name = files::name(file);
+        eprintln!("{name}: expected a name and a link on each line, found no students");
+    }
     let mut worker = start_worker(dirs).map_err(|error| cannot_start(&error))?;
     let mut rows = Vec::new();
     for student in &students {
