@@ -147,3 +147,23 @@ fn drain_utf16(bytes: &mut Vec<u8>, code_unit: fn([u8; 2]) -> u16) -> String {
     bytes.drain(..pairs.as_flattened().len());
     text
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_export_over_the_limit_is_reported_once_and_not_read_further() {
+        // Zeroed memory costs nothing until it is written.
+        let mut decoder = TextDecoder::Export(ExportFormat::Json, vec![0; MAX_EXPORT_SIZE]);
+        let mut reports = 0;
+        let mut count = |part: Part| {
+            assert!(matches!(part, Part::Unreadable(Unreadable::ExportTooLarge)));
+            reports += 1;
+        };
+        let _ = decoder.push(b"{}", &mut count);
+        assert!(decoder.push(b"{}", &mut count).is_break());
+        decoder.finish(&mut count);
+        assert_eq!(reports, 1);
+    }
+}
