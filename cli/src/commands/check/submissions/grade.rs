@@ -142,8 +142,8 @@ impl Challenges {
     }
 }
 
-/// Grades the answers to an exercise and fills in `graded`. The error is the reason for rejecting the
-/// link.
+/// Grades the answers to an exercise and fills in `graded`. The error is the reason for rejecting
+/// the link.
 fn grade_exercise(
     link: Result<ExerciseLink, LinkError>,
     graded: &mut Graded,
