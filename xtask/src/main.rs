@@ -19,6 +19,8 @@ mod report;
 mod serve;
 mod single_file;
 mod suite;
+#[cfg(all(test, unix))]
+mod suite_tests;
 mod test_output;
 #[cfg(test)]
 mod tidy;
