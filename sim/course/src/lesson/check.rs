@@ -1,5 +1,6 @@
 //! Validates the script and the texts of a lesson, and checks that they agree.
 mod answers;
+mod markup;
 
 use super::inspector_cues;
 use super::markdown::word_count;
@@ -57,7 +58,10 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     let mut report = Report::default();
     let mut texts = Vec::new();
     for (file, source) in sources {
-        let (text, problems) = read_leniently(file, source);
+        let (text, mut problems, findings) = read_leniently(file, source);
+        let (errors, warnings) = markup::problems(file, source, &text, findings);
+        problems.extend(errors);
+        report.remarks.extend(warnings);
         if problems.is_empty() {
             report.texts.push((file.clone(), text.clone()));
         }

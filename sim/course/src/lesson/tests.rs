@@ -295,3 +295,27 @@ fn the_first_unmet_condition_is_described() {
         None
     );
 }
+
+#[test]
+fn unsupported_markdown_opens_and_check_names_its_line() {
+    let text =
+        "# *Quiz*\n## a: Title ##\nPress <Enter> or <Tab>.\n\n~~~\n## b: Code\n~~~\n[x](data:y)";
+    let cards = read("en.md", text).expect("the text opens").cards;
+    let body: Vec<_> = cards[0].body.iter().map(Block::text).collect();
+    assert_eq!(
+        body,
+        ["Press <Enter> or <Tab>.", "## b: Code\n", "[x](data:y)"]
+    );
+    let problems = check_english("cluster\nmark a", text);
+    assert_eq!(
+        problems[..4],
+        [
+            "en.md:8: a link must be an https URL or a relative URL",
+            "en.md:1: a heading is shown as typed: remove its Markdown (warning)",
+            "en.md:2: a heading is shown as typed: remove its Markdown (warning)",
+            "en.md:3: HTML is shown as text: write `\\<` or use a code span if you mean that \
+             (warning)",
+        ]
+    );
+    assert!(!problems[4].contains("HTML"), "{problems:?}");
+}

@@ -1,5 +1,5 @@
 //! Parses the text of a lesson in one language: front matter, a title, and a section for each card.
-use super::markdown::{Block, parse_blocks};
+use super::markdown::{Block, Fence, Finding, parse_blocks};
 use super::missing::{self, Missing};
 use super::{GOAL, LEAVES_OUT, Problem};
 use script::{AnswerKind, Question, parse_node_set};
@@ -140,13 +140,14 @@ impl Text {
 /// Returns all problems in the text.
 pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
     match read_leniently(file, source) {
-        (text, problems) if problems.is_empty() => Ok(text),
-        (_, problems) => Err(problems),
+        (text, problems, _) if problems.is_empty() => Ok(text),
+        (_, problems, _) => Err(problems),
     }
 }
 
-/// Returns the parts of a lesson text that are valid, and the problems in the rest.
-pub(super) fn read_leniently(file: &str, source: &str) -> (Text, Vec<Problem>) {
+/// Returns the parts of a lesson text that are valid, the problems in the rest, and the Markdown
+/// that cards show in a simpler form.
+pub(super) fn read_leniently(file: &str, source: &str) -> (Text, Vec<Problem>, Vec<Finding>) {
     let mut parser = Parser::new(file);
     if source.len() > SIZE_LIMIT {
         parser.report_problem(
@@ -156,12 +157,12 @@ pub(super) fn read_leniently(file: &str, source: &str) -> (Text, Vec<Problem>) {
                 source.len()
             ),
         );
-        return (parser.text, parser.problems);
+        return (parser.text, parser.problems, parser.findings);
     }
     let source = source.replace("\r\n", "\n");
     let front_matter_lines = parser.parse_front_matter(&source);
     parser.parse_sections(&source, front_matter_lines);
-    (parser.text, parser.problems)
+    (parser.text, parser.problems, parser.findings)
 }
 
 /// Returns the view that the lesson text `source` chooses, if any. [`read`] reports an invalid one.
@@ -177,6 +178,7 @@ struct Parser<'a> {
     /// Not part of [`Meta`], because a new field there would break code that builds it.
     view: Option<View>,
     problems: Vec<Problem>,
+    findings: Vec<Finding>,
 }
 
 impl<'a> Parser<'a> {
@@ -186,6 +188,7 @@ impl<'a> Parser<'a> {
             text: Text::default(),
             view: None,
             problems: Vec::new(),
+            findings: Vec::new(),
         }
     }
 
@@ -253,10 +256,14 @@ impl<'a> Parser<'a> {
     /// `## ` or `### ` outside a code block. Reports a problem if there is no title or no card.
     fn parse_sections(&mut self, source: &str, front_matter_lines: usize) {
         let mut section = Section::default();
-        let mut in_code_block = false;
+        let mut fence: Option<Fence> = None;
         for (index, line) in source.lines().enumerate().skip(front_matter_lines) {
-            in_code_block ^= line.trim_start().starts_with("```");
-            let heading_parts = (!in_code_block)
+            fence = match fence {
+                Some(open) => (!open.is_closed_by(line)).then_some(open),
+                None => Fence::opened_by(line),
+            };
+            let heading_parts = fence
+                .is_none()
                 .then(|| line.split_once(char::is_whitespace))
                 .flatten()
                 .filter(|(hashes, _)| matches!(*hashes, "#" | "##" | "###"));
@@ -291,11 +298,7 @@ impl<'a> Parser<'a> {
     /// Adds a `#` section as the title, a `##` section as a new card, and a `###` section to the
     /// most recently added card.
     fn add_section(&mut self, section: Section) {
-        let body = parse_blocks(
-            &section.body,
-            (self.file, section.line + 1),
-            &mut self.problems,
-        );
+        let body = parse_blocks(&section.body, section.line + 1, &mut self.findings);
         let line = section.line;
         match section.level {
             0 if body.is_empty() => {}
