@@ -2,6 +2,7 @@
 //! rejected.
 
 use crate::app::App;
+use crate::host_page::open_host_page_with;
 use e2e::{Result, Size};
 
 const MARKUP: &str = "<img src=x onerror=alert(1)>";
@@ -34,4 +35,24 @@ async fn a_dropped_image_is_rejected() -> Result {
     let view = app.wait_for_notice("is not a plain text").await?;
     assert!(!view.has("script-dialog"));
     app.finish().await
+}
+
+#[tokio::test]
+async fn an_exported_svg_is_well_formed_whatever_a_value_contains() -> Result {
+    let (_site, page) = open_host_page_with("{ nodes: 3, depth: 'etcd' }").await?;
+    let commands = r#"'run until leader\npropose leader "\uffff<=1"\nrun until quiet'"#;
+    let input = page
+        .js(&format!("return el.glass(1).input({commands})"))
+        .await?;
+    assert_eq!(input["ok"], true, "{input}");
+    let svg = "(await el.glass(1).export('svg')).value";
+    page.until(&format!(r"{svg}.includes('\ufffd')")).await?;
+    // The browser decodes an SVG image only if it is well-formed XML.
+    let decode = format!(
+        "const image = new Image();
+         image.src = 'data:image/svg+xml,' + encodeURIComponent({svg});
+         return image.decode().then(() => true, () => false)"
+    );
+    assert_eq!(page.js(&decode).await?, true);
+    page.close().await
 }

@@ -1,6 +1,7 @@
 //! Tests lessons and challenges with the keyboard, the mouse and touch.
 
 use crate::app::App;
+use crate::host_page::{add_element, open_host_page, wait_inside};
 use e2e::{Result, Size, sample};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -272,4 +273,27 @@ async fn the_library_groups_scenarios_by_topic() -> Result {
     app.click_css("[data-scenario='split-vote']").await?;
     app.until(|view| view.text("name") == "Split vote").await?;
     app.finish().await
+}
+
+#[tokio::test]
+async fn an_english_lesson_opens_if_missing_files_are_answered_with_a_page() -> Result {
+    let (_site, page) = open_host_page().await?;
+    let server = r"
+        const files = {
+          '/mine/lesson.raft?v=2': 'cluster\nmark a',
+          '/mine/en.md?v=2': '# Mine\n## a: A\n* Press <Enter>\n* Call **`Step`**',
+        };
+        const fetchFile = window.fetch;
+        window.fetch = async (url, options) => {
+          const path = String(url).replace(location.origin, '');
+          if (!path.startsWith('/mine/')) return fetchFile(url, options);
+          const headers = { 'Content-Type': files[path] ? 'text/plain' : 'text/html' };
+          return new Response(files[path] ?? '<!doctype html>', { headers });
+        };";
+    page.js(server).await?;
+    add_element(&page, "{ src: '/mine/?v=2' }").await?;
+    wait_inside(&page, ".card-text li strong code").await?;
+    let item = "el.shadowRoot.querySelector('.card-text li').textContent";
+    page.expect(item, "Press <Enter>").await?;
+    page.close().await
 }

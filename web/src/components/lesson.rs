@@ -251,8 +251,15 @@ fn inline(span: &Inline) -> Html {
     match span {
         Inline::Text(text) => html! { { text.clone() } },
         Inline::Emphasis(text) => html! { <em>{ text.clone() }</em> },
-        // Spans cannot nest, so code inside bold text is shown as plain bold text.
-        Inline::Strong(text) => html! { <strong>{ text.replace('`', "") }</strong> },
+        Inline::Strong(text) => {
+            // Every second part is a code span.
+            let spans = [Inline::Text, Inline::Code];
+            let mut parts = Vec::new();
+            for (at, part) in text.split('`').enumerate() {
+                parts.push(inline(&spans[at % 2](part.to_owned())));
+            }
+            html! { <strong>{ parts }</strong> }
+        }
         Inline::Code(text) => html! { <code>{ text.clone() }</code> },
         Inline::Link { text, to } => {
             html! { <a href={to.clone()} target="_blank" rel="noreferrer">{ text.clone() }</a> }

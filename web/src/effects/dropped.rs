@@ -1,5 +1,5 @@
 //! Reads dropped or chosen files and decides which of them to open together.
-use super::lessons::Loaded;
+use super::lessons::{Loaded, is_scenario_or_trace};
 use crate::action::{FileError, FileErrorKind};
 use crate::store::lesson::LessonFiles;
 use crate::store::setup::MAX_TRACE_BYTES;
@@ -219,11 +219,6 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
 
 /// Files that Windows adds to directories. Other systems start such names with a dot.
 const SYSTEM_FILES: [&str; 2] = ["Thumbs.db", "desktop.ini"];
-
-/// Returns whether the text is clearly a scenario or a trace, and not just a note stored with one.
-fn is_scenario_or_trace(text: &str) -> bool {
-    script::is_scenario(text) || trace::is_trace(text)
-}
 
 /// Returns whether both texts are traces and are small enough to merge.
 fn can_merge_traces(text: &str, other: &str) -> bool {

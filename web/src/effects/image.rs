@@ -97,14 +97,12 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
         copy.set_attribute("overflow", "visible").ok()?;
         copy.set_attribute("xmlns", "http://www.w3.org/2000/svg")
             .ok()?;
-        // XML has no `&nbsp;` entity and does not allow control characters.
-        let html = copy.outer_html().replace("&nbsp;", "&#160;");
-        text.push_str(&escape_control_chars(html.into()));
+        text.push_str(&copy.outer_html());
         text.push('\n');
     }
     text.push_str("</svg>\n");
     Some(SvgImage {
-        text,
+        text: html_to_xml(&text),
         width,
         height,
     })
@@ -175,8 +173,41 @@ fn computed_style(window: &Window, element: &Element, property: &str) -> String 
     value.unwrap_or_default().replace('"', "'")
 }
 
+/// Makes markup from the browser's HTML serializer well-formed XML. XML has no `&nbsp;`, and allows
+/// neither control characters, U+FFFE and U+FFFF nor a `<` in an attribute value.
+fn html_to_xml(html: &str) -> String {
+    let mut xml = String::new();
+    let (mut in_tag, mut in_value) = (false, false);
+    for c in escape_control_chars(html.replace("&nbsp;", "&#160;").into()).chars() {
+        match c {
+            '"' if in_tag => in_value = !in_value,
+            '<' | '>' if !in_value => in_tag = c == '<',
+            _ => {}
+        }
+        match c {
+            '<' if in_value => xml.push_str("&lt;"),
+            '\u{fffe}' | '\u{ffff}' => xml.push(char::REPLACEMENT_CHARACTER),
+            _ => xml.push(c),
+        }
+    }
+    xml
+}
+
 fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('>', "&gt;")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::html_to_xml;
+
+    #[test]
+    fn characters_that_xml_forbids_are_replaced() {
+        assert_eq!(
+            html_to_xml("<g id=\"a>b<c\u{fffe}\">\"\u{ffff}\u{1}&nbsp;&amp;nbsp;</g>\n"),
+            "<g id=\"a>b&lt;c\u{fffd}\">\"\u{fffd}␁&#160;&amp;nbsp;</g>\n"
+        );
+    }
 }

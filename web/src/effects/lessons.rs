@@ -2,12 +2,16 @@
 use crate::i18n::Locale;
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::lesson::LessonFiles;
+use crate::store::path::split_query;
 use crate::store::setup::is_built_in_scenario;
 use course::legacy_names;
 use course::lesson::Kind;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::Response;
+use web_sys::{Blob, Response};
+
+/// The extensions of scripts and traces.
+const FILE_EXTENSIONS: [&str; 4] = [".raft", ".txt", ".jsonl", ".json"];
 
 /// A lesson or script that was fetched or dropped.
 pub(crate) enum Loaded {
@@ -39,48 +43,79 @@ pub(crate) async fn fetch(base: &str, location: LessonLocation) -> Option<Lesson
     })
 }
 
-/// Fetches a single script if `url` ends in `.raft`, `.txt` or `.jsonl`, and otherwise a lesson
-/// directory with its script and texts. `base` is the URL of the app's assets. Returns `None` if no
-/// script is found.
+/// Fetches the script, trace or lesson directory at `url`. `base` is the URL of the app's assets.
+/// Returns `None` if no script is found.
 pub(crate) async fn fetch_from(url: &str, base: &str) -> Option<Loaded> {
-    let relocated = relocated_url(url, base);
-    let extensions = match relocated {
-        Some(_) => &["txt"][..],
+    load_source(url, base, fetch_text).await
+}
+
+/// Works like [`fetch_from`], and reads each file with `get`. The extension of the URL's path
+/// decides between a file and a directory. Without a known extension, the content decides.
+async fn load_source(
+    url: &str,
+    base: &str,
+    get: impl AsyncFn(String) -> Option<String>,
+) -> Option<Loaded> {
+    let (path, query) = split_query(url);
+    let relocated = relocated_url(path, base);
+    let (path, query, extensions) = match &relocated {
+        Some(path) => (path.as_str(), "", &["txt"][..]),
         // Site generators turn `.md` files into HTML pages, so authors can use `.txt` instead.
-        None => &["md", "txt"],
+        None => (path, query, &["md", "txt"][..]),
     };
-    let url = relocated.unwrap_or_else(|| url.to_owned());
-    if [".raft", ".txt", ".jsonl"]
-        .iter()
-        .any(|extension| url.ends_with(extension))
-    {
-        return fetch_text(url).await.map(Loaded::Script);
+    let url = format!("{path}{query}");
+    let has_extension = |name: &str| FILE_EXTENSIONS.iter().any(|it| name.ends_with(it));
+    let is_file = has_extension(path) || !path.ends_with('/') && has_extension(query);
+    if !is_file && let Some(files) = load_directory(path, query, extensions, &get).await {
+        return Some(Loaded::Lesson(files));
     }
-    let directory = url.trim_end_matches('/');
+    match get(url.clone()).await {
+        Some(text) if is_file || is_scenario_or_trace(&text) => Some(Loaded::Script(text)),
+        _ if is_file || query.is_empty() => None,
+        // The query can name the directory, as in `files?path=my-lesson`.
+        _ => load_directory(&url, "", extensions, &get)
+            .await
+            .map(Loaded::Lesson),
+    }
+}
+
+/// Reads the lesson or challenge in `directory`, appending `query` to the URL of each file.
+async fn load_directory(
+    directory: &str,
+    query: &str,
+    extensions: &[&str],
+    get: &impl AsyncFn(String) -> Option<String>,
+) -> Option<LessonFiles> {
+    let directory = directory.trim_end_matches('/');
     for kind in [Kind::Lesson, Kind::Challenge] {
-        let Some(script) = fetch_text(format!("{directory}/{}", kind.script())).await else {
+        let Some(script) = get(format!("{directory}/{}{query}", kind.script())).await else {
             continue;
         };
         let mut texts = Vec::new();
         for locale in Locale::all() {
             let tag = locale.tag();
             for extension in extensions {
-                if let Some(text) = fetch_text(format!("{directory}/{tag}.{extension}")).await {
+                if let Some(text) = get(format!("{directory}/{tag}.{extension}{query}")).await {
                     texts.push((tag.to_owned(), text));
                     break;
                 }
             }
         }
         let id = directory.rsplit('/').next().unwrap_or(directory).to_owned();
-        return Some(Loaded::Lesson(LessonFiles {
+        return Some(LessonFiles {
             is_built_in: false,
             id,
             kind,
             script,
             texts,
-        }));
+        });
     }
     None
+}
+
+/// Returns whether the text is clearly a scenario or a trace, and not just a note stored with one.
+pub(super) fn is_scenario_or_trace(text: &str) -> bool {
+    script::is_scenario(text) || trace::is_trace(text)
 }
 
 /// Returns the current URL of a built-in lesson or scenario if `url` points to where earlier
@@ -105,8 +140,8 @@ fn relocated_url(url: &str, base: &str) -> Option<String> {
     }
 }
 
-/// Fetches a text file. Returns `None` on an HTTP error. Retries once after a network error,
-/// because a network change aborts requests.
+/// Fetches a text file. Returns `None` on an HTTP error or a fallback page. Retries once after a
+/// network error, because a network change aborts requests.
 pub(crate) async fn fetch_text(url: String) -> Option<String> {
     let window = web_sys::window()?;
     let request = || JsFuture::from(window.fetch_with_str(&url));
@@ -118,15 +153,94 @@ pub(crate) async fn fetch_text(url: String) -> Option<String> {
     if !response.ok() {
         return None;
     }
-    JsFuture::from(response.text().ok()?)
+    let body: Blob = JsFuture::from(response.blob().ok()?)
         .await
         .ok()?
-        .as_string()
+        .unchecked_into();
+    let text = JsFuture::from(body.text()).await.ok()?.as_string()?;
+    (!is_fallback_page(&body.type_(), &text)).then_some(text)
+}
+
+/// Returns whether a response is the `index.html` that many servers send for a missing file. The
+/// type alone does not show that, because some servers use it for every unknown extension.
+fn is_fallback_page(content_type: &str, text: &str) -> bool {
+    content_type.starts_with("text/html") && text.trim_start().starts_with('<')
 }
 
 #[cfg(test)]
 mod tests {
-    use super::relocated_url;
+    use super::*;
+    use std::task::{Context, Poll, Waker};
+
+    const INDEX: &str = "\n<!doctype html><title>App</title>";
+
+    /// Loads `url` from a server that has `files` and answers other requests with its `index.html`.
+    /// Like a misconfigured server, it sends everything as HTML.
+    fn load(url: &str, files: &[(&str, &str)]) -> Option<String> {
+        let get = async |url: String| {
+            let file = files.iter().find(|(name, _)| *name == url);
+            let text = file.map_or(INDEX, |(_, text)| text);
+            (!is_fallback_page("text/html;charset=utf-8", text)).then(|| text.to_owned())
+        };
+        let loading = std::pin::pin!(load_source(url, "app/", get));
+        let Poll::Ready(loaded) = loading.poll(&mut Context::from_waker(Waker::noop())) else {
+            panic!("the server responds at once");
+        };
+        Some(match loaded? {
+            Loaded::Script(text) => text,
+            Loaded::Lesson(it) => format!("{:?} {} {:?}", it.kind, it.id, it.texts),
+        })
+    }
+
+    #[test]
+    fn a_fallback_page_counts_as_a_missing_file() {
+        for kind in [Kind::Lesson, Kind::Challenge] {
+            let script = format!("/mine/{}", kind.script());
+            let loaded = load("/mine/", &[(&script, "cluster"), ("/mine/en.txt", "# A")]);
+            assert_eq!(loaded, Some(format!(r##"{kind:?} mine [("en", "# A")]"##)));
+        }
+        assert_eq!(load("/mine/", &[]), None);
+        assert_eq!(load("/mine.raft", &[]), None);
+        assert!(!is_fallback_page("text/plain", "<6>node 1: {}"));
+    }
+
+    #[test]
+    fn a_source_is_recognized_by_its_path_or_its_content() {
+        for (url, text) in [
+            ("mine.raft?v=2", "typo"),
+            ("mine.raft#top", "typo"),
+            ("get?file=mine.raft", "typo"),
+            ("trace.json", "typo"),
+            ("runs/17", "cluster nodes=3"),
+            ("node.log?v=2", r#"{"trace":"raftglass"}"#),
+        ] {
+            assert_eq!(load(url, &[(url, text)]).as_deref(), Some(text), "{url}");
+        }
+        assert_eq!(load("notes", &[("notes", "Hello")]), None);
+        for (url, script, text) in [
+            ("a/mine/?v=2", "a/mine/lesson.raft?v=2", "a/mine/en.md?v=2"),
+            ("get?a/mine", "get?a/mine/lesson.raft", "get?a/mine/en.md"),
+        ] {
+            let loaded = load(url, &[(script, "cluster"), (text, "A")]);
+            assert_eq!(loaded.as_deref(), Some(r#"Lesson mine [("en", "A")]"#));
+        }
+    }
+
+    #[test]
+    fn the_notice_and_the_guide_say_that_only_the_element_reads_other_origins() {
+        assert!(include_str!("../../../xtask/csp.txt").contains("connect-src 'self';"));
+        for (text, start) in [
+            (include_str!("../../../docs/embedding.md"), "| `src` |"),
+            (
+                include_str!("../../locales/en.json"),
+                "\"notice.no_source\"",
+            ),
+        ] {
+            let line = text.lines().find(|line| line.contains(start));
+            let line = line.expect(start).replace('`', "");
+            assert!(line.contains("Only the <raft-glass> element"), "{line}");
+        }
+    }
 
     #[test]
     fn urls_from_earlier_releases_are_relocated() {

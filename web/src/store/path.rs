@@ -65,6 +65,16 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     PATHS.lines().filter_map(|line| line.split(' ').next())
 }
 
+/// Splits a URL into its path and the rest, which is its query and its fragment.
+pub(crate) fn split_query(url: &str) -> (&str, &str) {
+    let end = url.bytes().position(|byte| matches!(byte, b'?' | b'#'));
+    url.split_at(end.unwrap_or(url.len()))
+}
+
+fn is_script_url(url: &str) -> bool {
+    url.ends_with(".raft") || split_query(url).0.ends_with(".raft")
+}
+
 /// Returns the steps of a path, given its name or its list of steps.
 ///
 /// # Errors
@@ -82,7 +92,7 @@ pub(crate) fn steps(path: &str) -> Result<Vec<PathStep>, String> {
             .filter(|(_, cards)| !cards.contains('/'));
         let (target, cards) = split.unwrap_or((part, ""));
         let built_in_id = catalogue::locate(target).map(|location| location.id);
-        let url = (target.contains('/') || target.ends_with(".raft")).then_some(target);
+        let url = (target.contains('/') || is_script_url(target)).then_some(target);
         match (built_in_id.or(url), steps.last_mut()) {
             (Some(target), _) => steps.push(PathStep {
                 target: target.to_owned(),
@@ -164,7 +174,7 @@ impl Store {
         }
         let first = step.first_card().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();
-        pending.is_path_script = step.target.ends_with(".raft");
+        pending.is_path_script = is_script_url(&step.target);
         pending.start = pending
             .start
             .take()
@@ -180,8 +190,9 @@ impl Store {
             .clone()
             .filter(|current| current.path != lesson)?;
         let step = current.step()?;
-        let directory = step.target.trim_end_matches('/').rsplit('/').next();
-        (directory == Some(lesson)).then_some((current, step))
+        let is_lesson = |url: &str| url.trim_end_matches('/').rsplit('/').next() == Some(lesson);
+        (is_lesson(split_query(&step.target).0) || is_lesson(&step.target))
+            .then_some((current, step))
     }
 
     /// Returns the position and the step that follow the current step of the path.

@@ -116,6 +116,7 @@ fn a_path_lists_lessons_cards_and_urls() {
         read,
         expected.map(|(target, cards)| (target, cards.to_owned()))
     );
+    assert_eq!(steps("run.raft?v=2").map(|steps| steps.len()), Ok(1));
     for (line, part) in [("", ""), ("99", "99"), ("01,nonsense", "nonsense")] {
         assert_eq!(steps(line), Err(part.to_owned()), "{line}");
     }
