@@ -47,6 +47,9 @@ look();";
 /// The values of the `depth` option: the etcd view and the Paper view.
 const VIEWS: [&str; 2] = ["etcd", "paper"];
 
+/// The factors by which the processor is slowed down: not at all, and to that of a cheap phone.
+const RATES: [u32; 2] = [1, 4];
+
 /// How often a comparison measures each site in each view. It is odd, so there is a middle value.
 const ROUNDS: usize = 5;
 
@@ -69,7 +72,7 @@ async fn main() -> Result {
     let site = Site::dist("/").await?;
     println!("frames while time runs, ms: median, p99; frames per second");
     for view in VIEWS {
-        for rate in [1, 4] {
+        for rate in RATES {
             let frames = measure_frames(&site, view, rate).await?;
             println!(
                 "  {view} view, processor 1/{rate}: {:.1}, {:.1}; {:.0}",
@@ -81,22 +84,28 @@ async fn main() -> Result {
 }
 
 /// Measures the site in `baseline` and the current site alternately, so that a change in the load
-/// of the machine affects both. Prints the middle value of all rounds for each figure.
+/// of the machine affects both. Prints the middle value of all rounds for each figure, at full
+/// speed and on a slow processor.
 async fn compare_frames(baseline: &Path) -> Result {
     let sites = [Site::built(baseline, "/").await?, Site::dist("/").await?];
     println!("frames while time runs, middle of {ROUNDS} rounds: baseline, current, change");
-    for view in VIEWS {
+    for (view, rate) in RATES
+        .into_iter()
+        .flat_map(|rate| VIEWS.map(|view| (view, rate)))
+    {
         let mut rounds = [Vec::new(), Vec::new()];
         for round in 0..ROUNDS {
             // The sites take turns at going first.
             for at in [round % 2, 1 - round % 2] {
-                rounds[at].push(measure_frames(&sites[at], view, 1).await?);
+                rounds[at].push(measure_frames(&sites[at], view, rate).await?);
             }
         }
         let print = |name: &str, figure: fn(&Frames) -> f64| {
             let [old, new] = rounds.each_ref().map(|frames| middle(frames, figure));
             let change = (new / old - 1.0) * 100.0;
-            println!("  {view} view, {name}: {old:.2}, {new:.2}, {change:+.0}%");
+            println!(
+                "  {view} view, processor 1/{rate}, {name}: {old:.2}, {new:.2}, {change:+.0}%"
+            );
         };
         print("median ms", |frames| frames.median);
         print("mean ms", |frames| frames.mean);
