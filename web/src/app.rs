@@ -7,10 +7,12 @@ mod layout;
 mod pending_fetch;
 mod perform;
 mod redraw_throttle;
+mod staged_redraw;
 
 use crate::action::{Action, Time, View};
 use crate::assets;
 use crate::clock::Clock;
+use crate::components::deferred::Redraw;
 use crate::crash_report;
 use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::{
@@ -27,11 +29,14 @@ use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
 use crate::store::prefs::{Motion, Prefs};
+use crate::view_model::logs::{LogsVm, logs};
 use autosave::Autosave;
 use gloo_events::EventListener;
 use js_sys::Function;
 use pending_fetch::PendingFetch;
 use redraw_throttle::RedrawThrottle;
+use staged_redraw::StagedRedraw;
+use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -84,6 +89,7 @@ pub(crate) enum Msg {
 pub(crate) struct App {
     store: Store,
     redraw_throttle: RedrawThrottle,
+    staged_redraw: StagedRedraw,
     clock: Clock,
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
@@ -121,6 +127,7 @@ impl Component for App {
         }
         let mut app = App {
             redraw_throttle: RedrawThrottle::new(store.revision),
+            staged_redraw: StagedRedraw::default(),
             clock: Clock::default(),
             dispatch: ctx.link().callback(Msg::Dispatch),
             frame_turn: FrameTurn::default(),
@@ -179,8 +186,8 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let dropped = ctx.link().callback(Msg::Dropped);
-        layout::render(&self.store, &self.dispatch, &self.root, dropped)
+        let prepared = self.staged_redraw.take_page();
+        prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), Redraw::AtOnce))
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -212,6 +219,24 @@ impl Component for App {
 }
 
 impl App {
+    /// Lays out the logs pane for the current step.
+    fn logs(&self) -> LogsVm {
+        logs(&self.store, self.store.view.sizes.logs)
+    }
+
+    /// Renders the app around `logs`.
+    fn render(&self, ctx: &Context<Self>, logs: Rc<LogsVm>, redraw: Redraw) -> Html {
+        let dropped = ctx.link().callback(Msg::Dropped);
+        layout::render(
+            &self.store,
+            logs,
+            redraw,
+            &self.dispatch,
+            &self.root,
+            dropped,
+        )
+    }
+
     /// Applies an action and performs its effects, and returns whether to redraw. If the action
     /// needs an asset that is missing, only starts the fetch, which dispatches the action again.
     /// Options that start a new run cancel any fetch of a run.
@@ -242,6 +267,7 @@ impl App {
         self.update_clock(ctx);
         let changed = self.store.revision != before;
         if changed {
+            self.staged_redraw.cancel();
             self.redraw_throttle.record_immediate(self.store.revision);
         }
         self.host_events.report(&self.store);
@@ -251,24 +277,41 @@ impl App {
     }
 
     /// Advances playback, reports events to the host page, and returns whether to redraw. Most
-    /// frames need no redraw, because the browser animates what is already drawn.
+    /// frames need no redraw, because the browser animates what is already drawn. While playback
+    /// continues, a redraw is spread over several frames.
     fn on_animation_frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
         let elapsed = self.clock.record_frame(at_ms);
+        // The speaker window copies the diagram right after a redraw, so it has to be complete.
+        let redraw = match &self.speaker {
+            Some(window) if window.is_open => Redraw::AtOnce,
+            _ => Redraw::InParts,
+        };
+        let is_ready = (self.staged_redraw).advance(|logs| self.render(ctx, logs, redraw));
         let snapshot = |store: &Store| (store.revision, store.display_ms());
         let before = snapshot(&self.store);
-        self.store.reduce(Time::Elapsed(elapsed));
+        // The time for reading a headline starts when its step is drawn.
+        if !(self.store.playback.is_holding() && self.staged_redraw.is_pending()) {
+            self.store.reduce(Time::Elapsed(elapsed));
+        }
         let changed = snapshot(&self.store) != before;
         self.update_clock(ctx);
         self.host_events.report(&self.store);
-        if !self.store.is_playing() || self.store.playback.is_holding() {
-            self.redraw_throttle.record_immediate(self.store.revision);
-            return changed;
+        let revision = self.store.revision;
+        if !self.store.is_playing() {
+            self.redraw_throttle.record_immediate(revision);
+            return self.staged_redraw.cancel() || changed;
         }
-        let has_turn = || self.frame_turn.request_turn(at_ms);
-        changed
-            && self
-                .redraw_throttle
-                .should_redraw(self.store.revision, has_turn)
+        let is_due = if self.store.playback.is_holding() {
+            self.redraw_throttle.record_immediate(revision);
+            changed
+        } else {
+            let has_turn = || self.frame_turn.request_turn(at_ms);
+            changed && self.redraw_throttle.should_redraw(revision, has_turn)
+        };
+        if is_due {
+            self.staged_redraw.start(self.logs());
+        }
+        is_ready && !is_due
     }
 
     /// If the store has changed, saves the run for a reload and, if the user has applied an input,

@@ -4,6 +4,7 @@ pub(crate) mod calls;
 pub(crate) mod checks;
 pub(crate) mod client;
 pub(crate) mod compare;
+pub(crate) mod deferred;
 pub(crate) mod details;
 pub(crate) mod focus;
 pub(crate) mod handlers;

@@ -54,6 +54,31 @@ async fn playing_advances_time_and_a_paused_page_does_nothing() -> Result {
 }
 
 #[tokio::test]
+async fn playback_updates_the_timers_and_the_timeline_in_different_frames() -> Result {
+    let app = App::open(Size::DESKTOP, "?speed=2").await?;
+    app.keys("Space").await?;
+    app.page
+        .js("let frame = 0;
+             requestAnimationFrame(function count() { frame += 1; requestAnimationFrame(count); });
+             const watch = (css) => {
+               const frames = new Set();
+               const observer = new MutationObserver(() => frames.add(frame));
+               for (const part of document.querySelectorAll(css)) observer.observe(part, { subtree: true, attributes: true });
+               return frames;
+             };
+             window.heads = watch('.lane__head');
+             window.timeline = watch('.timeline');")
+        .await?;
+    app.page
+        .until("heads.size >= 4 && timeline.size >= 4")
+        .await?;
+    // The key itself is drawn at once, which may be the first change that is seen.
+    let shared = "[...heads].slice(1).filter((frame) => timeline.has(frame)).length";
+    app.page.expect(shared, 0).await?;
+    app.finish().await
+}
+
+#[tokio::test]
 async fn language_and_theme_are_saved_for_the_next_visit() -> Result {
     let app = App::open_page(Size::DESKTOP, "").await?;
     app.click("menu").await?;

@@ -11,6 +11,7 @@ mod side_panel;
 
 use crate::action::{Action, Panel, View};
 use crate::components::button::on_click;
+use crate::components::deferred::{Part, Redraw};
 use crate::components::focus::{Reveal, Subject};
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
@@ -57,11 +58,14 @@ struct Layout<'a> {
     dispatch: &'a Callback<Action>,
     dropped: &'a Callback<Dropped>,
     locale: Locale,
+    redraw: Redraw,
 }
 
-/// Renders the whole app.
+/// Renders the whole app. `logs` must belong to the current step of `store`.
 pub(crate) fn render(
     store: &Store,
+    logs: Rc<LogsVm>,
+    redraw: Redraw,
     dispatch: &Callback<Action>,
     root: &NodeRef,
     dropped: Callback<Dropped>,
@@ -69,12 +73,13 @@ pub(crate) fn render(
     let prefs = store.view.prefs;
     let layout = Layout {
         store,
-        logs: Rc::new(view_model::logs::logs(store, store.view.sizes.logs)),
+        logs,
         narration: Rc::new(view_model::narration::narration(store)),
         card: lesson::card(store).map(Rc::new),
         dispatch,
         dropped: &dropped,
         locale: prefs.locale,
+        redraw,
     };
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
@@ -82,7 +87,7 @@ pub(crate) fn render(
             role="group" aria-label={store.text(keys::APP_LABEL)} tabindex="-1">
             <Measured pane={MeasuredPane::Page} class="measured-page" dispatch={dispatch.clone()} />
             { layout.content() }
-            <p class="hidden" role="status" aria-live="polite" data-name="live">{ layout.live_region_text() }</p>
+            <p class="hidden" role="status" aria-live="polite" data-name="live">{ redraw.part(Part::Text, layout.live_region_text().into()) }</p>
             if store.view.presentation.black_screen {
                 <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text(keys::PRESENT_WHITE)}
                     onclick={on_click(dispatch, View::ToggleBlackScreen)}></button>
@@ -183,8 +188,8 @@ impl Layout<'_> {
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
-                        <div class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.side_column() }</div>
-                        { self.footer() }
+                        <div class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.redraw.part(Part::Text, self.side_column()) }</div>
+                        { self.redraw.part(Part::Timeline, self.footer()) }
                     }
                 </>
             },
@@ -266,7 +271,7 @@ impl Layout<'_> {
                 { self.impossible_logs_warning() }
                 { self.logs() }
                 // The actions take the place of the legend, so that the logs keep their size.
-                { node_actions.unwrap_or_else(|| self.legend_line()) }
+                { node_actions.unwrap_or_else(|| self.redraw.part(Part::Legend, self.legend_line())) }
             </section>
         }
     }
@@ -346,7 +351,7 @@ impl Layout<'_> {
     fn logs(&self) -> Html {
         html! {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
-                { memo(self.shared_props(&self.logs), logs::pane) }
+                { memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| logs::pane(props, *redraw)) }
             </Measured>
         }
     }
@@ -430,6 +435,8 @@ mod tests {
                         store.view.prefs.tab = tab;
                         let _ = render(
                             &store,
+                            Rc::new(view_model::logs::logs(&store, store.view.sizes.logs)),
+                            Redraw::AtOnce,
                             &Callback::noop(),
                             &NodeRef::default(),
                             Callback::noop(),

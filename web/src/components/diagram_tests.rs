@@ -13,7 +13,10 @@ use timeline::{Stop, Timeline};
 
 async fn logs_markup(run: &Timeline) -> String {
     let vm = logs::from_context(&diagram_context(run), Size::new(756.0, 640.0));
-    markup(vm, super::logs::pane).await
+    markup(vm, |props| {
+        super::logs::pane(props, super::deferred::Redraw::AtOnce)
+    })
+    .await
 }
 
 async fn diagrams_markup(run: &Timeline) -> String {

@@ -40,7 +40,7 @@ pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
 
 fn item((symbol, text): &(LegendSymbol, String)) -> Html {
     html! {
-        <li>
+        <li key={*symbol as u8}>
             <svg class="term-0" width="24" height="16" aria-hidden="true">{ draw_symbol(*symbol) }</svg>
             <span>{ text }</span>
         </li>

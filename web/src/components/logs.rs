@@ -7,6 +7,7 @@ mod progress;
 mod rejection;
 mod ruler;
 
+use super::deferred::{Part, Redraw};
 use super::handlers::filter_map_event;
 use super::hatches;
 use super::message_layer::MessageLayer;
@@ -22,7 +23,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Renders the logs pane.
-pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
+pub(crate) fn pane(props: &Props<LogsVm>, redraw: Redraw) -> Html {
     let vm = &props.vm;
     let geometry = vm.geometry;
     let tab_stop_row = vm.lanes.iter().position(|lane| lane.selected).unwrap_or(0);
@@ -33,18 +34,18 @@ pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
             { memo((), hatches::hatches) }
             { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
             <div class="logs__field">
-                { connectors(&vm.messages) }
+                { redraw.part(Part::Messages, connectors(&vm.messages)) }
                 <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>
                     for (row, lane) in vm.lanes.iter().enumerate() {
                         if vm.dividers.contains(&row) {
                             <div class="logs__divider" key={format!("above-{}", lane.id)} aria-hidden="true">{ memo(geometry.lane_width(), zigzag) }</div>
                         }
-                        { keyed(lane.id, head::HeadProps { lane: lane.clone(), geometry, timer: vm.timers[row], is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, lane::lane) }
+                        { keyed(lane.id, (head::HeadProps { lane: lane.clone(), geometry, timer: vm.timers[row], is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, redraw), lane::lane) }
                     }
                 </div>
-                <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={props.dispatch.clone()} />
+                { redraw.part(Part::Messages, html! { <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={props.dispatch.clone()} /> }) }
             </div>
-            { memo(vm.table.clone(), table) }
+            { redraw.part(Part::Table, memo(vm.table.clone(), table)) }
         </div>
     }
 }

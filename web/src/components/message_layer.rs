@@ -4,6 +4,7 @@
 
 use super::button::on_click;
 use super::handlers::on_hover;
+use super::memo::keyed;
 use crate::action::{Action, Hover, Select};
 use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
 use crate::view_model::logs::{
@@ -28,8 +29,8 @@ pub(crate) struct Props {
 #[derive(Default)]
 pub(crate) struct MessageLayer {
     layer: NodeRef,
-    /// The ids of the messages in the previous rendering.
-    previous_ids: Vec<u64>,
+    /// The id and position of each marker in the previous rendering.
+    previous: Vec<(u64, Point)>,
     is_animated: bool,
 }
 
@@ -57,23 +58,22 @@ impl Component for MessageLayer {
         Self::default()
     }
 
-    /// Decides whether this update is animated, remembers the previous messages, and animates the
-    /// delivery of those that are gone. Returns whether the layer has to be rendered again.
+    /// Decides whether this update is animated, and animates the delivery of the messages that are
+    /// gone. Returns whether the layer has to be rendered again.
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
         let Props { vm, timing, .. } = ctx.props();
         let elapsed = timing.now_ms.checked_sub(before.timing.now_ms);
         self.is_animated = timing.duration_ms > 0
             && timing.position > before.timing.position
             && elapsed.is_some_and(|ms| ms < MAX_ANIMATED_GAP_MS);
-        self.previous_ids = before.vm.markers.iter().map(|marker| marker.id).collect();
-        if self.is_animated {
-            let marker_elements = self.marker_elements();
-            let previous = before.vm.markers.iter().zip(&marker_elements);
-            previous
-                .filter(|(old, _)| !old.lost && vm.markers.iter().all(|marker| marker.id != old.id))
-                .for_each(|(marker, element)| {
-                    animate_delivery(marker, element, timing.duration_ms)
-                });
+        for (at, old) in before.vm.markers.iter().enumerate() {
+            if self.is_animated
+                && !old.lost
+                && vm.markers.iter().all(|marker| marker.id != old.id)
+                && let Some(element) = self.marker_element(at)
+            {
+                animate_delivery(old, &element, timing.duration_ms);
+            }
         }
         vm != &before.vm
     }
@@ -83,21 +83,28 @@ impl Component for MessageLayer {
         html! {
             <div ref={&self.layer} class="message-layer" aria-hidden="true">
                 for marker in vm.markers.iter() {
-                    { interactive_marker(marker, dispatch) }
+                    { keyed(marker.id, (marker.clone(), dispatch.clone()), interactive_marker) }
                 }
             </div>
         }
     }
 
-    /// Positions every marker and, if this update is animated, moves the new ones in from their
-    /// senders.
+    /// Positions the markers that are new or have moved. If this update is animated, the new ones
+    /// move in from their senders.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let Props { vm, timing, .. } = ctx.props();
-        for (marker, element) in vm.markers.iter().zip(self.marker_elements()) {
+        for (at, marker) in vm.markers.iter().enumerate() {
+            let previous = self.previous.iter().find(|(id, _)| *id == marker.id);
+            if previous == Some(&(marker.id, marker.at)) {
+                continue;
+            }
+            let Some(element) = self.marker_element(at) else {
+                continue;
+            };
             let _ = element
                 .style()
                 .set_property("transform", &translate(marker.at));
-            if self.is_animated && !self.previous_ids.contains(&marker.id) {
+            if self.is_animated && previous.is_none() {
                 animate_move(
                     &element,
                     [marker.from, marker.at],
@@ -106,18 +113,16 @@ impl Component for MessageLayer {
                 );
             }
         }
+        self.previous = vm.markers.iter().map(|it| (it.id, it.at)).collect();
         self.is_animated = false;
     }
 }
 
 impl MessageLayer {
-    /// Returns the DOM element of each marker, in the order in which they were rendered.
-    fn marker_elements(&self) -> Vec<HtmlElement> {
-        let layer = self.layer.cast::<Element>();
-        let children = layer.map(|layer| layer.children());
-        let count = children.as_ref().map_or(0, |children| children.length());
-        let child = |at| children.as_ref()?.item(at)?.dyn_into().ok();
-        (0..count).filter_map(child).collect()
+    /// Returns the DOM element of the marker that was rendered at this index.
+    fn marker_element(&self, at: usize) -> Option<HtmlElement> {
+        let children = self.layer.cast::<Element>()?.children();
+        children.item(at as u32)?.dyn_into().ok()
     }
 }
 
@@ -174,13 +179,13 @@ fn animate_delivery(marker: &MessageMarkerVm, element: &HtmlElement, duration_ms
 }
 
 /// Renders a marker in the element that is positioned, clicked and hovered.
-fn interactive_marker(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> Html {
+fn interactive_marker((marker, dispatch): &(MessageMarkerVm, Callback<Action>)) -> Html {
     let (id, selected) = (marker.id, marker.selected);
     let onclick = on_click(dispatch, Select::Message((!selected).then_some(id)));
     let onpointerenter = on_hover(dispatch, Some(Hover::Message(id)));
     let onpointerleave = on_hover(dispatch, None);
     html! {
-        <div class={classes!("message-marker", selected.then_some("is-selected"))} key={id} title={marker.title.clone()} {onclick} {onpointerenter} {onpointerleave}>
+        <div class={classes!("message-marker", selected.then_some("is-selected"))} title={marker.title.clone()} {onclick} {onpointerenter} {onpointerleave}>
             { marker_svg(marker) }
         </div>
     }

@@ -3,6 +3,7 @@
 use super::Layout;
 use crate::action::{Client, Export, View};
 use crate::components::button::{Button, on_click};
+use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::narration;
 use crate::i18n::{args, keys};
@@ -32,13 +33,13 @@ impl Layout<'_> {
                 <div class="bench">
                     if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
                     if self.shows(Pane::Logs) { { self.logs() } }
-                    { self.embedded_side() }
+                    { self.redraw.part(Part::Text, self.embedded_side()) }
                 </div>
                 if self.shows(Pane::Logs) { { for self.node_actions() } }
                 if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
-                    { narration::caption(&self.narration, None, propose, self.dispatch) }
+                    { self.redraw.part(Part::Text, narration::caption(&self.narration, None, propose, self.dispatch)) }
                 }
-                { self.embedded_footer() }
+                { self.redraw.part(Part::Timeline, self.embedded_footer()) }
             </>
         }
     }

@@ -4,6 +4,7 @@
 use super::Layout;
 use crate::action::{Client, Command, Study, View};
 use crate::components::button::Button;
+use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::narration;
 use crate::components::presenter_controls::PresenterControls;
@@ -26,8 +27,8 @@ impl Layout<'_> {
                     { self.logs() }
                     if self.has_card_tabs() { { self.tabs() } } else { { for self.selected_message() } }
                 </div>
-                { self.text_band() }
-                <footer class="time">{ self.timeline() }{ self.presenter_controls() }</footer>
+                { self.redraw.part(Part::Text, self.text_band()) }
+                <footer class="time">{ self.redraw.part(Part::Timeline, self.timeline()) }{ self.presenter_controls() }</footer>
             </>
         }
     }

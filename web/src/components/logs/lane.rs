@@ -6,6 +6,7 @@ use super::label::label;
 use super::progress::carets;
 use super::rejection::{outline, pointer};
 use crate::action::{Action, Hover, Select, Study};
+use crate::components::deferred::{Part, Redraw};
 use crate::components::handlers::{filter_map_event, on_hover};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
@@ -56,7 +57,7 @@ impl PartialEq for CellsProps {
 }
 
 /// Renders a lane. Its log is memoized separately, because the head changes with the timer.
-pub(super) fn lane(props: &HeadProps) -> Html {
+pub(super) fn lane((props, redraw): &(HeadProps, Redraw)) -> Html {
     let lane = &props.lane;
     let classes = classes!(
         "lane",
@@ -67,7 +68,7 @@ pub(super) fn lane(props: &HeadProps) -> Html {
     );
     html! {
         <div class={classes}>
-            { head(props) }
+            { redraw.part(Part::Heads, memo(props.clone(), head)) }
             { memo(LogProps { lane: lane.clone(), geometry: props.geometry, dispatch: props.dispatch.clone() }, log) }
         </div>
     }
