@@ -15,8 +15,10 @@ mod open;
 pub(crate) use open::OpenRequest;
 pub use open::Wait;
 
+use crate::collections::insertion_sort_by_key;
 use crate::config::{ClusterConfig, RETRY_MS};
 use crate::event::Event;
+use crate::host::Host;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
 use crate::linearizability::Search;
@@ -45,6 +47,8 @@ pub(crate) struct Clients {
     open: BTreeMap<RequestId, OpenRequest>,
     /// The virtual time, in ms, at which each open request times out or is retried.
     timers: BTreeSet<(u64, RequestId)>,
+    /// The open reads that are in [`Wait::Applied`], each after its read index.
+    indexed_reads: BTreeSet<(Index, RequestId)>,
     /// Finished requests, in the order in which they finished.
     finished: Vector<RequestView>,
     /// The state machine with all committed entries applied.
@@ -134,6 +138,24 @@ impl Clients {
         at_node.map(|open| open.view.id).collect()
     }
 
+    /// Returns the open requests that `host` might be able to answer now, oldest first. It does not
+    /// look at the others, because thousands can be open and this runs after every step.
+    pub(crate) fn answerable_by(&self, host: &Host) -> Vec<RequestId> {
+        let mut ids = Vec::new();
+        if let Some(window) = host.session_window(CLIENT) {
+            let in_window = RequestId(*window.start())..=RequestId(*window.end());
+            let open = self.open.range(in_window);
+            let writes = open.filter(|(_, open)| open.wait == Wait::Entry);
+            ids.extend(writes.map(|(id, _)| *id));
+        }
+        let reads = self.indexed_reads.iter();
+        let applied = reads.take_while(|(index, _)| *index <= host.applied());
+        ids.extend(applied.map(|(_, id)| *id));
+        ids.retain(|id| self.open[id].view.node == host.id());
+        insertion_sort_by_key(&mut ids, |id| *id);
+        ids
+    }
+
     /// Sets what a request waits for, and restarts its timeout or retry timer. `Wait::Applied`
     /// leaves the running timer alone, and `Wait::Entry` also marks the request as one that may
     /// take effect.
@@ -142,12 +164,17 @@ impl Clients {
             return;
         };
         open.may_take_effect |= wait == Wait::Entry;
-        open.wait = wait;
+        if let Wait::Applied(index) = std::mem::replace(&mut open.wait, wait) {
+            self.indexed_reads.remove(&(index, id));
+        }
         let delay_ms = match wait {
             Wait::Retry(_) => RETRY_MS,
             Wait::Entry | Wait::ReadState => self.timeout_ms,
-            // The timeout of the read keeps running.
-            Wait::Applied(_) => return,
+            Wait::Applied(index) => {
+                self.indexed_reads.insert((index, id));
+                // The timeout of the read keeps running.
+                return;
+            }
         };
         let due = (self.clock && delay_ms > 0).then(|| now_ms + delay_ms);
         let before = std::mem::replace(&mut open.due_ms, due);
@@ -180,6 +207,9 @@ impl Clients {
     ) -> Option<String> {
         let mut open = self.open.remove(&id)?;
         open.due_ms.map(|at_ms| self.timers.remove(&(at_ms, id)));
+        if let Wait::Applied(index) = open.wait {
+            self.indexed_reads.remove(&(index, id));
+        }
         let moment = self.next_position();
         let violation = self.record_return(&open.view, &mut outcome);
         events.push(open.end_event(&outcome));
@@ -229,6 +259,21 @@ impl Clients {
     /// Returns the open requests, oldest first.
     pub(crate) fn open_views(&self) -> Vec<RequestView> {
         self.open.values().map(|open| open.view.clone()).collect()
+    }
+
+    /// Returns an open or finished request.
+    pub(crate) fn view(&self, id: RequestId) -> Option<&RequestView> {
+        match self.open.get(&id) {
+            Some(open) => Some(&open.view),
+            None if id.0 > self.request_count => None,
+            None => self.finished.iter().rfind(|view| view.id == id),
+        }
+    }
+
+    /// Returns the number of open requests, keys and unresolved writes that a clone has to copy.
+    pub(crate) fn backlog(&self) -> usize {
+        let searches = self.searches.values().map(|search| 1 + search.open_count());
+        self.open.len() + searches.sum::<usize>()
     }
 
     pub(crate) fn finished_count(&self) -> usize {

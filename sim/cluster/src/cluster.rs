@@ -7,6 +7,7 @@
 mod checker_state;
 mod clients;
 mod clock;
+mod costs;
 mod finish_step;
 mod network;
 mod nodes;
@@ -17,7 +18,7 @@ mod settings;
 use crate::clients::Clients;
 use crate::config::{ClusterConfig, ClusterError, MAX_NODES};
 use crate::event::{Event, Violation};
-use crate::host::Host;
+use crate::host::{Detail, Host};
 use crate::input::{Input, InputError, MessageId};
 use crate::invariants::Checker;
 use crate::network::Network;
@@ -214,12 +215,7 @@ impl Cluster {
 
     /// Returns a view of every node, in order of id.
     pub fn nodes(&self) -> Vec<NodeView> {
-        let view = |host: &Host| {
-            let mut view = host.view(self.config.clock);
-            view.isolated = self.is_isolated(host.id());
-            view
-        };
-        self.hosts.iter().map(view).collect()
+        self.node_views(Detail::Full)
     }
 
     /// Returns the target of the leadership transfer that `leader` aborted in its last call to

@@ -20,6 +20,7 @@ mod traced_values;
 mod views;
 
 pub(crate) use stages::Actor;
+pub(crate) use views::Detail;
 
 use crate::config::HostConfig;
 use crate::disk::Disk;
@@ -39,6 +40,7 @@ use raft_core::{
     SnapshotMetadata, Term,
 };
 use std::collections::VecDeque;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// One simulated machine, with its disk, its process and its schedule.
@@ -63,8 +65,9 @@ pub(crate) struct Host {
     disk_stalled: bool,
     /// The stage after which an armed crash happens.
     crash_after: Option<HostStage>,
-    /// Messages that arrived while the process was paused, in order.
-    inbox: Vec<(Message, MessageView)>,
+    /// Messages that arrived while the process was paused, in order. Clones share them, because a
+    /// full inbox stays the same for the rest of the pause.
+    inbox: Arc<Vec<(Message, MessageView)>>,
     /// Transport reports that arrived while the process was paused, in order.
     reports: Vec<TransportReport>,
     /// The source of election seeds, fsync durations, tick phases and torn tails.
@@ -147,7 +150,7 @@ impl Host {
             paused: false,
             disk_stalled: false,
             crash_after: None,
-            inbox: Vec::new(),
+            inbox: Arc::default(),
             reports: Vec::new(),
             rng: Prng::stream(seed, id),
             tick_due_ms: None,
@@ -303,6 +306,11 @@ impl Host {
     /// it.
     pub(crate) fn reply(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.process.as_ref()?.kv.reply(tag)
+    }
+
+    /// Returns the sequence numbers of a client for which the state machine may have a reply.
+    pub(crate) fn session_window(&self, client: u64) -> Option<RangeInclusive<u64>> {
+        self.process.as_ref()?.kv.session_window(client)
     }
 
     /// Returns the value of a key in the state machine, or `None` if the key is missing or the node

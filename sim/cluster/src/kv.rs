@@ -19,6 +19,7 @@ use crate::observe::{escape_control_chars, lossy_text};
 use imbl::OrdMap;
 use raft_core::{Entry, EntryType, Index, Payload};
 use sessions::Sessions;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// The key-value store, with its client sessions and its applied index.
@@ -78,6 +79,11 @@ impl Kv {
     /// not applied or has left the session [`WINDOW`].
     pub fn reply(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.sessions.reply(tag)
+    }
+
+    /// Returns the sequence numbers of a client for which [`reply`](Self::reply) can succeed.
+    pub(crate) fn session_window(&self, client: u64) -> Option<RangeInclusive<u64>> {
+        self.sessions.window(client)
     }
 
     /// Returns all keys and values as printable text, sorted by key.

@@ -15,7 +15,7 @@
 //! The search is bounded. If a reply leads to more than [`MAX_LINEARIZATIONS`] candidates, which
 //! takes about six concurrent writes to one key, it is not checked. Neither are later replies for
 //! that key, until the key has no open requests. The search then restarts from the key's current
-//! value.
+//! value. More than [`MAX_OPEN_READS`] concurrent reads of the key suspend it in the same way.
 mod linearization;
 #[cfg(test)]
 mod tests;
@@ -24,12 +24,14 @@ use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use linearization::Linearization;
-use litemap::LiteMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The maximum number of linearizations that are examined for one reply.
 pub(crate) const MAX_LINEARIZATIONS: usize = 512;
+
+/// The maximum number of concurrent reads of a key. Every linearization tracks each of them.
+pub(crate) const MAX_OPEN_READS: usize = 512;
 
 /// The value of a key, or `None` if the key does not exist.
 pub(crate) type Value = Option<Arc<str>>;
@@ -38,7 +40,7 @@ pub(crate) type Value = Option<Arc<str>>;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Search {
     /// The requests that are waiting for a reply or might still take effect, by request id.
-    open: LiteMap<u64, OpenOperation>,
+    open: BTreeMap<u64, OpenOperation>,
     /// The linearizations that fit the history so far. The set is empty only while the search is
     /// suspended because it exceeded its bound.
     candidates: BTreeSet<Linearization>,
@@ -70,15 +72,22 @@ impl Search {
     /// Creates the search for a key that has the given value and no requests.
     pub(crate) fn new(value: Value) -> Self {
         Self {
-            open: LiteMap::new(),
+            open: BTreeMap::new(),
             candidates: collect_by_insert([Linearization::new(value)]),
         }
+    }
+
+    /// Returns the number of requests that are waiting for a reply or might still take effect.
+    pub(crate) fn open_count(&self) -> usize {
+        self.open.len()
     }
 
     /// Records the call of a request. `newest` is the key's committed value, from which a suspended
     /// search restarts.
     pub(crate) fn record_call(&mut self, id: u64, request: &Request, newest: &Value) {
-        if self.candidates.is_empty() && self.open.values().all(|open| open.outcome_unknown) {
+        // Newest first, because the writes with an unknown outcome accumulate at the start.
+        let mut open = self.open.values().rev();
+        if self.candidates.is_empty() && open.all(|open| open.outcome_unknown) {
             self.candidates.insert(Linearization::new(newest.clone()));
         }
         let is_read = matches!(request, Request::Get { .. });
@@ -88,6 +97,9 @@ impl Search {
         };
         self.open.insert(id, open);
         if is_read {
+            if self.candidates.first().map(Linearization::open_reads) >= Some(MAX_OPEN_READS) {
+                self.candidates.clear();
+            }
             self.map_candidates(|candidate| candidate.begin_read(id));
         }
     }
@@ -218,9 +230,9 @@ impl Search {
                 {
                     seen.push(next);
                 }
-            }
-            if seen.len() > MAX_LINEARIZATIONS {
-                return None;
+                if seen.len() > MAX_LINEARIZATIONS {
+                    return None;
+                }
             }
         }
         Some(kept)

@@ -4,6 +4,9 @@ use crate::log_tail::LogTail;
 use raft_core::{Entry, HardState, Index, InitialState, Snapshot, Storage, StorageError, Term};
 use std::borrow::Cow;
 
+/// The most entries for which a read reserves memory, because `max_size` may end it much earlier.
+const MAX_RESERVED_ENTRIES: u64 = 64;
+
 /// A snapshot and the log after it. Both are in memory and are lost in a crash.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HostStorage {
@@ -73,7 +76,8 @@ impl Storage for HostStorage {
         if lo < self.log.first() {
             return Err(StorageError::Compacted);
         }
-        let mut found = Vec::with_capacity(hi.saturating_sub(lo) as usize);
+        let mut found =
+            Vec::with_capacity(hi.saturating_sub(lo).min(MAX_RESERVED_ENTRIES) as usize);
         let mut size = 0u64;
         for index in lo..hi {
             let entry = self.log.get(index).ok_or(StorageError::Unavailable)?;

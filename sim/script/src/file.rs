@@ -1,6 +1,7 @@
 //! Parses a whole scenario into commands with their comments, or collects its errors.
 use super::command::{self, Args, Command, Setup};
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
+use super::limits::{MARK_LIMIT, add_repeated_bytes};
 use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::statement::{EXPECTED_COMMAND, Statement};
 use super::{Caption, NO_COMMAND, OpenOptions, alias, commands};
@@ -150,6 +151,8 @@ struct Parser {
     lines: Vec<Line>,
     /// The number and the new text of each line that belongs to a command with an alias.
     alias_replacements: Vec<(usize, String)>,
+    /// The size of the `repeat` commands so far when they are written out.
+    repeated_bytes: usize,
 }
 
 impl Parser {
@@ -308,6 +311,7 @@ impl Parser {
         if statement.spec.name == "disk" && scenario.steps.is_empty() {
             return commands::add_disk(&args, &mut scenario.setup.config);
         }
+        self.repeated_bytes = add_repeated_bytes(self.repeated_bytes, &args)?;
         let command = command::compile(statement, scope)?;
         if statement.spec.name == "add-node" {
             self.nodes = self.nodes.map(|nodes| nodes + 1);
@@ -315,8 +319,12 @@ impl Parser {
         if let Command::Mark(name) = &command {
             if self.marks.contains(name) {
                 scope.warn(args.invalid("name", "a mark name that is not already in use"));
+            } else if self.marks.len() < MARK_LIMIT {
+                self.marks.push(name.clone());
+            } else {
+                let expected = format!("no more than {MARK_LIMIT} marks in a script");
+                return Err(args.invalid("name", expected));
             }
-            self.marks.push(name.clone());
         }
         scenario.steps.push(Step {
             line,

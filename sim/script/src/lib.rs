@@ -15,6 +15,7 @@
 mod alias;
 mod keywords;
 mod lex;
+mod limits;
 mod list;
 mod scope;
 
@@ -54,7 +55,7 @@ pub use format::{format, without_aliases};
 pub use initial_logs::{InitialLogs, puzzle_row};
 pub use inspector_cue::{CallSelector, InspectorCue, inspector_cues};
 pub use kind::{ScriptKind, is_scenario, kind_of};
-pub use player::MARK_LIMIT;
+pub use limits::MARK_LIMIT;
 pub use predicate::{
     CONDITION_LIMIT, Datum, Expression, Names, Predicate, PredicateError, Terms, Type,
 };

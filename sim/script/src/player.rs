@@ -2,6 +2,7 @@
 use super::command::{self, Command};
 use super::commands;
 use super::file::{Scenario, Step};
+use super::limits::{MARK_LIMIT, MEGABYTE, OPERATION_LIMIT, OUTPUT_MB, step_operations};
 use super::pattern::{self, Pattern};
 use super::predicate::{Predicate, leader};
 use super::question::Question;
@@ -15,12 +16,10 @@ use cluster::view::{HostStage, HostThread};
 use cluster::{Cluster, SimulatorVersion};
 use datadriven::ScriptError;
 use raft_core::NodeId;
+use std::cell::Cell;
 use std::sync::Arc;
 use timeline::Timeline;
 use timeline::lab::Lab;
-
-/// Maximum number of marks in one run.
-pub const MARK_LIMIT: usize = 1_000;
 
 /// What happens when a command fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,6 +82,9 @@ struct Player {
     /// Whether the current command failed because the cluster rejected it.
     rejected: bool,
     on_failure: OnFailure,
+    /// The work done so far, which [`OPERATION_LIMIT`] bounds.
+    operations: Cell<usize>,
+    printed_bytes: usize,
 }
 
 impl Player {
@@ -93,6 +95,8 @@ impl Player {
             panicked: false,
             rejected: false,
             on_failure: OnFailure::Stop,
+            operations: Cell::new(0),
+            printed_bytes: 0,
         }
     }
 
@@ -136,12 +140,13 @@ impl Player {
     }
 
     fn execute(&mut self, command: &Command) -> Result<(), ScriptError> {
+        self.spend(1)?;
         let (line, position) = (self.line, self.run.timeline.position());
         match command {
             Command::Inputs { inputs, times } => self.push_repeatedly(inputs, *times)?,
             Command::Sequence(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
             Command::NeedsLeader { statement, nodes } => {
-                let leader = leader(&self.run.timeline.lab().nodes()).map(|node| node.id);
+                let leader = leader(&self.run.timeline.lab().node_summaries()).map(|node| node.id);
                 let leader = leader.ok_or_else(|| {
                     self.error(format!("`{statement}` is not possible: there is no leader"))
                 })?;
@@ -155,9 +160,9 @@ impl Player {
             Command::Print(expression) => {
                 let value = expression.value_at(&mut self.run.timeline, position);
                 let value = value.map_or("nothing".to_string(), |value| value.to_string());
-                self.print(format!("{expression} is {value}"));
+                self.print(format!("{expression} is {value}"))?;
             }
-            Command::Show(show) => self.print(show::output(show, &self.run.timeline)),
+            Command::Show(show) => self.print(show::output(show, &self.run.timeline))?,
             Command::Stabilize(nodes) => self.stabilize(nodes)?,
             Command::Messages(action, pattern) => self.apply_to_messages(*action, pattern)?,
             Command::Run(ms) => self.run_for(*ms)?,
@@ -182,12 +187,34 @@ impl Player {
         Ok(())
     }
 
-    fn print(&mut self, text: String) {
+    /// Counts work, and fails if the run has done more than [`OPERATION_LIMIT`] operations.
+    fn spend(&self, operations: usize) -> Result<(), ScriptError> {
+        self.operations
+            .update(|spent| spent.saturating_add(operations));
+        if self.operations.get() <= OPERATION_LIMIT {
+            return Ok(());
+        }
+        Err(self.error(format!(
+            "the scenario takes more than {OPERATION_LIMIT} operations; run it for less time, or \
+             with fewer entries and waiting messages"
+        )))
+    }
+
+    /// Records the output of a command, and fails if the run has printed more than [`OUTPUT_MB`].
+    fn print(&mut self, text: String) -> Result<(), ScriptError> {
+        self.spend(text.len())?;
+        self.printed_bytes += text.len();
+        if self.printed_bytes > OUTPUT_MB * MEGABYTE {
+            return Err(self.error(format!(
+                "the scenario prints more than {OUTPUT_MB} MB; print less often"
+            )));
+        }
         self.run.prints.push(Print {
             line: self.line,
             position: self.run.timeline.position(),
             text,
         });
+        Ok(())
     }
 
     /// Applies a stage input repeatedly until the host has completed the stage `last`.
@@ -226,7 +253,7 @@ impl Player {
         let panicked =
             |event: &Event| matches!(event, Event::Machine(MachineEvent::Panicked { .. }));
         self.panicked |= self.run.timeline.events().iter().any(panicked);
-        Ok(())
+        self.spend(step_operations(&self.run.timeline))
     }
 
     fn push_repeatedly(&mut self, inputs: &[Input], times: u64) -> Result<(), ScriptError> {
@@ -251,7 +278,7 @@ impl Player {
 
     fn holds(&self, condition: &Predicate) -> bool {
         let timeline = &self.run.timeline;
-        condition.holds(timeline.lab(), timeline.names())
+        condition.holds_counting(timeline.lab(), timeline.names(), &self.operations)
     }
 
     /// Fails unless `condition` holds now and after every step of the next `for_ms`. Runs those
@@ -339,7 +366,9 @@ impl Player {
                 }
             }
             for &node in nodes {
-                for message in self.run.timeline.lab().messages() {
+                let messages = self.run.timeline.lab().messages();
+                self.spend(messages.len())?;
+                for message in messages {
                     if message.to == node && !message.held {
                         self.push(Input::Message(message.id, MessageInput::Deliver))?;
                     }
@@ -367,7 +396,9 @@ impl Player {
         action: MessageInput,
         pattern: &Pattern,
     ) -> Result<(), ScriptError> {
-        let chosen = pattern.select(&pattern::candidates(action, self.run.timeline.lab()));
+        let lab = self.run.timeline.lab();
+        self.spend(lab.cluster().map_or(0, Cluster::message_count))?;
+        let chosen = pattern.select(&pattern::candidates(action, lab));
         if chosen.is_empty() && !pattern.if_any && !pattern.selects_all() {
             let verb = pattern::command_name(action);
             let location = match action {
@@ -467,3 +498,6 @@ impl Player {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -22,6 +22,7 @@ use evaluate::Evaluator;
 pub(super) use evaluate::leader;
 use functions::{Field, Function};
 use raft_core::NodeId;
+use std::cell::Cell;
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::Arc;
@@ -156,6 +157,20 @@ impl Predicate {
     /// Evaluates the condition. `names` lists the marks reached so far.
     pub fn holds(&self, lab: &Lab, names: &Names) -> bool {
         Evaluator::new(lab, names).holds(&self.0)
+    }
+
+    /// Works like [`holds`](Self::holds), and adds the number of messages, entries and requests
+    /// that it examines to `operations`.
+    pub(crate) fn holds_counting(
+        &self,
+        lab: &Lab,
+        names: &Names,
+        operations: &Cell<usize>,
+    ) -> bool {
+        let evaluator = Evaluator::new(lab, names);
+        let holds = evaluator.holds(&self.0);
+        operations.update(|spent| spent.saturating_add(evaluator.examined.get()));
+        holds
     }
 
     /// Returns each distinct function call in the condition with its current value, for example

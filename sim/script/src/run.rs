@@ -1,10 +1,12 @@
 //! The result of a scenario: its timeline with captions, expectations, questions and goals.
+use super::limits::OPERATION_LIMIT;
 use super::predicate::Predicate;
 use super::question::Question;
 use cluster::event::Violation;
 use cluster::input::{Input, Setting};
 use datadriven::ScriptError;
 use raft_core::{Index, NodeId};
+use std::cell::Cell;
 use std::fmt;
 use std::sync::Arc;
 use timeline::lab::Lab;
@@ -181,23 +183,41 @@ impl Goal {
         names: &[(Arc<str>, usize)],
         since_ms: &mut Option<u64>,
     ) -> bool {
-        let now_ms = lab.now_ms();
-        let holds = self.condition.holds(lab, names);
+        self.track(self.condition.holds(lab, names), lab.now_ms(), since_ms)
+    }
+
+    /// Updates `since_ms`, and returns whether the condition has held long enough.
+    fn track(&self, holds: bool, now_ms: u64, since_ms: &mut Option<u64>) -> bool {
         *since_ms = holds.then(|| since_ms.unwrap_or(now_ms));
         since_ms.is_some_and(|since_ms| now_ms - since_ms >= self.for_ms)
     }
 
     /// Replays the timeline from the goal's position and returns the first position at which the
-    /// goal is reached, if any. Leaves the timeline at that position, or at its end.
+    /// goal is reached, if any. Leaves the timeline at that position, or at its end. The search
+    /// gives up after as many operations as a scenario may take.
     pub fn first_reached(&self, timeline: &mut Timeline) -> Option<usize> {
         timeline.seek(self.position);
         let mut since_ms = None;
+        let (mut names, mut next_mark) = (Vec::new(), Some(timeline.position()));
+        let operations = Cell::new(0);
         loop {
-            let position = timeline.position();
-            let reached_marks = timeline.names().iter().filter(|(_, at)| *at <= position);
-            let names: Vec<_> = reached_marks.cloned().collect();
-            if self.observe(timeline.lab(), &names, &mut since_ms) {
+            let (lab, position) = (timeline.lab(), timeline.position());
+            if next_mark == Some(position) {
+                let marks = timeline.names().iter();
+                names = marks
+                    .clone()
+                    .filter(|(_, at)| *at <= position)
+                    .cloned()
+                    .collect();
+                next_mark = marks.map(|(_, at)| *at).filter(|at| *at > position).min();
+            }
+            let holds = self.condition.holds_counting(lab, &names, &operations);
+            if self.track(holds, lab.now_ms(), &mut since_ms) {
                 return Some(position);
+            }
+            if operations.get() > OPERATION_LIMIT {
+                timeline.seek(timeline.len());
+                return None;
             }
             if position >= timeline.len() || !timeline.step() {
                 return None;

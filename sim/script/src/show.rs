@@ -9,14 +9,14 @@ use timeline::Timeline;
 pub(super) fn output(show: &Show, timeline: &Timeline) -> String {
     let lab = timeline.lab();
     let lines: Vec<String> = match show {
-        Show::State => lab.nodes().iter().map(node_line).collect(),
+        Show::State => lab.node_summaries().iter().map(node_line).collect(),
         Show::Log(node) => lab
             .entries(*node, 1..=u64::MAX)
             .iter()
             .map(entry_line)
             .collect(),
         Show::Status(node) => {
-            let nodes = lab.nodes();
+            let nodes = lab.node_summaries();
             let node = nodes.iter().find(|other| other.id == *node);
             let progress = node.map_or(&[][..], |node| &node.progress);
             progress.iter().map(progress_line).collect()

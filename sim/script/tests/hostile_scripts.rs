@@ -118,6 +118,34 @@ fn numbers_out_of_range_are_rejected() {
 }
 
 #[test]
+fn too_many_marks_are_rejected_before_anything_runs() {
+    let marks: String = (0..100_000).map(|mark| format!("mark m{mark}\n")).collect();
+    assert_rejected(
+        &format!("cluster\nexpect false\n{marks}"),
+        "line 1003, column 6: expected no more than 1000 marks",
+    );
+}
+
+#[test]
+fn repeated_commands_are_limited_in_total() {
+    let reason = "line 52, column 8: expected no more than 16 MB of repeated commands";
+    assert_rejected(
+        &format!("cluster\n{}", "repeat 10000 heal\n".repeat(60)),
+        reason,
+    );
+}
+
+#[test]
+fn printed_output_is_limited() {
+    let value = "v".repeat(1_000);
+    let log = format!("cluster\nrun until leader\nrepeat 100 propose leader x={value}\nrun 1s");
+    assert_rejected(
+        &format!("{log}\nrepeat 200 raft-log 1"),
+        "line 5: the scenario prints more than 16 MB",
+    );
+}
+
+#[test]
 fn a_member_with_the_id_of_a_storage_thread_stops_the_script() {
     let script = "add-nodes 1 voters=(1,18446744073709551615) index=2\n----\n\n\
                   campaign 1\n----\n\nstabilize\n----\n";

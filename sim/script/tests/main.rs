@@ -2,6 +2,7 @@
 #[path = "../../rafttest/tests/corpus.rs"]
 mod corpus;
 mod figure_7;
+mod growth;
 mod hostile_scripts;
 mod proofs;
 #[path = "../../tests/recorded_errors.rs"]

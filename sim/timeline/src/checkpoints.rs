@@ -1,8 +1,11 @@
 //! Copies of the simulator at earlier positions.
 //!
 //! A seek replays the steps since the nearest checkpoint, so the distance between checkpoints
-//! bounds the duration of a seek. The copies share most of their memory.
+//! bounds the duration of a seek. The copies share their logs, but not their backlog of waiting
+//! messages and requests. So a checkpoint is followed by at least one step per item of its backlog,
+//! and all checkpoints together grow no faster than the run.
 use crate::lab::Lab;
+use cluster::Cluster;
 use cluster::event::Event;
 use std::sync::Arc;
 
@@ -19,17 +22,35 @@ const MAX_CHECKPOINTS: usize = 512;
 /// The checkpoints of a run. There is always a checkpoint at position 0.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
-    /// The positions and their states, in ascending order.
-    by_position: Vec<(usize, Arc<Lab>)>,
+    /// The checkpoints, in ascending order of position.
+    by_position: Vec<Checkpoint>,
     /// The number of steps between new checkpoints.
     gap: usize,
+}
+
+#[derive(Clone, Debug)]
+struct Checkpoint {
+    position: usize,
+    lab: Arc<Lab>,
+    /// The number of items that were copied to create `lab`.
+    backlog: usize,
+}
+
+impl Checkpoint {
+    fn new(position: usize, lab: Lab) -> Self {
+        Self {
+            position,
+            backlog: lab.cluster().map_or(0, Cluster::backlog),
+            lab: Arc::new(lab),
+        }
+    }
 }
 
 impl Checkpoints {
     /// Creates the checkpoints of a run that starts with `origin`.
     pub(crate) fn new(origin: Lab) -> Self {
         Self {
-            by_position: vec![(0, Arc::new(origin))],
+            by_position: vec![Checkpoint::new(0, origin)],
             gap: INITIAL_GAP,
         }
     }
@@ -41,20 +62,22 @@ impl Checkpoints {
 
     /// Returns the position and the state of the latest checkpoint at or before `position`.
     pub(crate) fn nearest(&self, position: usize) -> (usize, &Lab) {
-        let (at, lab) = &self.by_position[self.count_up_to(position) - 1];
-        (*at, lab)
+        let nearest = &self.by_position[self.count_up_to(position) - 1];
+        (nearest.position, &nearest.lab)
     }
 
     /// Saves `lab` as the checkpoint at `position` if the last checkpoint is at least `gap` steps
-    /// back, or if the step had at least [`MANY_EVENTS`] `events`. If that exceeds
-    /// [`MAX_CHECKPOINTS`], drops every other checkpoint and doubles the gap. `position` must be
-    /// the end of the run.
+    /// back, or if the step had at least [`MANY_EVENTS`] `events`. The backlog of the last
+    /// checkpoint raises both thresholds. If there are then more than [`MAX_CHECKPOINTS`], drops
+    /// every other checkpoint and doubles the gap. `position` must be the end of the run.
     pub(crate) fn save_if_due(&mut self, position: usize, events: &[Event], lab: &Lab) {
-        let (last, _) = self.nearest(position);
-        if position - last < self.gap && events.len() < MANY_EVENTS {
+        let last = &self.by_position[self.by_position.len() - 1];
+        let is_far = position - last.position >= self.gap.max(last.backlog);
+        if !is_far && events.len() < MANY_EVENTS.max(last.backlog) {
             return;
         }
-        self.by_position.push((position, Arc::new(lab.clone())));
+        self.by_position
+            .push(Checkpoint::new(position, lab.clone()));
         if self.by_position.len() > MAX_CHECKPOINTS {
             self.gap *= 2;
             let mut index = 0;
@@ -72,15 +95,16 @@ impl Checkpoints {
 
     /// Returns the number of checkpoints at or before `position`.
     fn count_up_to(&self, position: usize) -> usize {
-        self.by_position.partition_point(|(at, _)| *at <= position)
+        self.by_position
+            .partition_point(|saved| saved.position <= position)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use cluster::ClusterConfig;
     use cluster::event::NetworkEvent;
-    use cluster::{Cluster, ClusterConfig};
 
     /// Returns the checkpoints of a run of `len` steps without events.
     fn checkpoints_after(len: usize) -> Checkpoints {

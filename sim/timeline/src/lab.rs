@@ -66,6 +66,13 @@ impl Lab {
         dispatch!(self, lab => lab.nodes())
     }
 
+    /// Works like [`nodes`](Self::nodes), but for a cluster omits the lists that can grow with the
+    /// run; see [`Cluster::node_summaries`].
+    pub fn node_summaries(&self) -> Vec<NodeView> {
+        self.cluster()
+            .map_or_else(|| self.nodes(), Cluster::node_summaries)
+    }
+
     /// Returns the entries that a node's log holds within `range`, ordered by index.
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         match self {

@@ -40,6 +40,8 @@ pub struct Timeline {
     inputs: Inputs,
     /// One summary per position, starting at 0, so there is one more summary than there are inputs.
     summaries: StepSummaries,
+    /// The virtual time of the last recorded step that is not quiet, or 0 if there is none.
+    last_non_quiet_ms: u64,
     checkpoints: Checkpoints,
     chronicle: Chronicle,
     /// The name of the current branch.
@@ -55,8 +57,9 @@ pub struct Timeline {
 impl Timeline {
     /// Creates a timeline that starts with `lab` at position 0.
     pub fn new(lab: Lab) -> Self {
-        Self {
+        let mut timeline = Self {
             position: 0,
+            last_non_quiet_ms: 0,
             events: Vec::new(),
             inputs: Inputs::default(),
             summaries: StepSummaries::new(StepSummary::origin(lab.now_ms())),
@@ -67,7 +70,9 @@ impl Timeline {
             branches: Vec::new(),
             names: Vec::new(),
             lab,
-        }
+        };
+        timeline.find_last_non_quiet();
+        timeline
     }
 
     /// Returns the simulator at the current position.
@@ -372,8 +377,11 @@ impl Timeline {
         self.position += 1;
         let previous = self.summaries.at(self.position - 1).ordinal;
         let mut summary = StepSummary::new(&input, &self.events, self.lab.now_ms(), previous);
-        if summary.is_idle_heartbeat() && summary.at_ms - self.last_non_quiet_ms() >= IDLE_MS {
+        if summary.is_idle_heartbeat() && summary.at_ms - self.last_non_quiet_ms >= IDLE_MS {
             summary.clear_quiet();
+        }
+        if !summary.kinds.contains(EventKinds::QUIET) {
+            self.last_non_quiet_ms = summary.at_ms;
         }
         self.summaries.push(summary);
         self.chronicle.record(self.position, &self.events);
@@ -382,12 +390,11 @@ impl Timeline {
             .save_if_due(self.position, &self.events, &self.lab);
     }
 
-    /// Returns the virtual time, in milliseconds, of the last recorded step that is not quiet, or 0
-    /// if there is none.
-    fn last_non_quiet_ms(&self) -> u64 {
+    /// Recomputes `last_non_quiet_ms` from the summaries.
+    fn find_last_non_quiet(&mut self) {
         let is_event = |summary: &StepSummary| !summary.kinds.contains(EventKinds::QUIET);
         let last = self.summaries.iter().rfind(is_event);
-        last.map_or(0, |summary| summary.at_ms)
+        self.last_non_quiet_ms = last.map_or(0, |summary| summary.at_ms);
     }
 
     /// Sets the inputs after the current position aside and gives the current branch a new name.
@@ -428,6 +435,7 @@ impl Timeline {
     fn truncate(&mut self, end: usize) {
         drop(self.inputs.split_off(end));
         self.summaries.truncate(end + 1);
+        self.find_last_non_quiet();
         self.checkpoints.truncate(end);
         self.chronicle.truncate(end);
     }

@@ -2,7 +2,7 @@
 //! limits are in `config.rs`.
 use super::{Cluster, Step};
 use crate::clients::{Clients, Wait};
-use crate::event::{ClientEvent, Event, RetryReason, UnknownReason};
+use crate::event::{ClientEvent, Event, MachineEvent, RetryReason, UnknownReason};
 use crate::input::{InputError, ReadMode, Request, RequestId};
 use crate::kv::Reply;
 use crate::view::RequestOutcome;
@@ -174,7 +174,16 @@ impl Cluster {
                     .set_wait(id, Wait::Applied(read.index), self.now_ms);
             }
         }
-        for id in self.clients.open_at_node(node) {
+        let is_crash = |event: &Event| match event {
+            Event::Machine(MachineEvent::Crashed { node: crashed, .. }) => *crashed == node,
+            _ => false,
+        };
+        let affected = if !host.is_up() && step.events.iter().any(is_crash) {
+            self.clients.open_at_node(node)
+        } else {
+            self.clients.answerable_by(host)
+        };
+        for id in affected {
             self.try_answer(id, step);
         }
     }

@@ -6,10 +6,11 @@ use crate::event::{
 use crate::view::{EntryView, HostStage, MessageView};
 use crate::wal::SurvivingTail;
 use raft_core::{Index, Message};
+use std::sync::Arc;
 
 /// The number of messages that a paused process can queue, roughly the size of etcd's stream
 /// buffers.
-const INBOX_CAPACITY: usize = 4_096;
+pub(super) const INBOX_CAPACITY: usize = 4_096;
 
 impl Host {
     /// Crashes the process if its raft has panicked. Returns whether it did.
@@ -65,7 +66,7 @@ impl Host {
         let is_lost = |entry: &EntryView| !self.wal.is_durable(entry.index, entry.term);
         let removed = unsynced.into_iter().filter(is_lost).collect();
         events.extend(self.truncation_event(removed, TruncateReason::Crash));
-        for (_, message) in std::mem::take(&mut self.inbox) {
+        for (_, message) in self.take_inbox() {
             let reason = LossReason::Down;
             events.push(Event::Network(NetworkEvent::Lost { message, reason }));
         }
@@ -127,7 +128,7 @@ impl Host {
         self.paused = false;
         self.set_clock(clock, now_ms);
         let node = self.id;
-        let arrived = std::mem::take(&mut self.inbox);
+        let arrived = self.take_inbox();
         let waiting = arrived.len();
         events.push(Event::Machine(MachineEvent::ProcessResumed {
             node,
@@ -141,6 +142,10 @@ impl Host {
         }
     }
 
+    fn take_inbox(&mut self) -> Vec<(Message, MessageView)> {
+        Arc::unwrap_or_clone(std::mem::take(&mut self.inbox))
+    }
+
     /// Passes an arriving message to raft. A paused process queues the message, or loses it if the
     /// inbox is full.
     pub(crate) fn receive(&mut self, raw: Message, message: MessageView, events: &mut Vec<Event>) {
@@ -149,7 +154,7 @@ impl Host {
             events.push(Event::Network(NetworkEvent::Delivered { message }));
             self.step_delivered(raw, id, events);
         } else if self.inbox.len() < INBOX_CAPACITY {
-            self.inbox.push((raw, message.clone()));
+            Arc::make_mut(&mut self.inbox).push((raw, message.clone()));
             events.push(Event::Network(NetworkEvent::Queued { message }));
         } else {
             let reason = LossReason::QueueFull;

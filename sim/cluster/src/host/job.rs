@@ -231,6 +231,12 @@ impl Job {
         Some(view)
     }
 
+    /// Returns the number of items that a clone of the job copies, including the job itself.
+    pub(super) fn backlog(&self) -> usize {
+        let entries = self.entries().len() + self.committed_entries().len();
+        1 + entries + self.messages().len() + self.sent.len()
+    }
+
     /// Returns the first and last index of the entries to persist, or else of those to apply.
     pub(super) fn index_range(&self) -> Option<(Index, Index)> {
         index_range(self.entries()).or_else(|| index_range(self.committed_entries()))

@@ -1,4 +1,6 @@
 //! Builds the views of a host.
+use super::faults::INBOX_CAPACITY;
+use super::job::Job;
 use super::{Actor, Host};
 use crate::input::MessageId;
 use crate::observe::{entry_view, entry_views, message_view, node_view};
@@ -9,22 +11,47 @@ use crate::view::{
 use raft_core::{Index, StateType};
 use std::ops::RangeInclusive;
 
+/// How much of a host a view includes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Detail {
+    /// Everything but the lists that can grow with the run.
+    Summary,
+    Full,
+}
+
 impl Host {
     /// Returns the view of this node. The caller sets `isolated`.
-    pub(crate) fn view(&self, clock: bool) -> NodeView {
+    pub(crate) fn view(&self, clock: bool, detail: Detail) -> NodeView {
         let Some(process) = &self.process else {
-            return self.crashed_view();
+            return self.crashed_view(detail);
         };
         let mut view = node_view(&process.raw, &process.observer);
         view.timers.tick_ms = self.config.tick_ms;
         view.timers.last_tick_ms = clock.then_some(self.last_tick_ms);
         view.paused = self.paused;
-        view.host = self.host_view();
-        view.kv = process.kv.pairs();
+        view.host = self.host_view(detail);
+        if detail == Detail::Full {
+            view.kv = process.kv.pairs();
+        }
         view.log.machine = process.kv.applied();
         let raft = process.raw.raft();
         view.took_over = raft.state() == StateType::Leader && process.transfer_term == raft.term();
         view
+    }
+
+    /// Returns the number of waiting messages, entries and records that a clone has to copy.
+    pub(crate) fn backlog(&self) -> usize {
+        let in_process = self.process.as_ref().map_or(0, |process| {
+            let raft = process.raw.raft();
+            let in_jobs: usize = process.jobs.iter().flatten().map(Job::backlog).sum();
+            let messages = raft.outgoing().len() + raft.msgs_after_append().len();
+            let reads = raft.read_states().len() + raft.pending_read_index_messages().len();
+            let unconfirmed = raft.unconfirmed_reads().count();
+            in_jobs + messages + reads + unconfirmed + raft.log().unstable().entries().len()
+        });
+        // A full inbox does not change, so it stays shared.
+        let inbox = self.inbox.len() % INBOX_CAPACITY;
+        in_process + inbox + self.reports.len() + self.wal.unsynced_count()
     }
 
     /// Returns the log entries within `range`, read from the disk while the node is down.
@@ -43,7 +70,7 @@ impl Host {
     }
 
     /// Returns the view of a crashed node, which shows the contents of its disk.
-    fn crashed_view(&self) -> NodeView {
+    fn crashed_view(&self, detail: Detail) -> NodeView {
         let hard_state = self.wal.synced_hard_state();
         let (before, last) = (
             self.wal.synced_log().prev_id(),
@@ -73,7 +100,7 @@ impl Host {
             timers: TimersView::default(),
             progress: Vec::new(),
             votes: Vec::new(),
-            host: self.host_view(),
+            host: self.host_view(detail),
             kv: Vec::new(),
             is_learner: config.learners.contains(&self.id),
             config,
@@ -84,36 +111,42 @@ impl Host {
         }
     }
 
-    fn host_view(&self) -> HostView {
+    fn host_view(&self, detail: Detail) -> HostView {
         let hard_state = self.wal.synced_hard_state();
         let stage = self.next_stage(Actor::Main);
         let process = self.process.as_ref();
-        let waiting = process.into_iter().flat_map(|process| process.outbox());
-        HostView {
+        let mut view = HostView {
             stage,
             stages: match process.and_then(|process| process.jobs[Actor::Main.index()].front()) {
                 Some(job) => job.stages.clone(),
                 None => stage.map(|_| HostStage::TakeReady).into_iter().collect(),
             },
-            threads: self.thread_views(),
-            outbox: waiting
-                .map(|m| message_view(MessageId(0), m, 0, 0))
-                .collect(),
-            inbox: self.inbox.iter().map(|(_, view)| view.clone()).collect(),
+            threads: self.thread_views(detail),
+            outbox: Vec::new(),
+            inbox: Vec::new(),
             wal_last: self.wal.last_index(),
             wal_synced: self.wal.synced_log().last(),
             synced_hard_state: (hard_state.term, hard_state.vote, hard_state.commit),
-            wal_records: self.wal.recent_records(),
+            wal_records: Vec::new(),
             wal_torn: self.wal.is_torn(),
             snapshots: self.snapshot_views(),
             disk_stalled: self.disk_stalled,
             crash_after: self.crash_after,
             panic: self.panic.clone().filter(|_| !self.is_up()),
+        };
+        if detail == Detail::Full {
+            let waiting = process.into_iter().flat_map(|process| process.outbox());
+            view.outbox = waiting
+                .map(|m| message_view(MessageId(0), m, 0, 0))
+                .collect();
+            view.inbox = self.inbox.iter().map(|(_, view)| view.clone()).collect();
+            view.wal_records = self.wal.recent_records();
         }
+        view
     }
 
     /// Returns the views of the storage threads, or nothing without asynchronous writes.
-    fn thread_views(&self) -> Vec<ThreadView> {
+    fn thread_views(&self, detail: Detail) -> Vec<ThreadView> {
         let process = self.process.as_ref().filter(|process| process.async_writes);
         let Some(process) = process else {
             return Vec::new();
@@ -125,7 +158,10 @@ impl Host {
                 thread,
                 stage: self.next_stage(actor),
                 stages: queue.front().map_or(Vec::new(), |job| job.stages.clone()),
-                queue: queue.iter().map(|job| job.index_range()).collect(),
+                queue: match detail {
+                    Detail::Summary => Vec::new(),
+                    Detail::Full => queue.iter().map(Job::index_range).collect(),
+                },
             }
         };
         [HostThread::Append, HostThread::Apply].map(view).to_vec()

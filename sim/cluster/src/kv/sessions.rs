@@ -9,6 +9,7 @@ use crate::observe::escape_control_chars;
 use litemap::LiteMap;
 use serde::Serialize;
 use std::fmt;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// The number of sequence numbers whose replies a client session keeps.
@@ -63,6 +64,12 @@ impl Sessions {
     /// window.
     pub(super) fn reply(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.0.get(&tag.client)?.get(&tag.sequence)
+    }
+
+    /// Returns the range from the lowest to the highest sequence number that has a reply.
+    pub(super) fn window(&self, client: u64) -> Option<RangeInclusive<u64>> {
+        let replies = self.0.get(&client)?;
+        Some(*replies.first()?.0..=*replies.last()?.0)
     }
 
     /// Returns whether a command is within the window and has not been applied yet.

@@ -4,7 +4,7 @@ use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use litemap::LiteMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The state that one possible order of the requests leads to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,6 +43,10 @@ impl Linearization {
                 readable.insert(value.clone());
             }
         }
+    }
+
+    pub(super) fn open_reads(&self) -> usize {
+        self.readable.len()
     }
 
     pub(super) fn has_applied(&self, id: u64) -> bool {
@@ -125,7 +129,7 @@ impl Linearization {
     pub(super) fn subsumes(
         &self,
         other: &Self,
-        open: &LiteMap<u64, OpenOperation>,
+        open: &BTreeMap<u64, OpenOperation>,
         answered: Option<(u64, &Reply)>,
     ) -> bool {
         let outcome_unknown = |id: &u64| open.get(id).is_some_and(|open| open.outcome_unknown);

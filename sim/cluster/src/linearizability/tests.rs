@@ -186,6 +186,17 @@ fn a_violation_is_reported_once_with_the_possible_values() {
 }
 
 #[test]
+fn too_many_open_reads_suspend_checking() {
+    let verdict_with = |reads: usize| {
+        let mut search = Search::new(None);
+        (0..reads as u64).for_each(|id| search.record_call(id, &get(), &None));
+        search.check_reply(0, &Reply::Value(None), &None)
+    };
+    assert_eq!(verdict_with(MAX_OPEN_READS), Verdict::Linearizable);
+    assert_eq!(verdict_with(MAX_OPEN_READS + 1), Verdict::Unchecked);
+}
+
+#[test]
 fn too_many_open_writes_suspend_checking_until_none_is_open() {
     let mut search = Search::new(None);
     for id in 0..20 {

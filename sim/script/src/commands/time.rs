@@ -3,14 +3,13 @@ use super::{arg, named, optional, required, single_input, spec};
 use crate::alias::AliasUse;
 use crate::command::{Args, Command};
 use crate::lex::{self, ParseResult, SyntaxError, TokenStream};
+use crate::limits::REPEAT_LIMIT;
 use crate::scope::Scope;
 use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::input::Input;
 use std::collections::BTreeSet;
-
-const REPEAT_LIMIT: u64 = 10_000;
 
 /// The default timeout of `run until`, in milliseconds of virtual time.
 const DEFAULT_MAX_MS: u64 = 30_000;

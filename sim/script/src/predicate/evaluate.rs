@@ -2,16 +2,20 @@
 use super::datum::Datum;
 use super::functions::Source;
 use super::{Call, Expr, Names, Op, Sign};
+use cluster::input::RequestId;
 use cluster::view::{NodeView, RequestView};
 use raft_core::{NodeId, StateType};
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use timeline::lab::Lab;
 
 /// Evaluates expressions against one simulator state, caching the views of nodes and requests.
 pub(super) struct Evaluator<'a> {
     pub(super) lab: &'a Lab,
     pub(super) names: &'a Names,
+    /// The number of calls evaluated, and of messages, entries and requests examined.
+    pub(super) examined: Cell<usize>,
     nodes: OnceCell<Vec<NodeView>>,
+    full_nodes: OnceCell<Vec<NodeView>>,
     requests: OnceCell<Vec<RequestView>>,
 }
 
@@ -20,7 +24,9 @@ impl<'a> Evaluator<'a> {
         Self {
             lab,
             names,
+            examined: Cell::new(0),
             nodes: OnceCell::new(),
+            full_nodes: OnceCell::new(),
             requests: OnceCell::new(),
         }
     }
@@ -87,8 +93,24 @@ impl<'a> Evaluator<'a> {
         }
     }
 
+    pub(super) fn count_examined(&self, items: usize) {
+        self.examined.update(|count| count.saturating_add(items));
+    }
+
+    /// Returns the nodes without their queues and keys, because a condition runs after every step.
     pub(super) fn nodes(&self) -> &[NodeView] {
-        self.nodes.get_or_init(|| self.lab.nodes())
+        self.nodes.get_or_init(|| self.lab.node_summaries())
+    }
+
+    /// Works like [`node`](Self::node), but includes the node's queues and keys.
+    pub(super) fn full_node(&self, call: &Call, index: usize) -> Option<&NodeView> {
+        let id = self.node_id(call, index)?;
+        let nodes = self.full_nodes.get_or_init(|| self.lab.nodes());
+        for NodeView { kv, host, .. } in nodes {
+            let queued: usize = host.threads.iter().map(|thread| thread.queue.len()).sum();
+            self.count_examined(kv.len() + host.outbox.len() + host.inbox.len() + queued);
+        }
+        nodes.iter().find(|node| node.id == id)
     }
 
     /// Evaluates the argument at `index` of a call.
@@ -120,17 +142,19 @@ impl<'a> Evaluator<'a> {
     }
 
     pub(super) fn count_requests(&self, condition: impl Fn(&RequestView) -> bool) -> Datum {
+        self.count_examined(self.requests().len());
         let matching = self.requests().iter().filter(|request| condition(request));
         Datum::Number(matching.count() as u64)
     }
 
     fn call(&self, call: &Call) -> Option<Datum> {
+        self.count_examined(1);
         match &call.function.source {
+            Source::FullNode(get) => get.value(self.full_node(call, 0)?),
             Source::Node(get) => get.value(self.node(call, 0)?),
             Source::Request(get) => {
                 let number = self.argument(call, 0)?.as_number()?;
-                let mut requests = self.requests().iter();
-                get.value(requests.find(|request| request.id.0 == number)?)
+                get.value(self.lab.cluster()?.request(RequestId(number))?)
             }
             Source::NodeFilter(condition) => {
                 let matching = self.nodes().iter().filter(|node| condition(node));

@@ -48,6 +48,8 @@ pub(crate) struct Function {
 pub(super) enum Source {
     /// A property of the node in the first argument.
     Node(Accessor<NodeView>),
+    /// Like `Node`, for a property of the lists that a node's summary leaves out.
+    FullNode(Accessor<NodeView>),
     /// A property of the client request in the first argument.
     Request(Accessor<RequestView>),
     /// The set of nodes that satisfy this filter.

@@ -64,6 +64,10 @@ const fn node_property(name: &'static str, get: Accessor<NodeView>) -> Function 
 }
 
 /// Declares a function that reads a property of a client request.
+const fn queue_property(name: &'static str, get: Accessor<NodeView>) -> Function {
+    function(name, NODE, get.kind(), Source::FullNode(get))
+}
+
 const fn request_property(name: &'static str, get: Accessor<RequestView>) -> Function {
     function(name, &[Param::Request], get.kind(), Source::Request(get))
 }
@@ -241,19 +245,19 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     })
     .describe("whether the entry at this index is only in memory, written to the WAL, or fsynced")
     .example("durability(1,2) == stored"),
-    node_property("outbox", Number(|node| node.host.outbox.len() as u64))
+    queue_property("outbox", Number(|node| node.host.outbox.len() as u64))
         .describe("the number of outgoing messages that are waiting for a disk write")
         .example("outbox(1) > 0"),
-    node_property("inbox", Number(|node| node.host.inbox.len() as u64))
+    queue_property("inbox", Number(|node| node.host.inbox.len() as u64))
         .describe("the number of incoming messages that are waiting for the process to resume")
         .example("inbox(3) > 0"),
-    node_property(
+    queue_property(
         "append-queue",
         Any(Type::Number, |node| queue_len(node, HostThread::Append)),
     )
     .describe("the number of queued and active tasks on the append thread; requires `async-writes`")
     .example("append-queue(1) == 2"),
-    node_property(
+    queue_property(
         "apply-queue",
         Any(Type::Number, |node| queue_len(node, HostThread::Apply)),
     )

@@ -5,6 +5,7 @@ use crate::keywords;
 use crate::predicate::datum::{Datum, Terms};
 use cluster::input::Request;
 use cluster::kv::Reply;
+use cluster::observe::escape_control_chars;
 use cluster::view::{
     EntryView, HostThread, MessageView, NodeView, ProgressView, RequestOutcome, RequestView,
     ThreadView,
@@ -111,6 +112,7 @@ pub(super) fn count_messages(
         return None;
     };
     let mut messages = evaluator.lab.messages();
+    evaluator.count_examined(messages.len());
     messages.retain(|message| condition(message) && pattern.matches(message));
     Some(Datum::Number(messages.len() as u64))
 }
@@ -184,6 +186,7 @@ pub(super) fn voters(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
 pub(super) fn log_terms(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let node = evaluator.node(call, 0)?;
     let entries = evaluator.lab.entries(node.id, 1..=u64::MAX);
+    evaluator.count_examined(entries.len());
     Some(Datum::Log(Terms {
         before: node.log.snapshot,
         entries: entries
@@ -205,7 +208,13 @@ pub(super) fn entry_at(evaluator: &Evaluator<'_>, call: &Call) -> Option<EntryVi
 /// Looks up a key in a node's state machine, given the arguments `(node, key)`.
 pub(super) fn lookup_key(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let key = call.word(1)?;
-    let mut pairs = evaluator.node(call, 0)?.kv.iter();
+    // Views escape unprintable characters, so only a plain key is sure to be spelled as stored.
+    let is_plain = key.bytes().all(|byte| byte.is_ascii_graphic());
+    if let Some(cluster) = evaluator.lab.cluster().filter(|_| is_plain) {
+        let value = cluster.value(evaluator.node_id(call, 0)?, key)?;
+        return Some(Datum::Text(escape_control_chars(value)));
+    }
+    let mut pairs = evaluator.full_node(call, 0)?.kv.iter();
     let (_, value) = pairs.find(|(name, _)| name == key)?;
     Some(Datum::Text(value.clone()))
 }
@@ -221,12 +230,23 @@ pub(super) fn count_reads(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datu
 
 /// Returns whether a leader has committed its whole log, every running node has applied it, and
 /// only heartbeats and their responses are in flight.
+fn has_only_heartbeats(evaluator: &Evaluator<'_>) -> bool {
+    let is_other = |message: &MessageView| {
+        evaluator.count_examined(1);
+        !message.kind.is_heartbeat()
+    };
+    match evaluator.lab.cluster() {
+        Some(cluster) => cluster.first_message_where(is_other).is_none(),
+        None => !evaluator.lab.messages().iter().any(is_other),
+    }
+}
+
 pub(super) fn is_quiet(evaluator: &Evaluator<'_>, _: &Call) -> Option<Datum> {
     let has_settled = |leader: &NodeView| {
         let mut running = evaluator.nodes().iter().filter(|node| node.up);
         leader.log.committed == leader.log.last
             && running.all(|node| node.log.applied == leader.log.committed)
-            && (evaluator.lab.messages().iter()).all(|message| message.kind.is_heartbeat())
+            && has_only_heartbeats(evaluator)
     };
     Some(Datum::Truth(
         leader(evaluator.nodes()).is_some_and(has_settled),

@@ -1,0 +1,31 @@
+//! Tests that the work of a scenario is counted and limited.
+use super::*;
+use crate::OpenOptions;
+use crate::file::parse_scenario;
+
+/// Plays commands after an election with only `left` operations to spend, and returns the error.
+fn error_with(left: usize, commands: &str) -> Option<String> {
+    let options = OpenOptions::default();
+    let elected = crate::open("cluster\ncampaign 1\nrun until quiet", &options).unwrap();
+    let scenario = parse_scenario(&format!("cluster\n{commands}"), &options).unwrap();
+    let mut player = Player::new(elected, 1);
+    player.operations.set(OPERATION_LIMIT - left);
+    let error = player.play_steps(&scenario).err();
+    error.map(|error| error.to_string())
+}
+
+#[test]
+fn few_steps_that_do_much_work_reach_the_operation_limit() {
+    let entries = "repeat 300 propose 1 x=1\nrun 1s\n";
+    let held = "link 1->2 hold\nrun 30s\n";
+    let restarts = "crash 2\nrestart 2\nrun 50ms\n".repeat(400);
+    for (setup, heavy) in [
+        (entries, restarts.as_str()),
+        (held, "expect held(from=1) > 0 for=10s"),
+        (held, "repeat 400 drop from=3 if-any"),
+    ] {
+        assert_eq!(error_with(100_000, setup), None);
+        let error = error_with(100_000, &format!("{setup}{heavy}")).expect(heavy);
+        assert!(error.contains("more than 50000000 operations"), "{error}");
+    }
+}

@@ -1,0 +1,80 @@
+//! Tests that ten times the input allocates at most 15 times the memory. Allocated bytes stand in
+//! for both time and memory, and are the same in every run. `bench` measures the real figures.
+use script::{OpenOptions, open};
+use std::alloc::{GlobalAlloc, Layout, System};
+use std::cell::Cell;
+
+const MAX_RATIO: u64 = 15;
+
+thread_local! {
+    static ALLOCATED: Cell<u64> = const { Cell::new(0) };
+}
+
+/// Counts the bytes that each thread allocates.
+struct Counting;
+
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;
+
+// SAFETY: both methods pass their arguments unchanged to the system allocator.
+#[allow(unsafe_code)]
+unsafe impl GlobalAlloc for Counting {
+    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
+        ALLOCATED.set(ALLOCATED.get() + layout.size() as u64);
+        unsafe { System.alloc(layout) }
+    }
+
+    unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
+        unsafe { System.dealloc(pointer, layout) }
+    }
+}
+
+/// Runs `commands` after an election, with `SIZE` replaced by `size` and by ten times that.
+#[track_caller]
+fn assert_linear(commands: &str, size: u64) {
+    let [small, large] = [size, 10 * size].map(|size| {
+        let commands = commands.replace("SIZE", &size.to_string());
+        let text = format!("cluster nodes=3 seed=7\ncampaign 1\nrun until quiet\n{commands}");
+        let before = ALLOCATED.get();
+        open(&text, &OpenOptions::default()).expect("the script runs");
+        ALLOCATED.get() - before
+    });
+    assert!(large <= MAX_RATIO * small, "{small} and {large} bytes");
+}
+
+#[test]
+fn ticks_cost_linearly() {
+    assert_linear("tick leader SIZE", 2_000);
+}
+
+#[test]
+fn concurrent_puts_cost_linearly() {
+    assert_linear("repeat SIZE put leader x=v{n}\nrun 10s", 600);
+}
+
+#[test]
+fn concurrent_gets_cost_linearly() {
+    assert_linear("repeat SIZE get leader x\nrun 1s", 600);
+}
+
+#[test]
+fn conditions_do_not_copy_the_keys_or_the_requests() {
+    let wait = "run until kv(2,k1) == \"1\" && !pending(1)\nexpect leader && kv(2,k1) == \"1\"";
+    let commands = format!("put 1 k1=1\nrepeat SIZE propose leader k{{n}}=1\n{wait} for=SIZE0ms");
+    assert_linear(&commands, 300);
+}
+
+#[test]
+fn waiting_for_a_stalled_disk_costs_linearly() {
+    assert_linear("stall-disk 2 on\npropose 1 x=1\nrun SIZEs", 60);
+}
+
+#[test]
+fn waiting_for_a_paused_node_costs_linearly() {
+    assert_linear("pause 2\nrun SIZEs", 60);
+}
+
+#[test]
+fn waiting_with_a_held_link_costs_linearly() {
+    assert_linear("link 1->2 hold\nrun SIZEs", 60);
+}
