@@ -17,6 +17,28 @@ const STREAM_TIMEOUT_DELAY: i64 = 6 * SECOND;
 /// How long before a period a certificate error can be its cause.
 const CERTIFICATE_WINDOW: i64 = 10 * SECOND;
 
+/// The number of consecutive gaps that a search skips at once if none is near the period.
+const GAPS_PER_BLOCK: usize = 64;
+
+/// Consecutive gaps, and the time that they span together.
+struct GapBlock<'a> {
+    gaps: &'a [Gap],
+    from: Time,
+    until: Time,
+}
+
+fn gap_blocks<'a>(history: &History, gaps: &'a [Gap]) -> Vec<GapBlock<'a>> {
+    let block = |gaps: &'a [Gap]| {
+        let ends = gaps.iter().map(|gap| gap.until.unwrap_or(history.end()));
+        Some(GapBlock {
+            gaps,
+            from: gaps.iter().map(|gap| gap.from).min()?,
+            until: ends.max()?,
+        })
+    };
+    gaps.chunks(GAPS_PER_BLOCK).filter_map(block).collect()
+}
+
 /// A period in which a running member knew no leader.
 struct LeaderlessPeriod {
     span: Span,
@@ -35,6 +57,7 @@ pub(super) fn find_leaderless(
     findings: &mut [Finding],
 ) -> Vec<Finding> {
     let timeout = history.election_timeout;
+    let blocks = gap_blocks(history, gaps);
     let mut found = Vec::new();
     for LeaderlessPeriod {
         span: mut period,
@@ -55,8 +78,10 @@ pub(super) fn find_leaderless(
         }
         // Trim the period to the part that no gap covers.
         let mut own_gap = None;
-        for gap in gaps
-            .iter()
+        let (earliest, latest) = (period.from.plus(-timeout), until.plus(timeout));
+        for gap in (blocks.iter())
+            .filter(|block| block.from <= latest && block.until >= earliest)
+            .flat_map(|block| block.gaps)
             .filter(|gap| !gap.kept_out || gap.member == member)
         {
             let end = gap.until.unwrap_or(history.end());
