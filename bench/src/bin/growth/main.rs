@@ -1,0 +1,148 @@
+//! Measures how processor time and peak memory grow when an input is ten times as large, and fails
+//! if either grows more than 15 times. An argument selects the cases whose name contains it.
+mod cases;
+
+use cases::{CASES, Case, Input};
+use std::fs::{self, File};
+use std::hint::black_box;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode};
+use std::time::Duration;
+
+const FACTOR: usize = 10;
+const MAX_RATIO: f64 = 15.0;
+/// Each input is measured this often and the lowest time counts, because other programs can only
+/// slow a run down.
+const RUNS: usize = 5;
+/// The size of the chunks in which `raftglass logs` reads a file.
+const CHUNK_BYTES: usize = 1 << 18;
+/// The first argument of the process that measures one input.
+const MEASURE: &str = "--measure";
+
+#[derive(Clone, Copy)]
+struct Cost {
+    milliseconds: f64,
+    megabytes: f64,
+}
+
+fn main() -> ExitCode {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    if let [flag, name, directory] = &arguments[..]
+        && flag == MEASURE
+    {
+        let case = CASES.iter().find(|case| case.name == name);
+        measure_here(case.expect("the case exists"), Path::new(directory));
+        return ExitCode::SUCCESS;
+    }
+    if !cfg!(target_os = "linux") {
+        println!("growth: skipped, because it reads its figures from Linux's /proc");
+        return ExitCode::SUCCESS;
+    }
+    let filter = arguments.first().map_or("", String::as_str);
+    let selected = CASES.iter().filter(|case| case.name.contains(filter));
+    let selected: Vec<&Case> = selected.collect();
+    if selected.is_empty() {
+        eprintln!("the name of no case contains `{filter}`");
+        return ExitCode::FAILURE;
+    }
+    println!("| input | size | cost | ten times the size | time | memory |");
+    println!("|---|---:|---:|---:|---:|---:|");
+    let failed = selected.into_iter().filter(|case| !report(case));
+    let failed: Vec<&str> = failed.map(|case| case.name).collect();
+    if failed.is_empty() {
+        return ExitCode::SUCCESS;
+    }
+    eprintln!("grew more than {MAX_RATIO} times: {}", failed.join("; "));
+    ExitCode::FAILURE
+}
+
+/// Prints the table row of a case, and returns whether its growth is within [`MAX_RATIO`].
+fn report(case: &Case) -> bool {
+    let [small, large] = [case.size, FACTOR * case.size].map(|size| measure(case, size));
+    let time = large.milliseconds / small.milliseconds;
+    let memory = large.megabytes / small.megabytes;
+    let [small, large] =
+        [small, large].map(|cost| format!("{:.0} ms, {:.0} MB", cost.milliseconds, cost.megabytes));
+    let Case { name, size, .. } = case;
+    println!("| {name} | {size} | {small} | {large} | {time:.1}× | {memory:.1}× |");
+    time <= MAX_RATIO && memory <= MAX_RATIO
+}
+
+/// Writes the input of a case to files and reads them in new processes, so that the peak memory is
+/// that of reading alone.
+fn measure(case: &Case, size: usize) -> Cost {
+    let program = std::env::current_exe().expect("the program has a path");
+    let directory = program.with_file_name(format!("growth-input-{}", std::process::id()));
+    fs::create_dir(&directory).expect("the program's directory is writable");
+    for (name, bytes) in case.files(size) {
+        fs::write(directory.join(name), bytes).expect("the input fits on the disk");
+    }
+    let mut command = Command::new(program);
+    command.args([MEASURE, case.name]).arg(&directory);
+    let outputs = [(); RUNS].map(|()| command.output().expect("the program starts"));
+    fs::remove_dir_all(&directory).expect("the input can be removed");
+    let costs = outputs.map(|output| {
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "{}: {errors}", case.name);
+        let figures = String::from_utf8_lossy(&output.stdout);
+        Cost {
+            milliseconds: number_after(&figures, "ns") / 1e6,
+            megabytes: number_after(&figures, "KiB") * 1024.0 / 1e6,
+        }
+    });
+    let by_time = |a: &Cost, b: &Cost| a.milliseconds.total_cmp(&b.milliseconds);
+    costs.into_iter().min_by(by_time).expect("RUNS is not 0")
+}
+
+/// Reads the files in `directory`, and prints the processor time and the peak memory.
+fn measure_here(case: &Case, directory: &Path) {
+    let entries = fs::read_dir(directory).expect("the directory exists");
+    let entries = entries.map(|entry| entry.expect("the directory is readable").path());
+    let mut paths: Vec<PathBuf> = entries.collect();
+    paths.sort();
+    let play = || {
+        let text = fs::read_to_string(&paths[0]).expect("the script is readable");
+        script::open(&text, &script::OpenOptions::default())
+    };
+    let start = processor_ns();
+    match case.input {
+        Input::Script(_) => drop(black_box(play().expect("the script runs"))),
+        Input::RejectedScript(_) => assert!(play().is_err(), "the script is past a limit"),
+        Input::Logs(_) => read_logs(&paths),
+    }
+    let nanoseconds = processor_ns() - start;
+    let status = fs::read_to_string("/proc/self/status").expect("/proc is mounted");
+    println!("ns {nanoseconds} KiB {}", number_after(&status, "VmHWM:"));
+}
+
+fn read_logs(paths: &[PathBuf]) {
+    let mut reader = etcd_logs::Reader::default();
+    let mut chunk = vec![0; CHUNK_BYTES];
+    for path in paths {
+        reader.open(&path.to_string_lossy(), None);
+        let mut file = File::open(path).expect("the file exists");
+        while let length @ 1.. = file.read(&mut chunk).expect("the file is readable") {
+            reader.push(&chunk[..length]);
+        }
+    }
+    reader.close();
+    // Giving up is quick too, so the time counts only for a full answer.
+    let analysis = reader.analysis();
+    assert!(analysis.unreadable.is_empty() && !analysis.leaders.is_empty());
+}
+
+/// Returns the processor time that this process has used, in nanoseconds.
+fn processor_ns() -> f64 {
+    // The kernel brings the figure up to date when the thread sleeps.
+    std::thread::sleep(Duration::from_millis(1));
+    let figures = fs::read_to_string("/proc/self/schedstat").expect("/proc is mounted");
+    number_after(&figures, "")
+}
+
+fn number_after(text: &str, label: &str) -> f64 {
+    let rest = text.split_once(label).map(|(_, rest)| rest);
+    let word = rest.and_then(|rest| rest.split_whitespace().next());
+    let number = word.and_then(|word| word.parse().ok());
+    number.unwrap_or_else(|| panic!("expected a number after `{label}` in {text}"))
+}
