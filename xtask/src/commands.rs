@@ -117,7 +117,7 @@ fn shots(moments: Vec<OsString>) -> Result<()> {
     run_command(browser.set_env(shots.arg("target/shots").args(moments)))
 }
 
-/// Runs the benchmarks of `raft-core`, the simulator, the puzzle solver and the web app.
+/// Runs the benchmarks of `raft-core`, the simulator, the puzzle solver, growth and the web app.
 fn bench() -> Result<()> {
     let browser = Browser::find_or_install()?;
     let run_release = ["run", "--release", "--package=bench"];
@@ -128,6 +128,11 @@ fn bench() -> Result<()> {
             .args(["--bin=seeks", "--features=simulator"]),
     )?;
     run_command(cargo().args(run_release).arg("--bin=solve"))?;
+    run_command(
+        cargo()
+            .args(run_release)
+            .args(["--bin=growth", "--features=simulator"]),
+    )?;
     dist::build(None, Binaries::BuildOnDemand)?;
     run_command(browser.set_env(&mut e2e_binary("figures")))
 }

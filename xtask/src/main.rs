@@ -38,7 +38,7 @@ cargo xtask single-file [PATH]   the page as one file that opens from a disk: di
 cargo xtask licenses DIR         writes the licence files that must accompany a CLI binary for this system into DIR
 cargo xtask conformance PATH...  runs etcd's test scripts (files or folders) and shows the first difference of each
 cargo xtask shots [MOMENT...]    pictures of the page at its named moments, at four sizes, in target/shots
-cargo xtask bench                instructions per proposal, seeks, and frames of the page
+cargo xtask bench                instructions per proposal, seeks, growth with the input, and frames of the page
 cargo xtask bench BASELINE       frames of the page, side by side with those of the built site in the directory BASELINE
 cargo xtask bench-raft-rs        instructions and time per entry of raft-core and of tikv's raft-rs, which it downloads
 cargo xtask fuzz [SECONDS]       steps arbitrary messages through raft-core, guided by coverage";
