@@ -57,13 +57,12 @@ impl Fence {
         })
     }
 
-    /// Returns whether `line` closes this code block.
+    /// Returns whether `line` closes this code block. Unlike in CommonMark, text can follow the
+    /// fence, because released versions accept it and a lesson would otherwise lose cards.
     pub(in crate::lesson) fn is_closed_by(self, line: &str) -> bool {
         let (indent, text) = split_indent(line, 0);
         let length = run_length(text, self.character);
-        (indent < CODE_INDENT || indent <= self.indent)
-            && length >= self.length
-            && text[length..].trim_ascii().is_empty()
+        (indent < CODE_INDENT || indent <= self.indent) && length >= self.length
     }
 }
 
@@ -120,6 +119,9 @@ impl Parser<'_> {
             };
             self.line += 1;
             if fence.is_closed_by(line) {
+                if line.trim_ascii().bytes().any(|it| it != fence.character) {
+                    self.report(Unsupported::TextAfterFence);
+                }
                 break;
             }
             code.push_str(&line[run_length(line, b' ').min(fence.indent)..]);

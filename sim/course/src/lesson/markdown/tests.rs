@@ -147,6 +147,7 @@ fn unsupported_markdown_is_shown_and_reported_with_its_line() {
         ("-\n      a", U::IndentedCode, "<ul>a"),
         ("\n    a", U::IndentedCode, "<p>a"),
         ("\n```\na", U::UnclosedFence, "<pre>a\n"),
+        ("```\n```text\na", U::TextAfterFence, "<pre><p>a"),
         ("- a\n  - b", U::NestedBlock, "<ul>a|b"),
         ("\n3. a", U::ListStart, "<ol>a"),
         ("a\n&aleph;", U::Entity, "<p>a &aleph;"),

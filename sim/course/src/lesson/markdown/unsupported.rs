@@ -9,6 +9,7 @@ pub(in crate::lesson) enum Unsupported {
     Block,
     IndentedCode,
     UnclosedFence,
+    TextAfterFence,
     NestedBlock,
     ListStart,
     LinkDefinition,
@@ -42,6 +43,10 @@ impl Unsupported {
                 "indentation does not make a code block: remove it, and put code between ``` lines"
             }
             Self::UnclosedFence => "the code block is not closed: repeat its opening fence",
+            Self::TextAfterFence => {
+                "this fence closes the code block: remove the text after it, or use longer fences \
+                 around the block"
+            }
             Self::NestedBlock => {
                 "a list item can contain only one paragraph, so this line is not nested in it"
             }
