@@ -22,9 +22,9 @@ pub(super) const OUTPUT_MB: usize = 16;
 
 pub(super) const MEGABYTE: usize = 1_000_000;
 
-/// Maximum work of a run, which takes a few seconds. One operation is an event, or a message, entry
-/// or request that a command or a condition examines. The limit on steps is not enough, because a
-/// single step, such as a restart, can process a whole log.
+/// Maximum work of a run. One operation is an event, or a message, entry or request that a command
+/// or a condition examines. The limit on steps is not enough, because a single step, such as a
+/// restart, can process a whole log.
 pub(super) const OPERATION_LIMIT: usize = 50_000_000;
 
 /// The operations that a resent entry counts as, because its copy can stay in memory.

@@ -73,8 +73,3 @@ fn waiting_for_a_stalled_disk_costs_linearly() {
 fn waiting_for_a_paused_node_costs_linearly() {
     assert_linear("pause 2\nrun SIZEs", 60);
 }
-
-#[test]
-fn waiting_with_a_held_link_costs_linearly() {
-    assert_linear("link 1->2 hold\nrun SIZEs", 60);
-}

@@ -18,14 +18,14 @@ fn error_with(left: usize, commands: &str) -> Option<String> {
 fn few_steps_that_do_much_work_reach_the_operation_limit() {
     let entries = "repeat 300 propose 1 x=1\nrun 1s\n";
     let held = "link 1->2 hold\nrun 30s\n";
-    let restarts = "crash 2\nrestart 2\nrun 50ms\n".repeat(400);
+    let restarts = "crash 2\nrestart 2\nrun 200ms\n".repeat(400);
     for (setup, heavy) in [
         (entries, restarts.as_str()),
         (held, "expect held(from=1) > 0 for=10s"),
         (held, "repeat 400 drop from=3 if-any"),
     ] {
         assert_eq!(error_with(100_000, setup), None);
-        let error = error_with(100_000, &format!("{setup}{heavy}")).expect(heavy);
+        let error = error_with(100_000, &format!("{setup}{heavy}")).expect("the limit is reached");
         assert!(error.contains("more than 50000000 operations"), "{error}");
     }
 }
