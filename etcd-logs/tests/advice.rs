@@ -1,8 +1,7 @@
 //! Advice discards data only if the logs show a healthy majority, and only after a backup.
-mod support;
 
+use crate::support::{files, read, read_named, recording, recordings};
 use etcd_logs::{Analysis, Certainty, Finding, FindingKind, Language, Value};
-use support::{files, read, read_named, recording, recordings};
 
 /// The phrases that the tests look for in the advice of one language.
 struct Phrases {

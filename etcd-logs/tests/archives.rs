@@ -1,9 +1,8 @@
 //! Tests of reading logs from archives and compressed files, including truncated and huge ones.
-mod support;
 
+use crate::support::{read_named, recording, texts};
 use etcd_archive::builders::{File, TarFormat, ZipOptions, gzip, tar, xz, zip};
 use etcd_logs::{Language, Reader, unpack};
-use support::{read_named, recording, texts};
 
 /// Returns the logs of the `paused` recording as archive entries. `path` maps each member name
 /// (`m1`, `m2` and so on) to the entry's path.

@@ -1,8 +1,7 @@
 //! A finding is proved only if the logs rule out the alternatives, and says what limits it.
-mod support;
 
+use crate::support::{field, read_named, recording, texts};
 use etcd_logs::{Analysis, Certainty, Finding, FindingKind, Language, Value};
-use support::{field, read_named, recording, texts};
 
 /// Returns a zap line, written this many seconds after 05:00:00. `fields` starts with a comma.
 fn line(second: u32, level: &str, message: &str, fields: &str) -> String {

@@ -1,12 +1,11 @@
 //! Truncated, reordered, duplicated and random lines cause neither a panic nor a false leader.
-mod support;
 
+use crate::support::{MODIFIED, read, recording, texts};
 use etcd_logs::{Analysis, Language, Reader};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
-use support::{MODIFIED, read, recording, texts};
 
 const NAMES: [&str; 3] = ["paused", "killed-5-old", "removed"];
 

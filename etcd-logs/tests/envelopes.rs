@@ -1,8 +1,7 @@
 //! A recording yields the same analysis in every log format, and when members share one file.
-mod support;
 
+use crate::support::{field, json_escaped, kinds, read_named, recording, texts};
 use etcd_logs::{Analysis, Certainty, FindingKind};
-use support::{field, json_escaped, kinds, read_named, recording, texts};
 
 /// Returns the lines of each member in a recording, except those that start with `[`.
 fn member_lines(name: &str) -> Vec<Vec<String>> {

@@ -1,8 +1,7 @@
 //! A few pasted lines get an answer, even without a member name, a timestamp or a log level.
-mod support;
 
+use crate::support::{kinds, read_named};
 use etcd_logs::{Analysis, Certainty, FindingKind, Language};
-use support::{kinds, read_named};
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::Chinese];
 

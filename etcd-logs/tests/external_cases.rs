@@ -1,11 +1,10 @@
 //! Checks the analysis against cases with a known cause that are kept outside the repository. The
 //! tests are skipped if those are absent.
-mod support;
 
+use crate::support::{directories, false_claims_of_subsets, files, read, summary};
 use etcd_logs::{Analysis, FindingKind, Language};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use support::{directories, false_claims_of_subsets, files, read, summary};
 
 /// Returns a subdirectory of `shared` next to the repository, or `None` if it does not exist.
 fn external_directory(name: &str) -> Option<PathBuf> {
@@ -222,7 +221,7 @@ fn finds_the_leaders_and_problems_of_each_recovery() {
             json_list(&expected, "leaders"),
             "{name}"
         );
-        let mut kinds = support::kinds(&analysis);
+        let mut kinds = crate::support::kinds(&analysis);
         assert!(!kinds.contains(&FindingKind::ClocksDiffer), "{name}");
         assert!(!kinds.contains(&FindingKind::AllCrashed), "{name}");
         kinds.retain(|kind| !kind.is_harmless());

@@ -1,8 +1,7 @@
 //! Tests of input other than plain files: archives, exports from log databases, and UTF-16.
-mod support;
 
+use crate::support::{field, json_escaped, read_named, recording, summary, texts};
 use etcd_logs::{Language, Reader, unpack};
-use support::{field, json_escaped, read_named, recording, summary, texts};
 
 /// Returns the name and text of each file of the `paused` recording.
 fn logs() -> Vec<(String, String)> {

@@ -1,12 +1,11 @@
 //! Property test: however the logs of a recording are cut, a proved finding stays true, and advice
 //! discards data only if the complete logs confirm the problem and a working cluster.
-mod support;
 
+use crate::support::{files, read_named, recordings, summary, texts};
 use etcd_logs::{Analysis, Certainty, EventKind, Finding, FindingKind, Language};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use support::{files, read_named, recordings, summary, texts};
 
 const CASES_PER_RECORDING: usize = 20;
 

@@ -1,12 +1,10 @@
 //! Tests forced starts, restores and replaced members on small generated logs, each in the format
 //! of etcd 3.3 and of later versions.
-#[path = "interventions/cluster.rs"]
 mod cluster;
-mod support;
 
+use crate::support::{kinds, read_named, summary};
 use cluster::{CLUSTER, Cluster, Data, Format, IDS, NEW_CLUSTER, NEW_IDS};
 use etcd_logs::{Analysis, FindingKind, Language};
-use support::{kinds, read_named, summary};
 
 /// Runs a scenario in both formats, and checks the leaders as `name:term` and the problems.
 #[track_caller]

@@ -1,7 +1,7 @@
 //! Injects faults into a real three-member cluster and analyzes its logs. The test is skipped
 //! unless etcd is installed (Debian's `etcd-server`).
-mod support;
 
+use crate::support::{files, read, summary};
 use etcd_logs::{Analysis, FindingKind};
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -10,7 +10,6 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
-use support::{files, read, summary};
 
 struct Cluster {
     directory: PathBuf,

@@ -1,8 +1,7 @@
 //! Log lines that would mislead the analysis if they were taken literally.
-mod support;
 
+use crate::support::{kinds, read_named, summary};
 use etcd_logs::{Analysis, EventKind, FindingKind, Language, Reader};
-use support::{kinds, read_named, summary};
 
 fn analyze(text: &str) -> Analysis {
     read_named([("a.log", text)]).analysis()

@@ -1,11 +1,10 @@
 //! With only part of the logs, the analysis may report less but must not report anything false.
-mod support;
 
-use etcd_logs::{Analysis, FindingKind, Language};
-use support::{
+use crate::support::{
     false_claims_of_subsets, field, files, find_false_claim, kinds, read, read_named, recording,
     recordings, summary, texts,
 };
+use etcd_logs::{Analysis, FindingKind, Language};
 
 /// Analyzes each file alone and all files but one, and compares the results with the full analysis.
 #[test]

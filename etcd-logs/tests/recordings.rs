@@ -1,10 +1,9 @@
 //! Snapshot test over recordings of real clusters. `UPDATE_EXPECT=1 cargo test -p etcd-logs`
 //! updates `recordings.txt`, and `record.sh` shows which fault each recording contains.
-mod support;
 
+use crate::support::{files, read, recordings, summary};
 use etcd_logs::Language;
 use expect_test::expect_file;
-use support::{files, read, recordings, summary};
 
 #[test]
 fn every_recording_matches_its_snapshot() {

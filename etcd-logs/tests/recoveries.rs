@@ -2,11 +2,10 @@
 //! each procedure. All members share one clock, and every cluster accepts writes afterwards.
 //!
 //! `five-from-db`, `older-backup` and `mistaken-add` are from etcd 3.4.16, the others from 3.4.23.
-mod support;
 
+use crate::support::{files, read, summary};
 use etcd_logs::{Analysis, FindingKind, Language};
 use std::path::Path;
-use support::{files, read, summary};
 
 /// A recorded procedure, and what is known about it from the script.
 struct Recovery {
@@ -98,7 +97,7 @@ fn ends_without_leader(analysis: &Analysis) -> bool {
 #[test]
 fn finds_the_problem_before_the_recovery() {
     assert_all("before", |recovery, analysis| {
-        support::kinds(analysis).contains(&recovery.problem)
+        crate::support::kinds(analysis).contains(&recovery.problem)
             && ends_without_leader(analysis) == recovery.is_outage
     });
 }
@@ -146,7 +145,7 @@ fn does_not_advise_a_second_recovery() {
 #[test]
 fn a_recovery_does_not_look_like_clock_skew_or_a_foreign_member() {
     assert_all("after", |_, analysis| {
-        let kinds = support::kinds(analysis);
+        let kinds = crate::support::kinds(analysis);
         !kinds.contains(&FindingKind::ClocksDiffer) && !kinds.contains(&FindingKind::WrongCluster)
     });
 }

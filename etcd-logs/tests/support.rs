@@ -1,5 +1,4 @@
 //! Helpers that read recordings and summarize their analysis.
-#![allow(dead_code, reason = "each test binary uses only some of the helpers")]
 use etcd_logs::{Analysis, Finding, FindingKind, Gap, Reader};
 use flate2::read::GzDecoder;
 use std::fmt::Write;

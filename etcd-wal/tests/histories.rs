@@ -1,7 +1,6 @@
 //! Tests of recoveries, membership changes, damage and requests, with generated WAL files.
-mod builder;
 
-use builder::{
+use crate::builder::{
     ADD_LEARNER, ADD_VOTER, REMOVE, UPDATE, Wal, bytes, descriptions, number, put, read, read_with,
     report, snap_file, v2,
 };

@@ -1,0 +1,8 @@
+//! Tests the comparison of data directories through its public API.
+mod advice;
+mod archives;
+mod builder;
+mod histories;
+mod recordings;
+mod recoveries;
+mod shared_cases;

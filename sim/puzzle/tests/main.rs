@@ -1,0 +1,5 @@
+//! Tests the puzzle solver through its public API.
+mod answers;
+mod exercises;
+mod exhaustive;
+mod text;
