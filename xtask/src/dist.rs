@@ -52,7 +52,7 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
     let licenses = Licenses::collect(Product::Site)?;
     output_dir::clear(&dir)?;
     for module in modules {
-        page::bind(&module, &dir)?;
+        page::bind(Profile::Page, &module, &dir)?;
     }
     let main = dir.join(APP).join(format!("{}_bg.wasm", page::MODULE));
     fs::write(&main, function_order::reorder(&fs::read(&main)?)?)?;

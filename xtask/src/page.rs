@@ -147,7 +147,7 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
 }
 
 /// Runs wasm-bindgen on `module`, and writes the result and its JavaScript into the site `dir`.
-pub(crate) fn bind(module: &Path, dir: &Path) -> Result<()> {
+pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
     let dir = &dir.join(APP);
     let name = module.file_stem().and_then(|name| name.to_str());
     let name = name.context("a module has a name")?;
@@ -164,7 +164,11 @@ pub(crate) fn bind(module: &Path, dir: &Path) -> Result<()> {
         dir.join(format!("{name}.js")),
         dir.join(format!("{name}_bg.wasm")),
     );
-    let text = shorten_imports(&module, fs::read_to_string(&script)?)?;
+    let mut text = fs::read_to_string(&script)?;
+    // Rewriting an unoptimized module takes seconds, and its size does not matter.
+    if profile == Profile::Page {
+        text = shorten_imports(&module, text)?;
+    }
     // The progress bar needs the length, which a compressed response does not contain.
     let length = fs::metadata(module)?.len();
     Ok(fs::write(
@@ -229,13 +233,24 @@ pub(crate) fn copy_index(dir: &Path) -> Result<()> {
 /// Writes the site into `dir` without minifying it, and without posters, policy or service worker.
 /// Adds the HTML in `reload_script` to the app, the logs page and the puzzle page.
 pub(crate) fn build_unpublished(profile: Profile, dir: &Path, reload_script: &str) -> Result<()> {
-    fs::create_dir_all(dir.join(APP))?;
     for name in [MODULE, LOGS, PUZZLE] {
-        let bound = bind_if_changed(&compile(profile, name)?)?;
-        for file in files_in(&bound)? {
-            fs::copy(bound.join(&file), dir.join(&file))?;
-        }
+        add_module(profile, name, dir)?;
     }
+    add_pages(dir, reload_script)
+}
+
+/// Compiles the package `name`, and copies its module and JavaScript into the site `dir`.
+pub(crate) fn add_module(profile: Profile, name: &str, dir: &Path) -> Result<()> {
+    fs::create_dir_all(dir.join(APP))?;
+    let bound = bind_if_changed(profile, &compile(profile, name)?)?;
+    for file in files_in(&bound)? {
+        fs::copy(bound.join(&file), dir.join(&file))?;
+    }
+    Ok(())
+}
+
+/// Writes the part of [`build_unpublished`] that needs no compiler.
+pub(crate) fn add_pages(dir: &Path, reload_script: &str) -> Result<()> {
     copy_static(dir)?;
     copy_index(dir)?;
     for page in ["index.html", "logs.html", "puzzle.html"].map(|name| dir.join(name)) {
@@ -250,7 +265,7 @@ pub(crate) fn build_unpublished(profile: Profile, dir: &Path, reload_script: &st
 
 /// Returns a directory with the output of [`bind`] for `module`. Reuses the output while neither
 /// the module nor xtask has changed, so that editing a style sheet rebuilds the site at once.
-fn bind_if_changed(module: &Path) -> Result<PathBuf> {
+fn bind_if_changed(profile: Profile, module: &Path) -> Result<PathBuf> {
     let modified = |file: &Path| fs::metadata(file).and_then(|data| data.modified()).ok();
     let (dir, stamp) = (
         module.with_extension("bound"),
@@ -258,7 +273,7 @@ fn bind_if_changed(module: &Path) -> Result<PathBuf> {
     );
     let inputs = format!("{:?}", [modified(module), modified(&env::current_exe()?)]);
     if !dir.is_dir() || fs::read_to_string(&stamp).ok().as_ref() != Some(&inputs) {
-        bind(module, &dir)?;
+        bind(profile, module, &dir)?;
         fs::write(stamp, inputs)?;
     }
     Ok(dir)

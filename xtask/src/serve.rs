@@ -4,7 +4,7 @@
 use std::{
     fs,
     path::{Path, PathBuf},
-    sync::{Arc, Condvar, Mutex},
+    sync::{Arc, Condvar, Mutex, OnceLock},
     thread,
     time::{Duration, SystemTime},
 };
@@ -43,8 +43,25 @@ const wait = () => fetch('changed').then(({ ok }) => ok && location.reload(), ()
 wait();
 ";
 
-/// The number of finished builds, and a condition variable that signals the next one.
-type Builds = Arc<(Mutex<u64>, Condvar)>;
+/// The element that loads [`RELOAD`].
+const RELOAD_ELEMENT: &str = "<script type=\"module\" src=\"reload.js\"></script>";
+
+/// The pages whose modules are compiled while the main app is already being served.
+const DEFERRED: [(&str, &str); 2] = [("logs.html", page::LOGS), ("puzzle.html", page::PUZZLE)];
+
+/// The state of the builds, which some requests wait for.
+#[derive(Default)]
+struct Builds {
+    /// Set when the first build of the [`DEFERRED`] modules has ended.
+    deferred: OnceLock<()>,
+    /// The number of finished rebuilds.
+    count: Mutex<u64>,
+    /// Signals that `count` has changed.
+    rebuilt: Condvar,
+}
+
+/// The number of source files and their latest modification time.
+type Fingerprint = (usize, Option<SystemTime>);
 
 /// Builds the web app, serves it, and watches its sources.
 pub(crate) fn serve(port: u16) -> Result<()> {
@@ -54,15 +71,21 @@ pub(crate) fn serve(port: u16) -> Result<()> {
             "port {port} cannot be used ({error}); take another: cargo xtask serve --port {other}"
         )
     })?;
-    println!("Building the page: about three minutes the first time, seconds after a change.");
+    println!("Building the page: about two minutes the first time, seconds after a change.");
     let dir = target_dir().join("served");
     page::ensure_target()?;
-    build(&dir)?;
+    let seen = source_fingerprint();
+    page::add_module(Profile::Dev, page::MODULE, &dir)?;
+    page::add_pages(&dir, RELOAD_ELEMENT)?;
+    fs::write(dir.join("reload.js"), RELOAD)?;
     println!("\n  Raftglass is at  http://127.0.0.1:{port}/\n  Ctrl-C stops it.\n");
-    let builds = Builds::default();
+    let builds = Arc::new(Builds::default());
     let watched = builds.clone();
     let served = dir.clone();
-    thread::spawn(move || watch(&served, &watched));
+    thread::spawn(move || {
+        build_deferred(&served, &watched);
+        watch(&served, &watched, seen);
+    });
     for request in server.incoming_requests() {
         let (dir, builds) = (dir.clone(), builds.clone());
         // Ignore errors of closed connections.
@@ -71,16 +94,25 @@ pub(crate) fn serve(port: u16) -> Result<()> {
     Ok(())
 }
 
-/// Writes the development site into `dir`, with a script that reloads it after each build.
-fn build(dir: &Path) -> Result<()> {
-    let script = "<script type=\"module\" src=\"reload.js\"></script>";
-    page::build_unpublished(Profile::Dev, dir, script)?;
-    Ok(fs::write(dir.join("reload.js"), RELOAD)?)
+/// Adds the [`DEFERRED`] modules to the site in `dir`, and releases the waiting requests.
+fn build_deferred(dir: &Path, builds: &Builds) {
+    let add = |(_, module)| page::add_module(Profile::Dev, module, dir);
+    match DEFERRED.into_iter().try_for_each(add) {
+        Ok(()) => println!("The logs page and the puzzle page are ready too."),
+        Err(error) => eprintln!("{error:#}\nWaiting for the next change."),
+    }
+    builds.deferred.get_or_init(|| ());
 }
 
-/// Polls the sources forever, and rebuilds the site in `dir` after each change.
-fn watch(dir: &Path, builds: &Builds) {
-    let mut seen = source_fingerprint();
+/// Whether the file `name` is one of the [`DEFERRED`] pages, or the module or script of one.
+fn is_deferred(name: &str) -> bool {
+    DEFERRED
+        .iter()
+        .any(|(html, module)| name == *html || name.starts_with(&format!("{}/{module}", page::APP)))
+}
+
+/// Polls the sources forever, and rebuilds the site in `dir` whenever they differ from `seen`.
+fn watch(dir: &Path, builds: &Builds, mut seen: Fingerprint) {
     loop {
         thread::sleep(Duration::from_millis(300));
         let now = source_fingerprint();
@@ -88,20 +120,19 @@ fn watch(dir: &Path, builds: &Builds) {
             continue;
         }
         seen = now;
-        match build(dir) {
+        match page::build_unpublished(Profile::Dev, dir, RELOAD_ELEMENT) {
             Ok(()) => {
                 println!("The page was rebuilt.");
-                *builds.0.lock().expect("the lock is not poisoned") += 1;
-                builds.1.notify_all();
+                *builds.count.lock().expect("the lock is not poisoned") += 1;
+                builds.rebuilt.notify_all();
             }
             Err(error) => eprintln!("{error:#}\nWaiting for the next change."),
         }
     }
 }
 
-/// Returns the number of source files and their latest modification time, which change whenever a
-/// file is added, removed or edited.
-fn source_fingerprint() -> (usize, Option<SystemTime>) {
+/// Returns a value that changes whenever a source file is added, removed or edited.
+fn source_fingerprint() -> Fingerprint {
     let mut files: Vec<PathBuf> = Vec::new();
     for source in SOURCES.map(|source| root().join(source)) {
         match files_in(&source) {
@@ -113,20 +144,48 @@ fn source_fingerprint() -> (usize, Option<SystemTime>) {
     (files.len(), files.iter().filter_map(changed).max())
 }
 
-/// Responds with a file from `dir`. A request for `changed` blocks until the next build.
+/// Responds with a file from `dir`. A request for `changed` blocks until the next build, and a
+/// request for a deferred file blocks until that file is built.
 fn respond(request: Request, dir: &Path, builds: &Builds) -> std::io::Result<()> {
     if request.url() == "/changed" {
-        let count = builds.0.lock().expect("the lock is not poisoned");
+        let count = builds.count.lock().expect("the lock is not poisoned");
         let before = *count;
-        let next = builds.1.wait_while(count, |count| *count == before);
+        let next = builds.rebuilt.wait_while(count, |count| *count == before);
         drop(next);
         return request.respond(Response::empty(204));
     }
-    file_server::respond(request, |name| fs::read(dir.join(name)).ok())
+    file_server::respond(request, |name| {
+        if is_deferred(name) {
+            builds.deferred.wait();
+        }
+        fs::read(dir.join(name)).ok()
+    })
 }
 
 #[cfg(test)]
 mod tests {
+    use super::is_deferred;
+
+    #[test]
+    fn only_the_logs_page_and_the_puzzle_page_wait_for_their_modules() {
+        for name in [
+            "logs.html",
+            "puzzle.html",
+            "app/raftglass-logs.js",
+            "app/raftglass-puzzle_bg.wasm",
+        ] {
+            assert!(is_deferred(name), "{name}");
+        }
+        for name in [
+            "index.html",
+            "embed.html",
+            "app/raftglass-web_bg.wasm",
+            "app/logs.css",
+        ] {
+            assert!(!is_deferred(name), "{name}");
+        }
+    }
+
     /// `cli/build.rs` has its own list, because the CLI embeds the web app.
     #[test]
     fn the_etcd_crates_of_the_logs_page_are_watched() {
