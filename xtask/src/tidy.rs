@@ -127,6 +127,30 @@ fn comments_fit_the_line_width() {
     assert!(too_wide.is_empty(), "{too_wide:#?}");
 }
 
+/// Crates with a `tests/main.rs` turn off cargo's search for tests, so a file that `main.rs` does
+/// not declare would never run.
+#[test]
+fn every_integration_test_file_is_a_module_of_its_binary() {
+    let sources = sources("");
+    let mut undeclared = Vec::new();
+    for main in sources
+        .iter()
+        .filter(|source| source.path.ends_with("/tests/main.rs"))
+    {
+        let dir = main.path.trim_end_matches("main.rs");
+        for Source { path, .. } in &sources {
+            let name = path
+                .strip_prefix(dir)
+                .and_then(|name| name.strip_suffix(".rs"));
+            let name = name.filter(|name| *name != "main" && !name.contains('/'));
+            if name.is_some_and(|name| !main.text.contains(&format!("mod {name};"))) {
+                undeclared.push(path);
+            }
+        }
+    }
+    assert!(undeclared.is_empty(), "{undeclared:#?}");
+}
+
 #[test]
 fn retired_names_appear_only_in_deprecated_aliases() {
     let sample = "pub use compat::Was; /* Way */ fn of(deed: u8) { print(\"Told\") }";
