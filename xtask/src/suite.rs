@@ -8,7 +8,7 @@ use crate::{
     browser::Browser,
     dist, extras, lints,
     page::{self, root},
-    process::{Binaries, all, cargo, is_installed, run},
+    process::{Binaries, all, cargo, is_installed, output, run},
     report::{MissingTool, Report},
     single_file,
     test_output::run_tests,
@@ -59,10 +59,8 @@ pub(crate) fn test(scope: Scope) -> Result<()> {
 
 fn steps(scope: Scope, tools: &Tools, report: &mut Report) {
     thread::scope(|threads| {
-        // Compile the modules in parallel, so that no core idles during the last large crate. The
-        // "page" step reports any error.
         if tools.wasm_target.is_some() {
-            threads.spawn(dist::compile);
+            threads.spawn(|| compile_ahead(tools));
         }
         native_steps(tools, report);
     });
@@ -87,6 +85,16 @@ fn steps(scope: Scope, tools: &Tools, report: &mut Report) {
         "slow browser tests, other browsers, site generators, packages and released sources: \
          run `cargo xtask test --all`",
     );
+}
+
+/// Compiles what the later steps need, so that no core idles during the native steps. Those later
+/// steps report any error.
+fn compile_ahead(tools: &Tools) -> Result<()> {
+    dist::compile()?;
+    if tools.browser.is_some() {
+        output(browser_test_command("chromium").arg("--no-run"))?;
+    }
+    Ok(())
 }
 
 /// Runs the steps that do not need the built site.
@@ -145,8 +153,7 @@ fn ensure_component(program: &str, component: &str) -> Result<()> {
 }
 
 /// Runs the tests of the `e2e` test target `target` whose names contain `filter`, with the
-/// environment `variables`. If these include [`ALL`], ignored tests run too. Selects the whole
-/// workspace, as the native tests do, so that nothing is compiled again with different features.
+/// environment `variables`. If these include [`ALL`], ignored tests run too.
 pub(crate) fn browser_tests(
     browser: &Browser,
     target: &str,
@@ -155,12 +162,20 @@ pub(crate) fn browser_tests(
     report: &mut Report,
 ) -> Result<()> {
     let is_all = variables.iter().any(|(name, _)| *name == ALL);
-    let mut command = cargo();
+    let mut command = browser_test_command(target);
     command
-        .args(TEST_WORKSPACE)
-        .args(["--features=e2e/browser", "--test", target])
         .args(["--", filter, &format!("--test-threads={BROWSER_THREADS}")])
         .args(is_all.then_some("--include-ignored"))
         .envs(variables.iter().map(|(name, value)| (name, value)));
     run_tests(browser.set_env(&mut command), report)
+}
+
+/// Returns the cargo command for the `e2e` test target `target`. Selects the whole workspace, as
+/// the native tests do, so that nothing is compiled again with different features.
+fn browser_test_command(target: &str) -> Command {
+    let mut command = cargo();
+    command
+        .args(TEST_WORKSPACE)
+        .args(["--features=e2e/browser", "--test", target]);
+    command
 }
