@@ -23,6 +23,10 @@ pub(crate) fn run_clippy() -> Result<()> {
     all([
         clippy(&[
             "--workspace",
+            "--exclude",
+            page::MODULE,
+            "--exclude",
+            page::PUZZLE,
             "--all-targets",
             "--features=e2e/browser,bench/simulator",
         ]),
@@ -34,10 +38,17 @@ pub(crate) fn run_clippy() -> Result<()> {
     ])
 }
 
-/// Fails on any warning in code under `cfg(target_arch = "wasm32")`, which the native run skips.
+/// Fails on any warning in the WebAssembly modules, their tests, or their libraries. The native run
+/// omits the two modules that use Yew, so that Yew and `web-sys` are checked only once.
 pub(crate) fn run_clippy_for_wasm() -> Result<()> {
     let packages = [page::MODULE, page::LOGS, page::PUZZLE].map(|name| ["--package", name]);
-    clippy(&[&["--target", page::TARGET], packages.as_flattened()].concat())
+    clippy(
+        &[
+            &["--all-targets", "--target", page::TARGET],
+            packages.as_flattened(),
+        ]
+        .concat(),
+    )
 }
 
 fn clippy(selection: &[&str]) -> Result<()> {

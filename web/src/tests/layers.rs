@@ -1,5 +1,4 @@
 //! Checks that the source files respect the layers described in ARCHITECTURE.md.
-#![cfg(not(target_arch = "wasm32"))]
 use crate::test_support::sources;
 use std::path::Path;
 

@@ -1,6 +1,5 @@
 //! Checks that scripts, links and stored data from earlier releases still open.
 //! `released/README.md` describes the files.
-#![cfg(not(target_arch = "wasm32"))]
 use crate::action::Study;
 use crate::i18n::keys;
 use crate::store::Store;
