@@ -30,4 +30,5 @@ jobs:
       - name: Test
         run: cargo xtask test ${{ (inputs.all || github.event_name == 'schedule') && '--all' || '' }}
         env:
+          CARGO_INCREMENTAL: 0 # the runner keeps no cache
           CHROME: /usr/bin/google-chrome # the runner's chromedriver matches this browser, not its Chromium
