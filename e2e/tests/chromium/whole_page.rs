@@ -55,7 +55,9 @@ async fn playing_advances_time_and_a_paused_page_does_nothing() -> Result {
 
 #[tokio::test]
 async fn playback_updates_the_timers_and_the_timeline_in_different_frames() -> Result {
-    let app = App::open(Size::DESKTOP, "?speed=2").await?;
+    // At higher speeds, a whole number of heartbeats can pass between two redraws, and the timers
+    // then look the same in each.
+    let app = App::open(Size::DESKTOP, "?speed=0.25").await?;
     app.keys("Space").await?;
     app.page
         .js("let frame = 0;
