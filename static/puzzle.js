@@ -1,7 +1,9 @@
+// @ts-check
 // Starts the puzzle page. Site generators may add this script to other pages, where it does nothing.
 import { cacheLater } from './load.js';
 import init, { mount } from './raftglass-puzzle.js';
 
+/** @type {HTMLElement | null} */
 const root = document.querySelector('[data-page=puzzle]');
 if (root) {
   addEventListener('hashchange', () => location.reload());

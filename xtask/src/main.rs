@@ -9,6 +9,7 @@ mod extras;
 mod function_order;
 #[cfg(test)]
 mod hosting;
+mod js_lints;
 mod licenses;
 mod lints;
 mod output_dir;

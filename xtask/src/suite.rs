@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use crate::{
     browser::Browser,
-    dist, extras, lints,
+    dist, extras, js_lints, lints,
     page::{self, root},
     process::{Binaries, all, cargo, is_installed, output, run},
     report::{MissingTool, Report},
@@ -43,6 +43,7 @@ pub(crate) enum Scope {
 struct Tools {
     rustfmt: Option<()>,
     clippy: Option<()>,
+    npm: Option<()>,
     wasm_target: Option<()>,
     browser: Option<Browser>,
 }
@@ -108,6 +109,9 @@ fn native_steps(tools: &Tools, report: &mut Report) {
             all(wasm.into_iter().chain([lints::run_clippy()]))
         });
     }
+    if tools.npm.is_some() {
+        report.step("JavaScript lints", |_| js_lints::check());
+    }
     report.step("native tests", |report| {
         all([
             run_tests(cargo().args(["test", "--package=xtask"]), report),
@@ -138,6 +142,7 @@ fn set_up(report: &mut Report) -> Tools {
     Tools {
         rustfmt: report.require("format", ensure_component("cargo-fmt", "rustfmt")),
         clippy: report.require("lints", ensure_component("cargo-clippy", "clippy")),
+        npm: report.require("JavaScript lints", js_lints::ensure_npm()),
         wasm_target: report.require("page and its lints", page::ensure_target()),
         browser: report.require("browser tests", Browser::find_or_install()),
     }

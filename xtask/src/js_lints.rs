@@ -1,0 +1,46 @@
+//! Runs ESLint on the JavaScript files, and TypeScript on those that start with `// @ts-check`.
+
+use std::{fs, process::Command};
+
+use anyhow::{Result, ensure};
+
+use crate::{
+    page::{root, target_dir},
+    process::{all, is_installed, run},
+};
+
+const PACKAGES: [&str; 4] = [
+    "eslint@9.39.5",
+    "@eslint/js@9.39.5",
+    "globals@16.3.0",
+    "typescript@5.9.3",
+];
+
+const ESLINT_CONFIG: &str = "eslint.config.mjs";
+
+/// Fails with advice if npm is missing.
+pub(crate) fn ensure_npm() -> Result<()> {
+    ensure!(is_installed("npm"), "install Node.js 20 or later with npm");
+    Ok(())
+}
+
+/// Installs the tools in the target directory, and fails on any warning or type error.
+pub(crate) fn check() -> Result<()> {
+    let (tools, configs) = (target_dir().join("js-lints"), root().join("xtask/js"));
+    fs::create_dir_all(&tools)?;
+    run(Command::new("npm")
+        .args(["install", "--prefer-offline", "--ignore-scripts"])
+        .args(["--no-audit", "--no-fund", "--no-package-lock", "--prefix"])
+        .arg(&tools)
+        .args(PACKAGES))?;
+    // Node.js resolves the imports of the configuration from the directory that contains it.
+    fs::copy(configs.join(ESLINT_CONFIG), tools.join(ESLINT_CONFIG))?;
+    let tool = |name| Command::new(tools.join("node_modules/.bin").join(name));
+    all([
+        run(tool("eslint")
+            .current_dir(root())
+            .args(["--max-warnings=0", "--config"])
+            .arg(tools.join(ESLINT_CONFIG))),
+        run(tool("tsc").arg("--project").arg(configs)),
+    ])
+}
