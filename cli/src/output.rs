@@ -74,7 +74,7 @@ pub(crate) fn json(value: &impl serde::Serialize) -> String {
     escape_json(&serde_json::to_string(value).expect("all keys are strings"))
 }
 
-/// A target for `write!` that passes many short lines to [`print`] in few large writes.
+/// A target for `write!` that passes many short lines to [`print()`] in few large writes.
 #[derive(Default)]
 pub(crate) struct BufferedStdout(String);
 
