@@ -55,7 +55,11 @@ async fn step_to_goal(app: &App) -> Result<usize> {
                 app.fill("answer", "999").await?
             } else {
                 app.click_css(".question li:last-child button, .question button:last-of-type")
-                    .await?
+                    .await?;
+                // A question for a set of nodes has a separate button to submit the selection.
+                if card.has("send") {
+                    app.click("send").await?;
+                }
             }
             let verdict = app
                 .until(|view| view.text("lesson-verdict").chars().count() > 8)
