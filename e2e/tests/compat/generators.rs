@@ -27,7 +27,7 @@ Jupyter Book 1 | jupyter-book build . | _build/html | _config.yml SETTING | _toc
 VitePress | vitepress build | .vitepress/dist | .vitepress/config.mjs export default { SETTING } | index.md <raft-glass v-pre lesson="08"></raft-glass>
 Docusaurus | docusaurus build | build | src/pages/index.mdx <raft-glass lesson="08"></raft-glass> | docusaurus.config.js export default { SETTING, title: 'x', url: 'https://course.example', baseUrl: '/', plugins: ['@docusaurus/plugin-content-pages'], themes: ['@docusaurus/theme-classic'] }
 Marp | marp --no-stdin SETTING index.md | . | index.md # Week 5\n\nEMBED
-pandoc | pandoc --standalone --embed-resources --output=index.html index.md | . | index.md <script type="module" SETTING src="raftglass/raft-glass.js"></script>\n\n<raft-glass lesson="08"></raft-glass>
+pandoc | pandoc --standalone --self-contained --output=index.html index.md | . | index.md <script type="module" SETTING src="raftglass/raft-glass.js"></script>\n\n<raft-glass lesson="08"></raft-glass>
 "#;
 
 /// Returns the last inline code span in a piece of Markdown.

@@ -86,7 +86,9 @@ fn the_documented_react_component_passes_the_type_check() -> Result {
     }
     let source = code_block("tsx").to_owned() + WRONG_JSX;
     fs::write(dir.join("app.tsx"), source).map_err(Error::io("app.tsx"))?;
-    let options = "--strict --jsx react-jsx --module esnext --moduleResolution bundler";
+    // Without `--types`, the types of every tool in the parent directory would be checked too.
+    let options =
+        "--strict --jsx react-jsx --module esnext --moduleResolution bundler --types react";
     run(
         &dir,
         &format!("tsc --noEmit --target es2022 {options} app.tsx"),
