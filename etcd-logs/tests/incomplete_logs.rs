@@ -73,7 +73,7 @@ fn is_compatible(claim: FindingKind, truth: FindingKind) -> bool {
                 AllCrashed | QuorumLost | DamagedLog | DiskFull | Failed
             ),
             SlowWrites => truth == SlowDisk,
-            // The member did have no leader, and the complete logs tell why.
+            // The member really had no leader, and the complete logs show why.
             LostContact => true,
             _ => false,
         }

@@ -39,7 +39,7 @@ async fn an_error_names_its_line_and_keeps_the_text() -> Result {
     page.wait_for_text(REACHABILITY, "不早于任期 4").await?;
     page.click(TEXT).await?;
     page.eval_on(TEXT, "select()").await?;
-    // The text is invalid after `term`, and the box must keep the focus.
+    // The text is invalid after `term`, and the text field must keep the focus.
     page.type_text("1 term=2/1 x").await?;
     page.wait_for_text("[data-name=reading]", "第 1 行第 12 列")
         .await?;

@@ -36,7 +36,7 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    /// Returns a running cluster of this size, in which `m0` has led term 2 for a while.
+    /// Returns a running cluster of this size, in which `m0` is the established leader in term 2.
     pub(crate) fn new(format: Format, size: usize) -> Self {
         let mut cluster = Self {
             format,
@@ -201,7 +201,7 @@ impl Cluster {
         self.run(&[0])
     }
 
-    /// Loses `m1` and `m2`, and lets `m0` lead term 3 after a forced start.
+    /// Loses `m1` and `m2`, and makes `m0` the leader in term 3 with a forced start.
     pub(crate) fn force(&mut self) -> &mut Self {
         self.lose_quorum(&[1, 2], 2).stop(&[0]).wait(2);
         self.start(0, Data::Forced(2), &[0, 1, 2])
