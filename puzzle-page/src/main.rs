@@ -6,6 +6,8 @@ mod analysis;
 mod browser;
 mod link;
 mod page;
+#[cfg(test)]
+mod released;
 mod state;
 mod templates;
 mod view;

@@ -12,7 +12,7 @@ use crate::{
 
 /// The commits of the releases whose library API must keep compiling. 5858931 is not listed,
 /// because its programs use the removed internal crate `sim`.
-const RELEASES: [&str; 2] = ["4d8aadc", "d1e02c7"];
+const RELEASES: [&str; 3] = ["4d8aadc", "d1e02c7", "61b4281e"];
 
 /// The directories taken from a release. The build script of `cli` reads `challenges`.
 const DIRECTORIES: [&str; 3] = ["cli", "bench", "challenges"];

@@ -95,3 +95,10 @@ fn json_output_keeps_the_fields_and_values_of_every_release() {
     }
     assert!(compared >= 6, "only {compared} files were compared");
 }
+
+#[test]
+fn answers_to_a_released_worksheet_get_the_same_grades() {
+    let dir = TestDir(repo_path("released/61b4281e/worksheet"));
+    let grades = dir.exits(1, "check --links answers.txt --csv").out;
+    assert_eq!(grades, dir.read("grades.csv"));
+}

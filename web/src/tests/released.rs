@@ -66,8 +66,8 @@ fn data_from_earlier_releases_still_opens() {
                     check_lines(&name, &read(&path), check_challenge_result, &mut record)
                 }
                 "paths.txt" => check_lines(&name, &read(&path), check_path_cards, &mut record),
-                // The tests of the CLI compare these files.
-                "json" => {}
+                // The tests of the CLI and of the puzzle page open these files.
+                "json" | "worksheet" | "puzzles.txt" => {}
                 _ => {
                     for file in file_names(&path) {
                         let location = format!("{name}/{file}");
