@@ -44,6 +44,7 @@ pub mod library;
 #[cfg(not(target_arch = "wasm32"))]
 mod reference;
 mod rewrite;
+mod single_input;
 mod version;
 mod write;
 
@@ -65,6 +66,8 @@ pub use reference::reference;
 pub use resume::play_commands;
 pub use rewrite::rewrite;
 pub use run::{Allowed, Caption, Expectation, Goal, Print, Run, SelectionCue};
+#[doc(hidden)]
+pub use single_input::parse_command_text;
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
 pub use version::pin_to_v1;
 pub use write::write;

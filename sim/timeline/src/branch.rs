@@ -19,6 +19,37 @@ pub struct Branch {
 }
 
 impl Branch {
+    /// Creates a branch from the parts that the web app has saved. Returns `None` if there are no
+    /// inputs.
+    #[doc(hidden)]
+    pub fn from_parts(
+        name: Arc<str>,
+        at: usize,
+        left_at: usize,
+        names: Vec<(Arc<str>, usize)>,
+        inputs: Inputs,
+    ) -> Option<Self> {
+        (!inputs.is_empty()).then_some(Self {
+            name,
+            at,
+            left_at,
+            names,
+            inputs,
+        })
+    }
+
+    /// Returns the named positions after the fork.
+    #[doc(hidden)]
+    pub fn names(&self) -> &[(Arc<str>, usize)] {
+        &self.names
+    }
+
+    /// Returns the inputs after the fork.
+    #[doc(hidden)]
+    pub fn inputs(&self) -> &Inputs {
+        &self.inputs
+    }
+
     /// Returns the number of inputs after the fork, which is at least 1.
     #[allow(clippy::len_without_is_empty)]
     pub fn len(&self) -> usize {

@@ -355,6 +355,18 @@ impl Timeline {
         true
     }
 
+    /// Gives the current branch the name `current`, and replaces the other branches with those
+    /// that the web app has saved. Skips a branch that forks off after the end of this run.
+    #[doc(hidden)]
+    pub fn restore_branches(&mut self, current: Arc<str>, mut branches: Vec<Branch>) {
+        branches.retain(|branch| branch.at <= self.len());
+        let names = branches.iter().map(|branch| &branch.name).chain([&current]);
+        let numbers = names.filter_map(|name| name.strip_prefix('b')?.parse::<u16>().ok());
+        self.branch_count = usize::from(numbers.max().unwrap_or(0)) + 1;
+        self.branch_name = current;
+        self.branches = branches;
+    }
+
     /// Applies the next recorded input.
     fn replay_one(&mut self) {
         let input = self
