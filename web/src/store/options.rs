@@ -177,7 +177,7 @@ impl Options {
                 self.depth = Some(depth.ok_or_else(invalid)?);
             }
             "speed" => {
-                let exponent = parse_number(value).and_then(speed_exponent);
+                let exponent = parse_fraction(value).and_then(speed_exponent);
                 let invalid = || invalid(keys::OPTION_SPEED, &Speed::default().label());
                 self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
             }
@@ -311,6 +311,14 @@ fn parse_number(value: &str) -> Option<f64> {
         Some(decimals) => serde_json::from_str(&format!("0.{decimals}")).ok(),
         None => serde_json::from_str(value).ok(),
     }
+}
+
+/// Parses a number or a fraction such as `1/16`. The `×` that the app shows after a speed is
+/// optional.
+fn parse_fraction(value: &str) -> Option<f64> {
+    let value = value.trim_end_matches(['×', 'x']);
+    let (numerator, denominator) = value.split_once('/').unwrap_or((value, "1"));
+    Some(parse_number(numerator)? / parse_number(denominator)?)
 }
 
 /// Returns the exponent of the power of two nearest to `speed`, or `None` if that power is outside

@@ -25,6 +25,8 @@ fn a_bad_option_shows_a_notice_and_the_default_cluster_still_opens() {
         ("depth", "deep", keys::OPTION_CHOICE),
         ("speed", "1000", keys::OPTION_SPEED),
         ("speed", "-1", keys::OPTION_SPEED),
+        ("speed", "1/0", keys::OPTION_SPEED),
+        ("speed", "1/128", keys::OPTION_SPEED),
         ("nodez", "3", keys::OPTION_UNKNOWN),
         ("step", "-1", keys::OPTION_STEP),
         ("mark", "nowhere", keys::OPTION_START),
@@ -152,5 +154,14 @@ fn a_link_whose_run_diverges_opens_with_a_notice() {
             runs || shown == [keys::NOTICE_LINK_DEPARTS],
             "{rest}: {shown:?}"
         );
+    }
+}
+
+#[test]
+fn a_speed_can_be_written_as_the_app_shows_it() {
+    for (value, label) in [("1/64", "1/64×"), ("1/4×", "1/4×"), ("2x", "2×")] {
+        let store = Store::with_options(&[("speed", value)]);
+        assert_eq!(store.playback.speed.label(), label);
+        assert_eq!(store.notice_keys(), []);
     }
 }
