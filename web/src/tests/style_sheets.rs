@@ -137,6 +137,19 @@ fn no_rule_needs_a_browser_newer_than_2022() {
 }
 
 #[test]
+fn properties_that_safari_knows_only_with_a_prefix_have_one() {
+    for (sheet, css) in sheets() {
+        for rule in rules(&css) {
+            for property in ["user-select:", "backdrop-filter:", "text-size-adjust:"] {
+                let is_prefixed = rule.body.contains(&format!("-webkit-{property}"));
+                let is_used = rule.body.contains(property);
+                assert_eq!(is_used, is_prefixed, "{sheet}: {}", rule.head);
+            }
+        }
+    }
+}
+
+#[test]
 fn every_property_that_is_used_is_defined() {
     let all: String = sheets().into_iter().map(|(_, css)| css).collect();
     for used in all.split("var(").skip(1) {
