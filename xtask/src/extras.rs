@@ -10,7 +10,7 @@ use crate::{
     browser::{Browser, install},
     output_dir,
     page::{root, target_dir},
-    process::{cargo, is_installed, run},
+    process::{cargo, is_installed, node_program, run},
     released_sources,
     report::Report,
     suite::{ALL, browser_tests},
@@ -127,7 +127,7 @@ fn install_tools() -> Result<()> {
         (root().join("examples/reveal"), &[]),
     ] {
         if !dir.join("node_modules").exists() {
-            let mut npm = Command::new("npm");
+            let mut npm = Command::new(node_program("npm"));
             npm.args([
                 "install",
                 "--ignore-scripts",

@@ -6,7 +6,7 @@ use anyhow::{Result, ensure};
 
 use crate::{
     page::{root, target_dir},
-    process::{all, is_installed, run},
+    process::{all, is_installed, node_program, run},
 };
 
 const PACKAGES: [&str; 4] = [
@@ -20,7 +20,10 @@ const ESLINT_CONFIG: &str = "eslint.config.mjs";
 
 /// Fails with advice if npm is missing.
 pub(crate) fn ensure_npm() -> Result<()> {
-    ensure!(is_installed("npm"), "install Node.js 20 or later with npm");
+    ensure!(
+        is_installed(node_program("npm")),
+        "install Node.js 20 or later with npm"
+    );
     Ok(())
 }
 
@@ -28,14 +31,14 @@ pub(crate) fn ensure_npm() -> Result<()> {
 pub(crate) fn check() -> Result<()> {
     let (tools, configs) = (target_dir().join("js-lints"), root().join("xtask/js"));
     fs::create_dir_all(&tools)?;
-    run(Command::new("npm")
+    run(Command::new(node_program("npm"))
         .args(["install", "--prefer-offline", "--ignore-scripts"])
         .args(["--no-audit", "--no-fund", "--no-package-lock", "--prefix"])
         .arg(&tools)
         .args(PACKAGES))?;
     // Node.js resolves the imports of the configuration from the directory that contains it.
     fs::copy(configs.join(ESLINT_CONFIG), tools.join(ESLINT_CONFIG))?;
-    let tool = |name| Command::new(tools.join("node_modules/.bin").join(name));
+    let tool = |name| Command::new(tools.join("node_modules/.bin").join(node_program(name)));
     all([
         run(tool("eslint")
             .current_dir(root())

@@ -16,6 +16,19 @@ pub(crate) fn cargo() -> Command {
     cargo
 }
 
+/// Returns the file name of npm or of a program that npm installs. On Windows these are batch
+/// files, which [`Command`] does not find without their extension.
+pub(crate) fn node_program(name: &str) -> String {
+    node_program_on(env::consts::OS, name)
+}
+
+fn node_program_on(system: &str, name: &str) -> String {
+    match system {
+        "windows" => format!("{name}.cmd"),
+        _ => name.to_owned(),
+    }
+}
+
 /// Where the binaries of the workspace come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Binaries {
@@ -98,4 +111,15 @@ pub(crate) fn command_line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     let words: Vec<_> = words.map(|word| word.to_string_lossy()).collect();
     words.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn npm_is_a_batch_file_only_on_windows() {
+        assert_eq!(node_program_on("windows", "npm"), "npm.cmd");
+        assert_eq!(node_program_on("linux", "npm"), "npm");
+    }
 }
