@@ -1,4 +1,4 @@
-# Builds Raftglass and serves it on port 8080 with nginx, as a non-root user.
+# Builds Raftglass and serves it at http://127.0.0.1:8080 with nginx, as a non-root user.
 #
 #   podman build -t raftglass .
 #   podman run --rm -p 8080:8080 --read-only --tmpfs /tmp raftglass

@@ -31,8 +31,15 @@ jobs:
         run: hosting/push.sh dist "$VERSION"
         env:
           VERSION: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
-      # A push with GITHUB_TOKEN does not start a Pages build.
+      # A push with GITHUB_TOKEN does not start a Pages build. Pages can only be enabled once the first run has created
+      # the branch, and enabling it starts a build.
       - name: Request a Pages build
-        run: gh api --method POST "repos/$GITHUB_REPOSITORY/pages/builds"
+        run: |
+          has_pages=$(gh api "repos/$GITHUB_REPOSITORY" --jq .has_pages)
+          if [ "$has_pages" = true ]; then
+            gh api --method POST "repos/$GITHUB_REPOSITORY/pages/builds"
+          else
+            echo "::notice::To publish the site, set Pages to deploy from the branch gh-pages."
+          fi
         env:
           GH_TOKEN: ${{ github.token }}
