@@ -153,8 +153,8 @@ const MESSAGES = {
     'Raftglass 需要 WebAssembly，但此浏览器不支持或已禁用它。',
   ],
   policy: [
-    "The page's Content-Security-Policy blocks Raftglass. Allow 'self' and 'wasm-unsafe-eval' in script-src, and 'self' in connect-src and style-src.",
-    "网页的 Content-Security-Policy 不允许 Raftglass 运行。script-src 需要 'self' 和 'wasm-unsafe-eval'，connect-src 和 style-src 需要 'self'。",
+    "The page's Content-Security-Policy blocks Raftglass. Allow 'self' and 'wasm-unsafe-eval' in script-src, and 'self' in connect-src and style-src. If the policy already allows these, update your browser.",
+    "网页的 Content-Security-Policy 不允许 Raftglass 运行。script-src 需要 'self' 和 'wasm-unsafe-eval'，connect-src 和 style-src 需要 'self'。如果策略已经允许这些来源，请升级浏览器。",
   ],
   missing: [
     'The server does not have this file: {file}. Copy the whole Raftglass directory to the server.',
