@@ -7,12 +7,14 @@ use crate::i18n::{Key, Locale};
 use crate::store::calls::CallChoice;
 use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
+use crate::store::lesson_progress::LessonProgress;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Tab, Theme};
 use crate::store::run_to::Breakpoint;
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
+use crate::store::storage::SaveProblem;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
@@ -192,8 +194,10 @@ pub(crate) enum Run {
     /// Starts a new branch here. The recorded steps after this position stay on the old branch and
     /// are not replayed.
     Fork,
-    /// The saved runs have been read from browser storage.
-    SavedRunsLoaded(Vec<SavedRun>),
+    /// The saved runs and the progress of all tabs have been read from browser storage.
+    SavedWorkLoaded(Vec<SavedRun>, LessonProgress),
+    /// A save has failed, or has deleted older runs.
+    SaveProblem(SaveProblem),
     /// Opens the saved run with this name.
     Reopen(String),
     /// Switches to the branch with this index.
@@ -205,7 +209,7 @@ pub(crate) enum Run {
     /// Writes the current run into the script panel as a script.
     CopyRunToScript,
     /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
-    /// script panel.
+    /// script panel, or imported if it is an exported progress file.
     ScriptLoaded {
         text: String,
         open_now: bool,
@@ -269,6 +273,8 @@ pub(crate) enum Study {
     },
     /// Shows the next or the previous card.
     TurnCard(Direction),
+    /// Replaces the text of the answer field.
+    TypeAnswer(String),
     /// Answers the question on the current card.
     Answer(String),
     /// Shows one more hint.

@@ -19,6 +19,7 @@ use crate::effects::{
     self,
     dropped::Dropped,
     key_events::{self, KeyScope},
+    storage::{self, WebStorage},
 };
 use crate::frame_turns::FrameTurn;
 use crate::host::api::{self, ApiError, Call};
@@ -29,9 +30,10 @@ use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
 use crate::store::prefs::{Motion, Prefs};
+use crate::store::storage::{progress, saved_runs};
 use crate::view_model::logs::{LogsVm, logs};
 use autosave::Autosave;
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Function;
 use pending_fetch::PendingFetch;
 use redraw_throttle::RedrawThrottle;
@@ -95,6 +97,7 @@ pub(crate) struct App {
     /// Dropping these removes the keyboard and focus listeners.
     keys: Vec<EventListener>,
     _page_hide: Option<EventListener>,
+    _before_unload: Option<EventListener>,
     autosave: Autosave,
     speaker: Option<SpeakerWindow>,
     host_events: HostEvents,
@@ -118,12 +121,15 @@ impl Component for App {
         if options.app_url.is_empty() {
             options.app_url = effects::url().unwrap_or_default();
         }
-        let saved = effects::saved_runs::load_current(&options);
-        let mut store = Store::new(options, prefs, motion)
-            .with_saved_state(effects::lesson_progress::load(), saved);
-        if store.view.is_standalone {
-            store.saved_runs = effects::saved_runs::load_all();
-        }
+        let saved = storage::open_tab(&options);
+        let local = WebStorage::local();
+        let runs = if options.is_standalone {
+            saved_runs::load_all(&local, storage::now_ms())
+        } else {
+            Vec::new()
+        };
+        let store = Store::new(options, prefs, motion);
+        let store = store.with_saved_state(progress::load(&local), runs, saved);
         let mut app = App {
             redraw_throttle: RedrawThrottle::new(store.revision),
             staged_redraw: StagedRedraw::default(),
@@ -133,7 +139,8 @@ impl Component for App {
             root: NodeRef::default(),
             keys: Vec::new(),
             _page_hide: Self::listen_for_page_hide(ctx, &store),
-            autosave: Autosave::new(&store),
+            _before_unload: Self::listen_for_before_unload(ctx, &store),
+            autosave: Autosave::new(&store, ctx.link().clone()),
             speaker: SpeakerWindow::reconnect(ctx.link().callback(Msg::SpeakerRequest)),
             host_events: HostEvents::new(on_event, &store),
             pending_fetch: PendingFetch::default(),
@@ -209,7 +216,7 @@ impl Component for App {
             self.keys.extend(listeners);
             self.host_events.report(&self.store);
         }
-        self.autosave.update(&self.store, ctx.link());
+        self.autosave.update(&self.store);
         self.update_speaker();
     }
 }
@@ -326,6 +333,26 @@ impl App {
             }
             app.autosave.save_if_changed(&app.store);
         }))
+    }
+
+    /// Saves the last changes before the user leaves the page. If that leads to a notice, makes the
+    /// browser ask for confirmation, because the user would otherwise never see it.
+    fn listen_for_before_unload(ctx: &Context<Self>, store: &Store) -> Option<EventListener> {
+        let window = web_sys::window().filter(|_| store.view.is_standalone)?;
+        let link = ctx.link().clone();
+        let save = move |event: &Event| {
+            let app = link.get_component();
+            if app.is_some_and(|app| app.autosave.save_if_changed(&app.store)) {
+                event.prevent_default();
+            }
+        };
+        let options = EventListenerOptions::enable_prevent_default();
+        Some(EventListener::new_with_options(
+            &window,
+            "beforeunload",
+            options,
+            save,
+        ))
     }
 
     /// Requests animation frames while the app is playing and visible, and stops them otherwise.

@@ -1,22 +1,18 @@
 //! Wrappers around the browser APIs that the store cannot use: storage, files, the network and the
 //! keyboard.
-//!
-//! Storage may be blocked, for example in a cross-site iframe or a private window. Nothing is
-//! stored then, and nothing fails.
 pub(crate) mod dropped;
 pub(crate) mod files;
 pub(crate) mod image;
 pub(crate) mod key_events;
-pub(crate) mod lesson_progress;
 pub(crate) mod lessons;
 pub(crate) mod prefs;
-pub(crate) mod saved_runs;
 pub(crate) mod solver;
 pub(crate) mod speaker;
+pub(crate) mod storage;
 
 use crate::store::prefs::Motion;
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlInputElement, Storage, Window};
+use web_sys::{Document, Element, HtmlInputElement, Window};
 
 /// Returns whether the system asks for reduced motion.
 pub(crate) fn preferred_motion() -> Motion {
@@ -59,11 +55,6 @@ pub(crate) fn url() -> Option<String> {
 
 pub(crate) fn document() -> Option<Document> {
     window()?.document()
-}
-
-/// Returns `localStorage`, or `None` if it is blocked.
-fn storage() -> Option<Storage> {
-    window()?.local_storage().ok().flatten()
 }
 
 fn window() -> Option<Window> {

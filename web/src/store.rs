@@ -39,6 +39,7 @@ pub(crate) mod selection;
 pub(crate) mod settings;
 pub(crate) mod setup;
 pub(crate) mod sizes;
+pub(crate) mod storage;
 #[cfg(test)]
 mod tests;
 pub(crate) mod thumbnail;
@@ -157,14 +158,17 @@ impl Store {
         store
     }
 
-    /// Restores the lesson progress of earlier visits and, after a reload, the `saved` run. Without
-    /// a saved run, reopens the path from the options at the step that the progress selects.
+    /// Restores the lesson progress and the saved runs of earlier visits and, after a reload, the
+    /// `saved` text of this tab. Without that text, reopens the path from the options at the step
+    /// that the progress selects.
     pub(crate) fn with_saved_state(
         mut self,
         lesson_progress: LessonProgress,
+        saved_runs: Vec<SavedRun>,
         saved: Option<String>,
     ) -> Self {
         self.study.lesson_progress = lesson_progress;
+        self.saved_runs = saved_runs;
         match (saved, self.study.path_position.take()) {
             (Some(saved), _) => {
                 self.resume(&saved);
@@ -350,6 +354,8 @@ impl Store {
             return true;
         }
         let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
+        self.effects
+            .extend(before.run_to_save().map(Effect::SavePrevious));
         self.study.lesson_progress = before.study.lesson_progress;
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;

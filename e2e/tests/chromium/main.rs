@@ -25,6 +25,7 @@ mod presenting;
 mod puzzle;
 mod rejection;
 mod run_to;
+mod saved_work;
 mod share;
 mod side_panel;
 mod smoke;

@@ -2,13 +2,14 @@
 //! because its host page controls the rest.
 
 use super::{App, Msg};
+use crate::action::Run;
 use crate::effects;
+use crate::effects::storage::{WebStorage, full_url, now_ms};
 use crate::store::Store;
-use crate::store::lesson_progress::LessonProgress;
 use crate::store::prefs::Prefs;
 use crate::store::saved_run::RunToSave;
+use crate::store::storage::{SaveProblem, Saver, progress, saved_runs};
 use gloo_timers::callback::Timeout;
-use js_sys::Date;
 use yew::html::Scope;
 
 /// The delay between a change and saving the run.
@@ -22,13 +23,9 @@ const MIN_DELAY_FACTOR: u32 = 20;
 /// Tracks what was saved last and schedules the next save.
 pub(crate) struct Autosave {
     is_standalone: bool,
-    /// The full URL at startup. It is captured early because the URL has already changed when the
-    /// user navigates away.
-    url: String,
-    /// The startup time, which makes the names of this instance's saved runs unique.
-    instance_name: String,
+    saver: Saver<WebStorage>,
+    link: Scope<App>,
     prefs: Prefs,
-    lesson_progress: LessonProgress,
     revision: u64,
     /// How long the last save took.
     cost_ms: u32,
@@ -37,13 +34,13 @@ pub(crate) struct Autosave {
 
 impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
-    pub(crate) fn new(store: &Store) -> Self {
+    pub(crate) fn new(store: &Store, link: Scope<App>) -> Self {
+        let url = full_url().unwrap_or_default();
         Autosave {
             is_standalone: store.view.is_standalone,
-            url: effects::saved_runs::full_url().unwrap_or_default(),
-            instance_name: effects::saved_runs::instance_name(),
+            saver: Saver::new(WebStorage::local(), WebStorage::session(), url, store),
+            link,
             prefs: store.view.prefs,
-            lesson_progress: store.study.lesson_progress.clone(),
             revision: store.revision,
             cost_ms: 0,
             timeout: None,
@@ -52,51 +49,71 @@ impl Autosave {
 
     /// Saves changed preferences and progress at once, and schedules saving the run. An embed saves
     /// only the progress. A tab crash loses at most the changes made since the last save.
-    pub(crate) fn update(&mut self, store: &Store, link: &Scope<App>) {
+    pub(crate) fn update(&mut self, store: &Store) {
         if self.is_standalone && self.prefs != store.view.prefs {
             self.prefs = store.view.prefs;
             effects::prefs::save(self.prefs);
         }
-        if self.lesson_progress != store.study.lesson_progress {
-            self.lesson_progress = store.study.lesson_progress.clone();
-            effects::lesson_progress::save(&self.lesson_progress);
-        }
+        let problem = self.saver.save_progress(&store.study.lesson_progress);
+        self.report(problem);
         if self.is_standalone && self.revision != store.revision && self.timeout.is_none() {
             let delay = if store.playback.playing {
                 DELAY_PLAYING_MS
             } else {
                 DELAY_MS
             };
-            let (link, delay) = (link.clone(), delay.max(self.cost_ms * MIN_DELAY_FACTOR));
+            let (link, delay) = (
+                self.link.clone(),
+                delay.max(self.cost_ms * MIN_DELAY_FACTOR),
+            );
             self.timeout = Some(Timeout::new(delay, move || link.send_message(Msg::Save)));
         }
     }
 
     /// Performs the scheduled save and records its duration.
     pub(crate) fn on_timeout(&mut self, store: &Store) {
-        let begin_ms = Date::now();
+        let begin_ms = now_ms();
         self.save_if_changed(store);
-        self.cost_ms = (Date::now() - begin_ms) as u32;
+        self.cost_ms = now_ms().saturating_sub(begin_ms) as u32;
         self.revision = store.revision;
         self.timeout = None;
     }
 
-    /// If the store has changed since the last scheduled save, stores the run so that a reload can
-    /// restore it. Also adds it to the saved runs if the user has applied an input.
-    pub(crate) fn save_if_changed(&self, store: &Store) {
-        if self.revision == store.revision {
-            return;
-        }
-        effects::saved_runs::save_current(&self.url, store.text_for_reload().as_deref());
-        if let Some(run) = store.run_to_save() {
-            self.save_run(&run);
+    /// Saves the current run if the store has changed since the last scheduled save. Returns
+    /// whether that has led to a new notice.
+    pub(crate) fn save_if_changed(&self, store: &Store) -> bool {
+        let is_due = self.is_standalone && self.revision != store.revision;
+        is_due && self.report(self.saver.save_current(store, now_ms()))
+    }
+
+    /// Saves a run that another run has replaced. Does nothing in an embed.
+    pub(crate) fn save_previous(&self, run: &RunToSave) {
+        if self.is_standalone {
+            self.report(self.saver.save_previous(run, now_ms()));
         }
     }
 
-    /// Adds a run to the saved runs, or overwrites its earlier version. Does nothing in an embed.
-    pub(crate) fn save_run(&self, run: &RunToSave) {
-        if self.is_standalone {
-            effects::saved_runs::save(&format!("{}-{}", self.instance_name, run.number), run);
+    /// Saves the current run, and sends the app the work of all tabs.
+    pub(crate) fn load_saved_work(&self, store: &Store) {
+        self.save_if_changed(store);
+        let local = &self.saver.local;
+        let runs = saved_runs::load_all(local, now_ms());
+        self.send(Run::SavedWorkLoaded(runs, progress::load(local)));
+    }
+
+    pub(crate) fn delete_saved_work(&self) {
+        self.saver.delete_all();
+    }
+
+    /// Shows the notice for a problem, and returns whether there is one.
+    fn report(&self, problem: Option<SaveProblem>) -> bool {
+        if let Some(problem) = problem {
+            self.send(Run::SaveProblem(problem));
         }
+        problem.is_some()
+    }
+
+    fn send(&self, action: Run) {
+        self.link.send_message(Msg::Dispatch(action.into()));
     }
 }

@@ -107,9 +107,9 @@ impl App {
                 });
             }
             Effect::OpenSpeakerWindow => self.open_speaker(ctx),
-            Effect::SaveRun(run) => self.autosave.save_run(&run),
-            Effect::ListRuns => self.send(Run::SavedRunsLoaded(effects::saved_runs::load_all())),
-            Effect::DeleteRuns => effects::saved_runs::delete_all(),
+            Effect::SavePrevious(run) => self.autosave.save_previous(&run),
+            Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
+            Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
             Effect::FocusProposal => {
                 if !effects::focus_proposal(self.root.cast::<Element>()) {
                     self.send(Client::ProposeDraft);

@@ -185,8 +185,12 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
                 aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ prefix }{ option.label.clone() }</button>
         }
     };
-    let answer = |event| Study::Answer(input_value(&event)).into();
-    let onchange = props.dispatch.reform(answer);
+    let type_answer = |event: InputEvent| Study::TypeAnswer(input_value(&event)).into();
+    let oninput = props.dispatch.reform(type_answer);
+    let onkeydown = filter_map_event(&props.dispatch, |event: KeyboardEvent| {
+        (event.key() == "Enter").then(|| Study::Answer(input_value(&event)).into())
+    });
+    let onclick = on_single_click(&props.dispatch, Study::Answer(vm.typed.clone()));
     let options = vm.options.iter().enumerate();
     let options = options.filter(|(_, option)| !answered || option.right || option.selected);
     // Short options such as node names share a row, so that all of them fit on a phone.
@@ -195,9 +199,8 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
         <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
             if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {
                 <label class="setting-text"><span>{ prompt.clone() }</span>
-                    <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.given.clone()} {onchange} />
-                    // Clicking the button blurs the field, and the field's change event submits it.
-                    <button type="button" class="button" data-name="send">{ props.locale.get(keys::LESSON_SEND) }</button>
+                    <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
+                    <button type="button" class="button" data-name="send" {onclick}>{ props.locale.get(keys::LESSON_SEND) }</button>
                 </label>
             }
             if vm.submit.is_some() {

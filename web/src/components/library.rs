@@ -11,8 +11,8 @@ use crate::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
 use crate::view_model::style::{RoleStyle, hue_class};
 use yew::prelude::*;
 
-/// Renders the library, which replaces everything but the header. `files` receives the files of a
-/// lesson directory that the user picks.
+/// Renders the library, which replaces everything but the header. `files` receives the lesson
+/// directory or the progress file that the user picks.
 pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let button = |name, key: Key, action: Action| {
@@ -35,6 +35,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
             <div class="others">
                 if !vm.runs.is_empty() {
                     <h3>{ props.text(keys::LIBRARY_RUNS) }</h3>
+                    <p class="note">{ vm.runs_note.clone() }</p>
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
                 <h3>{ props.text(keys::LIBRARY_CHALLENGES) }</h3>
@@ -54,13 +55,19 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                     </label>
                     { button("library-script", keys::LIBRARY_OPEN_SCRIPT, View::Open(Panel::Script).into()) }
                 </div>
-                if vm.has_saved_data {
-                    <p class="note">{ props.text(keys::LIBRARY_LEARNED) }</p>
-                    <div class="deeds">
+                <h3>{ props.text(keys::LIBRARY_PROGRESS) }</h3>
+                <p class="note">{ props.text(keys::LIBRARY_LEARNED) }</p>
+                <div class="deeds">
+                    if vm.has_saved_data {
                         { button("export-learned", keys::LIBRARY_EXPORT, Export::LessonProgress.into()) }
+                    }
+                    <label class="button file">{ props.text(keys::LIBRARY_IMPORT) }
+                        <input type="file" class="hidden" data-name="import-learned" accept=".txt,text/plain" onchange={on_files_picked(files)} />
+                    </label>
+                    if vm.has_saved_data {
                         { Button::new("forget-learned", vm.delete_label.clone(), "", Study::DeleteProgress).render(dispatch) }
-                    </div>
-                }
+                    }
+                </div>
             </div>
         </div>
     };

@@ -1,7 +1,9 @@
 //! Loads and saves the user's preferences in `localStorage`.
-use super::{storage, window};
+use super::storage::WebStorage;
+use super::window;
 use crate::i18n::Locale;
 use crate::store::prefs::{self, Depth, Prefs, StopAt, Tab, Theme};
+use crate::store::storage::Storage;
 
 const KEY: &str = "raftglass.prefs.1";
 /// The stored word that turns large text on.
@@ -10,9 +12,7 @@ const LARGE_TEXT: &str = "big";
 /// Loads the preferences from the last visit. If no language is stored, uses the browser's. If no
 /// view is stored, uses `default_depth`.
 pub(crate) fn load(default_depth: Depth) -> Prefs {
-    let stored = storage()
-        .and_then(|storage| storage.get_item(KEY).ok().flatten())
-        .unwrap_or_default();
+    let stored = WebStorage::local().get(KEY).unwrap_or_default();
     let mut words = stored.split(' ');
     let mut next = || words.next().unwrap_or_default();
     Prefs {
@@ -45,7 +45,5 @@ pub(crate) fn save(prefs: Prefs) {
         prefs.tab.as_str(),
         panel_width.as_deref().unwrap_or("auto"),
     ];
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(KEY, &words.join(" "));
-    }
+    let _ = WebStorage::local().set(KEY, &words.join(" "));
 }

@@ -3,7 +3,8 @@
 //! The app sends the window what to show and receives its requests over a same-origin
 //! `BroadcastChannel`. Either side can be reloaded, because the window keeps the channel name in
 //! its URL and the app keeps it in `sessionStorage`.
-use super::saved_runs::session_storage;
+use super::storage::WebStorage;
+use crate::store::storage::Storage;
 use gloo_events::EventListener;
 use js_sys::{Date, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -52,15 +53,13 @@ impl SpeakerWindow {
     pub(crate) fn new(on_request: Callback<SpeakerRequest>) -> Option<Self> {
         let speaker = Self::connect(format!("raftglass-{}", Date::now() as u64), on_request)?;
         speaker.show()?;
-        if let Some(tab) = session_storage() {
-            let _ = tab.set_item(KEY, &speaker.name);
-        }
+        let _ = WebStorage::session().set(KEY, &speaker.name);
         Some(speaker)
     }
 
     /// Reconnects to a window that was opened before the app was reloaded.
     pub(crate) fn reconnect(on_request: Callback<SpeakerRequest>) -> Option<Self> {
-        let name = session_storage()?.get_item(KEY).ok()??;
+        let name = WebStorage::session().get(KEY)?;
         let speaker = Self::connect(name, on_request)?;
         speaker.send("back", &true.into());
         Some(speaker)

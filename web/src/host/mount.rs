@@ -115,7 +115,7 @@ pub fn mount(
 #[wasm_bindgen]
 pub fn needs(options: &JsValue) -> Vec<String> {
     let options = Options::parse(option_entries(options));
-    let saved = effects::saved_runs::load_current(&options);
+    let saved = effects::storage::open_tab(&options);
     let saved = saved.and_then(|text| assets::for_saved_run(&text));
     let mut files = assets::for_options(&options, Some(initial_prefs(&options).locale));
     files.extend(saved);

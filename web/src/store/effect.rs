@@ -19,12 +19,12 @@ pub(crate) enum Effect {
     FetchSource(String),
     /// Opens the speaker window, or brings it to the front.
     OpenSpeakerWindow,
-    /// Adds a run to the saved runs in browser storage.
-    SaveRun(RunToSave),
-    /// Reads the saved runs from browser storage.
-    ListRuns,
-    /// Deletes all saved runs from browser storage.
-    DeleteRuns,
+    /// Saves the run that another run has just replaced.
+    SavePrevious(RunToSave),
+    /// Saves the current run, then reads the saved runs and the progress of all tabs.
+    LoadSavedWork,
+    /// Deletes the saved runs and the lesson progress from browser storage.
+    DeleteSavedWork,
     /// Focuses the proposal field.
     FocusProposal,
     /// Downloads, copies or opens an export.

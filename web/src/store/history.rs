@@ -3,6 +3,7 @@
 mod tests;
 
 use super::Store;
+use super::effect::Effect;
 use super::lesson::Lesson;
 use super::run::RunState;
 use crate::i18n::keys;
@@ -46,8 +47,6 @@ struct StashedRun {
 pub(crate) struct RunHistory {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
-    /// The number of runs started so far, used to give each run a number.
-    runs_started: u32,
 }
 
 impl RunHistory {
@@ -80,11 +79,9 @@ impl Store {
         self.history.after.clear();
     }
 
-    /// Makes `run` the current run, gives it a number and clears the runs kept for redo. The old
-    /// run and its lesson are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
-    pub(super) fn switch_run(&mut self, mut run: RunState) {
-        self.history.runs_started += 1;
-        run.number = self.history.runs_started;
+    /// Makes `run` the current run and clears the runs kept for redo. The old run and its lesson
+    /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
+    pub(super) fn switch_run(&mut self, run: RunState) {
         let stashed = self.swap_run(StashedRun { run, lesson: None });
         if stashed.run.has_user_moved {
             self.history.before.push(stashed);
@@ -243,7 +240,9 @@ impl Store {
     /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
     /// the old run for saving, pauses, expires the notices and selects the new run's leader.
     fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
-        self.save_run();
+        if let Some(run) = self.run_to_save() {
+            self.queue_effect(Effect::SavePrevious(run));
+        }
         self.pause();
         self.view.notices.remove_offers();
         self.view.notices.expire();

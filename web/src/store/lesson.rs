@@ -78,6 +78,8 @@ pub(crate) struct Lesson {
     given_answers: BTreeMap<String, String>,
     /// The nodes selected so far for a question that takes a set, in ascending order.
     pub picked_nodes: Vec<u64>,
+    /// The text in the answer field, which has not been submitted yet.
+    pub typed_answer: String,
     /// The names of the cards whose answer was revealed instead of given by the learner.
     pub revealed_answers: BTreeSet<String>,
     /// The number of hints that have been revealed.
@@ -112,6 +114,17 @@ pub(crate) struct Answer<'a> {
 }
 
 impl Lesson {
+    /// Returns whether a saved timeline has the branch that the cards refer to. It does unless the
+    /// lesson has changed since.
+    pub(super) fn has_cards_on(&self, saved: &Timeline) -> bool {
+        let mut branches = saved.branches().iter();
+        let switched = branches.position(|branch| branch.name == self.branch);
+        let switched = switched.and_then(|index| saved.on_branch(index));
+        let saved = switched.as_ref().unwrap_or(saved);
+        *saved.branch_name() == self.branch
+            && saved.inputs().common_prefix(&self.inputs) == self.inputs.len()
+    }
+
     pub(crate) fn card_count(&self) -> usize {
         self.anchors.len()
     }

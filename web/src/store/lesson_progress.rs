@@ -10,6 +10,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The first line of the stored text, which names the format and its version.
 const HEADER: &str = "raftglass-learned 1";
 
+/// Returns whether `text` is an exported progress file of any version.
+pub(crate) fn is_progress_file(text: &str) -> bool {
+    text.trim_start().starts_with("raftglass-learned ")
+}
+
 /// The progress in one lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonRecord {
@@ -68,6 +73,13 @@ impl LessonProgress {
 
     pub(crate) fn is_empty(&self) -> bool {
         self.records.is_empty() && self.unknown_lines.is_empty()
+    }
+
+    /// Returns whether the learner has done more than open a lesson.
+    pub(crate) fn has_work(&self) -> bool {
+        self.records.values().any(|record| {
+            record.furthest_card > 1 || !record.answers.is_empty() || record.fewest_inputs.is_some()
+        })
     }
 
     /// Records that the one-based `card` was shown. A lesson that was read to the end stays
@@ -138,6 +150,16 @@ impl LessonProgress {
         }
         progress
     }
+
+    /// Parses an exported file, which an editor or a mail program may have changed. Returns the
+    /// progress and the number of lines that are not a record. Those lines are left out.
+    pub(crate) fn import(text: &str) -> (Self, usize) {
+        let lines = text.lines().map(str::trim_end);
+        let lines = lines.filter(|line| !line.is_empty() && !is_progress_file(line));
+        let (records, others): (Vec<_>, Vec<_>) =
+            lines.partition(|line| parse_record(line).is_some());
+        (Self::parse(&records.join("\n")), others.len())
+    }
 }
 
 /// Formats one line of the stored text, such as `01-a 3/10 who=wrong,why=right -`.
@@ -158,12 +180,13 @@ fn format_record(id: &str, record: &LessonRecord) -> String {
     format!("{id} {card}/{card_count} {answers} {inputs}")
 }
 
-/// Parses one line of the stored text into a lesson ID and its record.
+/// Parses one line of the stored text into a lesson ID and its record. The ID of a dropped lesson
+/// is the name of its folder, so it can contain spaces but no slash.
 fn parse_record(line: &str) -> Option<(&str, LessonRecord)> {
-    let mut words = line.split(' ');
-    let (id, cards) = (words.next()?, words.next()?);
-    let (answers, inputs) = (words.next()?, words.next()?);
-    let (card, card_count) = cards.split_once('/')?;
+    let (before, after) = line.split_once('/')?;
+    let (id, card) = before.rsplit_once(' ')?;
+    let mut words = after.split(' ');
+    let (card_count, answers, inputs) = (words.next()?, words.next()?, words.next()?);
     let answers = answers.split(',').filter_map(|answer| {
         let (name, right) = answer.split_once('=')?;
         Some((name.to_owned(), right == "right"))
@@ -238,6 +261,13 @@ mod tests {
         for cut in 0..progress.serialize().len() {
             drop(LessonProgress::parse(&progress.serialize()[..cut]));
         }
+    }
+
+    #[test]
+    fn the_progress_in_a_folder_with_spaces_in_its_name_round_trips() {
+        let mut progress = LessonProgress::default();
+        progress.record_card("Week 3 quiz", 2, 5);
+        assert_eq!(LessonProgress::parse(&progress.serialize()), progress);
     }
 
     #[test]

@@ -92,11 +92,17 @@ pub(crate) struct Notice {
     /// Additional texts that are shown in the same notice.
     pub extra_texts: Vec<NoticeText>,
     pub offer: Option<Offer>,
-    /// Whether the next [`Notices::expire`] keeps the notice instead of removing it. That call also
-    /// clears the flag. It starts as `true` for a notice with a button and for a combined notice.
-    survives_next_expire: bool,
+    lifetime: Lifetime,
     /// How many times in a row the same notice was shown.
     pub count: u32,
+}
+
+/// How long a notice stays, counted in calls of [`Notices::expire`].
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Lifetime {
+    UntilNextExpire,
+    UntilSecondExpire,
+    UntilDismissed,
 }
 
 /// The visible notices, oldest first.
@@ -115,7 +121,7 @@ impl Notices {
     /// Shows a notice, replacing any with the same key and evicting an old one if there are too
     /// many. Always returns `true`, so that a reducer can return it as "the state changed".
     pub(crate) fn show(&mut self, text: NoticeText) -> bool {
-        self.add_or_replace(text, None);
+        self.add_or_replace(text, None, Lifetime::UntilNextExpire);
         true
     }
 
@@ -123,7 +129,13 @@ impl Notices {
     /// The notice survives one call of [`Notices::expire`].
     pub(crate) fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
         self.remove_offers();
-        self.add_or_replace(NoticeText::info(key, args), Some(offer));
+        let text = NoticeText::info(key, args);
+        self.add_or_replace(text, Some(offer), Lifetime::UntilSecondExpire);
+    }
+
+    /// Shows an informational notice that does not expire.
+    pub(crate) fn show_until_dismissed(&mut self, key: Key, args: Args, offer: Option<Offer>) {
+        self.add_or_replace(NoticeText::info(key, args), offer, Lifetime::UntilDismissed);
     }
 
     /// Shows all `texts` in a single notice, or does nothing if there are none. The notice survives
@@ -131,10 +143,9 @@ impl Notices {
     pub(crate) fn show_combined(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some(first) = texts.next() {
-            self.add_or_replace(first, None);
+            self.add_or_replace(first, None, Lifetime::UntilSecondExpire);
             if let Some(notice) = self.list.last_mut() {
                 notice.extra_texts = texts.collect();
-                notice.survives_next_expire = true;
             }
         }
     }
@@ -143,8 +154,12 @@ impl Notices {
     /// button or from [`Notices::show_combined`] is kept the first time and removed the second
     /// time.
     pub(crate) fn expire(&mut self) {
-        self.list
-            .retain_mut(|notice| std::mem::take(&mut notice.survives_next_expire));
+        (self.list).retain(|notice| notice.lifetime != Lifetime::UntilNextExpire);
+        for notice in &mut self.list {
+            if notice.lifetime == Lifetime::UntilSecondExpire {
+                notice.lifetime = Lifetime::UntilNextExpire;
+            }
+        }
     }
 
     /// Removes the notice with this ID and returns whether it existed.
@@ -166,8 +181,8 @@ impl Notices {
 
     /// Appends a notice with a new ID. It replaces any notice with the same key, and counts as a
     /// repetition if the arguments are also the same. Beyond [`MAX_SHOWN`] notices, evicts the
-    /// oldest one without a button.
-    fn add_or_replace(&mut self, text: NoticeText, offer: Option<Offer>) {
+    /// oldest one, preferably one that has no button and would expire anyway.
+    fn add_or_replace(&mut self, text: NoticeText, offer: Option<Offer>, lifetime: Lifetime) {
         let NoticeText { kind, key, args } = text;
         let same = self.list.iter().position(|notice| notice.key == key);
         let count = match same.map(|at| self.list.remove(at)) {
@@ -181,12 +196,15 @@ impl Notices {
             key,
             args,
             extra_texts: Vec::new(),
-            survives_next_expire: offer.is_some(),
+            lifetime,
             offer,
             count,
         });
         if self.list.len() > MAX_SHOWN {
-            let oldest = self.list.iter().position(|notice| notice.offer.is_none());
+            let is_minor = |notice: &Notice| {
+                notice.offer.is_none() && notice.lifetime != Lifetime::UntilDismissed
+            };
+            let oldest = self.list[..MAX_SHOWN].iter().position(is_minor);
             self.list.remove(oldest.unwrap_or(0));
         }
     }

@@ -8,15 +8,15 @@ use super::log_check::LogCheck;
 use super::options::Options;
 use super::progress_changes::ProgressChanges;
 use super::recent::RecentSteps;
+use super::saved_run::SaveState;
 use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_scenario};
 use crate::action::StartAction;
 use script::library::DEFAULT_NODES;
+use std::rc::Rc;
 use timeline::Timeline;
 
 /// A run and everything derived from it.
 pub(crate) struct RunState {
-    /// Identifies the run within this app instance.
-    pub number: u32,
     pub timeline: Timeline,
     pub setup: Setup,
     pub log_check: LogCheck,
@@ -43,8 +43,7 @@ pub(crate) struct RunState {
     pub is_user_script: bool,
     /// Whether the user has applied an input. Only such runs are added to the saved runs.
     pub has_user_input: bool,
-    /// The name of the saved run that this run continues and will replace.
-    pub replaces: Option<String>,
+    pub save_state: Rc<SaveState>,
 }
 
 /// The part of a script's run that a path step shows.
@@ -59,7 +58,6 @@ pub(crate) struct PathSpan {
 impl RunState {
     pub(crate) fn new(setup: Setup, timeline: Timeline) -> Self {
         RunState {
-            number: 0,
             log_check: LogCheck::new(&setup.source, timeline.lab()),
             timeline,
             setup,
@@ -76,7 +74,7 @@ impl RunState {
             has_user_moved: false,
             is_user_script: false,
             has_user_input: false,
-            replaces: None,
+            save_state: Rc::default(),
         }
     }
 

@@ -1,24 +1,28 @@
 //! Serializes and restores a run, so that it survives a reload, a tab crash or being replaced.
 //!
-//! The text has header lines for the source, settings, position and lesson, then a blank line, then
-//! the run as a script. Other branches are not included.
+//! The text has header lines for the source, settings, position, lesson and other branches, then a
+//! blank line, then the current branch as a script.
+mod branches;
 #[cfg(test)]
 mod tests;
 
 use super::Store;
 use super::effect::Effect;
-use super::lesson::{Answer, GoalResult, LessonFiles};
+use super::lesson::{Answer, GoalResult, Lesson, LessonFiles};
 use super::notice::Offer;
 use super::path::PathPosition;
 use super::run::RunState;
-use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
+use super::setup::{NODE_COUNTS, ScriptDraft, Setup, Source, is_built_in_scenario};
+use super::storage::{Digest, NotSaved, SaveProblem};
 use super::thumbnail;
 use crate::action::{Run, Study};
 use crate::i18n::keys;
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
 use script::{self, OpenOptions};
+use std::cell::Cell;
 use std::fmt::Write;
+use std::rc::Rc;
 use timeline::{INPUT_LIMIT, Timeline};
 
 /// The first line of the text, which names the format and its version.
@@ -26,17 +30,25 @@ const HEADER: &str = "raftglass-work 1";
 /// Maximum size of the text. Browsers store about five million characters per origin.
 const MAX_BYTES: usize = 4 << 20;
 
-/// Replaces the newlines in a lesson file, so that the file fits on one header line.
+/// Replaces the newlines in a lesson file or a draft, so that it fits on one header line.
 const LINE_END: &str = "\u{1}";
+
+/// What has become of the attempts to save a run.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct SaveState {
+    /// Identifies the saved run that this run continues.
+    pub saved_as: Cell<Option<Digest>>,
+    /// The failure that the user has been told about, so that the next save does not repeat it.
+    pub reported: Cell<Option<SaveProblem>>,
+}
 
 /// A serialized run that is about to be written to browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RunToSave {
-    /// The run's number within this app instance.
-    pub number: u32,
-    /// The name of the saved run that this one replaces.
-    pub replaces: Option<String>,
-    pub text: String,
+    /// Shared with the run, which might have moved to the undo history before it is saved.
+    pub state: Rc<SaveState>,
+    /// `None` if the run is too long.
+    pub text: Option<String>,
 }
 
 /// A serialized run that was read from browser storage.
@@ -50,12 +62,34 @@ pub(crate) struct SavedRun {
 }
 
 impl Store {
-    /// Serializes the run for restoring it after a reload. Returns `None` if the app would open in
-    /// the same state anyway, or if the run is too long.
-    pub(crate) fn text_for_reload(&self) -> Option<String> {
-        let run = &self.run;
-        let differs = run.has_user_moved || run.is_user_script || self.view.presentation.presenting;
-        differs.then(|| self.serialize_run()).flatten()
+    /// Returns whether the tab has something that the user would miss after a reload, apart from
+    /// the position.
+    pub(super) fn has_work(&self) -> bool {
+        self.run.has_user_input || self.run.is_user_script || self.view.script.is_edited
+    }
+
+    /// Serializes the run and the edited script for restoring them after a reload. Returns `None`
+    /// if the app would open in the same state anyway.
+    ///
+    /// # Errors
+    /// Fails if the text would exceed [`MAX_BYTES`].
+    pub(super) fn text_for_reload(&self) -> Result<Option<String>, NotSaved> {
+        if !(self.has_work() || self.run.has_user_moved || self.view.presentation.presenting) {
+            return Ok(None);
+        }
+        let mut header = format!("{HEADER}\n");
+        if let Some(Digest(digest)) = self.run.save_state.saved_as.get() {
+            let _ = writeln!(header, "saved-as {digest}");
+        }
+        if self.view.script.is_edited {
+            let draft = self.view.script.text.replace('\n', LINE_END);
+            let _ = writeln!(header, "draft {draft}");
+        }
+        let run = self.serialize_run().ok_or(NotSaved)?;
+        let text = header + &run[HEADER.len() + 1..];
+        (text.len() <= MAX_BYTES)
+            .then_some(Some(text))
+            .ok_or(NotSaved)
     }
 
     /// Serializes the run. Returns `None` if the text would exceed [`MAX_BYTES`].
@@ -110,6 +144,12 @@ impl Store {
             for Answer { card, given, .. } in lesson.answers() {
                 let _ = writeln!(text, "answer {card} {given}");
             }
+            for node in &lesson.picked_nodes {
+                let _ = writeln!(text, "picked {node}");
+            }
+            if !lesson.typed_answer.is_empty() {
+                let _ = writeln!(text, "typed {}", lesson.typed_answer);
+            }
             for name in &lesson.revealed_answers {
                 let _ = writeln!(text, "shown {name}");
             }
@@ -121,28 +161,20 @@ impl Store {
                 let _ = writeln!(text, "reached {} {link}", reached.inputs);
             }
         }
+        if timeline.lab().is_interactive() {
+            branches::write(timeline, &mut text);
+        }
         let _ = write!(text, "\n{}", self.run_text());
         (text.len() <= MAX_BYTES).then_some(text)
     }
 
-    /// Returns the run for the list of saved runs, if the user has applied an input and the run is
-    /// not too long. Lessons are excluded, because their progress is saved instead.
-    pub(crate) fn run_to_save(&self) -> Option<RunToSave> {
-        if !self.run.has_user_input || self.study.lesson.is_some() {
-            return None;
-        }
-        Some(RunToSave {
-            number: self.run.number,
-            replaces: self.run.replaces.clone(),
-            text: self.serialize_run()?,
+    /// Returns the run for the list of saved runs, if the user has applied an input. Lessons are
+    /// excluded, because their progress is saved instead.
+    pub(super) fn run_to_save(&self) -> Option<RunToSave> {
+        (self.run.has_user_input && self.study.lesson.is_none()).then(|| RunToSave {
+            state: self.run.save_state.clone(),
+            text: self.serialize_run(),
         })
-    }
-
-    /// Queues [`Self::run_to_save`] for saving.
-    pub(crate) fn save_run(&mut self) {
-        if let Some(run) = self.run_to_save() {
-            self.queue_effect(Effect::SaveRun(run));
-        }
     }
 
     /// Restores the state from before a reload, and drops the fetches that the options queued. A
@@ -161,6 +193,9 @@ impl Store {
         };
         let source = fetches.find(is_source);
         let pending = std::mem::take(&mut self.pending);
+        if let Some(draft) = saved.value("draft") {
+            self.view.script = ScriptDraft::edited(draft.replace(LINE_END, "\n"));
+        }
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
         let path = saved.value("path").and_then(|value| value.split_once(' '));
         self.study.path_position = path.and_then(|(at, path)| {
@@ -202,6 +237,11 @@ impl Store {
         if !self.restore(&saved) {
             return false;
         }
+        // Earlier releases stored the same text for the tab and in the saved runs.
+        let saved_as = saved.number("saved-as").map(Digest);
+        let is_listed = self.saved_runs.iter().any(|run| run.text == text);
+        let saved_as = saved_as.or(is_listed.then(|| Digest::new(text)));
+        self.run.save_state.saved_as.set(saved_as);
         if changed {
             let restart = match &self.run.setup.source {
                 Source::BuiltIn(id) => Run::LoadScenario(id.clone()),
@@ -227,13 +267,13 @@ impl Store {
     /// saved run. Shows a notice if it cannot be restored.
     pub(super) fn reopen(&mut self, name: &str) -> bool {
         let run = self.saved_runs.iter().find(|run| run.name == name).cloned();
-        let opened = run.is_some_and(|run| {
-            SavedText::parse(&run.text).is_some_and(|saved| self.restore(&saved))
-        });
-        if !opened {
+        let opened =
+            run.filter(|run| SavedText::parse(&run.text).is_some_and(|saved| self.restore(&saved)));
+        let Some(opened) = opened else {
             return self.notify(keys::NOTICE_NOT_KEPT, Vec::new());
-        }
-        self.run.replaces = Some(name.to_owned());
+        };
+        let digest = Digest::new(&opened.text);
+        self.run.save_state.saved_as.set(Some(digest));
         self.view.panel = None;
         true
     }
@@ -286,14 +326,29 @@ impl Store {
         }
         let is_built_in = lesson.custom_files.is_none();
         self.show_card(card.unwrap_or(0));
-        if let Some(timeline) = saved.timeline() {
-            let has_user_input = saved.value("changed") != Some("false");
-            // The solution's inputs are not part of the lesson's run either.
-            self.replay(&timeline, has_user_input || solution_shown);
-            // The lesson now starts from a different cluster, so the run is restored on its own.
-            if is_built_in && has_user_input && self.lab() != timeline.lab() {
-                self.restore(&saved);
-            }
+        if let Some(lesson) = &mut self.study.lesson {
+            let picked = saved.values("picked").filter_map(|node| node.parse().ok());
+            lesson.picked_nodes = picked.collect();
+            lesson.typed_answer = saved.value("typed").unwrap_or_default().to_owned();
+        }
+        let Some(timeline) = saved.timeline() else {
+            return;
+        };
+        let has_user_input = saved.value("changed") != Some("false");
+        let has_cards = |lesson: &Lesson| lesson.has_cards_on(&timeline);
+        if !timeline.branches().is_empty()
+            && timeline.origin() == self.run.timeline.origin()
+            && self.study.lesson.as_ref().is_some_and(has_cards)
+        {
+            self.run.timeline = timeline;
+            self.run.has_user_input = has_user_input;
+            return self.on_timeline_changed();
+        }
+        // The solution's inputs are not part of the lesson's run either.
+        self.replay(&timeline, has_user_input || solution_shown);
+        // The lesson now starts from a different cluster, so the run is restored on its own.
+        if is_built_in && has_user_input && self.lab() != timeline.lab() {
+            self.restore(&saved);
         }
     }
 
@@ -338,7 +393,7 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the values of all header lines with this name.
-    fn values(&self, name: &'a str) -> impl Iterator<Item = &'a str> {
+    fn values(&self, name: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
         let lines = self.header.lines().filter_map(|line| line.split_once(' '));
         lines.filter_map(move |(key, value)| (key == name).then_some(value))
     }
@@ -398,7 +453,7 @@ impl<'a> SavedText<'a> {
         NODE_COUNTS.contains(&nodes).then_some(setup)
     }
 
-    /// Plays the saved script and seeks to the saved position.
+    /// Plays the saved script, adds the other branches and seeks to the saved position.
     fn timeline(&self) -> Option<Timeline> {
         let position: usize = self.number("position")?;
         if position > INPUT_LIMIT {
@@ -406,6 +461,7 @@ impl<'a> SavedText<'a> {
         }
         let run = script::play(&self.script(), &OpenOptions::default()).ok()?;
         let mut timeline = run.timeline;
+        branches::restore(self, &mut timeline)?;
         timeline.play_to(position);
         Some(timeline)
     }

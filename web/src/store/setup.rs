@@ -5,6 +5,7 @@ mod tests;
 
 use super::Store;
 use super::effect::Effect;
+use super::lesson_progress::is_progress_file;
 use super::notice::{self, NoticeKind, Offer};
 use super::run::RunState;
 use super::scripts;
@@ -126,6 +127,18 @@ pub(crate) struct ScriptDraft {
     pub text: String,
     /// The error from the last attempt to open the text.
     pub error: Option<ScriptError>,
+    /// Whether the user has typed in the text, which then exists nowhere else.
+    pub is_edited: bool,
+}
+
+impl ScriptDraft {
+    pub(super) fn edited(text: String) -> Self {
+        ScriptDraft {
+            is_edited: !text.is_empty(),
+            text,
+            error: None,
+        }
+    }
 }
 
 impl Setup {
@@ -222,7 +235,16 @@ impl Store {
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),
             Run::Fork => self.fork(),
-            Run::SavedRunsLoaded(runs) => super::replace(&mut self.saved_runs, runs),
+            Run::SavedWorkLoaded(runs, mut progress) => {
+                progress.merge(&self.study.lesson_progress);
+                self.study.lesson_progress = progress;
+                self.saved_runs = runs;
+                true
+            }
+            Run::SaveProblem(problem) => {
+                problem.show(&mut self.view.notices);
+                true
+            }
             Run::Reopen(name) => self.reopen(&name),
             Run::SwitchBranch(branch) => self.switch_branch(branch),
             Run::OpenScript => {
@@ -230,8 +252,14 @@ impl Store {
                 self.run.is_user_script = true;
                 changed
             }
-            Run::ScriptText(text) => self.set_script_draft(text),
+            Run::ScriptText(text) => {
+                self.view.script = ScriptDraft::edited(text);
+                true
+            }
             Run::CopyRunToScript => self.set_script_draft(self.run_text()),
+            Run::ScriptLoaded { text, open_now } if !open_now && is_progress_file(&text) => {
+                self.import_progress(&text)
+            }
             Run::ScriptLoaded { text, open_now } => self.on_script_loaded(text, open_now),
             Run::FileUnreadable(error) => self.report_file_error(error),
             Run::OpenSource(url) => self.queue_effect(Effect::FetchSource(url)),
@@ -283,7 +311,10 @@ impl Store {
     }
 
     fn set_script_draft(&mut self, text: String) -> bool {
-        self.view.script = ScriptDraft { text, error: None };
+        self.view.script = ScriptDraft {
+            text,
+            ..ScriptDraft::default()
+        };
         true
     }
 
@@ -308,9 +339,6 @@ impl Store {
             let args = vec![("why", error.to_string())];
             self.finish_fetch();
             return self.notify_error(NoticeKind::StartFailed, keys::NOTICE_CANNOT_START, args);
-        }
-        if is_dropped && self.serialize_run().is_none() {
-            self.notify(keys::NOTICE_TOO_LONG_TO_KEEP, Vec::new());
         }
         if !open_now || self.view.script.error.is_some() {
             self.view.show_panel(Panel::Script);

@@ -225,8 +225,8 @@ impl Store {
                 }
                 self.refresh_comparison();
                 if panel == Panel::Library {
-                    self.save_run();
-                    self.queue_effect(Effect::ListRuns);
+                    self.study.is_confirming_delete = false;
+                    self.queue_effect(Effect::LoadSavedWork);
                 }
                 changed
             }

@@ -209,7 +209,7 @@ fn open_with_progress(query: &str, progress: LessonProgress) -> Result<Store, St
         (name.to_owned(), value.replace('+', " "))
     });
     let store = Store::new(Options::parse(entries), Prefs::default(), Motion::Reduced);
-    let mut store = store.with_saved_state(progress, None);
+    let mut store = store.with_saved_state(progress, Vec::new(), None);
     fetch_pending_lessons(&mut store);
     let notices = store.view.notices.list().iter();
     let mut unexpected = notices.filter(|notice| notice.key != keys::NOTICE_EARLIER_LESSON);

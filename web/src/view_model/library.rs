@@ -6,6 +6,7 @@ use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
 use crate::store::lesson_progress::LessonRecord;
 use crate::store::saved_run::{SavedRun, SavedText};
 use crate::store::setup::{Source, is_built_in_scenario};
+use crate::store::storage::saved_runs::MAX_RUNS;
 use crate::store::{Store, path};
 use crate::view_model::header;
 
@@ -144,6 +145,8 @@ pub(crate) struct LibraryVm {
     /// The lessons that are on no path.
     pub lessons: Vec<ItemVm>,
     pub runs: Vec<RunVm>,
+    /// Says how many runs are kept.
+    pub runs_note: String,
     pub challenges: Vec<ItemVm>,
     pub topics: Vec<TopicVm>,
     /// Whether there is progress that could be exported or deleted.
@@ -151,8 +154,6 @@ pub(crate) struct LibraryVm {
     pub delete_label: String,
 }
 
-/// Maximum number of saved runs that are listed.
-const MAX_RUNS: usize = 6;
 /// Minutes in an hour.
 const MINUTES_PER_HOUR: u64 = 60;
 /// Minutes in a day.
@@ -250,9 +251,9 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
         runs: store
             .saved_runs
             .iter()
-            .take(MAX_RUNS)
             .map(|saved| saved_run(store, saved))
             .collect(),
+        runs_note: store.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
         challenges: CHALLENGES
             .iter()
             .map(|entry| lesson_item(store, entry))

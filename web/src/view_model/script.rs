@@ -147,7 +147,7 @@ fn caption_text(store: &Store, caption: &Caption) -> String {
 
 /// Builds the script panel.
 pub(crate) fn panel(store: &Store) -> ScriptPanelVm {
-    let ScriptDraft { text, error } = &store.view.script;
+    let ScriptDraft { text, error, .. } = &store.view.script;
     let error = error.as_ref();
     ScriptPanelVm {
         text: text.clone(),

@@ -28,8 +28,8 @@ impl Store {
 
     /// Shows the next or previous card. Going forward first animates the steps between the cards,
     /// and a second call skips the animation. An unanswered question blocks going forward: it
-    /// submits the selected nodes, if any, or shows a notice. Past the first or last card, moves to
-    /// the adjacent path step or lesson.
+    /// submits the selected nodes or the typed answer, if any, or shows a notice. Past the first or
+    /// last card, moves to the adjacent path step or lesson.
     pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> bool {
         // If the worked solution or a step is playing, jump to its end instead.
         if let Some(end) = self.step_target().filter(|_| direction == Direction::Next) {
@@ -46,6 +46,9 @@ impl Store {
             (Direction::Next, Some(pending_card), _) => self.show_card(pending_card),
             (Direction::Next, None, _) if lesson.has_open_question() => {
                 match &lesson.picked_nodes[..] {
+                    [] if !lesson.typed_answer.trim().is_empty() => {
+                        self.submit_answer(lesson.typed_answer.clone())
+                    }
                     [] => self.notify(keys::NOTICE_ANSWER_FIRST, Vec::new()),
                     nodes => self.submit_answer(script::format_node_set(nodes)),
                 }
@@ -158,6 +161,7 @@ impl Store {
         lesson.card_index = index;
         lesson.pending_card = None;
         lesson.picked_nodes.clear();
+        lesson.typed_answer.clear();
         if !lesson.is_excerpt {
             self.study
                 .lesson_progress

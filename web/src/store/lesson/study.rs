@@ -1,8 +1,7 @@
 //! Dispatches the learner's actions, and opens, resumes and leaves lessons and exams.
 use super::{Lesson, LessonFiles};
-use crate::action::Study;
-use crate::i18n::keys;
-use crate::store::Store;
+use crate::action::{Panel, Study, View};
+use crate::i18n::{args, keys};
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::effect::Effect;
 use crate::store::embedding::Start;
@@ -10,6 +9,7 @@ use crate::store::lesson_progress::LessonProgress;
 use crate::store::notice::{NoticeKind, NoticeText, Offer};
 use crate::store::path::PathPosition;
 use crate::store::setup::{Setup, Source};
+use crate::store::{Store, replace};
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Kind, LEAVES_OUT};
@@ -62,6 +62,8 @@ impl Store {
                     .is_ok()
             }
             Study::TurnCard(direction) => self.turn_card(direction),
+            Study::TypeAnswer(text) => (self.study.lesson.as_mut())
+                .is_some_and(|lesson| replace(&mut lesson.typed_answer, text)),
             Study::Answer(given) => self.submit_answer(given),
             Study::Hint => self.reveal_next_hint(),
             Study::ShowSolution => self.show_solution(),
@@ -186,8 +188,28 @@ impl Store {
             self.study.is_confirming_delete = false;
             self.study.lesson_progress = LessonProgress::default();
             self.saved_runs.clear();
-            self.queue_effect(Effect::DeleteRuns);
+            self.queue_effect(Effect::DeleteSavedWork);
         }
+        true
+    }
+
+    /// Merges an exported progress file into the progress, and reports what it contained.
+    pub(in crate::store) fn import_progress(&mut self, text: &str) -> bool {
+        // Close the library, which would hide the notice.
+        self.view.panel = None;
+        let (imported, skipped) = LessonProgress::import(text);
+        if imported.is_empty() {
+            let kind = NoticeKind::UnreadableFile;
+            return self.notify_error(kind, keys::NOTICE_NO_PROGRESS, Vec::new());
+        }
+        self.study.lesson_progress.merge(&imported);
+        let key = match skipped {
+            0 => keys::NOTICE_IMPORTED,
+            _ => keys::NOTICE_IMPORTED_PARTLY,
+        };
+        let library = Offer::new(keys::NOTICE_OPEN_LIBRARY, View::Open(Panel::Library));
+        let args = args![skipped].to_vec();
+        self.view.notices.show_offer(key, args, library);
         true
     }
 
@@ -298,6 +320,7 @@ impl Store {
             pending_card: None,
             given_answers: BTreeMap::new(),
             picked_nodes: Vec::new(),
+            typed_answer: String::new(),
             revealed_answers: BTreeSet::new(),
             hints_shown: 0,
             goal_result: None,

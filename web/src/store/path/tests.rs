@@ -60,8 +60,9 @@ fn press(store: &mut Store, direction: Direction) -> String {
 
 /// Returns the store after a page reload with the same options.
 fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
+    let saved = store.text_for_reload().expect("the run is short");
     let mut again =
-        Store::with_options(options).with_saved_state(Default::default(), store.text_for_reload());
+        Store::with_options(options).with_saved_state(Default::default(), Vec::new(), saved);
     let effects = again.take_effects();
     fetch(&mut again, effects);
     again
@@ -179,7 +180,8 @@ fn a_learner_resumes_a_path_at_the_last_step() {
         .serialize_run()
         .expect("the run is short enough to save");
     let progress = LessonProgress::parse(&store.study.lesson_progress.serialize());
-    let mut again = Store::with_options(&[("path", "hour")]).with_saved_state(progress, None);
+    let mut again =
+        Store::with_options(&[("path", "hour")]).with_saved_state(progress, Vec::new(), None);
     let effects = again.take_effects();
     fetch(&mut again, effects);
     assert_eq!(card(&again), "02/start");

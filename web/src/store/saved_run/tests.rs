@@ -1,7 +1,6 @@
 //! Tests saving a run and restoring it after a reload.
 use super::*;
 use crate::action::{Client, Direction, Time, View};
-use crate::i18n::keys;
 use crate::store::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 
@@ -28,16 +27,6 @@ fn reloaded(store: &Store) -> Store {
     let mut after = Store::fresh();
     assert!(after.resume(&text(store)));
     after
-}
-
-/// Takes the queued effects and returns the runs that they would save.
-fn runs_to_save(store: &mut Store) -> Vec<RunToSave> {
-    let effects = store.take_effects().into_iter();
-    let runs = effects.filter_map(|effect| match effect {
-        Effect::SaveRun(run) => Some(run),
-        _ => None,
-    });
-    runs.collect()
 }
 
 #[test]
@@ -74,43 +63,14 @@ fn a_long_run_is_saved_and_shared() {
 }
 
 #[test]
-fn a_trace_that_is_too_long_to_save_shows_a_notice() {
-    let event = r#"{"node":1,"term":1,"what":"term"}"#;
-    for (length, notices) in [(10, &[][..]), (5 << 20, &[keys::NOTICE_TOO_LONG_TO_KEEP])] {
-        let mut store = Store::fresh();
-        let trace = format!("{event}\n# {}", "-".repeat(length));
-        store.reduce(Run::ScriptLoaded {
-            text: trace,
-            open_now: false,
-        });
-        assert_eq!(store.notice_keys(), notices);
-        assert_eq!(store.text_for_reload().is_some(), notices.is_empty());
-    }
-}
-
-#[test]
-fn only_changed_runs_are_saved_and_each_separately() {
+fn only_a_run_with_user_input_is_saved_when_it_is_replaced() {
     let mut store = Store::fresh();
     store.reduce(Time::Step);
     assert_eq!(store.reduce(Run::LoadScenario("partition".to_owned())), []);
     store.reduce(Input::Node(1, NodeInput::Crash));
-    store.apply(Run::LoadScenario("election".to_owned()).into());
-    let first = runs_to_save(&mut store);
-    assert_eq!(first.len(), 1, "only the run with the crash is saved");
-    store.reduce(Input::Node(1, NodeInput::Crash));
-    store.apply(Run::Reset.into());
-    let second = runs_to_save(&mut store);
-    assert_ne!(first[0].number, second[0].number);
-    store.saved_runs = vec![SavedRun {
-        name: "7-1".to_owned(),
-        age_minutes: Some(3),
-        text: first[0].text.clone(),
-    }];
-    store.reduce(Run::Reopen("7-1".to_owned()));
-    assert!(store.run.setup.source == Source::BuiltIn("partition".to_owned()));
-    store.reduce(Input::Node(2, NodeInput::Crash));
-    store.save_run();
-    assert_eq!(runs_to_save(&mut store)[0].replaces.as_deref(), Some("7-1"));
+    let expected = Some(text(&store));
+    let effects = store.reduce(Run::Reset);
+    assert!(matches!(&effects[..], [Effect::SavePrevious(run)] if run.text == expected));
 }
 
 /// Returns the files of the first lesson.
@@ -232,10 +192,14 @@ fn a_restored_scenario_can_be_restarted() {
 #[test]
 fn a_reload_restores_presentation_mode_and_the_open_run() {
     let mut before = Store::fresh();
-    assert_eq!(before.text_for_reload(), None);
+    assert_eq!(before.text_for_reload(), Ok(None));
     before.reduce(Run::LoadScenario("two-leaders".to_owned()));
     before.reduce(View::TogglePresentation);
-    let saved = before.text_for_reload().expect("there is state to restore");
+    let saved = before
+        .text_for_reload()
+        .ok()
+        .flatten()
+        .expect("there is state to restore");
     let mut after = Store::fresh();
     assert!(after.resume(&saved));
     assert!(after.view.presentation.presenting);
@@ -243,7 +207,13 @@ fn a_reload_restores_presentation_mode_and_the_open_run() {
     assert!(after.can_start_tour() && after.view.notices.list().is_empty());
     before.reduce(Study::Start(Box::new(lesson())));
     let mut after = Store::fresh();
-    after.resume(&before.text_for_reload().expect("there is state to restore"));
+    after.resume(
+        &before
+            .text_for_reload()
+            .ok()
+            .flatten()
+            .expect("there is state to restore"),
+    );
     after.reduce(Study::Start(Box::new(lesson())));
     assert!(after.view.presentation.presenting);
 }

@@ -13,8 +13,8 @@ pub(crate) struct QuestionVm {
     pub options: Vec<OptionVm>,
     /// The prompt of the input field, such as `an index`; `None` if the answer is chosen.
     pub input_prompt: Option<String>,
-    /// The learner's answer, or empty.
-    pub given: String,
+    /// The text in the input field.
+    pub typed: String,
     /// The explanation of the learner's answer; `None` until the question is answered.
     pub explanation: Option<Vec<Block>>,
     /// The label that identifies the learner's answer.
@@ -121,7 +121,7 @@ pub(super) fn question_vm(
             value: format_node_set(&lesson.picked_nodes),
         }),
         options,
-        given: given.to_owned(),
+        typed: lesson.typed_answer.clone(),
         given_label: locale.get(keys::LESSON_YOU).into_owned(),
         explanation,
     }

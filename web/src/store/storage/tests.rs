@@ -1,0 +1,283 @@
+//! Tests that work survives reloads, Back, other tabs and full storage, or that the user is told.
+mod random;
+
+use super::fake::{Browser, FakeStorage, Tab};
+use super::saved_runs::MAX_RUNS;
+use super::tab::{self, Arrival};
+use super::{SaveProblem, Saver, Storage, progress};
+use crate::action::{Client, Direction, Panel, Run, Select, Study, Time, View};
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::lesson::Lesson;
+use crate::store::lesson_progress::LessonProgress;
+use crate::view_model::library::library;
+use cluster::input::{Input, NodeInput};
+
+const LESSON: &str = "01-one-leader-one-log";
+
+impl Tab {
+    fn propose(&mut self, text: &str) {
+        let text = text.to_owned();
+        self.act(Client::Propose { via: None, text });
+    }
+
+    fn lesson(&self) -> &Lesson {
+        self.store.study.lesson.as_ref().expect("a lesson is open")
+    }
+
+    fn drop_file(&mut self, text: String) {
+        let open_now = false;
+        self.act(Run::ScriptLoaded { text, open_now });
+    }
+}
+
+/// Returns a browser with saved runs that have proposed `run1=x` and so on, and the last tab.
+fn browser_with_runs(count: usize) -> (Browser, Tab) {
+    let browser = Browser::default();
+    let tabs = (1..=count).map(|number| {
+        let mut tab = browser.open(&format!("seed={number}"));
+        tab.propose(&format!("run{number}=x"));
+        tab.autosave();
+        tab
+    });
+    let last = tabs.collect::<Vec<_>>().pop().expect("there is a run");
+    (browser, last)
+}
+
+fn is_saved(browser: &Browser, proposal: &str) -> bool {
+    let runs = browser.local.runs();
+    runs.iter().any(|run| run.contains(proposal))
+}
+
+#[test]
+fn reloading_neither_adds_nor_deletes_a_saved_run() {
+    let (browser, mut tab) = browser_with_runs(3);
+    let before = browser.local.contents();
+    (0..=MAX_RUNS).for_each(|_| tab.reload());
+    assert_eq!(browser.local.contents(), before);
+    tab.propose("later=x");
+    tab.autosave();
+    assert!(browser.local.contents().keys().eq(before.keys()));
+    assert!(is_saved(&browser, "later=x"));
+}
+
+#[test]
+fn a_tab_from_an_earlier_release_continues_its_saved_run() {
+    let (browser, tab) = browser_with_runs(1);
+    let text = tab.store.serialize_run().expect("the run is short");
+    tab.session
+        .set("raftglass.here.1", &format!("seed=1\n{text}"))
+        .expect("there is room");
+    let mut tab = tab.duplicate();
+    tab.propose("later=x");
+    tab.autosave();
+    assert!(browser.local.runs().len() == 1 && is_saved(&browser, "later=x"));
+}
+
+#[test]
+fn a_new_run_replaces_the_one_that_was_changed_longest_ago() {
+    let (browser, mut tab) = browser_with_runs(MAX_RUNS);
+    tab.act(View::Open(Panel::Library));
+    let listed = library(&tab.store).runs;
+    assert_eq!(listed.len(), MAX_RUNS, "every saved run can be opened");
+    tab.act(Run::Reopen(listed[MAX_RUNS - 1].name.clone()));
+    tab.propose("continued=x");
+    tab.go("seed=99", Arrival::Link);
+    tab.propose("new=x");
+    tab.autosave();
+    assert_eq!(browser.local.runs().len(), MAX_RUNS);
+    assert!(is_saved(&browser, "run1=x") && !is_saved(&browser, "run2=x"));
+}
+
+#[test]
+fn a_run_that_cannot_fit_deletes_nothing_and_is_reported_once() {
+    let (browser, mut tab) = browser_with_runs(3);
+    let before = browser.local.contents();
+    browser.local.limit(Some(0));
+    tab.go("scenario=figure-8", Arrival::Link);
+    for _ in 0..3 {
+        tab.propose(&format!("long={}", "x".repeat(1_000)));
+        tab.autosave();
+    }
+    assert_eq!(browser.local.contents(), before);
+    assert_eq!(tab.problems, [SaveProblem::RunNotSaved]);
+    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_RUN_NOT_SAVED]);
+    tab.act(Run::Reset);
+    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_PREVIOUS_NOT_SAVED]);
+    tab.act(Run::Undo);
+    browser.local.limit(None);
+    tab.reload();
+    tab.autosave();
+    assert!(is_saved(&browser, "long=x"), "a failed save is retried");
+}
+
+#[test]
+fn a_run_that_fits_in_place_of_an_older_one_reports_the_deletion() {
+    let (browser, mut tab) = browser_with_runs(3);
+    browser.local.limit(Some(50));
+    tab.go("seed=4", Arrival::Link);
+    tab.propose("run4=x");
+    tab.autosave();
+    assert_eq!(tab.problems, [SaveProblem::RunsDeleted(1)]);
+    let saved = ["run1=x", "run2=x", "run3=x", "run4=x"].map(|run| is_saved(&browser, run));
+    assert_eq!(saved, [false, true, true, true]);
+}
+
+#[test]
+fn two_tabs_that_continue_the_same_run_are_both_saved() {
+    let (browser, mut first) = browser_with_runs(1);
+    let mut second = first.duplicate();
+    for (tab, proposal) in [(&mut first, "first=x"), (&mut second, "second=x")] {
+        tab.propose(proposal);
+        tab.autosave();
+    }
+    assert_eq!(browser.local.runs().len(), 2);
+    assert!(is_saved(&browser, "first=x") && is_saved(&browser, "second=x"));
+}
+
+#[test]
+fn branches_survive_a_reload_and_reopening() {
+    let browser = Browser::default();
+    let mut tab = browser.open("scenario=first-light");
+    tab.propose("a=first");
+    (0..3).for_each(|_| tab.act(Time::Step));
+    let first = tab.store.lab().clone();
+    tab.act(Time::Seek(0));
+    tab.act(Input::Node(1, NodeInput::Crash));
+    let before = tab.store.run.timeline.clone();
+    tab.reload();
+    let mut other = browser.open("");
+    other.act(Run::Reopen(other.store.saved_runs[0].name.clone()));
+    for mut tab in [tab, other] {
+        let timeline = &tab.store.run.timeline;
+        assert_eq!(timeline.branches(), before.branches());
+        assert_eq!(timeline.branch_name(), before.branch_name());
+        tab.act(Run::SwitchBranch(0));
+        tab.act(Time::End);
+        assert!(*tab.store.lab() == first);
+    }
+}
+
+#[test]
+fn back_restores_the_attempts_at_the_goal_of_a_lesson() {
+    let query = format!("lesson={LESSON}&mark=goal");
+    let mut tab = Browser::default().open(&query);
+    tab.act(Input::Node(2, NodeInput::Crash));
+    tab.act(Run::Undo);
+    tab.act(Input::Node(3, NodeInput::Crash));
+    let before = tab.store.run.timeline.clone();
+    tab.go("seed=2", Arrival::Link);
+    tab.propose("elsewhere=x");
+    tab.go(&query, Arrival::Return);
+    assert!(tab.lesson().is_on_goal_card() && tab.store.lab() == before.lab());
+    assert_eq!(tab.store.run.timeline.branches(), before.branches());
+    tab.act(Study::TurnCard(Direction::Previous));
+    assert!(tab.store.lab().nodes().iter().all(|node| node.up));
+    tab.go(&query, Arrival::Link);
+    tab.reload();
+    assert!(
+        tab.store.run.timeline.branches().is_empty(),
+        "a link starts over"
+    );
+}
+
+#[test]
+fn a_lesson_that_fails_to_load_keeps_its_state_for_the_next_reload() {
+    let query = format!("lesson={LESSON}&mark=goal");
+    let mut tab = Browser::default().open(&query);
+    tab.act(Input::Node(2, NodeInput::Crash));
+    tab.autosave();
+    let saved = tab::open(&tab.session, &query, Arrival::Return);
+    let mut offline = Store::fresh().with_saved_state(Default::default(), Vec::new(), saved);
+    let saver = Saver::new(FakeStorage::default(), tab.session.clone(), query, &offline);
+    offline.reduce(Study::Missing(LESSON.to_owned()));
+    saver.save_current(&offline, 0);
+    assert!(tab.duplicate().store.lab() == tab.store.lab());
+}
+
+#[test]
+fn a_reload_keeps_unsubmitted_answers_and_the_edited_script() {
+    let browser = Browser::default();
+    let mut tab = browser.open("lesson=02-an-election&mark=next-term");
+    tab.act(Study::TypeAnswer("2".to_owned()));
+    tab.act(Run::ScriptText("# Mine\n\ncluster".to_owned()));
+    tab.reload();
+    assert_eq!(tab.lesson().typed_answer, "2");
+    assert_eq!(tab.store.view.script.text, "# Mine\n\ncluster");
+    tab.act(Study::TurnCard(Direction::Next));
+    assert_eq!(tab.lesson().given_answer(), Some("2"));
+
+    let mut tab = browser.open("lesson=exam-etcd&mark=final-voters");
+    tab.act(Select::Digit(2));
+    tab.reload();
+    assert_eq!(tab.lesson().picked_nodes, [2]);
+}
+
+#[test]
+fn work_that_a_reload_would_lose_is_reported() {
+    let event = r#"{"node":1,"term":1,"what":"term"}"#;
+    let lost = &[SaveProblem::NoReload][..];
+    for (length, room, problems) in [
+        (10, None, &[][..]),
+        (10, Some(0), lost),
+        (5 << 20, None, lost),
+    ] {
+        let mut tab = Browser::default().open("");
+        tab.session.limit(room);
+        tab.drop_file(format!("{event}\n# {}", "-".repeat(length)));
+        tab.autosave();
+        assert_eq!(tab.problems, problems);
+        tab.reload();
+        assert_eq!(tab.store.lab().recording().is_some(), problems.is_empty());
+    }
+}
+
+#[test]
+fn progress_that_does_not_fit_is_reported_once_there_is_some() {
+    let browser = Browser::default();
+    browser.local.limit(Some(0));
+    let mut tab = browser.open(&format!("lesson={LESSON}"));
+    assert_eq!(tab.problems, []);
+    (0..2).for_each(|_| tab.act(Study::TurnCard(Direction::Next)));
+    assert_eq!(tab.problems, [SaveProblem::ProgressNotSaved]);
+    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_PROGRESS_NOT_SAVED]);
+}
+
+#[test]
+fn the_library_exports_and_deletes_the_progress_of_all_tabs() {
+    let (browser, mut tab) = browser_with_runs(1);
+    browser.open(&format!("lesson={LESSON}"));
+    tab.act(View::Open(Panel::Library));
+    assert!(tab.store.study.lesson_progress.get(LESSON).is_some());
+    (0..2).for_each(|_| tab.act(Study::DeleteProgress));
+    tab.autosave();
+    assert_eq!(browser.local.keys(), [""; 0]);
+}
+
+#[test]
+fn exported_progress_is_merged_into_the_stored_progress() {
+    let mut exported = LessonProgress::default();
+    exported.record_card("02-an-election", 12, 12);
+    exported.record_answer("02-an-election", "first", true);
+    let file = exported.serialize();
+    for (file, notice) in [
+        (file.clone(), keys::NOTICE_IMPORTED),
+        (file.replace('\n', " \r\n\r\n"), keys::NOTICE_IMPORTED),
+        (
+            format!("{file}03-a-split-vote 4/"),
+            keys::NOTICE_IMPORTED_PARTLY,
+        ),
+    ] {
+        let browser = Browser::default();
+        let mut tab = browser.open(&format!("lesson={LESSON}"));
+        let mut expected = progress::load(&browser.local);
+        expected.merge(&exported);
+        tab.drop_file(file);
+        assert_eq!(progress::load(&browser.local), expected);
+        assert_eq!(tab.store.notice_keys(), [notice]);
+    }
+    let mut tab = Browser::default().open("");
+    tab.drop_file("raftglass-learned 1\nnonsense\n".to_owned());
+    assert!(tab.store.study.lesson_progress.is_empty());
+    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_NO_PROGRESS]);
+}
