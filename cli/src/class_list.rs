@@ -3,6 +3,7 @@ mod columns;
 mod links;
 mod mail;
 mod names;
+mod recipients;
 mod records;
 #[cfg(test)]
 mod tests;
@@ -76,6 +77,9 @@ fn parse(text: &str) -> Vec<Student> {
         }
     };
     distinguish_namesakes(&mut students);
+    for student in &mut students {
+        student.name.retain(names::is_printable);
+    }
     students
 }
 
@@ -98,6 +102,10 @@ fn from_table(text: &str, header: &Header) -> Vec<Student> {
 fn from_list(text: &str) -> Vec<Student> {
     let mut students: Vec<Student> = Vec::new();
     for record in records::split(text, &records::DELIMITERS) {
+        if let Some(recipients) = recipients::split(&record) {
+            students.extend(recipients);
+            continue;
+        }
         let student = from_line(&record);
         match students.last_mut() {
             // Mail programs move a long link to the line after the name.

@@ -1,6 +1,6 @@
 //! Finds the header of a table, and the columns that identify a student.
 use super::records::{self, Record};
-use super::{links, mail, names};
+use super::{links, mail, names, recipients};
 
 /// The number of records at the start of a file that are searched for a header.
 const MAX_TITLE_ROWS: usize = 30;
@@ -79,7 +79,7 @@ impl Header {
             if above.iter().any(|row| mail::starts(row.text)) {
                 return None;
             }
-            for row in above {
+            for row in above.iter().filter(|row| recipients::split(row).is_none()) {
                 let header = Self {
                     delimiter,
                     line: row.line,

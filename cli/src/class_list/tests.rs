@@ -103,6 +103,27 @@ fn no_student_is_lost() {
 }
 
 #[test]
+fn each_recipient_of_a_mail_is_a_student() {
+    for line in [
+        "Ada Lee <ada@mail.example>; Ode, Ben <ben@mail.example>; chi@mail.example",
+        "To: \"Ada Lee\" <ada@x>, \"Ode, Ben\" <ben@x>, <chi@mail.example>,",
+        "Ada Lee<ada@x>；'Ode, Ben' <ben@x>;\nchi@mail.example",
+        "Ada Lee <ada@x>\nOde, Ben <ben@x>\nchi@mail.example",
+    ] {
+        assert_reads(line, "Ada Lee= / Ode, Ben= / chi@mail.example=");
+    }
+    assert_reads("a@x, b@x c@x", "a@x= / b@x= / c@x=");
+    assert_reads("Li <a@x>; Li <b@x>", "Li (a@x)= / Li (b@x)=");
+    assert_reads("Ada,ada@uni.example,ada@home.example", "Ada=");
+}
+
+#[test]
+fn names_have_no_control_characters() {
+    assert_reads("A\u{1b}d\u{7}a\u{202e} {A}", "Ada=A");
+    assert_reads("Name,Link\nA\u{9b}d\u{0}a,{A}", "Ada=A");
+}
+
+#[test]
 fn a_link_ends_at_punctuation() {
     for line in [
         "Ada ({A})",
