@@ -38,12 +38,6 @@ pub fn fates(puzzle: &Puzzle) -> Vec<EntryOutlook> {
         && puzzle.highest_term() <= Term::MAX - MAX_ROUNDS
         && malformed(puzzle).is_none();
     let future = is_solvable.then(|| Future::new(puzzle));
-    let mut entries = Vec::new();
-    for node in &puzzle.nodes {
-        entries.extend((1..=node.log.len()).map(|index| &node.log[..index]));
-    }
-    entries.sort_unstable_by_key(|path| (path.len(), path.last()));
-    entries.dedup_by_key(|path| rank(path));
     let outlook = |path: &[Term]| {
         let (term, index) = rank(path);
         let committed = future.as_ref().and_then(|future| future.commit(path));
@@ -62,7 +56,18 @@ pub fn fates(puzzle: &Puzzle) -> Vec<EntryOutlook> {
             overwritten,
         }
     };
-    entries.into_iter().map(outlook).collect()
+    entries(puzzle).into_iter().map(outlook).collect()
+}
+
+/// Returns each distinct entry as the log up to it, sorted by index and then by term.
+pub(crate) fn entries(puzzle: &Puzzle) -> Vec<&[Term]> {
+    let mut entries = Vec::new();
+    for node in &puzzle.nodes {
+        entries.extend((1..=node.log.len()).map(|index| &node.log[..index]));
+    }
+    entries.sort_unstable_by_key(|path| (path.len(), path.last()));
+    entries.dedup_by_key(|path| rank(path));
+    entries
 }
 
 /// A history from the puzzle's logs, and the logs after it.

@@ -3,7 +3,7 @@
 //! The figure is black and white, and uses only presentation attributes, which every SVG renderer
 //! supports. Each entry shows its term, so the shades of gray only help the eye.
 
-use crate::{Node, Puzzle, Term};
+use crate::{Node, Picture, Puzzle, Term};
 use etcd_text::Language;
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -36,10 +36,16 @@ const WHITE: usize = 0xff;
 
 /// Returns the logs as an SVG: one row per node, with the term in each entry and indexes on top.
 pub fn svg(puzzle: &Puzzle, language: Language) -> String {
+    picture_svg(&puzzle.clone().into(), language)
+}
+
+/// Works like [`svg`], and draws a question mark for each unknown log.
+pub fn picture_svg(picture: &Picture, language: Language) -> String {
+    let puzzle = picture.puzzle();
     let nodes = &puzzle.nodes;
     let terms = BTreeSet::from_iter(nodes.iter().flat_map(|node| node.log.iter().copied()));
     let widest = |width: fn(&Node) -> usize| nodes.iter().map(width).max().unwrap_or(0);
-    let columns = widest(|node| node.log.len());
+    let columns = widest(|node| node.log.len()).max(usize::from(!picture.is_complete()));
     let labels = widest(|node| text_width(&node.label)).max(MIN_LABEL_CHARS * CHAR_WIDTH);
     let digits = text_width(&puzzle.highest_term().to_string());
     let cell = CELL_WIDTH.max(digits + MARGIN);
@@ -52,7 +58,7 @@ pub fn svg(puzzle: &Puzzle, language: Language) -> String {
 <title>{}</title>
 <rect width="{width}" height="{height}" fill="#ffffff"/>
 "##,
-        escape(&description(puzzle))
+        escape(&description(picture))
     );
     let (y, index) = (HEADER_HEIGHT - MARGIN, INDEX.get(language));
     let small = format!(r#"y="{y}" font-size="{SMALL_FONT_SIZE}""#);
@@ -79,6 +85,9 @@ pub fn svg(puzzle: &Puzzle, language: Language) -> String {
                 shade(term, &terms),
                 x + cell / 2
             );
+        }
+        if picture.is_unknown(row) {
+            let _ = writeln!(svg, r#"<text x="{}" y="{y}">?</text>"#, left + cell / 2);
         }
         let stated = stated(node);
         if !stated.is_empty() {
@@ -111,12 +120,13 @@ fn stated(node: &Node) -> String {
 }
 
 /// Returns the logs as one line of text, for screen readers.
-fn description(puzzle: &Puzzle) -> String {
-    let row = |node: &Node| {
-        let terms = Vec::from_iter(node.log.iter().map(Term::to_string));
+fn description(picture: &Picture) -> String {
+    let row = |(position, node): (usize, &Node)| {
+        let mut terms = Vec::from_iter(node.log.iter().map(Term::to_string));
+        terms.extend(picture.is_unknown(position).then(|| "?".to_owned()));
         format!("{}: {}", node.label, terms.join(" "))
     };
-    Vec::from_iter(puzzle.nodes.iter().map(row)).join(" / ")
+    Vec::from_iter(picture.puzzle().nodes.iter().enumerate().map(row)).join(" / ")
 }
 
 /// Escapes text for XML and HTML, and drops the characters that XML forbids.

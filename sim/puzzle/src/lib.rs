@@ -13,6 +13,7 @@ mod fates;
 pub mod figure;
 mod model;
 pub mod parse;
+mod picture;
 pub mod proof;
 mod reach;
 pub mod report;
@@ -22,6 +23,7 @@ pub mod worksheet;
 pub use answer::{Denial, EntryFate, EntryOutlook, Reachability, Reason, Solution};
 pub use fates::fates;
 pub use model::{History, Index, MAX_ENTRIES, MAX_NODES, Node, Puzzle, Round, Term};
+pub use picture::{Picture, PictureSolution, Tally};
 pub use reach::reachability;
 pub use votes::{Election, Vote, votes};
 

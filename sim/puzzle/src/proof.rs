@@ -10,7 +10,7 @@ mod replication;
 mod script;
 mod writer;
 
-use crate::{EntryOutlook, History, Index, Puzzle, Reachability, Term};
+use crate::{EntryOutlook, History, Index, Picture, Puzzle, Reachability, Term};
 use crate::{MAX_NODES, fates, reach::malformed_node, reachability, votes};
 use script::{Script, format_log, names};
 use writer::Writer;
@@ -105,6 +105,20 @@ pub fn overwritten(puzzle: &Puzzle, index: Index, term: Term) -> Option<String> 
 pub fn start(puzzle: &Puzzle) -> Option<String> {
     let title = ("A run from the given logs.", "从给定日志开始的运行。");
     Some(with_disks(puzzle, title, "")?.finish())
+}
+
+/// Adds to the title of a script from this module that it assumes the picture's unknown logs.
+pub fn with_assumption(script: String, picture: &Picture) -> String {
+    let unknown = picture.unknown();
+    match Vec::from_iter(script.splitn(3, '\n'))[..] {
+        [english, chinese, rest] if !unknown.is_empty() => format!(
+            "{english} This run assumes a log for each node whose log is unknown: {}.\n\
+             {chinese}这次运行为日志未知的节点假设了日志：{}。\n{rest}",
+            names(unknown, ", "),
+            names(unknown, "、")
+        ),
+        _ => script,
+    }
 }
 
 fn outlook(puzzle: &Puzzle, index: Index, term: Term) -> Option<EntryOutlook> {

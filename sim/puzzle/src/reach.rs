@@ -44,6 +44,16 @@ const WORK_LIMIT: usize = 16_000_000;
 ///    has it in the puzzle. Every later leader has it too, so it does no harm to send it at once to
 ///    every node that has it in the end.
 pub fn reachability(puzzle: &Puzzle) -> Reachability {
+    with_unknown_logs(puzzle, &[])
+}
+
+/// Works like [`reachability`], but the `unknown` nodes can end with any logs. In `puzzle`, their
+/// logs are empty, and they state no term and no commit index.
+///
+/// The direct arguments do not use an empty log, so they still hold. The search only drops the goal
+/// of an unknown node, and counts it among the nodes that have a committed entry. That leaves one
+/// case: a majority of unknown nodes can commit a hidden entry, which the search does not try.
+pub(crate) fn with_unknown_logs(puzzle: &Puzzle, unknown: &[usize]) -> Reachability {
     if let Some(reason) = malformed(puzzle) {
         return Reachability::Unreachable(reason);
     }
@@ -55,7 +65,7 @@ pub fn reachability(puzzle: &Puzzle) -> Reachability {
     }
     let mut work = WORK_LIMIT;
     let count = puzzle.nodes.len();
-    match find_history(puzzle, count, &mut work) {
+    match find_history(puzzle, unknown, count, &mut work) {
         Outcome::Found(history) => return Reachability::Reachable(history),
         Outcome::Unknown => return Reachability::Unknown,
         Outcome::Exhausted => {}
@@ -66,7 +76,10 @@ pub fn reachability(puzzle: &Puzzle) -> Reachability {
         let Some(index @ 1..) = stated.commit else {
             continue;
         };
-        match find_history(puzzle, node, &mut work) {
+        match find_history(puzzle, unknown, node, &mut work) {
+            Outcome::Found(_) if unknown.len() >= puzzle.majority() => {
+                return Reachability::Unknown;
+            }
             Outcome::Found(_) => reason = Reason::NotCommitted { node, index },
             Outcome::Exhausted => break,
             Outcome::Unknown => return Reachability::Unknown,
@@ -77,9 +90,14 @@ pub fn reachability(puzzle: &Puzzle) -> Reachability {
 
 /// Searches for a history that explains the logs, and the commit indexes of the first `claimants`
 /// nodes.
-fn find_history(puzzle: &Puzzle, claimants: usize, work: &mut usize) -> Outcome<History> {
+fn find_history(
+    puzzle: &Puzzle,
+    unknown: &[usize],
+    claimants: usize,
+    work: &mut usize,
+) -> Outcome<History> {
     for scope in [Scope::Visible, Scope::Hidden] {
-        let Some(tree) = Tree::new(puzzle, scope, claimants) else {
+        let Some(tree) = Tree::new(puzzle, unknown, scope, claimants) else {
             return Outcome::Unknown;
         };
         match Search::new(&tree, work).run() {

@@ -1,16 +1,20 @@
 //! The answers in English and Chinese.
 use crate::{
-    Election, EntryFate, History, Node, Puzzle, Reachability, Round, Solution, Term, Vote,
+    EntryFate, History, Node, Picture, PictureSolution, Puzzle, Reachability, Round, Solution,
+    Tally, Term, Vote,
 };
-use etcd_text::Args;
+use etcd_text::{Args, Localized};
 
 mod input;
+mod partial;
 mod reason;
 mod table;
 
 pub use etcd_text::Language;
-pub use input::{error, note};
+pub use input::{error, fault, note, remark};
+pub use partial::{assumptions, larger_cluster, winners};
 pub use reason::reason;
+pub(crate) use table::char_width;
 
 etcd_text::templates! {
     const LOGS = { en: "Logs", zh: "日志" };
@@ -18,6 +22,10 @@ etcd_text::templates! {
     const TERM = { en: "term", zh: "任期" };
     const REACHABILITY = { en: "Can Raft produce these logs?", zh: "Raft 能产生这些日志吗？" };
     const REACHABLE = { en: "Yes. For example:", zh: "能。例如：" };
+    const REACHABLE_IN_PART = {
+        en: "Yes, for some values of the unknown logs. For example:",
+        zh: "能，只要未知的日志取合适的值。例如：",
+    };
     const INITIAL = { en: "Yes. Every cluster starts with empty logs.", zh: "能。集群启动时日志都是空的。" };
     const UNREACHABLE = { en: "No. {reason}", zh: "不能。{reason}" };
     const TOO_LARGE = {
@@ -25,8 +33,8 @@ etcd_text::templates! {
         zh: "未知。求解器最多搜索 {nodes} 个节点，每个节点最多 {entries} 个条目。",
     };
     const WORK_LIMIT = {
-        en: "Unknown. The search reached its work limit.",
-        zh: "未知。搜索达到了工作量上限。",
+        en: "Unknown. The search reached its work limit or was inconclusive.",
+        zh: "未知。搜索达到了工作量上限，或未能得出结论。",
     };
     const ROUND = {
         en: "Term {term}: {leader} wins with votes from {voters}[, then appends {count} {count|entry|entries}].",
@@ -35,15 +43,16 @@ etcd_text::templates! {
     const REPLICATES = { en: "It replicates its log {targets}.", zh: "它将日志复制{targets}。" };
     const TARGET = { en: "to {nodes} up to index {index}", zh: "给 {nodes}（到索引 {index} 为止）" };
     const ELECTIONS = { en: "Who can win the next election?", zh: "谁能赢得下一次选举？" };
-    const WINNERS = {
-        en: "{nodes}. A candidate needs {majority} of {total} {total|vote|votes}.",
-        zh: "{nodes}。候选人需要 {total} 票中的 {majority} 票。",
+    const MAJORITY = {
+        en: "A candidate needs {majority} of {total} {total|vote|votes}.",
+        zh: "候选人需要 {total} 票中的 {majority} 票。",
     };
     const CANDIDATE = { en: "candidate", zh: "候选人" };
     const VOTES = { en: "votes", zh: "票数" };
     const RESULT = { en: "result", zh: "结果" };
     const WINS = { en: "wins", zh: "当选" };
     const LOSES = { en: "loses", zh: "落选" };
+    const DEPENDS = { en: "depends", zh: "不确定" };
     const OWN_VOTE = { en: "self", zh: "自己" };
     const GRANTED = { en: "yes", zh: "同意" };
     const DENIED_BY_TERM = { en: "no (term)", zh: "拒绝（任期）" };
@@ -71,23 +80,35 @@ etcd_text::templates! {
         en: "An unknown fate is beyond the solver's limits.",
         zh: "“未知”表示超出了求解器的限制。",
     };
+    const OPEN_FATES = {
+        en: "An unknown fate can depend on the unknown logs. Any other fate holds for all of their \
+             possible values.",
+        zh: "“未知”表示结局可能取决于未知的日志。其他结局对未知日志的所有可能取值都成立。",
+    };
+    const EXAMPLE_COLUMNS = {
+        en: "The last two columns assume the logs of the example above.",
+        zh: "最后两列假设日志与上面的例子相同。",
+    };
     const LAST_ITEM = { en: "{first} and {last}", zh: "{first} 和 {last}" };
 }
 
 /// Returns the whole report as plain text: the logs as they were read, and the three answers.
 pub fn text(puzzle: &Puzzle, solution: &Solution, language: Language) -> String {
+    let solution = PictureSolution::complete(puzzle, solution.clone());
+    picture_text(&puzzle.clone().into(), &solution, language)
+}
+
+/// Works like [`text`] for a picture that can have unknown logs.
+pub fn picture_text(picture: &Picture, solution: &PictureSolution, language: Language) -> String {
     let mut sections = vec![
-        (LOGS, logs(puzzle, language)),
-        (
-            REACHABILITY,
-            reachability(puzzle, &solution.reachability, language),
-        ),
+        (LOGS, logs(picture, language)),
+        (REACHABILITY, origin(picture, solution, language)),
     ];
     if !solution.elections.is_empty() {
-        sections.push((ELECTIONS, elections(puzzle, &solution.elections, language)));
+        sections.push((ELECTIONS, elections(picture, solution, language)));
     }
     if !solution.entries.is_empty() {
-        sections.push((ENTRIES, entries(puzzle, solution, language)));
+        sections.push((ENTRIES, entries(picture, solution, language)));
     }
     let sections = sections.iter().map(|(heading, body)| {
         let lines = body.lines().map(|line| format!("  {line}\n"));
@@ -101,15 +122,33 @@ pub fn reachability_question(language: Language) -> &'static str {
     REACHABILITY.get(language)
 }
 
+/// Works like [`reachability`], and adds what the answer assumes about the rest of the cluster.
+pub fn origin(picture: &Picture, solution: &PictureSolution, language: Language) -> String {
+    let (puzzle, answer) = (picture.puzzle(), &solution.reachability);
+    let yes = if picture.is_complete() {
+        REACHABLE
+    } else {
+        REACHABLE_IN_PART
+    };
+    let mut lines = vec![verdict(puzzle, answer, yes, language)];
+    lines.extend(assumptions(picture, solution, language));
+    lines.extend(larger_cluster(puzzle, answer, language));
+    lines.join("\n")
+}
+
 /// Returns whether Raft can produce the logs, followed by one line per term or by the reason.
 pub fn reachability(puzzle: &Puzzle, answer: &Reachability, language: Language) -> String {
+    verdict(puzzle, answer, REACHABLE, language)
+}
+
+fn verdict(puzzle: &Puzzle, answer: &Reachability, yes: Localized, language: Language) -> String {
     let args = Args::new();
     match answer {
         Reachability::Reachable(history) if history.rounds.is_empty() => {
             INITIAL.format(language, &args)
         }
         Reachability::Reachable(history) => {
-            let mut lines = vec![REACHABLE.format(language, &args)];
+            let mut lines = vec![yes.format(language, &args)];
             lines.extend(history.rounds.iter().map(|it| round(puzzle, it, language)));
             lines.join("\n")
         }
@@ -154,61 +193,70 @@ pub fn round(puzzle: &Puzzle, round: &Round, language: Language) -> String {
     text
 }
 
-fn logs(puzzle: &Puzzle, language: Language) -> String {
+fn logs(picture: &Picture, language: Language) -> String {
+    let puzzle = picture.puzzle();
     let longest = puzzle.nodes.iter().map(|node| node.log.len()).max();
     let longest = longest.unwrap_or(0).max(1);
     let mut header = vec![(*INDEX.get(language)).to_owned()];
     header.extend((1..=longest).map(|index| index.to_string()));
-    let row = |node: &Node| {
+    let row = |(position, node): (usize, &Node)| {
         let mut row = vec![format!("{}:", node.label)];
         row.extend(node.log.iter().map(Term::to_string));
-        row.extend(node.log.is_empty().then(|| "-".to_owned()));
+        let no_entries = if picture.is_unknown(position) {
+            "?"
+        } else {
+            "-"
+        };
+        row.extend(node.log.is_empty().then(|| no_entries.to_owned()));
         row.resize(longest + 1, String::new());
         row.extend(node.term.map(|term| format!("term={term}")));
         row.extend(node.commit.map(|commit| format!("commit={commit}")));
         row
     };
-    table::format(header, puzzle.nodes.iter().map(row))
+    table::format(header, puzzle.nodes.iter().enumerate().map(row))
 }
 
-fn elections(puzzle: &Puzzle, elections: &[Election], language: Language) -> String {
-    let word = |template: etcd_text::Localized| (*template.get(language)).to_owned();
-    let winners = elections.iter().filter(|election| election.wins);
+fn elections(picture: &Picture, solution: &PictureSolution, language: Language) -> String {
+    let (puzzle, elections) = (picture.puzzle(), &solution.elections);
+    let word = |template: Localized| (*template.get(language)).to_owned();
     let args = Args::new()
-        .text(
-            "nodes",
-            labels(puzzle, winners.map(|it| it.candidate), language),
-        )
         .text("majority", puzzle.majority())
         .count("total", puzzle.nodes.len() as u64);
     let mut header = vec![word(CANDIDATE)];
     header.extend(puzzle.nodes.iter().map(|node| node.label.clone()));
     header.extend([VOTES, RESULT].map(word));
-    let row = |election: &Election| {
+    let row = |election: &Tally| {
         let mut row = vec![puzzle.nodes[election.candidate].label.clone()];
         row.extend(election.votes.iter().map(|vote| match vote {
-            Vote::Own => word(OWN_VOTE),
-            Vote::GrantedByTerm | Vote::GrantedByLength => word(GRANTED),
-            Vote::DeniedByTerm => word(DENIED_BY_TERM),
-            Vote::DeniedByLength => word(DENIED_BY_LENGTH),
+            Some(Vote::Own) => word(OWN_VOTE),
+            Some(Vote::GrantedByTerm | Vote::GrantedByLength) => word(GRANTED),
+            Some(Vote::DeniedByTerm) => word(DENIED_BY_TERM),
+            Some(Vote::DeniedByLength) => word(DENIED_BY_LENGTH),
+            None => "?".to_owned(),
         }));
-        row.push(election.voters().len().to_string());
-        row.push(word(if election.wins { WINS } else { LOSES }));
+        row.push(match (election.voters().len(), election.most_votes()) {
+            (least, most) if least < most => format!("{least}-{most}"),
+            (votes, _) => votes.to_string(),
+        });
+        row.push(word(match election.wins {
+            Some(true) => WINS,
+            Some(false) => LOSES,
+            None => DEPENDS,
+        }));
         row
     };
-    let mut text = WINNERS.format(language, &args) + "\n";
+    let mut text = winners(picture, solution, language) + language.sentence_separator();
+    text += &(MAJORITY.format(language, &args) + "\n");
     text += &table::format(header, elections.iter().map(row));
-    if elections
-        .iter()
-        .flat_map(|it| &it.votes)
-        .any(|vote| !vote.is_granted())
-    {
+    let mut votes = elections.iter().flat_map(|it| it.votes.iter().flatten());
+    if votes.any(|vote| !vote.is_granted()) {
         text += DENIALS.get(language);
     }
     text
 }
 
-fn entries(puzzle: &Puzzle, solution: &Solution, language: Language) -> String {
+fn entries(picture: &Picture, solution: &PictureSolution, language: Language) -> String {
+    let puzzle = picture.puzzle();
     let leaders = |history: &Option<History>| {
         let rounds = history.iter().flat_map(|history| &history.rounds);
         let leaders = rounds.map(|round| puzzle.nodes[round.leader].label.as_str());
@@ -231,11 +279,13 @@ fn entries(puzzle: &Puzzle, solution: &Solution, language: Language) -> String {
         ]
     });
     let mut text = table::format(header.into(), rows) + FATES.get(language);
-    if solution
-        .entries
-        .iter()
-        .any(|entry| entry.fate == EntryFate::Unknown)
-    {
+    let mut fates = solution.entries.iter().map(|entry| entry.fate);
+    if !picture.is_complete() {
+        text.extend(["\n", OPEN_FATES.get(language)]);
+        if matches!(solution.reachability, Reachability::Reachable(_)) {
+            text.extend(["\n", EXAMPLE_COLUMNS.get(language)]);
+        }
+    } else if fates.any(|fate| fate == EntryFate::Unknown) {
         text.extend(["\n", UNKNOWN_FATES.get(language)]);
     }
     text

@@ -2,4 +2,5 @@
 mod answers;
 mod exercises;
 mod exhaustive;
+mod layouts;
 mod text;

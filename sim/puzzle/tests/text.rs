@@ -1,5 +1,5 @@
 //! Tests of the parser and of the report.
-use puzzle::parse::{Cause, MAX_BYTES, MAX_LOGS, Reading, parse};
+use puzzle::parse::{Cause, MAX_BYTES, MAX_LOGS, Reading, parse, parse_picture};
 use puzzle::report::{self, Language};
 use puzzle::{Node, solve};
 
@@ -225,9 +225,10 @@ fn errors_name_the_position_and_the_cause() {
 
 #[test]
 fn random_text_gives_an_error_or_a_complete_report() {
-    const PARTS: [&str; 29] = [
+    const PARTS: [&str; 32] = [
         "1 ", "1 ", "2 ", "2 ", "3 ", "0", "\n", "\n", "/", "|", ":", "=", "[", "]", "(", ")", "-",
-        ",", ".", "#", "S1 ", "term=", "commit=", "索引 ", "T1", "x", "`", "\t", "1",
+        ",", ".", "#", "S1 ", "term=", "commit=", "索引 ", "T1", "x", "`", "\t", "1", "?", ";",
+        "nodes=",
     ];
     let mut state = 1_u64;
     let mut next = |bound: usize| {
@@ -239,10 +240,12 @@ fn random_text_gives_an_error_or_a_complete_report() {
     let mut reports = 0;
     for _ in 0..5_000 {
         let text = String::from_iter((0..next(12)).map(|_| PARTS[next(PARTS.len())]));
-        let Ok(parsed) = parse(&text) else { continue };
-        let solution = solve(&parsed.puzzle);
+        let Ok(parsed) = parse_picture(&text) else {
+            continue;
+        };
+        let solution = parsed.picture.solve();
         for language in Language::ALL {
-            let report = report::text(&parsed.puzzle, &solution, language);
+            let report = report::picture_text(&parsed.picture, &solution, language);
             assert!(!report.contains('{'), "{text:?}\n{report}");
         }
         reports += 1;

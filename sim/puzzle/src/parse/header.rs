@@ -1,7 +1,7 @@
 //! Recognizes the header row above the logs.
 use super::row::{Field, NODE_WORDS, Row};
-use super::token::{self, Line, Token};
-use super::{Cause, Note, ParseError, Reading};
+use super::token::{Line, Token, join};
+use super::{Cause, Note, ParseError, Reading, Remark, layout};
 
 /// The words that mark a row as a header of indexes.
 const INDEX_WORDS: &[&str] = &[
@@ -21,12 +21,8 @@ const HEADINGS: &[&str] = &[
     "log", "logs", "entry", "entries", "terms", "name", "id", "current", "日志",
 ];
 
-/// The words that form a title together with a number.
-const TITLES: &[&str] = &[
-    "question", "problem", "exercise", "figure", "问题", "习题", "图",
-];
-
-/// Fewer consecutive numbers than this are too common a log to deserve a note.
+/// Consecutive numbers are too common a log to deserve a note, unless there are this many or they
+/// start this high.
 const MIN_AMBIGUOUS_HEADER: usize = 5;
 
 /// What a column of a table holds.
@@ -37,47 +33,25 @@ pub(super) enum Column {
     Field(Field),
 }
 
-/// Returns the lines of a text, without a title. Cells from a spreadsheet are separated by `|`.
-pub(super) fn table_lines(text: &str) -> Vec<Line> {
-    let mut separators = ['\t', ',', ';'].into_iter();
-    let cells = separators.find_map(|separator| spreadsheet(text, separator));
-    cells.unwrap_or_else(|| without_title(text))
+/// A header that words such as `index` or `node` mark as one.
+pub(super) struct Header {
+    pub columns: Vec<Column>,
+    tokens: Vec<Token>,
 }
 
-/// Drops a first line such as `Question 3`, which would be a log with one entry.
-fn without_title(text: &str) -> Vec<Line> {
-    let mut lines = token::lines(text);
-    if let Some([word, number, rest @ ..]) = lines.first().map(|line| &line.tokens[..])
-        && word.is_in(TITLES)
-        && number.is_number()
-        && rest.iter().all(|token| token.is(":"))
-    {
-        lines.remove(0);
+impl Header {
+    /// Returns the header as a row whose entries are the indexes.
+    pub(super) fn into_row(self) -> Row {
+        let label = self.tokens.iter().find(|token| token.is_word());
+        let mut row = Row::default();
+        row.label = label.map(|word| word.text.clone());
+        row.entries = self.tokens.into_iter().filter(Token::is_number).collect();
+        row.is_header = true;
+        row
     }
-    lines
 }
 
-/// Reads `separator` as `|` if that gives a table with a heading such as `node`. Without one, tabs
-/// can be padding, and commas and semicolons have other meanings.
-fn spreadsheet(text: &str, separator: char) -> Option<Vec<Line>> {
-    if text.contains('|') || !text.contains(separator) {
-        return None;
-    }
-    let mut is_quoted = false;
-    let table = String::from_iter(text.chars().map(|c| {
-        is_quoted ^= c == '"';
-        if c == separator && !is_quoted { '|' } else { c }
-    }));
-    let lines = without_title(&table);
-    let header = &lines.first().filter(|line| is_header(line))?.tokens;
-    let width = cells(header).count();
-    let fits = |line: &Line| cells(&line.tokens).skip(width).all(<[Token]>::is_empty);
-    let is_heading = |word: &Token| word.is_in(NODE_WORDS) || Field::named(word).is_some();
-    let is_table = width > 1 && header.iter().any(is_heading) && lines.iter().all(fits);
-    (is_table && counts_from_one(header)).then_some(lines)
-}
-
-fn counts_from_one(tokens: &[Token]) -> bool {
+pub(super) fn counts_from_one(tokens: &[Token]) -> bool {
     let numbers = tokens.iter().filter(|token| token.is_number());
     (1..)
         .zip(numbers)
@@ -97,15 +71,46 @@ fn has_corner_heading(lines: &[Line]) -> bool {
         && others.iter().all(has_own_label)
 }
 
-/// Removes the first line if its words mark it as a header, and returns its columns.
+/// Removes the first line if its words mark it as a header, and returns the header.
 pub(super) fn take_named(
     lines: &mut Vec<Line>,
     notes: &mut Vec<Note>,
-) -> Result<Vec<Column>, ParseError> {
+) -> Result<Option<Header>, ParseError> {
     let is_named = |line: &&Line| is_header(line) || has_corner_heading(lines);
     let Some(Line { tokens, .. }) = lines.first().filter(is_named) else {
-        return Ok(Vec::new());
+        return Ok(None);
     };
+    check_indexes(tokens, notes)?;
+    if !tokens.iter().any(|token| token.is("|"))
+        && let Some(word) = tokens.iter().find(|word| Field::named(word).is_some())
+        && tokens.len() > 1
+    {
+        return Err(word.error(Cause::UnclearColumn(word.text.clone())));
+    }
+    let columns = cells(tokens).enumerate().map(column).collect();
+    let tokens = lines.remove(0).tokens;
+    Ok(Some(Header { columns, tokens }))
+}
+
+/// Removes the lines among the logs that repeat the header or list the indexes.
+pub(super) fn skip_later(
+    lines: &mut Vec<Line>,
+    header: Option<&Header>,
+    notes: &mut Vec<Note<Remark>>,
+) -> Result<(), ParseError> {
+    let text = header.map(|header| join(&header.tokens));
+    let repeats = |line: &Line| is_header(line) && Some(join(&line.tokens)) == text;
+    let lists_indexes =
+        |line: &Line| is_header(line) && line.tokens.iter().any(|word| word.is_in(INDEX_WORDS));
+    for line in lines.extract_if(.., |line| repeats(line) || lists_indexes(line)) {
+        check_indexes(&line.tokens, &mut Vec::new())?;
+        notes.push(layout::skipped(&line));
+    }
+    Ok(())
+}
+
+/// Checks that the numbers in a header count from 0 or 1.
+fn check_indexes(tokens: &[Token], notes: &mut Vec<Note>) -> Result<(), ParseError> {
     let mut indexes = tokens.iter().filter(|token| token.is_number()).peekable();
     if let Some(zero) = indexes.next_if(|token| token.is("0")) {
         notes.push(Note {
@@ -119,15 +124,7 @@ pub(super) fn take_named(
             return Err(token.error(Cause::WrongIndex { expected, found }));
         }
     }
-    if !tokens.iter().any(|token| token.is("|"))
-        && let Some(word) = tokens.iter().find(|word| Field::named(word).is_some())
-        && tokens.len() > 1
-    {
-        return Err(word.error(Cause::UnclearColumn(word.text.clone())));
-    }
-    let columns = cells(tokens).enumerate().map(column).collect();
-    lines.remove(0);
-    Ok(columns)
+    Ok(())
 }
 
 /// Splits a line at `|`, ignoring the table's left border.
@@ -136,7 +133,7 @@ pub(super) fn cells(tokens: &[Token]) -> impl Iterator<Item = &[Token]> {
     tokens[usize::from(border)..].split(|token| token.is("|"))
 }
 
-fn is_header(line: &Line) -> bool {
+pub(super) fn is_header(line: &Line) -> bool {
     let words = || line.tokens.iter().filter(|token| token.is_word());
     let is_known = |word: &Token| {
         let lists = [INDEX_WORDS, HEADINGS, NODE_WORDS];
@@ -169,33 +166,42 @@ fn column((position, cell): (usize, &[Token])) -> Column {
     }
 }
 
-/// Removes a first row of consecutive numbers without a label, if the layout marks it as a header.
-pub(super) fn take_unnamed(rows: &mut Vec<Row>, is_underlined: bool, notes: &mut Vec<Note>) {
+/// Removes and returns a first row of consecutive numbers without a label, if the layout marks it
+/// as a header.
+pub(super) fn take_unnamed(
+    rows: &mut Vec<Row>,
+    notes: &mut Vec<Note>,
+) -> Result<Option<Row>, ParseError> {
     let Some((first, others)) = rows.split_first() else {
-        return;
+        return Ok(None);
     };
     let count = first.entries.len();
-    let is_from_zero = first.entries.first().is_some_and(|entry| entry.is("0"));
-    let mut numbers = (usize::from(!is_from_zero)..).zip(&first.entries);
+    let Some(Ok(start)) = first.entries.first().map(Token::number) else {
+        return Ok(None);
+    };
+    let mut numbers = (start..).zip(&first.entries);
     let could_be_header = first.label.is_none()
-        && (first.term, first.commit) == (None, None)
-        && count > 0
+        && !first.has_field()
+        && (start <= 1 || count > 1)
         && numbers.all(|(index, entry)| entry.is(&index.to_string()))
         && others.first().is_some_and(|next| next.line > first.line);
     if !could_be_header {
-        return;
+        return Ok(None);
     }
     let line = first.line;
     let mut note = |reading| notes.push(Note { line, reading });
-    let is_set_apart = is_underlined || others.iter().all(|row| row.label.is_some());
+    let is_set_apart = first.is_underlined || others.iter().all(|row| row.label.is_some());
     let covers_logs = others.iter().all(|row| row.entries.len() <= count);
     if is_set_apart && covers_logs {
         note(Reading::Header);
-        if is_from_zero {
-            note(Reading::IndexesFromOne);
-        }
-        rows.remove(0);
-    } else if is_set_apart || covers_logs && count >= MIN_AMBIGUOUS_HEADER {
+        check_indexes(&first.entries, notes)?;
+        let mut header = rows.remove(0);
+        header.is_header = true;
+        return Ok(Some(header));
+    }
+    let is_rare_log = count >= MIN_AMBIGUOUS_HEADER || start >= MIN_AMBIGUOUS_HEADER as u64;
+    if is_set_apart || covers_logs && is_rare_log {
         note(Reading::Log);
     }
+    Ok(None)
 }

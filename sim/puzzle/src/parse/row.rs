@@ -17,6 +17,9 @@ pub(super) const NODE_WORDS: &[&str] = &[
     "服务器",
 ];
 
+/// The words that state the size of the cluster, as in `nodes=5`.
+const SIZE_WORDS: &[&str] = &["nodes", "servers", "节点数"];
+
 /// A value that a log can state besides its entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Field {
@@ -40,10 +43,27 @@ impl Field {
 #[derive(Debug, Default)]
 pub(super) struct Row {
     pub line: usize,
+    pub column: usize,
+    /// The row as it was written, for messages.
+    pub text: String,
     pub label: Option<String>,
     pub entries: Vec<Token>,
     pub term: Option<Term>,
     pub commit: Option<Index>,
+    /// The `?` that stands for the log, if the log is unknown.
+    pub unknown: Option<Token>,
+    pub is_header: bool,
+    pub is_whole_line: bool,
+    /// Whether a table border follows the row's line.
+    pub is_underlined: bool,
+    /// Whether `:`, `=` or the end of a cell follows the label.
+    pub is_label_set_off: bool,
+    /// Whether the row states a term or a commit index, but nothing that stands for a log.
+    pub is_only_fields: bool,
+    /// Whether a column for `term` or `commit` precedes the entries.
+    pub has_leading_field: bool,
+    /// Whether the label has a word such as `commit`, but no number.
+    has_field_in_label: bool,
     /// Whether the row is only a label, which could also be a title.
     pub is_bare: bool,
     /// Whether an empty cell has ended the log.
@@ -53,6 +73,15 @@ pub(super) struct Row {
 }
 
 impl Row {
+    pub(super) fn has_field(&self) -> bool {
+        self.term.is_some() || self.commit.is_some()
+    }
+
+    /// Returns whether the row is like `commit index: 2`.
+    pub(super) fn is_field_as_label(&self) -> bool {
+        self.has_field_in_label && self.entries.len() == 1
+    }
+
     pub(super) fn terms(&self) -> Result<Vec<Term>, ParseError> {
         let term = |entry: &Token| match entry.number()? {
             0 => Err(entry.error(Cause::TermZero)),
@@ -98,7 +127,9 @@ impl Row {
                     return Err(token.error(Cause::EntryAfterField(text())));
                 }
                 self.entries.push(token.clone());
-            } else if token.is_blank() {
+            } else if token.is_unknown() {
+                self.unknown = Some(token.clone());
+            } else if token.is_blank() || self.starts_empty_cell(token, rest) {
                 self.has_ended = true;
             } else if token.is_word() && rest.first().is_some_and(|next| next.is("=")) {
                 let is_log = token.is_in(&["log"]);
@@ -113,6 +144,14 @@ impl Row {
         Ok(())
     }
 
+    /// Returns whether `token` starts `[]`, or the `,,` in `1,,2`.
+    fn starts_empty_cell(&self, token: &Token, rest: &[Token]) -> bool {
+        rest.first().is_some_and(|next| {
+            token.is("[") && next.is("]")
+                || token.is(",") && next.is(",") && !self.entries.is_empty()
+        })
+    }
+
     /// Reads the label at the start of `tokens`, if there is one, and returns the other tokens.
     fn read_label<'a>(&mut self, tokens: &'a [Token]) -> &'a [Token] {
         let (label, rest) = tokens.split_at(label_length(tokens));
@@ -120,12 +159,15 @@ impl Row {
             self.label = Some(join(label).trim_end_matches('.').to_owned());
         }
         let sign = !label.is_empty() && rest.first().is_some_and(|next| next.is_any(":="));
+        self.is_label_set_off = sign;
+        self.has_field_in_label = label.iter().any(|word| Field::named(word).is_some())
+            && !join(label).contains(|c: char| c.is_ascii_digit());
         &rest[usize::from(sign)..]
     }
 }
 
 /// Returns how many of the first tokens are a label.
-fn label_length(tokens: &[Token]) -> usize {
+pub(super) fn label_length(tokens: &[Token]) -> usize {
     let is_name = |token: &Token| token.is_word() && Field::named(token).is_none();
     let is_field = |token: &Token| Field::named(token).is_some();
     // `S1 (term 3): 1 2` states a term, but `leader for term 8: 1 2` is all label.
@@ -164,46 +206,74 @@ fn label_length(tokens: &[Token]) -> usize {
     }
 }
 
-/// Appends the logs of a line to `rows`.
-pub(super) fn read_line(
-    line: &Line,
-    columns: &[Column],
-    rows: &mut Vec<Row>,
-) -> Result<(), ParseError> {
-    let parts = line.tokens.split(|token| token.is_any("/;"));
-    for tokens in parts.flat_map(split_logs) {
-        if tokens.iter().all(|token| token.is_any(",|")) {
-            continue;
+/// The rows of a text.
+#[derive(Default)]
+pub(super) struct Logs {
+    pub rows: Vec<Row>,
+    /// The number in each statement of the cluster's size.
+    pub sizes: Vec<Token>,
+}
+
+impl Logs {
+    /// Appends the logs of a line.
+    pub(super) fn read_line(&mut self, line: &Line, columns: &[Column]) -> Result<(), ParseError> {
+        let parts = line.tokens.split(|token| token.is_any("/;"));
+        for tokens in parts.flat_map(split_logs) {
+            if tokens.iter().all(|token| token.is_any(",|")) {
+                continue;
+            }
+            if let Some(size) = cluster_size(tokens) {
+                self.sizes.push(size.clone());
+                continue;
+            }
+            if self.rows.len() == MAX_LOGS {
+                return Err(tokens[0].error(Cause::TooManyLogs));
+            }
+            let mut row = Row {
+                line: tokens[0].line,
+                column: tokens[0].column,
+                text: join(tokens),
+                is_whole_line: tokens.len() == line.tokens.len(),
+                is_underlined: line.is_underlined,
+                ..Row::default()
+            };
+            if tokens.iter().any(|token| token.is("|")) {
+                read_cells(&mut row, tokens, columns)?;
+            } else {
+                let rest = row.read_label(tokens);
+                row.is_bare = rest.iter().all(|token| token.is_any("[({"));
+                row.read(rest)?;
+            }
+            row.is_only_fields = row.has_field() && row.entries.is_empty() && !row.has_ended;
+            self.rows.push(row);
         }
-        if rows.len() == MAX_LOGS {
-            return Err(tokens[0].error(Cause::TooManyLogs));
-        }
-        let mut row = Row {
-            line: tokens[0].line,
-            ..Row::default()
-        };
-        if tokens.iter().any(|token| token.is("|")) {
-            read_cells(&mut row, tokens, columns)?;
-        } else {
-            let rest = row.read_label(tokens);
-            row.is_bare = rest.is_empty();
-            row.read(rest)?;
-        }
-        rows.push(row);
+        Ok(())
     }
-    Ok(())
+}
+
+/// Returns the number in `nodes=5`, `nodes: 5` or `5 nodes`.
+pub(super) fn cluster_size(tokens: &[Token]) -> Option<&Token> {
+    let tokens = Vec::from_iter(tokens.iter().filter(|token| !token.is_any(",|")));
+    let (word, number) = match tokens[..] {
+        [word, sign, number] if sign.is_any(":=") => (word, number),
+        [number, word] => (word, number),
+        _ => return None,
+    };
+    (word.is_in(SIZE_WORDS) && number.is_number()).then_some(number)
 }
 
 fn read_cells(row: &mut Row, tokens: &[Token], columns: &[Column]) -> Result<(), ParseError> {
     for (position, cell) in cells(tokens).enumerate() {
-        let is_name =
-            cell.first().is_some_and(Token::is_word) && !cell.iter().any(|token| token.is(":"));
+        let is_name = cell.first().is_some_and(|it| it.is_word() && !it.is("?"))
+            && !cell.iter().any(|token| token.is(":"));
+        row.has_leading_field |=
+            row.entries.is_empty() && matches!(columns.get(position), Some(Column::Field(_)));
         match (columns.get(position), cell) {
             (Some(Column::Field(field)), [value]) if value.is_number() => {
                 row.set(*field, value, value)?;
             }
             (Some(Column::Field(_)), _) => {
-                if let Some(token) = cell.iter().find(|token| !token.is_blank()) {
+                if let Some(token) = cell.iter().find(|it| !it.is_blank() && !it.is_unknown()) {
                     return Err(token.error(Cause::NotATerm(join(cell))));
                 }
             }
@@ -217,6 +287,7 @@ fn read_cells(row: &mut Row, tokens: &[Token], columns: &[Column]) -> Result<(),
             _ => row.read(cell)?,
         }
     }
+    row.is_label_set_off = true;
     Ok(())
 }
 
@@ -224,7 +295,10 @@ fn read_cells(row: &mut Row, tokens: &[Token], columns: &[Column]) -> Result<(),
 fn split_logs(tokens: &[Token]) -> Vec<&[Token]> {
     let is_nested = matches!(tokens, [a, b, ..] if a.is("[") && b.is("["));
     // In `[1][1][2]`, the brackets draw the cells of one log.
-    let has_list = tokens.windows(3).any(|w| w[0].is("[") && !w[2].is("]"));
+    let is_drawn = |pair: &[Token]| pair[0].is("]") && pair[1].is("[") && pair[0].touches(&pair[1]);
+    let has_cells = tokens.windows(2).any(is_drawn);
+    let starts_list = |w: &[Token]| w[0].is("[") && !w[2].is("]") && !(has_cells && w[1].is("]"));
+    let has_list = tokens.windows(3).any(starts_list);
     let stem = |token: &Token| token.text.replace(|c: char| c.is_ascii_digit(), "");
     let mut logs = Vec::new();
     let (mut start, mut has_content) = (0, false);
@@ -250,7 +324,7 @@ fn split_logs(tokens: &[Token]) -> Vec<&[Token]> {
             logs.push(&tokens[start..at]);
             (start, has_content) = (at, false);
         }
-        has_content |= token.is_number() || token.is_blank() || token.is("]");
+        has_content |= token.is_number() || token.is_blank() || token.is("]") || token.is("?");
     }
     logs.push(&tokens[start..]);
     logs

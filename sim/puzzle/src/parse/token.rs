@@ -1,5 +1,6 @@
 //! Splits text into lines of words and punctuation, and drops comments and table borders.
 use super::{Cause, ParseError};
+use crate::report::char_width;
 
 /// The characters that are a token by themselves.
 const PUNCTUATION: &str = ",:=|[](){}/;";
@@ -7,6 +8,11 @@ const PUNCTUATION: &str = ",:=|[](){}/;";
 /// The characters that end a line. Word processors and PDF viewers produce the rarer ones.
 const LINE_BREAKS: [char; 7] = [
     '\n', '\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}',
+];
+
+/// The values of cells whose formulas failed. As comments, they would cut off the rest of a log.
+const CELL_ERRORS: [&str; 7] = [
+    "#N/A", "#REF!", "#DIV/0!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!",
 ];
 
 /// The distance from a full-width character to its ASCII counterpart.
@@ -18,6 +24,18 @@ pub(super) struct Token {
     pub text: String,
     pub line: usize,
     pub column: usize,
+    pub before: Spacing,
+}
+
+/// The white space and the delimiters between a token and the previous token that is neither.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Spacing {
+    /// Where the spacing starts and ends, in the columns of a terminal.
+    pub start: usize,
+    pub end: usize,
+    pub tabs: usize,
+    /// The number of commas, semicolons and bars.
+    pub delimiters: usize,
 }
 
 impl Token {
@@ -37,6 +55,11 @@ impl Token {
     /// Returns whether the token stands for an empty log or an empty cell.
     pub(super) fn is_blank(&self) -> bool {
         self.text.chars().all(|c| "-_".contains(c)) || self.is_in(&["empty", "none", "空"])
+    }
+
+    /// Returns whether the token stands for a log that the puzzle does not show.
+    pub(super) fn is_unknown(&self) -> bool {
+        self.text.chars().all(|c| c == '?') || self.is_in(&["unknown", "未知"])
     }
 
     pub(super) fn is_word(&self) -> bool {
@@ -73,8 +96,8 @@ impl Token {
             .zip(self.text.chars())
             .map(|(column, c)| Self {
                 text: c.to_string(),
-                line: self.line,
                 column,
+                ..*self
             })
     }
 
@@ -102,20 +125,35 @@ pub(super) fn join(tokens: &[Token]) -> String {
 }
 
 /// A line that has at least one token.
+#[derive(Clone)]
 pub(super) struct Line {
     pub tokens: Vec<Token>,
     /// Whether a table border follows, as it follows the header of a Markdown table.
     pub is_underlined: bool,
 }
 
+impl Line {
+    pub(super) fn number(&self) -> usize {
+        self.tokens[0].line
+    }
+
+    /// Returns whether `next` continues a list that is open at the end of this line.
+    fn is_continued_by(&self, next: &Token) -> bool {
+        let is_pending = self.tokens.last().is_some_and(|last| last.is_any("[,"));
+        next.is_any("],") || is_pending && next.is_number()
+    }
+}
+
 /// Returns the lines that have content.
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
+    let mut is_in_list = false;
     let text = text.replace("\r\n", "\n");
     for (number, line) in (1..).zip(text.split(LINE_BREAKS)) {
         if line.trim_start().starts_with("```") {
             continue;
         }
+        let widths = line.chars().map(char_width);
         let line: String = separate_code_spans(line).chars().map(normalize).collect();
         if is_border(&line) {
             if let Some(last) = lines.last_mut() {
@@ -123,7 +161,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             }
             continue;
         }
-        let mut tokens = split(&line, number);
+        let mut tokens = split(&line, number, widths);
         // A list bullet is not an empty cell.
         if let [dash, label, rest @ ..] = &tokens[..]
             && dash.is("-")
@@ -133,14 +171,28 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         {
             tokens.remove(0);
         }
-        // A JSON array that spans several lines has its outer brackets on lines of their own.
-        if !tokens.is_empty() && !matches!(&tokens[..], [only] if only.is_any("[]")) {
-            lines.push(Line {
+        // Indented JSON has each number of a log on its own line.
+        let was_in_list = is_in_list;
+        let bracket = tokens.iter().rfind(|token| token.is_any("[]"));
+        is_in_list = bracket.map_or(is_in_list, |bracket| bracket.is("["));
+        let Some(first) = tokens.first_mut() else {
+            continue;
+        };
+        match lines.last_mut() {
+            Some(last) if was_in_list && last.is_continued_by(first) => {
+                first.before = Spacing::default();
+                last.tokens.append(&mut tokens);
+            }
+            _ => lines.push(Line {
                 tokens,
                 is_underlined: false,
-            });
+            }),
         }
     }
+    // JSON that spans several lines has its outer brackets on lines of their own, and a
+    // spreadsheet can have empty rows.
+    let consists_of = |line: &Line, marks| line.tokens.iter().all(|token| token.is_any(marks));
+    lines.retain(|line| !consists_of(line, "[{,;|") && !consists_of(line, "]},"));
     lines
 }
 
@@ -202,12 +254,18 @@ fn is_border(line: &str) -> bool {
             .any(|part| line.contains(part))
 }
 
-fn split(line: &str, number: usize) -> Vec<Token> {
+fn starts_comment(text: &str) -> bool {
+    // In a table, `#` is the usual heading of the first column.
+    !text.contains('|') && !CELL_ERRORS.iter().any(|error| text.starts_with(error))
+}
+
+/// Splits a normalized line, whose characters had these `widths` before.
+fn split(line: &str, number: usize, widths: impl Iterator<Item = usize>) -> Vec<Token> {
     let mut tokens: Vec<Token> = Vec::new();
     let mut is_in_word = false;
-    for (column, c) in (1..).zip(line.chars()) {
-        // In a table, `#` is the usual heading of the first column.
-        if c == '#' && !is_in_word && !line[line.find('#').unwrap_or(0)..].contains('|') {
+    let mut before = Spacing::default();
+    for ((column, c), width) in (1..).zip(line.chars()).zip(widths) {
+        if c == '#' && !is_in_word && starts_comment(&line[line.find('#').unwrap_or(0)..]) {
             break;
         }
         let is_word = !c.is_whitespace() && !PUNCTUATION.contains(c);
@@ -218,7 +276,15 @@ fn split(line: &str, number: usize) -> Vec<Token> {
                 text: c.to_string(),
                 line: number,
                 column,
+                before,
             }),
+        }
+        before.end += width;
+        match c {
+            '\t' => before.tabs += 1,
+            ',' | ';' | '|' => before.delimiters += 1,
+            _ if c.is_whitespace() => {}
+            _ => (before.start, before.tabs, before.delimiters) = (before.end, 0, 0),
         }
         is_in_word = is_word;
     }

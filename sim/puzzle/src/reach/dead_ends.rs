@@ -29,7 +29,7 @@ pub(super) fn narrow(tree: &Tree, logs: &mut [LogSet], level: usize) -> bool {
         for (goal, logs) in tree.goals.iter().zip(logs.iter_mut()) {
             let written = goal.written[level];
             let extensions = tree.logs[written].extensions;
-            if anywhere & extensions & !losers == 0 {
+            if !goal.is_unknown && anywhere & extensions & !losers == 0 {
                 if *logs >> written & 1 == 0 {
                     return false;
                 }

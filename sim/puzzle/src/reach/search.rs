@@ -45,7 +45,7 @@ impl Step {
     /// Returns the prefix that a node must acknowledge, so that the round commits what it should.
     pub(super) fn required(&self, tree: &Tree, node: usize) -> LogId {
         let goal = &tree.goals[node];
-        if self.commits != EMPTY && tree.contains(goal.written[tree.terms.len()], self.commits) {
+        if self.commits != EMPTY && tree.can_hold(goal, tree.terms.len(), self.commits) {
             self.commits
         } else if self.informs >> node & 1 == 1 {
             goal.committed
@@ -139,7 +139,8 @@ impl<'a> Search<'a> {
         let mut nodes = self.tree.goals.iter().zip(state.logs);
         state.level == self.tree.terms.len()
             && state.uninformed == 0
-            && nodes.all(|(goal, logs)| logs >> goal.written[state.level] & 1 == 1)
+            && nodes
+                .all(|(goal, logs)| goal.is_unknown || logs >> goal.written[state.level] & 1 == 1)
     }
 
     /// A state is compared only with its parent and with states that have the same last leader and
@@ -173,7 +174,7 @@ impl<'a> Search<'a> {
         let mut waiting = 0;
         for (node, goal) in tree.goals.iter().enumerate() {
             let written = goal.written[state.level];
-            let is_missing = state.logs[node] >> written & 1 == 0;
+            let is_missing = !goal.is_unknown && state.logs[node] >> written & 1 == 0;
             let can_learn = |level| self.commit_point(node, level).is_some();
             if anywhere & tree.logs[written].extensions == 0
                 || (is_missing
@@ -204,8 +205,7 @@ impl<'a> Search<'a> {
         let (goal, term) = (&tree.goals[node], &tree.terms[level]);
         let own = tree.logs[term.end].prefixes & !tree.logs[term.base].prefixes;
         let point = members(own & tree.logs[goal.committed].extensions).next()?;
-        let holders =
-            (tree.goals.iter()).filter(|goal| tree.contains(goal.written[level + 1], point));
+        let holders = (tree.goals.iter()).filter(|goal| tree.can_hold(goal, level + 1, point));
         (term.term <= goal.last_term && holders.count() >= tree.majority).then_some(point)
     }
 

@@ -76,6 +76,8 @@ pub(super) struct Goal {
     pub last_term: Term,
     /// The entries that the node must learn are committed.
     pub committed: LogId,
+    /// Whether the node can end with any log. Then `written` has only empty logs.
+    pub is_unknown: bool,
 }
 
 /// A puzzle in terms of numbered logs.
@@ -89,7 +91,12 @@ pub(super) struct Tree<'a> {
 impl<'a> Tree<'a> {
     /// Numbers the logs of a well-formed puzzle, unless there are too many for a [`LogSet`]. Only
     /// the commit indexes of the first `claimants` nodes count.
-    pub(super) fn new(puzzle: &'a Puzzle, scope: Scope, claimants: usize) -> Option<Self> {
+    pub(super) fn new(
+        puzzle: &'a Puzzle,
+        unknown: &[usize],
+        scope: Scope,
+        claimants: usize,
+    ) -> Option<Self> {
         let mut tree = Self {
             logs: Vec::new(),
             terms: Vec::new(),
@@ -119,6 +126,7 @@ impl<'a> Tree<'a> {
                 written: written.collect::<Option<_>>()?,
                 last_term: last_term(puzzle, node),
                 committed: tree.find(&node.log[..commit])?,
+                is_unknown: unknown.contains(&position),
             });
         }
         if scope == Scope::Hidden {
@@ -156,6 +164,11 @@ impl<'a> Tree<'a> {
     /// Returns whether `log` is certain to contain `prefix`.
     pub(super) fn contains(&self, log: LogId, prefix: LogId) -> bool {
         self.logs[prefix].extensions >> log & 1 == 1
+    }
+
+    /// Returns whether a node's log can contain `prefix` once `level` terms have been written.
+    pub(super) fn can_hold(&self, goal: &Goal, level: usize, prefix: LogId) -> bool {
+        goal.is_unknown || self.contains(goal.written[level], prefix)
     }
 
     fn add(&mut self, visible: &'a [Term], level: usize, is_hidden: bool) -> Option<LogId> {

@@ -2,7 +2,7 @@
 
 use super::{
     search::State,
-    tree::{EMPTY, LogId, Tree, members},
+    tree::{EMPTY, Goal, LogId, LogSet, Tree, members},
 };
 use crate::{History, Index, Puzzle, Round, Term, model::rank};
 
@@ -42,17 +42,23 @@ pub(super) fn history(puzzle: &Puzzle, tree: &Tree, path: &[State]) -> Option<Hi
         round.apply(&mut logs);
         rounds.push(round);
     }
-    let is_exact = logs.iter().eq(puzzle.nodes.iter().map(|node| &node.log));
+    let mut nodes = puzzle.nodes.iter().zip(&tree.goals).zip(&logs);
+    let is_exact = nodes.all(|((node, goal), log)| goal.is_unknown || node.log == *log);
     is_exact.then_some(History { rounds })
 }
 
 /// Walks back from the puzzle's logs, and returns the prefix that each node receives in each round.
 fn sent_prefixes(tree: &Tree, path: &[State]) -> Option<Vec<Vec<LogId>>> {
-    let mut logs: Vec<LogId> = tree
-        .goals
-        .iter()
-        .map(|goal| goal.written[tree.terms.len()])
-        .collect();
+    let last_log = |(goal, possible): (&Goal, LogSet)| {
+        if goal.is_unknown {
+            // The least up-to-date log rules out the fewest elections.
+            members(possible).next()
+        } else {
+            Some(goal.written[tree.terms.len()])
+        }
+    };
+    let nodes = tree.goals.iter().zip(path.last()?.logs);
+    let mut logs: Vec<LogId> = nodes.map(last_log).collect::<Option<_>>()?;
     let mut rounds = Vec::new();
     for pair in path.windows(2).rev() {
         let step = pair[1].step;

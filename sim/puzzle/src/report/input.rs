@@ -1,5 +1,5 @@
 //! The errors and notes of the parser, in English and Chinese.
-use crate::parse::{Cause, MAX_BYTES, MAX_LOGS, Reading};
+use crate::parse::{Cause, Fault, MAX_BYTES, MAX_LOGS, Reading, Remark};
 use etcd_text::{Args, Language};
 
 etcd_text::templates! {
@@ -17,8 +17,9 @@ etcd_text::templates! {
     };
     const NOT_A_TERM = {
         en: "expected a number, found `{text}`. Write a log as the terms of its entries, such as \
-             `n1: 1 1 2`",
-        zh: "此处应为数字，实际是 `{text}`。请写出日志中每个条目的任期，例如 `n1: 1 1 2`",
+             `n1: 1 1 2`, and start any other line with `#`",
+        zh: "此处应为数字，实际是 `{text}`。请写出日志中每个条目的任期，例如 `n1: 1 1 2`，\
+             并在其他行的行首写上 `#`",
     };
     const TERM_ZERO = {
         en: "expected a term of at least 1, found `0`. Write `-` for an empty log",
@@ -66,6 +67,33 @@ etcd_text::templates! {
         zh: "无法区分 `{text}` 列和日志条目。请用 `|` 或制表符分隔单元格，\
              或删除表头并在每份日志后写上 `{text}=2`",
     };
+    const FIELD_WITHOUT_NODE = {
+        en: "expected a log, found `{text}`. Write a term or a commit index after the log of each \
+             node that has it, such as `n1: 1 1 2 term=3 commit=2`",
+        zh: "此处应为日志，实际是 `{text}`。请把任期或提交索引写在各节点的日志之后，\
+             例如 `n1: 1 1 2 term=3 commit=2`",
+    };
+    const PARTLY_UNKNOWN = {
+        en: "`?` stands for a whole log, so its node cannot have entries, `term=` or `commit=`. \
+             Write the log in full, or write only `?`",
+        zh: "`?` 代表整份日志，因此该节点不能再有条目、`term=` 或 `commit=`。\
+             请写出完整的日志，或者只写 `?`",
+    };
+    const CLUSTER_SIZE = {
+        en: "expected one cluster size of at least {logs}, which is the number of logs. Correct \
+             or remove this size",
+        zh: "集群大小只能给出一次，且不能小于日志的份数 {logs}。请修改或删除此处的大小",
+    };
+    const SKIPPED = {
+        en: "`{text}` was skipped, because it does not look like a log. If it is one, write it \
+             like `n1: 1 1 2`",
+        zh: "`{text}` 不像日志，已被跳过。如果它是日志，请写成 `n1: 1 1 2` 的形式",
+    };
+    const UNUSUAL_ROW = {
+        en: "`{text}` does not look like the other rows, but was read as a node. If it is not a \
+             log, start it with `#`",
+        zh: "`{text}` 与其他行的形式不同，但仍被当作一个节点。如果它不是日志，请在行首写上 `#`",
+    };
     const COMMANDS = {
         en: "the number before each command was read as the entry's term. Commands do not affect \
              the answers",
@@ -108,6 +136,28 @@ etcd_text::templates! {
         en: "an earlier log has the same label, so this log is called `{text}`",
         zh: "前面的日志已使用相同的标签，因此这份日志改名为 `{text}`",
     };
+}
+
+/// Returns the message of an error in a picture, without its position.
+pub fn fault(fault: &Fault, language: Language) -> String {
+    let args = Args::new();
+    let (template, args) = match fault {
+        Fault::Syntax(cause) => return error(cause, language),
+        Fault::FieldWithoutNode(text) => (FIELD_WITHOUT_NODE, args.text("text", text)),
+        Fault::PartlyUnknown => (PARTLY_UNKNOWN, args),
+        Fault::ClusterSize { logs } => (CLUSTER_SIZE, args.text("logs", logs)),
+    };
+    template.format(language, &args)
+}
+
+/// Returns the message that says what became of a doubtful line, without its position.
+pub fn remark(remark: &Remark, language: Language) -> String {
+    let (template, text) = match remark {
+        Remark::Read(reading) => return note(reading, language),
+        Remark::Skipped(text) => (SKIPPED, text),
+        Remark::UnusualRow(text) => (UNUSUAL_ROW, text),
+    };
+    template.format(language, &Args::new().text("text", text))
 }
 
 /// Returns the message of a parse error, without its position.

@@ -1,9 +1,12 @@
 //! Aligns the tables of the report, whose cells can contain Chinese.
 
-/// Returns how many columns of a terminal the text fills. CJK characters fill two.
+/// Returns how many columns of a terminal a character fills. CJK characters fill two.
+pub(crate) fn char_width(c: char) -> usize {
+    1 + usize::from(matches!(c, '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}'))
+}
+
 fn width(text: &str) -> usize {
-    let is_wide = |c| matches!(c, '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}');
-    text.chars().map(|c| 1 + usize::from(is_wide(c))).sum()
+    text.chars().map(char_width).sum()
 }
 
 /// Formats a table with one line per row. Rows can differ in length.
