@@ -4,7 +4,7 @@ use crate::files;
 use crate::outcome::Outcome;
 use crate::output;
 use clap::{Args, ValueEnum};
-use puzzle::Puzzle;
+use puzzle::Picture;
 use puzzle::report::{self, Language};
 use std::path::{Path, PathBuf};
 
@@ -53,28 +53,28 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
             return Err(CliError::Usage((*message).to_owned()));
         }
     };
-    let puzzle = read_puzzle(&options.file, language)?;
-    let solution = puzzle::solve(&puzzle);
+    let picture = read_picture(&options.file, language)?;
+    let solution = picture.solve();
     let text = match format {
-        Format::Text => report::text(&puzzle, &solution, language),
-        Format::Json => output::escape_json(&json::format(&puzzle, &solution, language)),
-        Format::Svg => puzzle::figure::svg(&puzzle, language),
-        Format::Script => options.run.script(&puzzle, &solution, language)?,
+        Format::Text => report::picture_text(&picture, &solution, language),
+        Format::Json => output::escape_json(&json::format(&picture, &solution, language)),
+        Format::Svg => puzzle::figure::picture_svg(&picture, language),
+        Format::Script => options.run.script(&picture, &solution, language)?,
     };
     print!("{text}");
     Ok(Outcome::Passed)
 }
 
 /// Reads and parses a puzzle, and prints the parser's notes.
-fn read_puzzle(path: &Path, language: Language) -> Result<Puzzle, CliError> {
+fn read_picture(path: &Path, language: Language) -> Result<Picture, CliError> {
     let (name, text) = (files::name(path), files::read(path)?);
-    let parsed = puzzle::parse::parse(&text).map_err(|error| {
-        let message = report::error(&error.cause, language);
+    let parsed = puzzle::parse::parse_picture(&text).map_err(|error| {
+        let message = report::fault(&error.cause, language);
         CliError::Failed(format!("{name}:{}:{}: {message}", error.line, error.column))
     })?;
     for note in &parsed.notes {
-        let message = report::note(&note.reading, language);
+        let message = report::remark(&note.reading, language);
         eprintln!("{name}:{}: {}{message}", note.line, NOTE.get(language));
     }
-    Ok(parsed.puzzle)
+    Ok(parsed.picture)
 }

@@ -65,6 +65,61 @@ fn every_kind_of_script_passes_check() {
 }
 
 #[test]
+fn a_missing_majority_suggests_a_larger_cluster() {
+    let dir = TestDir::new("solve-larger");
+    dir.write("two", "leader: 1 1 3 3 3 5\n(c) 1 1 6 6 6 6 6");
+    assert_like(&dir.exits(0, "solve two").out, "…No. …`nodes=3`…");
+    let chinese = dir.exits(0, "solve two --language zh").out;
+    assert_like(&chinese, "…不能。…`nodes=3`…");
+    dir.write("mismatch", "1 1 3 / 1 2 3");
+    assert!(!dir.exits(0, "solve mismatch").out.contains("nodes="));
+}
+
+#[test]
+fn json_separates_what_depends_on_unknown_logs() {
+    let answers = solve_stdin("1 2 commit=1 / 1 / nodes=3");
+    assert_eq!(answers["reachable"], true);
+    assert_eq!(answers["logs"], json!([[1, 2], [1], null]));
+    assert_eq!(answers["electable"], json!([1]));
+    assert_eq!(answers["depends"], json!([2, 3]));
+    assert_eq!(answers["votes"], json!([[1, 2], [2], [3]]));
+    assert_eq!(answers["entries"][0]["fate"], "safe");
+    assert_eq!(answers["entries"][1]["fate"], "unknown");
+    assert_eq!(
+        solve_stdin(&answers["example"].to_string())["reachable"],
+        true
+    );
+}
+
+#[test]
+fn scripts_for_unknown_logs_state_their_assumption_and_pass_check() {
+    let dir = TestDir::new("solve-unknown");
+    dir.write("six", "leader: 1 1 3 3 3 5\n(c) 1 1 6 6 6 6 6\nnodes=6");
+    dir.write("committed", "1 commit=1 / ? / ?");
+    for arguments in [
+        "six --format script",
+        "six --elect c",
+        "six --commit 3:6",
+        "six --overwrite 3:3",
+        "six --start",
+        "committed --format script",
+    ] {
+        let script = dir.exits(0, &format!("solve {arguments}")).out;
+        assert_like(&script, "# …This run assumes…n3…\n# zh: …假设…n3…");
+        dir.write("proof.raft", script);
+        dir.exits(0, "check proof.raft");
+    }
+    let figure = dir.exits(0, "solve six --format svg").out;
+    assert_eq!(figure.matches(">?</text>").count(), 4);
+    dir.write("open", "1 / 1 / ?");
+    let message = dir.exits(1, "solve open --overwrite 1").err;
+    assert_like(
+        &message,
+        "…might exist for other values of the unknown logs…",
+    );
+}
+
+#[test]
 fn a_run_that_does_not_exist_is_explained() {
     let dir = TestDir::new("solve-errors");
     dir.write("logs", LOGS);

@@ -3,13 +3,15 @@ use crate::error::CliError;
 use clap::Args;
 use etcd_text::Args as Values;
 use puzzle::report::{self, Language};
-use puzzle::{EntryFate, EntryOutlook, Index, Puzzle, Reachability, Solution, Term, proof};
+use puzzle::{
+    EntryFate, EntryOutlook, Index, Picture, PictureSolution, Puzzle, Reachability, Term, proof,
+};
 
 etcd_text::templates! {
     const CANNOT_WIN = {
-        en: "{node} cannot win the next election: it gets {votes} of the {majority} votes that it \
-             needs",
-        zh: "{node} 无法赢得下一次选举：它需要 {majority} 票，但只能得到 {votes} 票",
+        en: "{node} cannot win the next election: it gets at most {votes} of the {majority} votes \
+             that it needs",
+        zh: "{node} 无法赢得下一次选举：它需要 {majority} 票，但最多只能得到 {votes} 票",
     };
     const LOST = {
         en: "entry {index} of term {term} is lost, so no run commits it",
@@ -22,6 +24,11 @@ etcd_text::templates! {
     const BEYOND_LIMITS = {
         en: "no such run was found within the limits (docs/puzzles.md)",
         zh: "在限制范围内没有找到这样的运行（见 docs/puzzles.md）",
+    };
+    const NOT_IN_EXAMPLE = {
+        en: "no such run was found, but one might exist for other values of the unknown logs. To \
+             try some, write them in the puzzle. {assumptions}",
+        zh: "没有找到这样的运行，但未知的日志取其他值时它可能存在。请把要尝试的值写入题目。{assumptions}",
     };
     const UNEXPECTED = {
         en: "{option}: expected one of {choices}, found `{text}`",
@@ -68,10 +75,11 @@ impl Selection {
     /// Returns the selected run, which by default is the run that produces the logs.
     pub(super) fn script(
         &self,
-        puzzle: &Puzzle,
-        solution: &Solution,
+        picture: &Picture,
+        solution: &PictureSolution,
         language: Language,
     ) -> Result<String, CliError> {
+        let puzzle = &solution.example;
         if self.start
             && let Some(script) = proof::start(puzzle)
         {
@@ -80,7 +88,7 @@ impl Selection {
                 let warning = IMPOSSIBLE_START.format(language, &values);
                 eprintln!("{}", cluster::observe::escape_control_chars(warning.into()));
             }
-            return Ok(script);
+            return Ok(proof::with_assumption(script, picture));
         }
         let has_run = match solution.reachability {
             Reachability::Reachable(_) => true,
@@ -88,17 +96,17 @@ impl Selection {
             Reachability::Unknown => self.is_set() && puzzle.is_within_limits(),
         };
         if !has_run {
-            let answer = report::reachability(puzzle, &solution.reachability, language);
+            let answer = report::origin(picture, solution, language);
             let question = report::reachability_question(language);
             return Err(CliError::Failed(format!("{question}\n{answer}")));
         }
         let script = if let Some(name) = &self.elect {
             let node = find_node(puzzle, name, language)?;
             let election = &solution.elections[node];
-            if !election.wins {
+            if election.wins == Some(false) {
                 let values = Values::new()
                     .text("node", &puzzle.nodes[node].label)
-                    .text("votes", election.voters().len())
+                    .text("votes", election.most_votes())
                     .text("majority", puzzle.majority());
                 return Err(CliError::Failed(CANNOT_WIN.format(language, &values)));
             }
@@ -119,10 +127,25 @@ impl Selection {
                 ));
             }
             proof::overwritten(puzzle, entry.index, entry.term)
+        } else if let Reachability::Reachable(history) = &solution.reachability {
+            proof::from_history(puzzle, history)
         } else {
-            proof::origin(puzzle)
+            None
         };
-        script.ok_or_else(|| CliError::Failed(BEYOND_LIMITS.format(language, &Values::new())))
+        let script = script.ok_or_else(|| {
+            let is_open = self.is_set() && !picture.is_complete();
+            let template = if is_open {
+                NOT_IN_EXAMPLE
+            } else {
+                BEYOND_LIMITS
+            };
+            let assumptions = report::assumptions(picture, solution, language);
+            let assumptions = assumptions.join(language.sentence_separator());
+            CliError::Failed(
+                template.format(language, &Values::new().text("assumptions", assumptions)),
+            )
+        })?;
+        Ok(proof::with_assumption(script, picture))
     }
 }
 
@@ -144,7 +167,7 @@ fn find_node(puzzle: &Puzzle, name: &str, language: Language) -> Result<usize, C
 
 /// Finds the entry `INDEX:TERM`. The term can be left out if the logs have one entry at the index.
 fn find_entry<'a>(
-    solution: &'a Solution,
+    solution: &'a PictureSolution,
     option: &str,
     name: &str,
     language: Language,
