@@ -1,7 +1,8 @@
 //! The solver's answers, and what the page derives from them.
 
 use puzzle::{
-    Denial, EntryFate, EntryOutlook, Index, Puzzle, Reachability, Reason, Solution, Term,
+    Denial, EntryFate, EntryOutlook, Index, Picture, PictureSolution, Puzzle, Reachability, Reason,
+    Term,
 };
 
 /// How many terms after the highest one are tried as a limit. Each try is a new search.
@@ -10,26 +11,30 @@ const MAX_LATER_TERMS: usize = 3;
 /// A puzzle with its answers.
 #[derive(Debug)]
 pub(crate) struct Analysis {
-    pub puzzle: Puzzle,
-    pub solution: Solution,
+    pub picture: Picture,
+    pub solution: PictureSolution,
     /// The earliest term in which the logs can exist, if it is later than every term in them.
     pub not_before: Option<Term>,
 }
 
 impl Analysis {
-    pub(crate) fn new(puzzle: Puzzle) -> Self {
-        let solution = puzzle::solve(&puzzle);
+    pub(crate) fn new(picture: Picture) -> Self {
+        let solution = picture.solve();
         Self {
-            not_before: not_before(&puzzle, &solution.reachability),
-            puzzle,
+            not_before: not_before(&picture, &solution.reachability),
+            picture,
             solution,
         }
+    }
+
+    pub(crate) fn puzzle(&self) -> &Puzzle {
+        self.picture.puzzle()
     }
 
     /// Returns the outlook of a node's entry, unless there is no such entry or the logs cannot
     /// arise.
     pub(crate) fn outlook(&self, node: usize, index: Index) -> Option<&EntryOutlook> {
-        let log = &self.puzzle.nodes.get(node)?.log;
+        let log = &self.puzzle().nodes.get(node)?.log;
         let term = *log.get(index.checked_sub(1)?)?;
         let entries = &self.solution.entries;
         let found = entries.binary_search_by_key(&(index, term), |it| (it.index, it.term));
@@ -38,7 +43,7 @@ impl Analysis {
 
     /// Returns the nodes that have an entry.
     pub(crate) fn holders(&self, index: Index, term: Term) -> Vec<usize> {
-        let nodes = &self.puzzle.nodes;
+        let nodes = &self.puzzle().nodes;
         (0..nodes.len())
             .filter(|&node| nodes[node].log.get(index - 1) == Some(&term))
             .collect()
@@ -56,7 +61,7 @@ impl Analysis {
         let Reachability::Unreachable(reason) = &self.solution.reachability else {
             return false;
         };
-        let log = &self.puzzle.nodes[at].log;
+        let log = &self.puzzle().nodes[at].log;
         match *reason {
             Reason::ZeroTerm { node, index }
             | Reason::TermsDecrease { node, index }
@@ -90,18 +95,22 @@ impl Analysis {
     }
 
     /// Returns groups of equally up-to-date nodes, from the least to the most up to date. A log is
-    /// more up to date exactly if it gets more votes.
+    /// more up to date exactly if it gets more votes. Unknown logs are left out.
     pub(crate) fn ranking(&self) -> Vec<Vec<usize>> {
-        let mut groups = vec![Vec::new(); self.puzzle.nodes.len() + 1];
+        let mut groups = vec![Vec::new(); self.puzzle().nodes.len() + 1];
         for election in &self.solution.elections {
-            groups[election.voters().len()].push(election.candidate);
+            if !self.picture.is_unknown(election.candidate) {
+                groups[election.voters().len()].push(election.candidate);
+            }
         }
         groups.retain(|group| !group.is_empty());
         groups
     }
 }
 
-fn not_before(puzzle: &Puzzle, reachability: &Reachability) -> Option<Term> {
+fn not_before(picture: &Picture, reachability: &Reachability) -> Option<Term> {
+    // Other values of the unknown logs might need fewer terms.
+    let puzzle = picture.is_complete().then(|| picture.puzzle())?;
     let Reachability::Reachable(history) = reachability else {
         return None;
     };
@@ -123,7 +132,11 @@ mod tests {
     use super::*;
 
     fn analyze(text: &str) -> Analysis {
-        Analysis::new(puzzle::parse::parse(text).expect("a puzzle").puzzle)
+        Analysis::new(
+            puzzle::parse::parse_picture(text)
+                .expect("a puzzle")
+                .picture,
+        )
     }
 
     #[test]
@@ -137,6 +150,7 @@ mod tests {
     fn logs_are_ranked_by_last_term_and_then_by_length() {
         let distinct = analyze("1 1 2 2/1 1 2 3/1 1 2/1 1 1 1 1/1 1 2 2 2");
         assert_eq!(distinct.ranking(), [[3], [2], [0], [4], [1]]);
+        assert_eq!(analyze("2/?/1").ranking(), [[2], [0]]);
         assert_eq!(analyze("2 3 4/2 5/2 5").ranking(), [vec![0], vec![1, 2]]);
     }
 

@@ -1,5 +1,6 @@
-//! The page's access to the browser: its options, its URL, the clipboard and the focus.
+//! The page's access to the browser: its options, its URL, storage, the clipboard and the focus.
 
+use crate::autosave::{Entry, Tab};
 use etcd_text::Language;
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use web_sys::{Element, HtmlElement, HtmlInputElement, Url, window};
@@ -106,21 +107,44 @@ pub(crate) fn tag(language: Language) -> &'static str {
     }
 }
 
-/// Returns the fragment of the page's URL, with its `#`.
-pub(crate) fn fragment() -> String {
-    let fragment = window().and_then(|window| window.location().hash().ok());
-    fragment.unwrap_or_default()
+/// The options decide the rest of the URL.
+impl Tab for Options {
+    fn fragment(&self) -> String {
+        let fragment = window().and_then(|window| window.location().hash().ok());
+        fragment.unwrap_or_default()
+    }
+
+    fn origin(&self) -> Option<String> {
+        let history = js_sys::Reflect::get(&window()?.into(), &"history".into()).ok()?;
+        let state = js_sys::Reflect::get(&history, &"state".into()).ok()?;
+        state.as_string()
+    }
+
+    fn write_url(&mut self, entry: Entry, fragment: &str, origin: &str) {
+        let url = self.url_with("", self.is_embedded.then_some("embed"), fragment);
+        let write = match entry {
+            Entry::Current => replace_state,
+            Entry::New => push_state,
+        };
+        // Only Safari reports a rejected change, so the caller reads the fragment back.
+        write(origin.into(), "", &url).ok();
+    }
+
+    fn load(&self, key: &str) -> Option<String> {
+        session_storage()?.get_item(key).ok()?
+    }
+
+    fn store(&mut self, key: &str, value: Option<&str>) -> Option<()> {
+        let storage = session_storage()?;
+        match value {
+            Some(value) => storage.set_item(key, value).ok(),
+            None => storage.remove_item(key).ok(),
+        }
+    }
 }
 
-/// Changes the URL of the current history entry. Safari rejects very frequent changes, and the
-/// next one catches up.
-pub(crate) fn replace_url(url: &str) {
-    replace_state(JsValue::NULL, "", url).ok();
-}
-
-/// Adds a history entry without loading it.
-pub(crate) fn push_url(url: &str) {
-    push_state(JsValue::NULL, "", url).ok();
+fn session_storage() -> Option<web_sys::Storage> {
+    window()?.session_storage().ok()?
 }
 
 /// Opens a URL in this tab.

@@ -1,6 +1,7 @@
 //! The URL fragment of a puzzle, and the links that play its proofs in the main app.
 
-use puzzle::{Index, Puzzle, Term, proof};
+use crate::analysis::Analysis;
+use puzzle::{Index, Reachability, Term, proof};
 
 const PREFIX: &str = "#logs=";
 
@@ -59,9 +60,13 @@ pub(crate) enum Proof {
 impl Proof {
     /// Returns the fragment that opens the run, or `None` if it exceeds a limit. Each call runs the
     /// solver again, so the page calls it on a click and not for every link that it shows.
-    pub(crate) fn fragment(self, puzzle: &Puzzle) -> Option<String> {
+    pub(crate) fn fragment(self, analysis: &Analysis) -> Option<String> {
+        let puzzle = &analysis.solution.example;
         let script = match self {
-            Self::Origin => proof::origin(puzzle),
+            Self::Origin => match &analysis.solution.reachability {
+                Reachability::Reachable(history) => proof::from_history(puzzle, history),
+                _ => None,
+            },
             Self::Election(node) => proof::election(puzzle, node),
             Self::Committed(index, term) => proof::committed(puzzle, index, term),
             Self::Overwritten(index, term) => proof::overwritten(puzzle, index, term),
@@ -69,7 +74,7 @@ impl Proof {
         }?;
         let link = course::link::Link {
             position: (self != Self::Start).then_some(0),
-            script,
+            script: proof::with_assumption(script, &analysis.picture),
             ..Default::default()
         };
         link.encode().ok()

@@ -3,6 +3,7 @@
 #![forbid(unsafe_code)]
 
 mod analysis;
+mod autosave;
 mod browser;
 mod link;
 mod page;

@@ -1,5 +1,6 @@
 //! The root component, which connects the state to the browser.
 
+use crate::autosave::{Autosave, Entry};
 use crate::browser::{self, Options};
 use crate::link::Proof;
 use crate::state::{Action, Edit, Notice, State};
@@ -35,6 +36,7 @@ pub(crate) enum Message {
 pub(crate) struct Page {
     pub state: State,
     pub options: Options,
+    pub autosave: Autosave,
     pub panel: Option<Panel>,
     /// The `data-name` of the field that was just copied.
     pub copied: Option<&'static str>,
@@ -53,23 +55,13 @@ impl Page {
             }
             _ => {}
         }
-        let before = self.state.fragment();
+        let entry = Entry::after(&action);
         self.state.apply(action);
-        if self.state.fragment() != before {
-            self.update_url();
-        }
+        self.save(entry);
     }
 
-    fn update_url(&self) {
-        browser::replace_url(&self.own_url());
-    }
-
-    fn own_url(&self) -> String {
-        if self.options.is_embedded {
-            self.options.embed_url(&self.state.fragment())
-        } else {
-            self.options.url("", &self.state.fragment())
-        }
+    fn save(&mut self, entry: Entry) {
+        self.autosave.save(&mut self.options, &self.state, entry);
     }
 
     /// Opens a run in the main app. An embed uses a new tab, because its iframe is too small.
@@ -79,7 +71,7 @@ impl Page {
             Reachability::Unreachable(_) => templates::CANNOT_RUN,
             _ => templates::NO_RUN,
         };
-        let fragment = proof.fragment(&analysis.puzzle).ok_or(failure)?;
+        let fragment = proof.fragment(analysis).ok_or(failure)?;
         let url = self.options.url(view::MAIN_APP, &fragment);
         let opened = if self.options.is_embedded {
             browser::open_tab(&url)
@@ -95,9 +87,13 @@ impl Component for Page {
     type Properties = ();
 
     fn create(_: &Context<Self>) -> Self {
+        let mut options = Options::read();
+        let is_embedded = options.is_embedded;
+        let (autosave, state) = Autosave::open(&mut options, is_embedded);
         Self {
-            state: State::open(&browser::fragment()),
-            options: Options::read(),
+            state,
+            options,
+            autosave,
             panel: None,
             copied: None,
             focus: None,
@@ -121,8 +117,7 @@ impl Component for Page {
                 };
                 self.state = State::open(&link.to_string());
                 self.panel = None;
-                // Undo does not reach across exercises, so Back returns to the previous puzzle.
-                browser::push_url(&self.own_url());
+                self.save(Entry::New);
             }
             Message::Play(proof) => self.state.notice = self.play(proof).err().map(Notice::Text),
             Message::Copy(name) => match browser::copy(&format!("[data-name={name}]")) {
@@ -131,7 +126,8 @@ impl Component for Page {
             },
             Message::SetLanguage(language) => {
                 self.options.set_language(language);
-                self.update_url();
+                self.autosave
+                    .write(&mut self.options, &self.state, Entry::Current);
             }
         }
         true

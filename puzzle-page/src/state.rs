@@ -1,5 +1,6 @@
 //! The state of the page and the actions that change it. Nothing here needs a browser.
 
+mod draft;
 mod edit;
 mod keys;
 #[cfg(test)]
@@ -12,7 +13,7 @@ use crate::{analysis::Analysis, link, templates};
 use etcd_text::Localized;
 use keys::Typing;
 use puzzle::exercise::{Answers, Exercise, ExerciseLink, LinkError};
-use puzzle::parse::{Note, ParseError, parse};
+use puzzle::parse::{Cause, Fault, Note, ParseError, Remark, parse_picture};
 use puzzle::{EntryFate, EntryOutlook, Puzzle};
 
 /// The logs that the page opens with: an entry on a majority that can still be lost.
@@ -116,7 +117,7 @@ pub(crate) struct State {
     /// The content of the text box, exactly as it was typed.
     pub text: String,
     /// How the text was read, or why it is not a puzzle.
-    pub reading: Result<Vec<Note>, ParseError>,
+    pub reading: Result<Vec<Note<Remark>>, ParseError<Fault>>,
     /// The last valid puzzle, which has at least one node.
     pub analysis: Analysis,
     pub selected: Cell,
@@ -133,7 +134,7 @@ impl State {
         let mut state = Self {
             text: String::new(),
             reading: Ok(Vec::new()),
-            analysis: Analysis::new(Puzzle::from_logs([Vec::new()])),
+            analysis: Analysis::new(Puzzle::from_logs([Vec::new()]).into()),
             selected: Cell { node: 0, index: 1 },
             attempt: None,
             notice: None,
@@ -141,7 +142,10 @@ impl State {
             typing: Typing::Idle,
         };
         let text = link::decode(fragment).unwrap_or_else(|| match open_exercise(fragment) {
-            Some(Ok(attempt)) => edit::to_text(&state.attempt.insert(attempt).exercise.puzzle),
+            Some(Ok(attempt)) => {
+                let attempt = state.attempt.insert(attempt);
+                edit::to_text(&attempt.exercise.puzzle.clone().into())
+            }
             Some(Err(error)) => {
                 state.notice = Some(Notice::BadExercise(error));
                 EXAMPLE.to_owned()
@@ -158,17 +162,29 @@ impl State {
 
     /// Returns the URL fragment that restores this state.
     pub(crate) fn fragment(&self) -> String {
-        self.attempt.as_ref().map_or_else(
-            || link::encode(&self.text),
-            |attempt| {
-                let answers = attempt.is_submitted.then_some(&attempt.answers);
-                attempt.exercise.link(answers).to_string()
-            },
-        )
+        match &self.attempt {
+            None => link::encode(&self.text),
+            Some(it) if it.is_submitted => it.exercise.link(Some(&it.answers)).to_string(),
+            Some(it) => it.exercise.link(None).to_string() + &draft::encode(&it.answers),
+        }
+    }
+
+    /// Returns the URL fragment to share, which does not include a student's answers.
+    pub(crate) fn shared_fragment(&self) -> String {
+        let exercise = self.attempt.as_ref().map(|it| it.exercise.link(None));
+        exercise.map_or_else(|| self.fragment(), |link| link.to_string())
+    }
+
+    /// Replaces the state with the one in `fragment`. Undo returns to the text that it replaces.
+    pub(crate) fn restore(&mut self, fragment: &str) {
+        let replaced = std::mem::replace(self, Self::open(fragment));
+        if replaced.attempt.is_none() && self.attempt.is_none() {
+            self.undo.push(replaced.text);
+        }
     }
 
     pub(crate) fn puzzle(&self) -> &Puzzle {
-        &self.analysis.puzzle
+        self.analysis.puzzle()
     }
 
     /// Returns the answers, unless the text has an error or a student is still answering.
@@ -232,15 +248,25 @@ impl State {
     }
 
     fn edit(&mut self, edit: &Edit) {
-        let mut puzzle = self.puzzle().clone();
-        match edit.apply(&mut puzzle, self.selected) {
+        // The diagram shows the last valid text, so an edit would discard what was typed since.
+        let has_no_logs = |error: &ParseError<Fault>| error.cause == Fault::Syntax(Cause::NoLogs);
+        if self
+            .reading
+            .as_ref()
+            .is_err_and(|error| !has_no_logs(error))
+        {
+            self.notice = Some(Notice::Text(templates::FIX_TEXT));
+            return;
+        }
+        let mut picture = self.analysis.picture.clone();
+        match edit.apply(&mut picture, self.selected) {
             Ok(selected) => {
-                self.selected = selected.within(&puzzle);
-                if puzzle != *self.puzzle() {
+                self.selected = selected.within(picture.puzzle());
+                if picture != self.analysis.picture {
                     self.remember();
-                    self.text = edit::to_text(&puzzle);
+                    self.text = edit::to_text(&picture);
                     self.reading = Ok(Vec::new());
-                    self.analysis = Analysis::new(puzzle);
+                    self.analysis = Analysis::new(picture);
                 }
             }
             Err(message) => self.notice = Some(Notice::Text(message)),
@@ -255,9 +281,9 @@ impl State {
     }
 
     fn set_text(&mut self, text: String) {
-        self.reading = parse(&text).map(|parsed| {
-            if parsed.puzzle != self.analysis.puzzle {
-                self.analysis = Analysis::new(parsed.puzzle);
+        self.reading = parse_picture(&text).map(|parsed| {
+            if parsed.picture != self.analysis.picture {
+                self.analysis = Analysis::new(parsed.picture);
             }
             parsed.notes
         });
@@ -284,7 +310,10 @@ fn open_exercise(fragment: &str) -> Option<Result<Attempt, LinkError>> {
     Some(ExerciseLink::parse(fragment)?.and_then(|link| {
         let exercise = link.open()?;
         let is_submitted = link.answers.is_some();
-        let mut answers = link.answers.unwrap_or_default();
+        let mut answers = match link.answers {
+            Some(answers) => answers,
+            None => draft::decode(fragment, &exercise).ok_or(LinkError::Mismatch)?,
+        };
         let entries = exercise.entries().len();
         answers.fates.resize(entries, EntryFate::Unknown);
         Ok(Attempt {

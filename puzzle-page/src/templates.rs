@@ -58,6 +58,8 @@ etcd_text::templates! {
     };
     pub(crate) const CAN_WIN = { en: "Can win", zh: "可以当选" };
     pub(crate) const CANNOT_WIN = { en: "Cannot win", zh: "无法当选" };
+    pub(crate) const DEPENDS = { en: "Might win", zh: "可能当选" };
+    pub(crate) const UNKNOWN_LOG = { en: "Unknown log", zh: "日志未知" };
     pub(crate) const AT_MOST = {
         en: "at most {votes} of {total} {total|vote|votes}",
         zh: "最多得 {votes} 票，共 {total} 票",
@@ -77,6 +79,10 @@ etcd_text::templates! {
     };
 
     pub(crate) const YES = { en: "Yes.", zh: "能。" };
+    pub(crate) const YES_IN_PART = {
+        en: "Yes, for some values of the unknown logs.",
+        zh: "能，只要未知的日志取合适的值。",
+    };
     pub(crate) const NO = { en: "No.", zh: "不能。" };
     pub(crate) const INITIAL = {
         en: "Every cluster starts with empty logs.",
@@ -102,7 +108,6 @@ etcd_text::templates! {
         en: "Who can win the next election?",
         zh: "谁能赢得下一次选举？",
     };
-    pub(crate) const WINNERS = { en: "{nodes}.", zh: "{nodes}。" };
     pub(crate) const VOTES = { en: "Votes", zh: "投票" };
     pub(crate) const CANDIDATE_VOTER = { en: "candidate ╲ voter", zh: "候选人 ╲ 投票者" };
     pub(crate) const PLAY = { en: "Play", zh: "播放" };
@@ -131,6 +136,10 @@ etcd_text::templates! {
         en: "{voter} denies its vote because {candidate} has the same last term but a shorter \
              log.",
         zh: "{voter} 拒绝投票，因为 {candidate} 最后的任期相同，但日志更短。",
+    };
+    pub(crate) const UNKNOWN_VOTE = {
+        en: "Whether {voter} votes for {candidate} depends on an unknown log.",
+        zh: "{voter} 是否投票给 {candidate} 取决于未知的日志。",
     };
     pub(crate) const ENTRY = {
         en: "Entry {index} of term {term}",
@@ -164,6 +173,19 @@ etcd_text::templates! {
     pub(crate) const UNKNOWN_REASON = {
         en: "The puzzle is beyond the solver’s limits.",
         zh: "题目超出了求解器的限制。",
+    };
+    pub(crate) const OPEN_REASON = {
+        en: "It can depend on the unknown logs.",
+        zh: "结局可能取决于未知的日志。",
+    };
+    pub(crate) const RIVAL_WINNERS = {
+        en: "Whatever the unknown logs are, a node that has it can win, and so can a node that \
+             lacks it.",
+        zh: "无论未知的日志是什么，有这个条目的节点和没有它的节点中都有可以当选的。",
+    };
+    pub(crate) const PLAYS_EXAMPLE = {
+        en: "Each run starts from the logs of the example above.",
+        zh: "每次运行都从上面例子中的日志开始。",
     };
     pub(crate) const PLAY_LOST = { en: "Play it being lost", zh: "播放丢失过程" };
     pub(crate) const PLAY_COMMITTED = { en: "Play it being committed", zh: "播放提交过程" };
@@ -221,8 +243,31 @@ etcd_text::templates! {
         zh: "求解器最多支持 {nodes} 个节点。",
     };
     pub(crate) const LAST_NODE = {
-        en: "A cluster needs at least one node.",
-        zh: "集群至少需要一个节点。",
+        en: "A puzzle needs at least one node whose log is known.",
+        zh: "题目至少需要一个日志已知的节点。",
+    };
+    pub(crate) const UNKNOWN_LOG_FIELD = {
+        en: "Enter this node’s log before its current term or commit index.",
+        zh: "请先输入这个节点的日志，再填写当前任期或提交索引。",
+    };
+    pub(crate) const RESTORED = {
+        en: "Your earlier work in this tab was restored.",
+        zh: "已恢复你之前在此标签页中的内容。",
+    };
+    pub(crate) const URL_NOT_SAVED = {
+        en: "The browser did not update this page’s URL, so a reload can lose your latest \
+             changes. Wait a few seconds, then make another change.",
+        zh: "浏览器没有更新此页面的网址，刷新后可能丢失最近的修改。请等待几秒后再做一次修改。",
+    };
+    pub(crate) const ANSWERS_NOT_STORED = {
+        en: "The browser’s storage is full or blocked, so your answers are only in this page’s \
+             URL. Copy the URL before you leave.",
+        zh: "浏览器存储已满或被禁用，你的答案只保存在此页面的网址中。离开前请复制网址。",
+    };
+    pub(crate) const EMBED_NOT_STORED = {
+        en: "The browser’s storage is full or blocked, so a reload can lose your work. To keep \
+             it, click “Open in Raftglass”.",
+        zh: "浏览器存储已满或被禁用，刷新后可能丢失你的内容。如需保留，请点击“在 Raftglass 中打开”。",
     };
     pub(crate) const BAD_LINK = {
         en: "This link is not a puzzle, so the page shows an example. A puzzle link has #logs= or \

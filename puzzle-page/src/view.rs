@@ -129,7 +129,18 @@ impl<'a> View<'a> {
                 self.format(text::BAD_EXERCISE, args)
             }
         });
-        html! { <p class="puzzle-notice" data-name="notice" role="alert">{ for message }</p> }
+        let autosave = &self.page.autosave;
+        let failure = autosave.failure.map(|template| self.text(template));
+        let restored = autosave.is_restored.then(|| self.text(text::RESTORED));
+        html! {
+            <>
+                <p class="puzzle-notice" data-name="notice" role="alert">{ for message }</p>
+                <p class="puzzle-notice" data-name="not-saved" role="alert">{ for failure }</p>
+                <p class="puzzle-notice is-info" data-name="restored" role="status">
+                    { for restored }
+                </p>
+            </>
+        }
     }
 
     fn text_box(&self) -> Html {
@@ -140,12 +151,12 @@ impl<'a> View<'a> {
         let rows = self.state.text.split('\n').count();
         let messages = match &self.state.reading {
             Ok(notes) => Vec::from_iter(notes.iter().map(|note| {
-                let cause = report::note(&note.reading, self.language);
+                let cause = report::remark(&note.reading, self.language);
                 let args = Args::new().text("line", note.line).text("cause", cause);
                 self.format(text::NOTE, args)
             })),
             Err(error) => {
-                let cause = report::error(&error.cause, self.language);
+                let cause = report::fault(&error.cause, self.language);
                 let args = Args::new().text("line", error.line).text("cause", cause);
                 vec![self.format(text::ERROR, args.text("column", error.column))]
             }

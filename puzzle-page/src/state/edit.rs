@@ -2,7 +2,7 @@
 
 use crate::templates;
 use etcd_text::Localized;
-use puzzle::{Index, MAX_ENTRIES, MAX_NODES, Node, Puzzle, Term};
+use puzzle::{Index, MAX_ENTRIES, MAX_NODES, Node, Picture, Puzzle, Term};
 
 /// The position of an entry, or of the empty cell after a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,14 +48,45 @@ pub(crate) enum Edit {
 }
 
 impl Edit {
-    /// Changes `puzzle` and returns the cell to select, or the message for a rejected edit.
-    pub(super) fn apply(&self, puzzle: &mut Puzzle, cell: Cell) -> Result<Cell, Localized> {
-        let count = puzzle.nodes.len();
-        let node = &mut puzzle.nodes[cell.node];
+    /// Changes `picture` and returns the cell to select, or the message for a rejected edit.
+    pub(super) fn apply(&self, picture: &mut Picture, cell: Cell) -> Result<Cell, Localized> {
+        let count = picture.puzzle().nodes.len();
+        let is_unknown = picture.is_unknown(cell.node);
+        let is_last_log = !is_unknown && count == picture.unknown().len() + 1;
+        match self {
+            Self::AddNode if count >= MAX_NODES => return Err(templates::TOO_MANY_NODES),
+            Self::AddNode => {
+                picture.push(Node {
+                    label: picture.next_label(),
+                    ..Node::default()
+                });
+                return Ok(Cell {
+                    node: count,
+                    index: 1,
+                });
+            }
+            Self::RemoveNode if is_last_log => return Err(templates::LAST_NODE),
+            Self::RemoveNode => picture.remove(cell.node),
+            Self::SetField(..) if is_unknown => return Err(templates::UNKNOWN_LOG_FIELD),
+            // A click only selects an unknown log. It takes a term to replace it.
+            Self::Append if is_unknown => {}
+            _ => {
+                let mut node = picture.puzzle().nodes[cell.node].clone();
+                self.change(&mut node, cell)?;
+                if !(is_unknown && node.log.is_empty()) {
+                    picture.replace(cell.node, node);
+                }
+            }
+        }
+        Ok(cell)
+    }
+
+    /// Makes an edit that stays within one node.
+    fn change(&self, node: &mut Node, cell: Cell) -> Result<(), Localized> {
         let is_empty = cell.index > node.log.len();
         match self {
             Self::SetTerm(text) => match number(text).ok_or(templates::BAD_TERM)? {
-                None => return Self::RemoveEntry.apply(puzzle, cell),
+                None => return Self::RemoveEntry.change(node, cell),
                 Some(0) => return Err(templates::BAD_TERM),
                 Some(term) if is_empty => node.log.push(term.into()),
                 Some(term) => node.log[cell.index - 1] = term.into(),
@@ -82,22 +113,9 @@ impl Edit {
                     Field::Commit => node.commit = value.map(|index| index as Index),
                 }
             }
-            Self::AddNode if count >= MAX_NODES => return Err(templates::TOO_MANY_NODES),
-            Self::AddNode => {
-                let label = next_label(puzzle);
-                puzzle.nodes.push(Node {
-                    label,
-                    ..Node::default()
-                });
-                return Ok(Cell {
-                    node: count,
-                    index: 1,
-                });
-            }
-            Self::RemoveNode if count == 1 => return Err(templates::LAST_NODE),
-            Self::RemoveNode => drop(puzzle.nodes.remove(cell.node)),
+            Self::AddNode | Self::RemoveNode => {}
         }
-        Ok(cell)
+        Ok(())
     }
 }
 
@@ -109,31 +127,26 @@ fn number(text: &str) -> Option<Option<u32>> {
     }
 }
 
-/// Returns an unused label that continues the user's numbering, such as `S4` after `S3`.
-fn next_label(puzzle: &Puzzle) -> String {
-    let last = puzzle.nodes.last().map_or("", |node| &node.label);
-    let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());
-    let stem = if stem == last { "n" } else { stem };
-    (puzzle.nodes.len() + 1..)
-        .map(|number| format!("{stem}{number}"))
-        .find(|label| puzzle.nodes.iter().all(|node| node.label != *label))
-        .unwrap_or_default()
-}
-
-/// Returns text that the parser reads as `puzzle`.
-pub(super) fn to_text(puzzle: &Puzzle) -> String {
+/// Returns text that the parser reads as `picture`.
+pub(super) fn to_text(picture: &Picture) -> String {
+    let puzzle = picture.puzzle();
     // The parser reads `112` as three entries if no log has a second number, but never `0112`.
     let is_ambiguous = puzzle.nodes.iter().all(|node| node.log.len() <= 1);
-    let line = |node: &Node| {
+    let line = |(position, node): (usize, &Node)| {
         let mut line = format!("{}:", node.label);
         for &term in &node.log {
             let zero = if is_ambiguous && term > 99 { "0" } else { "" };
             line += &format!(" {zero}{term}");
         }
-        line.extend(node.log.is_empty().then_some(" -"));
+        let no_entries = if picture.is_unknown(position) {
+            " ?"
+        } else {
+            " -"
+        };
+        line.extend(node.log.is_empty().then_some(no_entries));
         line.extend(node.term.map(|term| format!(" term={term}")));
         line.extend(node.commit.map(|index| format!(" commit={index}")));
         line
     };
-    Vec::from_iter(puzzle.nodes.iter().map(line)).join("\n")
+    Vec::from_iter(puzzle.nodes.iter().enumerate().map(line)).join("\n")
 }

@@ -64,6 +64,36 @@ fn invalid_text_is_kept_and_has_no_answers() {
 }
 
 #[test]
+fn the_diagram_does_not_overwrite_text_with_an_error() {
+    let mut state = open("1 2\n1 x");
+    edit(&mut state, 0, 1, Edit::Append);
+    assert!(state.notice.is_some() && state.text == "1 2\n1 x");
+    state.apply(Action::Type(String::new()));
+    edit(&mut state, 0, 1, Edit::Append);
+    assert_eq!(state.text, "n1: 1");
+}
+
+#[test]
+fn edits_keep_the_size_of_the_cluster_and_its_unknown_logs() {
+    let mut state = open("S1: 1\nS2: ?\nS3: 1\nnodes=5");
+    edit(&mut state, 0, 2, Edit::SetTerm("2".into()));
+    let field = Edit::SetField(Field::Term, "2".into());
+    for without_effect in [Edit::Append, Edit::RemoveEntry, field] {
+        edit(&mut state, 1, 1, without_effect);
+    }
+    assert_eq!(state.text, "S1: 1 2\nS2: ?\nS3: 1\nS4: ?\nS5: ?");
+    edit(&mut state, 3, 1, Edit::SetTerm("1".into()));
+    edit(&mut state, 2, 1, Edit::RemoveNode);
+    assert_eq!(state.text, "S1: 1 2\nS2: ?\nS4: 1\nS5: ?");
+    let reopened = State::open(&state.fragment());
+    assert_eq!(reopened.analysis.picture, state.analysis.picture);
+
+    let mut state = open("1 / ?");
+    edit(&mut state, 0, 1, Edit::RemoveNode);
+    assert!(state.notice.is_some() && state.text == "1 / ?");
+}
+
+#[test]
 fn raft_can_produce_every_preset() {
     for text in PRESETS.map(|(_, text)| text).into_iter().chain([EXAMPLE]) {
         let state = open(text);
@@ -119,7 +149,12 @@ fn a_graded_exercise_explains_the_entry_that_was_answered_wrongly() {
 
 #[test]
 fn an_invalid_link_is_reported() {
-    for fragment in ["#exercise=x", "#other"] {
+    for fragment in [
+        "#exercise=x",
+        "#other",
+        "#exercise=2&draft=y9",
+        "#exercise=2&draft=",
+    ] {
         assert!(State::open(fragment).notice.is_some(), "{fragment}");
     }
 }

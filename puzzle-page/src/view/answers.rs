@@ -6,7 +6,7 @@ use crate::link::Proof;
 use crate::page::Message;
 use crate::templates as text;
 use etcd_text::{Args, Localized};
-use puzzle::{Election, EntryFate, EntryOutlook, History, Reachability, Vote, report};
+use puzzle::{EntryFate, EntryOutlook, History, Reachability, Tally, Vote, report};
 use yew::{Html, html};
 
 impl View<'_> {
@@ -25,26 +25,40 @@ impl View<'_> {
     }
 
     fn reachability(&self, analysis: &Analysis) -> Html {
-        let (puzzle, answer) = (&analysis.puzzle, &analysis.solution.reachability);
+        let (puzzle, answer) = (analysis.puzzle(), &analysis.solution.reachability);
         let (verdict, body) = match answer {
             Reachability::Reachable(history) => self.origin(analysis, history),
             Reachability::Unreachable(reason) => {
-                let reason = report::reason(puzzle, reason, self.language);
-                let body = format!("{reason}\n{}", self.text(text::NO_OTHER_ANSWERS));
-                (self.text(text::NO).to_owned(), paragraphs(&body))
+                let mut lines = vec![report::reason(puzzle, reason, self.language)];
+                lines.push(self.text(text::NO_OTHER_ANSWERS).to_owned());
+                // An exercise always shows the whole cluster.
+                if self.state.attempt.is_none() {
+                    lines.extend(report::larger_cluster(puzzle, answer, self.language));
+                }
+                (
+                    self.text(text::NO).to_owned(),
+                    paragraphs(&lines.join("\n")),
+                )
             }
             Reachability::Unknown => (
                 report::reachability(puzzle, answer, self.language),
                 Html::default(),
             ),
         };
+        let assumptions = report::assumptions(&analysis.picture, &analysis.solution, self.language);
+        let body = html! { <>{ body }{ paragraphs(&assumptions.join("\n")) }</> };
         let question = report::reachability_question(self.language);
         section("reachability", question, &verdict, body)
     }
 
     /// Returns the verdict and the explanation for logs that Raft can produce.
     fn origin(&self, analysis: &Analysis, history: &History) -> (String, Html) {
-        let yes = self.text(text::YES).to_owned();
+        let yes = if analysis.picture.is_complete() {
+            text::YES
+        } else {
+            text::YES_IN_PART
+        };
+        let yes = self.text(yes).to_owned();
         if history.rounds.is_empty() {
             return (yes, paragraphs(self.text(text::INITIAL)));
         }
@@ -54,7 +68,7 @@ impl View<'_> {
         });
         let [verdict, explanation] = later.unwrap_or([yes, String::new()]);
         let round = |round| {
-            html! { <li>{ report::round(&analysis.puzzle, round, self.language) }</li> }
+            html! { <li>{ report::round(analysis.puzzle(), round, self.language) }</li> }
         };
         let body = html! {
             <>
@@ -73,13 +87,14 @@ impl View<'_> {
 
     fn elections(&self, analysis: &Analysis) -> Html {
         let elections = &analysis.solution.elections;
-        let winners = elections.iter().filter(|election| election.wins);
-        let winners = Args::new().text("nodes", self.labels(winners.map(|it| it.candidate)));
+        // A proof starts from the logs of the example.
+        let in_example = puzzle::votes(&analysis.solution.example);
+        let row = |it: &Tally| self.election(it, in_example[it.candidate].wins);
         let equals = |group: Vec<usize>| {
             Vec::from_iter(group.into_iter().map(|node| self.label(node))).join(" = ")
         };
         let order = Vec::from_iter(analysis.ranking().into_iter().map(equals)).join(" < ");
-        let voter = |it: &Election| html! { <th scope="col">{ self.label(it.candidate) }</th> };
+        let voter = |it: &Tally| html! { <th scope="col">{ self.label(it.candidate) }</th> };
         let body = html! {
             <>
                 <div class="puzzle-votes" tabindex="0" role="group"
@@ -90,32 +105,33 @@ impl View<'_> {
                             { for elections.iter().map(voter) }
                             <td />
                         </tr>
-                        { for elections.iter().map(|election| self.election(election)) }
+                        { for elections.iter().map(row) }
                     </table>
                 </div>
                 <p data-name="order">{ self.text(text::ORDER) }<b>{ order }</b></p>
             </>
         };
-        let verdict = self.format(text::WINNERS, winners);
+        let verdict = report::winners(&analysis.picture, &analysis.solution, self.language);
         section("elections", self.text(text::WHO_WINS), &verdict, body)
     }
 
-    fn election(&self, election: &Election) -> Html {
+    fn election(&self, election: &Tally, has_proof: bool) -> Html {
         let candidate = self.label(election.candidate);
-        let vote = |(voter, vote): (usize, &Vote)| {
+        let vote = |(voter, vote): (usize, &Option<Vote>)| {
             let reason = match vote {
-                Vote::Own => text::OWN_VOTE,
-                Vote::GrantedByTerm => text::GRANTED_BY_TERM,
-                Vote::GrantedByLength => text::GRANTED_BY_LENGTH,
-                Vote::DeniedByTerm => text::DENIED_BY_TERM,
-                Vote::DeniedByLength => text::DENIED_BY_LENGTH,
+                Some(Vote::Own) => text::OWN_VOTE,
+                Some(Vote::GrantedByTerm) => text::GRANTED_BY_TERM,
+                Some(Vote::GrantedByLength) => text::GRANTED_BY_LENGTH,
+                Some(Vote::DeniedByTerm) => text::DENIED_BY_TERM,
+                Some(Vote::DeniedByLength) => text::DENIED_BY_LENGTH,
+                None => text::UNKNOWN_VOTE,
             };
             let args = Args::new().text("candidate", candidate);
             let reason = self.format(reason, args.text("voter", self.label(voter)));
-            let (class, symbol) = if vote.is_granted() {
-                ("", "✓")
-            } else {
-                ("is-bad", "✗")
+            let (class, symbol) = match vote.map(Vote::is_granted) {
+                Some(true) => ("", "✓"),
+                Some(false) => ("is-bad", "✗"),
+                None => ("", "?"),
             };
             html! {
                 <td {class} title={reason.clone()}>
@@ -128,7 +144,7 @@ impl View<'_> {
                 <th scope="row">{ candidate }</th>
                 { for election.votes.iter().enumerate().map(vote) }
                 <td>
-                    if election.wins {
+                    if has_proof {
                         { self.play("play-election", text::PLAY,
                             Proof::Election(election.candidate)) }
                     }
@@ -147,12 +163,16 @@ impl View<'_> {
 
     fn entry(&self, analysis: &Analysis, entry: &EntryOutlook) -> Html {
         let (index, term) = (entry.index, entry.term);
-        let on_majority = analysis.holders(index, term).len() >= analysis.puzzle.majority();
+        let on_majority = analysis.holders(index, term).len() >= analysis.puzzle().majority();
+        let is_partial = !analysis.picture.is_complete();
+        let has_proof = entry.committed.is_some() || entry.overwritten.is_some();
         let (verdict, explanation) = match entry.fate {
             EntryFate::Safe => (text::SAFE, text::SAFE_REASON),
+            EntryFate::Undecided if is_partial => (text::UNDECIDED, text::RIVAL_WINNERS),
             EntryFate::Undecided if on_majority => (text::ON_MAJORITY, text::UNDECIDED_REASON),
             EntryFate::Undecided => (text::UNDECIDED, text::UNDECIDED_REASON),
             EntryFate::Lost => (text::LOST, text::LOST_REASON),
+            EntryFate::Unknown if is_partial => (text::UNKNOWN, text::OPEN_REASON),
             EntryFate::Unknown => (text::UNKNOWN, text::UNKNOWN_REASON),
         };
         let leaders = |history: &Option<History>| {
@@ -171,6 +191,9 @@ impl View<'_> {
         let body = html! {
             <>
                 <p>{ self.format(explanation, args) }</p>
+                if is_partial && has_proof {
+                    <p>{ self.text(text::PLAYS_EXAMPLE) }</p>
+                }
                 <p class="puzzle-plays">
                     if entry.overwritten.is_some() {
                         { self.play("play-lost", text::PLAY_LOST, Proof::Overwritten(index, term)) }

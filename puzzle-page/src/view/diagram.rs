@@ -98,6 +98,9 @@ impl View<'_> {
 
     /// Renders whether a node can win, or its part in an impossible election.
     fn status(&self, node: usize) -> Html {
+        if self.state.analysis.picture.is_unknown(node) {
+            return html! { <b>{ self.text(text::UNKNOWN_LOG) }</b> };
+        }
         let Some(analysis) = self.state.visible_answers() else {
             return Html::default();
         };
@@ -108,12 +111,12 @@ impl View<'_> {
                 }
             };
         };
-        let verdict = if election.wins {
-            text::CAN_WIN
-        } else {
-            text::CANNOT_WIN
+        let verdict = match election.wins {
+            Some(true) => text::CAN_WIN,
+            Some(false) => text::CANNOT_WIN,
+            None => text::DEPENDS,
         };
-        let args = Args::new().text("votes", election.voters().len());
+        let args = Args::new().text("votes", election.most_votes());
         let args = args.count("total", election.votes.len() as u64);
         html! {
             <>
@@ -148,6 +151,8 @@ impl View<'_> {
             args = args.text("fate", report::fate(fate, self.language));
         }
         let label = self.format(term.map_or(text::NEW_CELL, |_| text::CELL), args);
+        let is_unknown = self.state.analysis.picture.is_unknown(node);
+        let placeholder = if is_unknown { "?" } else { "+" };
         let oninput = self.scope.callback(|event: InputEvent| {
             let input: HtmlInputElement = event.target_unchecked_into();
             Message::Apply(Action::Edit(Edit::SetTerm(input.value())))
@@ -159,7 +164,7 @@ impl View<'_> {
         });
         html! {
             <span key={index} {class}>
-                <input value={term.map(u64::to_string).unwrap_or_default()} placeholder="+"
+                <input value={term.map(u64::to_string).unwrap_or_default()} {placeholder}
                     data-name={format!("cell-{}-{index}", node + 1)} aria-label={label}
                     inputmode="numeric" autocomplete="off" size="1"
                     readonly={self.state.attempt.is_some()}

@@ -76,11 +76,7 @@ impl View<'_> {
     }
 
     fn share_panel(&self) -> Html {
-        // A shared exercise does not include the student's answers.
-        let fragment = self.state.attempt.as_ref().map_or_else(
-            || self.state.fragment(),
-            |attempt| attempt.exercise.link(None).to_string(),
-        );
+        let fragment = self.state.shared_fragment();
         let options = &self.page.options;
         let iframe = format!(
             "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{EMBED_HEIGHT}\" \

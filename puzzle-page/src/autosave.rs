@@ -1,0 +1,131 @@
+//! Saves the user's work after every change, and restores it when the page opens.
+//!
+//! The work is in the URL, so every tab and every history entry has its own. But a student can
+//! follow the link to an exercise again, and a host page opens its embed at the original URL after
+//! a reload. For these two cases, `sessionStorage` maps the original fragment to the latest one.
+
+#[cfg(test)]
+mod tests;
+
+use crate::state::{Action, State};
+use crate::templates;
+use etcd_text::Localized;
+
+/// The start of each key in `sessionStorage`. The original fragment follows.
+const KEY_PREFIX: &str = "raftglass.puzzle.1";
+
+/// The history entry that a change is saved in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Entry {
+    Current,
+    /// For a change that replaces the work, so that Back returns to the work.
+    New,
+}
+
+impl Entry {
+    pub(crate) fn after(action: &Action) -> Self {
+        match action {
+            Action::Load(_) => Self::New,
+            _ => Self::Current,
+        }
+    }
+}
+
+/// The history and the `sessionStorage` of a browser tab.
+pub(crate) trait Tab {
+    /// Returns the fragment of the current URL, with its `#`.
+    fn fragment(&self) -> String;
+    /// Returns the `origin` that was written to the current history entry, if any.
+    fn origin(&self) -> Option<String>;
+    /// Changes the URL. Browsers ignore very frequent changes.
+    fn write_url(&mut self, entry: Entry, fragment: &str, origin: &str);
+    fn load(&self, key: &str) -> Option<String>;
+    /// Stores or removes a value. Returns `None` if storage is full or blocked.
+    fn store(&mut self, key: &str, value: Option<&str>) -> Option<()>;
+}
+
+pub(crate) struct Autosave {
+    /// Why the work is at risk, until it is saved.
+    pub failure: Option<Localized>,
+    /// Whether the page shows stored work instead of its URL, until the next change.
+    pub is_restored: bool,
+    is_embedded: bool,
+    /// The fragment that the page was first opened with.
+    origin: String,
+    /// The fragment of the work in the current history entry.
+    saved: String,
+    /// Whether the browser has yet to accept a new history entry.
+    needs_entry: bool,
+}
+
+impl Autosave {
+    /// Returns the state for the tab's URL, or the work that was done since that URL was opened.
+    pub(crate) fn open(tab: &mut impl Tab, is_embedded: bool) -> (Self, State) {
+        let fragment = tab.fragment();
+        let mut state = State::open(&fragment);
+        // The URL already has the work if its history entry has an origin, or if it has answers.
+        let is_fresh = tab.origin().is_none() && state.fragment() == state.shared_fragment();
+        let mut autosave = Self {
+            failure: None,
+            is_restored: false,
+            is_embedded,
+            origin: tab.origin().unwrap_or(fragment),
+            saved: state.fragment(),
+            needs_entry: false,
+        };
+        let key = autosave.key(&state).filter(|_| is_fresh);
+        let stored = key.and_then(|key| tab.load(&key));
+        if let Some(stored) = stored.filter(|stored| *stored != autosave.saved) {
+            state.restore(&stored);
+            autosave.write(tab, &state, Entry::Current);
+            autosave.is_restored = true;
+        }
+        (autosave, state)
+    }
+
+    /// Saves the state if it has changed, or if the last attempt failed.
+    pub(crate) fn save(&mut self, tab: &mut impl Tab, state: &State, entry: Entry) {
+        if state.fragment() != self.saved {
+            self.is_restored = false;
+            self.write(tab, state, entry);
+        } else if self.failure.is_some() {
+            self.write(tab, state, Entry::Current);
+        }
+    }
+
+    /// Saves the state, and records any failure.
+    pub(crate) fn write(&mut self, tab: &mut impl Tab, state: &State, entry: Entry) {
+        let fragment = state.fragment();
+        self.needs_entry |= entry == Entry::New;
+        if self.needs_entry {
+            // Without an origin, Back would take the old entry for a fresh visit.
+            tab.write_url(Entry::Current, &self.saved, &self.origin);
+            tab.write_url(Entry::New, &fragment, &self.origin);
+        } else {
+            tab.write_url(Entry::Current, &fragment, &self.origin);
+        }
+        // After checking the answers, a student can follow the link again to start over.
+        let value = (self.is_embedded || state.is_asking()).then_some(fragment.as_str());
+        let key = self.key(state);
+        let is_stored = key.is_none_or(|key| tab.store(&key, value).is_some() || value.is_none());
+        let is_in_url = tab.fragment() == fragment;
+        self.failure = match (is_in_url, is_stored) {
+            (true, true) => None,
+            (_, false) if self.is_embedded => Some(templates::EMBED_NOT_STORED),
+            (false, _) => Some(templates::URL_NOT_SAVED),
+            (true, false) => Some(templates::ANSWERS_NOT_STORED),
+        };
+        if is_in_url {
+            (self.saved, self.needs_entry) = (fragment, false);
+        }
+    }
+
+    /// Returns the key of the stored work. A link to logs has none, because it must open its logs.
+    fn key(&self, state: &State) -> Option<String> {
+        if self.is_embedded {
+            return Some(format!("{KEY_PREFIX}.embed{}", self.origin));
+        }
+        let exercise = state.attempt.as_ref().map(|_| state.shared_fragment());
+        exercise.map(|link| format!("{KEY_PREFIX}{link}"))
+    }
+}
