@@ -55,6 +55,11 @@ DamagedLog => crc mismatch => etcd[7]: read wal error (walpb: crc mismatch) and 
 DamagedLog => file not found => C \| etcdserver: open wal error: wal: file not found
 DamagedLog => tocommit(9) => panic: tocommit(9) is out of range [lastIndex(0)]
 DamagedLog => tocommit(9) => tocommit(9) is out of range [lastIndex(0)]
+DamagedLog => a1 state.commit 9 => a1 state.commit 9 is out of range [0, 4]
+DamagedLog => a1 state.commit 9 => {"ts":"2026-03-04T05:06:07.000Z","msg":"a1 state.commit 9 is out of range [0, 4]"}
+DamagedLog => backend is missing => {"level":"fatal","ts":"2026-03-04T05:06:07.000Z","caller":"etcdmain/etcd.go:1","msg":"discovery failed","error":"database file (/d/db) of the backend is missing"}
+DamagedLog => with snapshot (index 9) => 2026-03-04 05:06:07.000000 C | etcdmain: database file (/d/db index 4) does not match with snapshot (index 9).
+DamagedLog => with snapshot (index 9) => Mar  4 05:06:07 n1 etcd[7]: database file (/d/db index 4) does not match with snapshot (index 9).
 DamagedLog => Page expected => panic: assertion failed: Page expected to be: 4, but self identifies as 0⏎⏎goroutine 1 [running]:⏎go.etcd.io/bbolt._assert(...)
 DamagedLog => v3 backend => {"level":"panic","ts":"2026-03-04T05:06:07.000Z","msg":"failed to recover v3 backend from snapshot","stacktrace":"go.et
 Failed => permission denied => {"level":"fatal","ts":"2026-03-04T05:06:07.000Z","caller":"etcdmain/etcd.go:1","msg":"discovery failed","error":"open /d: permission denied"}

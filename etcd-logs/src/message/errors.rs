@@ -56,7 +56,7 @@ fn split_console_columns(text: &[u8]) -> (&[u8], Fields<'_>) {
 
 /// Classifies why a process exited, based on its final message.
 pub(super) fn classify_failure(message: &Message) -> Failure {
-    const PHRASES: [(&str, Failure); 25] = [
+    const PHRASES: [(&str, Failure); 27] = [
         ("out of memory", Failure::OutOfMemory),
         ("no space left on device", Failure::DiskFull),
         ("address already in use", Failure::AddressInUse),
@@ -68,6 +68,8 @@ pub(super) fn classify_failure(message: &Message) -> Failure {
             Failure::Damaged,
         ),
         ("snapshot file doesn't exist", Failure::Damaged),
+        ("of the backend is missing", Failure::Damaged),
+        ("does not match with snapshot", Failure::Damaged),
         ("wal: file not found", Failure::Damaged),
         ("wal: snapshot not found", Failure::Damaged),
         ("wal: snapshot mismatch", Failure::Damaged),

@@ -3,7 +3,7 @@
 use super::errors::contains;
 
 /// The starts of messages after which etcd always exits. A few of them are logged as warnings.
-const FATAL_STARTS: [&str; 21] = [
+const FATAL_STARTS: [&str; 22] = [
     "WAL error (",
     "cannot access data directory: ",
     "cannot fetch cluster info from peer urls: ",
@@ -11,6 +11,7 @@ const FATAL_STARTS: [&str; 21] = [
     "cannot write to member directory: ",
     "create snapshot directory error: ",
     "create wal error: ",
+    "database file (",
     "error listing data dir: ",
     "error setting up initial cluster: ",
     "error validating peerURLs ",

@@ -209,7 +209,12 @@ fn parse_by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
             Parsed::Irrelevant
         });
     }
-    let damaged = text.starts_with(b"tocommit(") || text.starts_with(b"state.commit ");
+    // Raft puts the member id before `state.commit`, but not before `tocommit`.
+    let mut line = Scanner(text);
+    if line.id().is_some() {
+        line.expect_prefix(" ")?;
+    }
+    let damaged = line.eat("tocommit(") || line.eat("state.commit ");
     (damaged && classify_failure(message) == Failure::Damaged)
         .then_some(Parsed::Local(EventKind::ProcessFailed(Failure::Damaged)))
 }
