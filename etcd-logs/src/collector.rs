@@ -1,5 +1,6 @@
 //! Collects the relevant events of all files, along with the clues that identify their authors.
 mod contact;
+mod exit;
 mod quote;
 
 pub(crate) use quote::Quote;
@@ -10,6 +11,7 @@ use crate::event::{EventKind, LineLocation};
 use crate::message::{Intervention, Message, PEER_REJECTED, Parsed, Timers, parse, parse_author};
 use crate::time::{MS, SECOND, Time, Timestamp};
 use contact::Contact;
+use exit::PossibleExit;
 use std::collections::BTreeMap;
 
 /// The number of lines that are examined as a possible excerpt. Pasted text is rarely longer.
@@ -32,6 +34,8 @@ pub(crate) struct Source {
     is_temporary: bool,
     /// The etcd version that wrote this log, or empty if it is unknown.
     version: Box<[u8]>,
+    /// The latest process that is known to be etcd, as in [`Context::process`].
+    etcd_process: Option<u64>,
     last_line: Time,
     last_record: Time,
     contact: Contact,
@@ -117,7 +121,9 @@ pub(crate) struct Collector {
     /// The time of the latest line that had a timestamp.
     last_timestamp: Option<Time>,
     /// The latest fatal line, while it is unknown which program wrote it.
-    unidentified_exit: Option<LineLocation>,
+    unidentified_exit: Option<(LineLocation, Context)>,
+    /// The latest message that is etcd's reason for exiting if a later line confirms it.
+    possible_exit: Option<PossibleExit>,
 }
 
 impl Collector {
@@ -146,7 +152,7 @@ impl Collector {
                 {
                     Parsed::Local(EventKind::Alive)
                 }
-                None => return false,
+                None => return self.check_for_exit(message, context),
             },
         };
         self.has_coarse_timestamps |= context
@@ -154,7 +160,11 @@ impl Collector {
             .is_some_and(|timestamp| !timestamp.subsecond);
         let index = self.source_index(context.stream);
         let at = self.line_time(index, context.timestamp);
-        let source = &self.sources[index as usize];
+        self.rule_out_exit(message, context);
+        let source = &mut self.sources[index as usize];
+        if parsed.identifies_etcd() {
+            source.etcd_process = Some(context.process);
+        }
         if source.is_temporary && !matches!(parsed, Parsed::ProcessStarted { .. }) {
             return true;
         }
@@ -165,7 +175,7 @@ impl Collector {
             }
             parsed => parsed,
         };
-        self.add_quote(index, message, &parsed);
+        self.add_quote(index, message, context, &parsed);
         self.add_parsed(index, at, parsed);
         true
     }

@@ -9,7 +9,7 @@ mod prefix;
 
 pub(crate) use context::{Context, Severity};
 
-use crate::json::{Pairs, Value};
+use crate::json::{self, Pairs, Value};
 use crate::message::{Fields, Message, Writer};
 use crate::time::{Time, Timestamp, parse_leading_timestamp};
 use header::Header;
@@ -20,6 +20,9 @@ use prefix::Prefix;
 const MAX_PREFIX_WORDS: usize = 12;
 /// The maximum number of nested envelopes.
 const MAX_DEPTH: usize = 4;
+
+/// Marks the place at which a message was cut off.
+pub(crate) const CUT_MARK: &str = "…";
 
 /// The program that wrote a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,6 +85,7 @@ impl Unwrapper<'_> {
             } else {
                 Writer::Etcd
             };
+            context.lacks_level = prefix.follows_etcd_tag();
             if self.try_message(&prefix, &context) {
                 return LineOrigin::Etcd;
             }
@@ -96,18 +100,21 @@ impl Unwrapper<'_> {
     }
 
     /// Passes a panic or a flag error, which Go prints without etcd's log format, to the callback
-    /// as a fatal message, and returns [`LineOrigin::Other`]. Returns `None` for any other line,
-    /// and for a line from another program.
+    /// as a fatal message, and returns [`LineOrigin::Other`]. Returns `None` for any other line.
     fn read_go_failure(&mut self, prefix: &Prefix, context: &Context) -> Option<LineOrigin> {
         let after = |start: &str| prefix.rest.strip_prefix(start.as_bytes());
         let crash = after("panic: ").or(after("fatal error: "));
         let flag = after("flag provided but not defined").or(after("invalid value "));
-        let text = crash
-            .or(flag.map(|_| prefix.rest))
-            .filter(|_| !prefix.foreign)?;
+        let text = crash.or(flag.map(|_| prefix.rest))?;
+        let writer = if prefix.foreign {
+            Writer::OtherProgram
+        } else {
+            Writer::Etcd
+        };
         (self.on_message)(
             &Message {
                 fatal: true,
+                writer,
                 ..Message::bare(text)
             },
             context,
@@ -180,10 +187,7 @@ impl Unwrapper<'_> {
                 .and_then(|rest| memmem::find(rest, b"{\"").map(|at| &rest[at..]));
             return match next {
                 Some(next) if depth > 0 => self.read_object(next, outer, depth - 1),
-                // A fatal line ends in a long stack trace, which people often cut off.
-                _ if header.fatal && header.message.is_some() => {
-                    self.read_object_message(line, &header, header.to_context(outer), depth)
-                }
+                _ if header.fatal => self.read_cut_failure(line, header, outer, depth),
                 _ => LineOrigin::Unparsed,
             };
         };
@@ -199,6 +203,27 @@ impl Unwrapper<'_> {
             };
         }
         origin
+    }
+
+    /// Reads a fatal JSON line that was cut off, as pagers and people do because it is long.
+    /// `header` holds its complete fields.
+    fn read_cut_failure(
+        &mut self,
+        line: &[u8],
+        header: Header,
+        outer: Context,
+        depth: usize,
+    ) -> LineOrigin {
+        // The pager of `journalctl` ends the line with `>`. The others would break the last string.
+        let end = line.iter().rposition(|byte| !b">\\:".contains(byte));
+        let kept = &line[..end.map_or(0, |last| last + 1)];
+        let object = [kept, CUT_MARK.as_bytes(), b"\"}"].concat();
+        let mut header = header;
+        if header.wrapped.is_none() {
+            let unknown = Value::Text(CUT_MARK.as_bytes());
+            header.message = json::find(&object, "msg").or(Some(unknown));
+        }
+        self.read_object_message(&object, &header, header.to_context(outer), depth)
     }
 
     /// Reads the message of a JSON object: a TLA+ trace event, zap's `msg`, or a wrapped line.

@@ -10,7 +10,7 @@ mod trace;
 mod types;
 
 pub(crate) use errors::{contains, extract_quote};
-pub(crate) use fatal::identifies_etcd;
+pub(crate) use fatal::{identifies_etcd, is_bind_error, is_server_code, is_service_failure};
 pub(crate) use server::parse_author;
 pub(crate) use tls::PEER_REJECTED;
 pub(crate) use types::{Fields, Intervention, Message, Parsed, Timers, Writer};
@@ -23,18 +23,28 @@ pub(crate) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     if message.trace {
         return trace::parse(message.text);
     }
+    let parsed = parse_text(message);
+    // The level decides, whatever the text says. A removal is a more specific kind of exit.
+    let is_failure = message.fatal
+        && message.writer == Writer::Etcd
+        && parsed != Some(Parsed::Local(EventKind::Removed));
+    is_failure.then(|| failure(message)).or(parsed)
+}
+
+/// Parses a message without regard to its level.
+fn parse_text<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     if let Some((id, kind)) = raft::parse(message.text) {
         return Some(Parsed::ById(id, kind));
     }
     if message.writer == Writer::OtherProgram {
         return None;
     }
-    let failed = || Parsed::Local(EventKind::ProcessFailed(classify_failure(message)));
     let parsed = server::parse(message)
         .or_else(|| server_legacy::parse(message.text))
-        .or_else(|| fatal::is_fatal_message(message.text).then(failed));
-    if message.writer == Writer::Unknown {
-        return parsed.filter(Parsed::is_specific_to_etcd);
-    }
-    parsed.or_else(|| message.fatal.then(failed))
+        .or_else(|| fatal::is_fatal_message(message.text).then(|| failure(message)))?;
+    (message.writer == Writer::Etcd || parsed.is_specific_to_etcd()).then_some(parsed)
+}
+
+fn failure(message: &Message) -> Parsed<'static> {
+    Parsed::Local(EventKind::ProcessFailed(classify_failure(message)))
 }

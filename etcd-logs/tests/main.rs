@@ -7,6 +7,7 @@ mod corrupt_input;
 mod envelopes;
 mod excerpts;
 mod external_cases;
+mod fatal_errors;
 mod formats;
 mod incomplete_logs;
 mod interventions;

@@ -1,5 +1,6 @@
 //! Keeps the messages that findings show verbatim, and checks whether etcd wrote a fatal one.
 use super::Collector;
+use crate::envelope::{CUT_MARK, Context};
 use crate::event::{EventKind, LineLocation};
 use crate::message::{Message, Parsed, extract_quote, identifies_etcd};
 use etcd_text::escape_controls;
@@ -8,7 +9,7 @@ use etcd_text::escape_controls;
 const MAX_QUOTES: usize = 10_000;
 
 /// How many lines after a fatal message are searched for a stack frame of etcd.
-const STACK_TRACE_LINES: u32 = 40;
+pub(super) const STACK_TRACE_LINES: u32 = 40;
 
 /// A log message that is shown verbatim: why a process exited, or why a certificate was rejected.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,7 +17,7 @@ pub(crate) struct Quote {
     pub text: String,
     /// The etcd version that wrote the message, or empty if it is unknown.
     pub version: String,
-    /// Whether the line or its stack trace shows that the program that exited is etcd.
+    /// Whether the line, its stack trace or an earlier line shows that the process is etcd.
     pub is_etcd_exit: bool,
     /// Whether the rejected certificate might be a client's instead of a peer's.
     pub may_be_client: bool,
@@ -24,30 +25,63 @@ pub(crate) struct Quote {
 
 impl Collector {
     /// Keeps the message of the current line if a finding may want to show it.
-    pub(super) fn add_quote(&mut self, source: u32, message: &Message, parsed: &Parsed) {
+    pub(super) fn add_quote(
+        &mut self,
+        source: u32,
+        message: &Message,
+        context: &Context,
+        parsed: &Parsed,
+    ) {
         let is_exit = matches!(parsed, Parsed::Local(EventKind::ProcessFailed(_)));
         let may_be_client = matches!(parsed, Parsed::PeerOrClientRejected);
         let is_rejection = matches!(parsed, Parsed::Local(kind) if kind.is_certificate_error());
         if !(is_exit || may_be_client || is_rejection) || self.quotes.len() >= MAX_QUOTES {
             return;
         }
-        let version = String::from_utf8_lossy(&self.sources[source as usize].version);
+        let source = &self.sources[source as usize];
+        let version = String::from_utf8_lossy(&source.version);
         let quote = Quote {
             text: extract_quote(message),
             version: escape_controls(&version),
-            is_etcd_exit: false,
+            is_etcd_exit: is_exit && source.etcd_process == Some(context.process),
             may_be_client,
         };
-        self.quotes.insert(self.location, quote);
         if is_exit {
-            self.unidentified_exit = Some(self.location);
+            self.complete_cut_quotes(&quote.text);
+            self.unidentified_exit = Some((self.location, *context));
+        }
+        self.quotes.insert(self.location, quote);
+    }
+
+    /// Completes the recent quotes that were cut off within `reason`. After etcd has logged a
+    /// panic, Go prints the reason again on a shorter line.
+    fn complete_cut_quotes(&mut self, reason: &str) {
+        let reason = reason.split(" [recovered").next().unwrap_or(reason);
+        if reason.ends_with(CUT_MARK) {
+            return;
+        }
+        let first = LineLocation {
+            line: self.location.line.saturating_sub(STACK_TRACE_LINES),
+            offset: 0,
+            ..self.location
+        };
+        for (_, Quote { text, .. }) in self.quotes.range_mut(first..) {
+            let Some(kept) = text.strip_suffix(CUT_MARK) else {
+                continue;
+            };
+            // The reason is either the message or the error after it.
+            let after_colons = kept.match_indices(": ").map(|(at, colon)| at + colon.len());
+            let mut starts = std::iter::once(0).chain(after_colons);
+            if let Some(start) = starts.find(|start| reason.starts_with(&kept[*start..])) {
+                text.replace_range(start.., reason);
+            }
         }
     }
 
     /// Checks whether the current line shows that a recent fatal message came from etcd. Any Go
     /// program can panic, and many log in the same JSON format.
     pub(crate) fn identify_exit(&mut self, line: &[u8]) {
-        let Some(exit) = self.unidentified_exit else {
+        let Some((exit, context)) = self.unidentified_exit else {
             return;
         };
         let LineLocation {
@@ -59,6 +93,7 @@ impl Collector {
             && let Some(quote) = self.quotes.get_mut(&exit)
         {
             quote.is_etcd_exit = true;
+            self.mark_as_etcd(&context);
             self.unidentified_exit = None;
         }
     }

@@ -65,6 +65,8 @@ impl<'a> Header<'a> {
         Context {
             timestamp,
             stream: outer.stream ^ self.stream_names.stream,
+            process: outer.process,
+            lacks_level: false,
             // A log shipper's level describes the output stream, not the message in it.
             severity: match self.wrapped {
                 None => self.severity,

@@ -25,6 +25,8 @@ pub(super) struct Prefix<'a> {
     /// message.
     has_program: bool,
     pub has_level: bool,
+    /// The text after the program name, if that name is etcd's.
+    after_etcd_tag: Option<&'a [u8]>,
 }
 
 impl<'a> Prefix<'a> {
@@ -101,6 +103,12 @@ impl<'a> Prefix<'a> {
         self.is_quoted |= matches!(*opening, b"msg=\"" | b"[\"");
         self.is_etcd |= *opening == b"raft2";
         true
+    }
+
+    /// Returns whether etcd's syslog tag is the last thing that has been read.
+    pub(super) fn follows_etcd_tag(&self) -> bool {
+        self.after_etcd_tag
+            .is_some_and(|text| text.trim_ascii_start().len() == self.rest.len())
     }
 
     /// Splits the rest of the line into the message text and its fields.
@@ -196,7 +204,9 @@ impl<'a> Prefix<'a> {
         }
         self.has_program = true;
         context.add_stream_name(self.previous_word);
+        context.set_process(name);
         self.is_etcd = memmem::find(name, b"etcd").is_some();
+        self.after_etcd_tag = self.is_etcd.then_some(self.rest);
         self.foreign = !ETCD_HOSTING_PROGRAMS
             .iter()
             .any(|known| memmem::find(name, known).is_some());

@@ -17,7 +17,7 @@ pub(crate) fn extract_quote(message: &Message) -> String {
         Fields::None => split_console_columns(message.text),
         fields => (message.text, fields),
     };
-    let error = fields.text("error").unwrap_or_default();
+    let error = fields.reason();
     let mut quote = String::from_utf8_lossy(text).into_owned();
     if !error.is_empty() {
         quote = quote + ": " + &String::from_utf8_lossy(&error);
@@ -89,7 +89,7 @@ pub(super) fn classify_failure(message: &Message) -> Failure {
         ("has already been bootstrapped", Failure::Membership),
         ("member count is unequal", Failure::Membership),
     ];
-    let error = message.fields.text("error").unwrap_or_default();
+    let error = message.fields.reason();
     let mentions = |phrase| contains(message.text, phrase) || contains(&error, phrase);
     let known = PHRASES.iter().find(|(phrase, _)| mentions(phrase));
     known.map_or(Failure::Other, |(_, failure)| *failure)

@@ -30,12 +30,15 @@ const FATAL_STARTS: [&str; 22] = [
 
 /// Package names, source paths and prefixes that appear in etcd's fatal lines and stack traces, but
 /// not in those of its clients.
-const SERVER_MARKERS: [&str; 22] = [
+const SERVER_MARKERS: [&str; 32] = [
     " C | ",
     " C \\| ",
     " etcd: ",
+    "\"local-member-id\"",
+    "\"logger\":\"raft\"",
     "(etcd)",
     "/bbolt",
+    "auth/store.go",
     "backend/backend.go",
     "backend/batch_tx.go",
     "coreos/etcd/raft",
@@ -47,11 +50,18 @@ const SERVER_MARKERS: [&str; 22] = [
     "etcdmain",
     "etcdserver/",
     "go.etcd.io/raft",
+    "lease/lessor.go",
     "membership/",
     "mvcc/kvstore",
     "raft/log.go",
     "raft/raft.go",
+    "rafthttp/",
+    "schedule/schedule.go",
+    "snap/snapshotter.go",
     "tocommit(",
+    "v3alarm/",
+    "v3rpc/",
+    "wal/wal.go",
     "walpb: ",
 ];
 
@@ -69,4 +79,23 @@ pub(crate) fn identifies_etcd(line: &[u8]) -> bool {
     phrases.any(|phrase| contains(line, phrase))
         || contains(line, " has already been bootstrapped")
         || (contains(line, "state.commit ") && contains(line, " is out of range"))
+}
+
+/// Returns whether a line names code that only the etcd server runs. Unlike [`identifies_etcd`],
+/// this rules out programs that share libraries with etcd, such as bbolt.
+pub(crate) fn is_server_code(line: &[u8]) -> bool {
+    let packages = ["etcdmain", "etcd/etcdserver.", "etcd/server/"];
+    packages.iter().any(|package| contains(line, package))
+}
+
+/// Returns whether a message says that a port could not be opened, which etcd never survives.
+pub(crate) fn is_bind_error(text: &[u8]) -> bool {
+    text.starts_with(b"listen tcp ") && contains(text, ": bind: ")
+}
+
+/// Returns whether systemd reports that etcd exited with status 1, as it does after a fatal message.
+pub(crate) fn is_service_failure(text: &[u8]) -> bool {
+    let units = ["etcd.service: ", "etcd-member.service: ", "etcd@"];
+    units.iter().any(|unit| text.starts_with(unit.as_bytes()))
+        && contains(text, "process exited, code=exited, status=1/")
 }

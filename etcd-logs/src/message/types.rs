@@ -7,7 +7,7 @@ use memchr::memmem;
 use std::borrow::Cow;
 
 /// What the envelope of a message says about the program that wrote it.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Writer {
     /// The envelope fits etcd.
     #[default]
@@ -76,6 +76,12 @@ impl<'a> Fields<'a> {
                 Some(Cow::Borrowed(&rest[..memchr::memchr(end, rest)?]))
             }
         }
+    }
+
+    /// Returns the reason for a failure, or an empty text if no field has one.
+    pub(super) fn reason(self) -> Cow<'a, [u8]> {
+        let reason = self.text("error").or_else(|| self.text("panic"));
+        reason.unwrap_or_default()
     }
 
     /// Parses a field as a hexadecimal member or cluster id.
@@ -168,6 +174,15 @@ impl Parsed<'_> {
                 | Self::Timers(_)
                 | Self::Local(EventKind::ProcessStarted | EventKind::StopRequested)
         )
+    }
+
+    /// Returns whether the message shows that its process is etcd. Any program can fail.
+    pub(crate) fn identifies_etcd(&self) -> bool {
+        self.is_specific_to_etcd()
+            && !matches!(
+                self,
+                Self::Irrelevant | Self::Local(EventKind::Alive | EventKind::ProcessFailed(_))
+            )
     }
 
     /// Returns a process start for a line that provides only the member name.
