@@ -163,8 +163,13 @@ impl Reader {
     /// Analyzes everything that has been read so far. An export or a last line without a line break
     /// is included only after [`close`](Self::close).
     pub fn analysis(&self) -> Analysis {
+        // Go prints a panic without etcd's log format, so the line alone does not mark its file.
+        let quotes = self.collector.quotes.iter();
+        let exits = quotes.filter(|(_, quote)| quote.is_etcd_exit);
+        let mut recognized = self.recognized_files.clone();
+        recognized.extend(exits.map(|(location, _)| location.file));
         let others = (0..).zip(&self.files);
-        let others = others.filter(|(file, _)| !self.recognized_files.contains(file));
+        let others = others.filter(|(file, _)| !recognized.contains(file));
         let mut analysis = analyze(&self.collector, &self.files);
         drop_findings_that_need_time(&mut analysis);
         analysis.other_files = others.map(|(_, name)| name.clone()).collect();

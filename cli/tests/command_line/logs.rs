@@ -31,6 +31,22 @@ fn files_without_etcd_log_lines_are_named() {
 }
 
 #[test]
+fn a_file_with_only_a_panic_of_etcd_is_not_named_as_lacking_entries() {
+    let dir = TestDir::new("logs-panic");
+    dir.write(
+        "panic.log",
+        "panic: invalid freelist page: 3\n\ngoroutine 1 [running]:\ngo.etcd.io/bbolt.Open()\n",
+    );
+    dir.write(
+        "other.log",
+        "panic: nil map\n\ngoroutine 1 [running]:\nmain.main()\n",
+    );
+    let run = dir.exits(0, "logs panic.log other.log");
+    assert!(run.out.contains("invalid freelist page"), "{}", run.out);
+    assert_eq!(run.err, "other.log: no etcd log entries found\n");
+}
+
+#[test]
 fn other_logs_fail_and_missing_files_are_usage_errors() {
     let dir = TestDir::new("logs-other");
     dir.write("other.log", "one\ntwo\n");
