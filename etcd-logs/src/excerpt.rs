@@ -3,10 +3,11 @@ mod topics;
 
 use crate::analysis::Analysis;
 use crate::collector::MAX_EXCERPT_LINES;
-use crate::event::LineLocation;
+use crate::event::{Event, EventKind, LineLocation};
 use crate::finding::{Finding, FindingKind};
 use crate::message::contains;
 use etcd_text::{Args, Language, Localized};
+use std::mem::discriminant;
 use topics::TOPICS;
 
 /// How many bytes of each line are kept.
@@ -61,12 +62,14 @@ impl Excerpt {
             return Vec::new();
         }
         let mut notes: Vec<Note> = Vec::new();
+        let reported = reported_lines(analysis);
         for (location, line) in &self.lines {
             let topic = TOPICS.iter().find(|topic| {
                 (has_etcd_lines || topic.is_specific_to_etcd)
                     && topic.phrases.iter().any(|phrase| contains(line, phrase))
             });
             if let Some(topic) = topic
+                && !(topic.meaning == topics::OTHER_SERVER_LINE && reported.contains(location))
                 && !notes.iter().any(|note| note.template == topic.meaning)
             {
                 notes.push(Note {
@@ -115,6 +118,23 @@ pub(crate) fn drop_findings_that_need_time(analysis: &mut Analysis) {
     analysis
         .gaps
         .retain(|gap| gap.kept_out && is_stated(gap.cause));
+}
+
+/// Returns the lines of the excerpt that a finding cites, or that are of the same kind as a cited
+/// line. A finding cites only its first occurrence.
+fn reported_lines(analysis: &Analysis) -> Vec<LineLocation> {
+    let is_cited = |event: &&Event| {
+        let mut findings = analysis.findings.iter();
+        event.kind != EventKind::Alive
+            && findings.any(|finding| finding.lines.contains(&event.place))
+    };
+    let cited = analysis.events.iter().filter(is_cited);
+    let kinds: Vec<_> = cited.map(|event| discriminant(&event.kind)).collect();
+    let is_reported = |event: &&Event| {
+        event.place.line as usize <= MAX_EXCERPT_LINES && kinds.contains(&discriminant(&event.kind))
+    };
+    let reported = analysis.events.iter().filter(is_reported);
+    reported.map(|event| event.place).collect()
 }
 
 /// Returns whether a finding explains a problem, as opposed to only reporting a symptom.

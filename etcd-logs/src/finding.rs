@@ -211,6 +211,12 @@ impl Finding {
         self.value(Placeholder::Recovery).is_some()
     }
 
+    /// Returns whether two findings are of one kind and concern the same member or peer.
+    pub(crate) fn has_same_subject(&self, other: &Self) -> bool {
+        (self.kind, self.member) == (other.kind, other.member)
+            && self.value(Placeholder::PeerId) == other.value(Placeholder::PeerId)
+    }
+
     /// Returns the first value that was stored for a placeholder.
     pub(crate) fn value(&self, placeholder: Placeholder) -> Option<&Value> {
         let stored = self
@@ -259,8 +265,7 @@ pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
     let mut all: Vec<Finding> = Vec::new();
     for finding in findings {
         let matches = |merged: &&mut Finding| {
-            (merged.kind, merged.member, merged.sure)
-                == (finding.kind, finding.member, finding.sure)
+            merged.has_same_subject(&finding) && merged.sure == finding.sure
         };
         match all.iter_mut().find(matches) {
             None => all.push(finding),

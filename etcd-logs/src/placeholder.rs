@@ -5,6 +5,8 @@
 pub(crate) enum Placeholder {
     /// The affected member.
     Member,
+    /// The id of the affected peer, if it is not among the members of the analysis.
+    PeerId,
     /// The member that was the leader at the time.
     Leader,
     /// The member that was elected afterwards.
@@ -83,6 +85,7 @@ impl Placeholder {
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Member => "member",
+            Self::PeerId => "peer",
             Self::Leader => "leader",
             Self::NextLeader => "next",
             Self::Candidate => "asker",

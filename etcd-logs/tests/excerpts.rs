@@ -1,7 +1,7 @@
 //! A few pasted lines get an answer, even without a member name, a timestamp or a log level.
 
 use crate::support::{kinds, read_named};
-use etcd_logs::{Analysis, Certainty, FindingKind, Language};
+use etcd_logs::{Analysis, Certainty, Finding, FindingKind, Language};
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::Chinese];
 
@@ -280,4 +280,87 @@ fn lines_without_timestamps_show_leaders_but_no_durations() {
     assert_eq!((kinds(&analysis), analysis.gaps.len()), (vec![], 0));
     assert!(!analysis.summary(Language::English).contains("no outage"));
     assert!(notes(text, Language::English)[0].contains("no timestamps"));
+}
+
+#[test]
+fn a_clock_difference_names_a_peer_that_no_other_line_mentions() {
+    let drift = |second, peer: &str, drift: &str| {
+        let fields = format!(
+            r#""caller":"rafthttp/probing_status.go:1","msg":"prober found high clock drift","remote-peer-id":"{peer}","clock-drift":"{drift}""#
+        );
+        zap(second, "warn", &fields)
+    };
+    let text = drift(1, "b2", "7.51s") + &drift(2, "c3", "3s") + &drift(31, "b2", "7.51s");
+    let analysis = analyze(&text);
+    let headlines = |language| {
+        let findings = analysis.findings.iter();
+        Vec::from_iter(findings.map(|finding| analysis.explain(finding, language).headline))
+    };
+    assert_eq!(
+        headlines(Language::English),
+        [
+            "The clock of **b2** differs by 7.5 s. This happened 2 times.",
+            "The clock of **c3** differs by 3.0 s."
+        ]
+    );
+    assert_eq!(
+        headlines(Language::Chinese)[1],
+        "**c3** 的时钟相差 3.0 秒。"
+    );
+    let notes = notes(&text, Language::English);
+    assert!(
+        matches!(&notes[..], [only] if only.contains("logs of all members")),
+        "{notes:?}"
+    );
+}
+
+#[test]
+fn every_kind_of_finding_has_a_headline_without_any_detail() {
+    use FindingKind::*;
+    let analysis = analyze("open wal error: wal: file not found");
+    for kind in [
+        SlowDisk,
+        StoodStill,
+        Killed,
+        Stopped,
+        Network,
+        HandedOver,
+        DisruptiveMember,
+        QuorumLost,
+        NeverReachable,
+        WrongCluster,
+        DamagedLog,
+        Removed,
+        NoLeaderYet,
+        EverybodyStopped,
+        Unknown,
+        DiskFull,
+        OutOfMemory,
+        FarBehind,
+        SpaceExceeded,
+        Certificates,
+        Defragmented,
+        ClocksDiffer,
+        LateHeartbeats,
+        AllStoodStill,
+        LostContact,
+        Unheard,
+        Mute,
+        SlowWrites,
+        Failed,
+        AllCrashed,
+    ] {
+        let finding = Finding {
+            kind,
+            values: Vec::new(),
+            ..analysis.findings[0].clone()
+        };
+        for language in LANGUAGES {
+            assert_ne!(
+                analysis.explain(&finding, language).headline,
+                "",
+                "{kind:?}"
+            );
+        }
+    }
 }

@@ -176,6 +176,10 @@ fn reports_a_truncated_file_unless_the_user_stopped_reading_it() {
 fn a_pasted_line_gets_an_answer() {
     for (line, answer) in [
         (
+            "the clock difference against peer b2 is too high [7.5s > 1s]",
+            "The clock of <b>b2</b> differs by 7.5 s.",
+        ),
+        (
             "etcdserver: publish error: etcdserver: request timed out",
             "first proposal",
         ),

@@ -27,7 +27,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
         let at = until.unwrap_or(cause.from);
         let existing = found
             .iter_mut()
-            .find(|finding| (finding.kind, finding.member) == (cause.kind, cause.member));
+            .find(|finding| finding.has_same_subject(&cause));
         match existing {
             Some(finding) => {
                 // Count lines that are close together once, because each peer can log the same
@@ -72,12 +72,17 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
                 (with_duration(FindingKind::SlowWrites, took), event.member)
             }
             // A slow or paused process also reports drift, although the clocks agree.
-            EventKind::ClockDrift { peer, drift } => (
-                cause(FindingKind::ClocksDiffer, event.at)
+            EventKind::ClockDrift { peer, drift } => {
+                let member = drifting_member(history, &drift_reports, event.member, peer);
+                let cause = cause(FindingKind::ClocksDiffer, event.at)
                     .with_certainty(Certainty::Likely)
-                    .with_value(Placeholder::Duration, Value::Duration(drift)),
-                drifting_member(history, &drift_reports, event.member, peer),
-            ),
+                    .with_value(Placeholder::Duration, Value::Duration(drift))
+                    .with_value(
+                        Placeholder::PeerId,
+                        member.is_none().then_some(Value::Id(peer)),
+                    );
+                (cause, member)
+            }
             _ => continue,
         };
         // A full database stays full, so that finding has no end.

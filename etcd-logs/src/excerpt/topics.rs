@@ -286,7 +286,7 @@ etcd_text::templates! {
              before it and the stack trace.",
         zh: "有程序因错误退出，但无法确定它是否是 etcd。请附上之前的日志和调用栈。",
     };
-    const OTHER_SERVER_LINE = {
+    pub(super) const OTHER_SERVER_LINE = {
         en: "This message comes from etcd, but it is cut off or was not recognized as an election \
              or a failure.",
         zh: "这条消息来自 etcd，但它被截断了，或未被识别为选举或故障。",

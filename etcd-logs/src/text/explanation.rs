@@ -81,6 +81,10 @@ impl Analysis {
                 "has-late",
                 finding.value(Placeholder::HeartbeatDelay).is_some(),
             )
+            .flag(
+                "no-witness",
+                finding.value(Placeholder::MemberWithoutWitness).is_some(),
+            )
             .flag("no-pre-vote", !self.pre_vote)
     }
 

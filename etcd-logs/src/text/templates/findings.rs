@@ -9,13 +9,15 @@
 //! | `{likely}` | the finding is not proved |
 //! | `{has-log}`, `{no-log}` | the affected member's log is among the files, or is not |
 //! | `{has-late}` | the evidence is a late heartbeat without a slow sync |
+//! | `{no-witness}` | no other log shows whether the cluster had a leader |
 //! | `{no-pre-vote}` | pre-vote is off |
 use crate::finding::FindingKind;
 use etcd_text::Localized;
 
 /// The templates from which an [`Explanation`](crate::Explanation) is built.
 pub(crate) struct FindingTemplates {
-    /// The cause, in a sentence that also works in the summary.
+    /// The cause, in a sentence that also works in the summary. It must not consist of optional
+    /// parts only.
     pub headline: Localized,
     /// The evidence and its consequence, or why the finding is harmless.
     pub why: Localized,

@@ -75,8 +75,8 @@ finding_table! {
     }
     LOST_CONTACT {
         headline: {
-            en: "[**{member}** had no leader {took}, while the other members followed **{leader}**.][**{lone}** had no leader {took}. Its log does not show whether the other members had a leader.]",
-            zh: "[**{member}** 与领导者失去联系{took}，其他成员仍跟随 **{leader}**。][**{lone}** 与领导者失去联系{took}。它的日志无法说明其他成员当时是否有领导者。]",
+            en: "{subject} had no leader {took}[, while the other members followed **{leader}**].[{no-witness} Its log does not show whether the other members had a leader.]",
+            zh: "{subject}与领导者失去联系{took}[，其他成员仍跟随 **{leader}**]。[{no-witness}它的日志无法说明其他成员当时是否有领导者。]",
         },
         why: {
             en: "A member without a leader cannot serve writes or linearizable reads.[ Its connections to {silent} timed out.]",
@@ -147,8 +147,8 @@ finding_table! {
     }
     CLOCKS_DIFFER {
         headline: {
-            en: "[The clock of **{member}** differs from its peers' by {took}.]",
-            zh: "[**{member}** 的时钟与其他成员相差 {took}。]",
+            en: "The clock of [**{member}** differs from its peers'][**{peer}** differs] by {took}.",
+            zh: "[**{member}** 的时钟与其他成员][**{peer}** 的时钟]相差 {took}。",
         },
         why: {
             en: "Raft does not depend on synchronized clocks, but a difference makes logs harder to compare.",
