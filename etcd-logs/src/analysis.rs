@@ -47,7 +47,8 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     let mut gaps: Vec<Gap> = findings.iter().map(Finding::to_gap).collect();
     // Copy the leaderships again, now that `find_gaps` has set their ends.
     history.leaderships.clone_from(&leaders);
-    let (excluded_gaps, excluded) = excluded_members::find_excluded(&history, &gaps);
+    let (excluded_gaps, excluded) =
+        excluded_members::find_excluded(&history, &collector.mismatches, &gaps);
     gaps.extend(excluded_gaps);
     findings.extend(excluded);
     let spans = timeline::find_spans(&history);

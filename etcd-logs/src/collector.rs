@@ -1,8 +1,10 @@
 //! Collects the relevant events of all files, along with the clues that identify their authors.
 mod contact;
 mod exit;
+mod mismatches;
 mod quote;
 
+pub(crate) use mismatches::Mismatches;
 pub(crate) use quote::Quote;
 
 use crate::anomaly::{Anomaly, note_anomaly};
@@ -106,6 +108,7 @@ pub(crate) struct Collector {
     pub clusters: BTreeMap<u64, u64>,
     /// Every line in which a member first logs a cluster id, or logs a different one than before.
     pub cluster_joins: Vec<ClusterJoin>,
+    pub mismatches: Mismatches,
     /// The forced starts and disarmed alarms, with the time and location of their lines.
     pub interventions: Vec<(Time, Intervention, LineLocation)>,
     /// The peer URL of each member id.
@@ -176,6 +179,7 @@ impl Collector {
             parsed => parsed,
         };
         self.add_quote(index, message, context, &parsed);
+        self.mismatches.add(message, &parsed);
         self.add_parsed(index, at, parsed);
         true
     }

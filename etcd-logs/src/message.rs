@@ -11,7 +11,7 @@ mod types;
 
 pub(crate) use errors::{contains, extract_quote};
 pub(crate) use fatal::{identifies_etcd, is_bind_error, is_server_code, is_service_failure};
-pub(crate) use server::parse_author;
+pub(crate) use server::{is_incoming_mismatch, parse_author};
 pub(crate) use tls::PEER_REJECTED;
 pub(crate) use types::{Fields, Intervention, Message, Parsed, Timers, Writer};
 

@@ -51,6 +51,10 @@ pub(crate) enum Placeholder {
     ForeignCluster,
     /// The id of the cluster that most members belong to.
     MainCluster,
+    /// The cluster id of a mismatch line's author, if it is unknown which side is foreign.
+    LocalCluster,
+    /// The cluster id of the other side in that case.
+    RemoteCluster,
     /// A log message, such as the reason why a process exited.
     Quote,
     /// The etcd version that logged the quote.
@@ -108,6 +112,8 @@ impl Placeholder {
             Self::WasStopping => "asked",
             Self::ForeignCluster => "theirs",
             Self::MainCluster => "ours",
+            Self::LocalCluster => "local-cluster",
+            Self::RemoteCluster => "remote-cluster",
             Self::Quote => "words",
             Self::Version => "version",
             Self::SnapshotSize => "size",

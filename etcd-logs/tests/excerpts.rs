@@ -364,3 +364,57 @@ fn every_kind_of_finding_has_a_headline_without_any_detail() {
         }
     }
 }
+
+#[test]
+fn a_cluster_id_mismatch_blames_a_side_only_if_it_is_outnumbered() {
+    let mismatch = |message: &str, peer: String| {
+        let ids = r#""local-member-id":"a1","local-member-cluster-id":"c1","remote-peer-cluster-id":"c2""#;
+        zap(5, "warn", &format!(r#""msg":"{message}",{ids},{peer}"#))
+    };
+    let received = |peer| {
+        mismatch(
+            "request cluster ID mismatch",
+            format!(r#""remote-peer-server-name":"{peer}""#),
+        )
+    };
+    let sent = |peer| {
+        let message = "request sent was ignored by remote peer due to cluster ID mismatch";
+        mismatch(message, format!(r#""remote-peer-id":"{peer}""#))
+    };
+    let old_sent = |peer| {
+        let text =
+            format!("request sent was ignored (cluster ID mismatch: peer[{peer}]=c2, local=c1)");
+        capnslog(5, &format!("E | rafthttp: {text}"))
+    };
+    let old_received = capnslog(
+        5,
+        "E | rafthttp: request cluster ID mismatch (got c2 want c1)",
+    );
+    let follows = zap(
+        1,
+        "info",
+        r#""msg":"raft.node: a1 elected leader a2 at term 2""#,
+    );
+    let own = ["is c1, not c2", "是 c1，而不是 c2"];
+    let other = ["is c2, not c1", "是 c2，而不是 c1"];
+    let neither = ["are c1 and c2, but", "分别是 c1 和 c2"];
+    for (text, member, phrases) in [
+        (received("b2") + &received("b3"), Some(0xa1), own),
+        (sent("b2") + &sent("b3"), Some(0xa1), own),
+        (old_sent("b2") + &old_sent("b3"), None, own),
+        (follows + &received("b2"), None, other),
+        (received("b2") + &received("b2"), None, neither),
+        // These can be the two ids of one peer.
+        (received("b2") + &sent("b3"), None, neither),
+        (old_received, None, neither),
+    ] {
+        let analysis = analyze(&text);
+        assert_eq!(kinds(&analysis), [FindingKind::WrongCluster], "{text}");
+        let blamed = analysis.gaps[0].member.map(|at| analysis.members[at].id);
+        assert_eq!(blamed, member, "{text}");
+        for (language, phrase) in LANGUAGES.into_iter().zip(phrases) {
+            let summary = analysis.summary(language);
+            assert!(summary.contains(phrase), "{text}{summary}");
+        }
+    }
+}

@@ -3,6 +3,7 @@
 use super::history::History;
 use super::model::Leadership;
 use super::process::Exit;
+use crate::collector::Mismatches;
 use crate::event::{Event, EventKind, Failure};
 use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
@@ -15,14 +16,18 @@ const MISMATCH_WINDOW: i64 = 60 * SECOND;
 const MIN_STABLE_UPTIME: i64 = 10 * SECOND;
 
 /// Returns the gaps and findings for excluded members, skipping those that `gaps` already covers.
-pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
+pub(super) fn find_excluded(
+    history: &History,
+    peers: &Mismatches,
+    gaps: &[Gap],
+) -> (Vec<Gap>, Vec<Finding>) {
     let is_known = |cause: &Finding| {
         gaps.iter().any(|gap| {
             (gap.cause, gap.member) == (cause.kind, cause.member)
                 || (gap.cause == cause.kind && (gap.member.is_none() || cause.member.is_none()))
         })
     };
-    let found = find_foreign_member(history)
+    let found = find_foreign_member(history, peers)
         .into_iter()
         .chain(find_removed_members(history))
         .chain(find_failed_members(history, gaps))
@@ -41,7 +46,7 @@ pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<F
 }
 
 /// Returns a finding for the first cluster id mismatch, which names the foreign member if possible.
-fn find_foreign_member(history: &History) -> Option<Finding> {
+fn find_foreign_member(history: &History, peers: &Mismatches) -> Option<Finding> {
     let mut mismatches = history.events.iter().filter_map(|event| match event.kind {
         EventKind::ClusterMismatch { peer, cluster, own } => Some((event, peer, cluster, own)),
         _ => None,
@@ -55,27 +60,36 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
     };
     let with_foreign_log = (0..history.members.len())
         .find(|at| history.members[*at].foreign && first_event(*at).is_some());
-    let is_own_foreign = history.cluster.is_some_and(|cluster| cluster != own);
-    let member = with_foreign_log.or_else(|| {
-        if is_own_foreign {
-            first.member
-        } else {
-            history.member_index(peer)
-        }
-    });
-    // Which of the two cluster ids is foreign depends on who wrote the line.
-    let is_receiver = first.member != member;
-    let (theirs, ours) = if is_receiver {
-        (cluster, own)
-    } else {
-        (own, cluster)
+    let cause = Finding::new(FindingKind::WrongCluster, first.at, vec![first.place]);
+    let blame = |cause: Finding, member, theirs, ours| {
+        cause
+            .with_value(Placeholder::ForeignCluster, Value::Id(theirs))
+            .with_value(Placeholder::MainCluster, Value::Id(ours))
+            .with_member(member)
     };
-    let cause = Finding::new(FindingKind::WrongCluster, first.at, vec![first.place])
-        .with_value(Placeholder::ForeignCluster, Value::Id(theirs))
-        .with_value(Placeholder::MainCluster, Value::Id(ours))
-        .with_member(member);
+    let is_own_foreign = history.cluster.is_some_and(|cluster| cluster != own);
+    let cause = match with_foreign_log {
+        Some(_) if with_foreign_log == first.member => blame(cause, first.member, own, cluster),
+        Some(_) => blame(cause, with_foreign_log, cluster, own),
+        None if is_own_foreign => blame(cause, first.member, own, cluster),
+        None if has_agreeing_members(history) => {
+            blame(cause, history.member_index(peer), cluster, own)
+        }
+        None if peers.min_size(cluster) > 1 => blame(cause, first.member, own, cluster),
+        None => cause
+            .with_value(Placeholder::LocalCluster, Value::Id(own))
+            .with_value(Placeholder::RemoteCluster, Value::Id(cluster)),
+    };
     let is_ongoing = history.end().since(last) < MISMATCH_WINDOW;
     Some(cause.excluded_until((!is_ongoing).then_some(last)))
+}
+
+/// Returns whether several members share the main cluster's id, because they have logs or elected a
+/// leader. Otherwise it is the main cluster only because no other log was given.
+fn has_agreeing_members(history: &History) -> bool {
+    let members = history.cluster_members();
+    let with_log = members.iter().filter(|member| history.has_log(**member));
+    with_log.count() > 1 || (members.len() > 1 && !history.leaderships.is_empty())
 }
 
 /// Returns a finding for each removed member. Only the first line counts, because a restarting

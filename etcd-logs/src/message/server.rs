@@ -13,6 +13,11 @@ const SLOW_REQUEST: i64 = 1_000_000;
 
 const STREAM_LOST: &[u8] = b"lost TCP streaming connection with remote peer";
 
+/// Returns whether a cluster id mismatch concerns a request that the author received.
+pub(crate) fn is_incoming_mismatch(message: &Message) -> bool {
+    message.text.starts_with(b"request cluster ID mismatch")
+}
+
 /// Parses a server message with structured fields. Returns `None` if it is not recognized.
 pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;

@@ -21,8 +21,8 @@ finding_table! {
     }
     WRONG_CLUSTER {
         headline: {
-            en: "{subject} does not match the cluster that it tried to join.[ Its cluster ID is {theirs}, not {ours}.][ It logged “{words}”.]",
-            zh: "{subject}与它要加入的集群不匹配。[它的集群 ID 是 {theirs}，而不是 {ours}。][它的日志写道：“{words}”。]",
+            en: "{subject} does not match the cluster that it tried to join.[ Its cluster ID is {theirs}, not {ours}.][ The cluster IDs are {local-cluster} and {remote-cluster}, but these logs do not show which one is wrong.][ It logged “{words}”.]",
+            zh: "{subject}与它要加入的集群不匹配。[它的集群 ID 是 {theirs}，而不是 {ours}。][双方的集群 ID 分别是 {local-cluster} 和 {remote-cluster}，但这些日志无法说明哪一个是错的。][它的日志写道：“{words}”。]",
         },
         why: {
             en: "It started with another cluster's data or settings, or it started without data although the cluster already knows it.",
