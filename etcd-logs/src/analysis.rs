@@ -10,6 +10,7 @@ mod finding_builder;
 mod followers;
 mod gaps;
 mod history;
+mod hosts;
 mod leaderless_members;
 mod leaders;
 mod lifecycle;

@@ -135,6 +135,42 @@ fn empty_data_directories_on_all_members_start_a_new_history() {
     }
 }
 
+/// Lets a cluster in the domain `a` lose its quorum, then starts its namesakes with new ids.
+fn start_namesakes(cluster: &mut Cluster, domain: &str, data: Data) {
+    cluster.peer_urls("a").lose_quorum(&[1, 2], 2).wait(20);
+    (cluster.ids, cluster.cluster) = (NEW_IDS, NEW_CLUSTER);
+    cluster
+        .start_all(&[0, 1, 2], data)
+        .peer_urls(domain)
+        .elect(&[1, 0, 2], 2);
+}
+
+#[test]
+fn namesakes_with_other_peer_urls_do_not_end_an_outage() {
+    let scenario = |it: &mut Cluster| start_namesakes(it, "b", Data::Empty);
+    for analysis in check(3, scenario, "m0:2", &[FindingKind::QuorumLost]) {
+        assert_eq!(analysis.findings[0].until, None);
+        assert_summary(&analysis, "outside this cluster", "不属于这个集群");
+        let caveat = analysis
+            .explain(&analysis.findings[0], Language::English)
+            .sure;
+        assert!(
+            caveat.contains("The log of **m0 (b1)** appears"),
+            "{caveat}"
+        );
+    }
+}
+
+#[test]
+fn namesakes_with_the_same_peer_urls_or_from_a_backup_end_an_outage() {
+    for (domain, data) in [("a", Data::Empty), ("b", Data::Restored)] {
+        let scenario = |it: &mut Cluster| start_namesakes(it, domain, data);
+        for analysis in check(3, scenario, "m0:2 m1:2", &[FindingKind::QuorumLost]) {
+            assert_recovered(&analysis);
+        }
+    }
+}
+
 #[test]
 fn a_member_that_is_restored_alone_does_not_replace_a_running_cluster() {
     let scenario = |it: &mut Cluster| {

@@ -263,12 +263,8 @@ fn collect_bounds(collector: &Collector, records: &[Record], roster: &Roster) ->
         tighten_bounds(&mut bounds, leader, member, i64::MIN, difference);
     }
     // A member that was removed and added again has a new id but the same clock.
-    for (second, member) in roster.members.iter().enumerate() {
-        for (first, other) in roster.members[..second].iter().enumerate() {
-            if member.name.is_some() && other.name == member.name {
-                tighten_bounds(&mut bounds, first, second, 0, 0);
-            }
-        }
+    for (member, host) in roster.hosts.iter().enumerate() {
+        tighten_bounds(&mut bounds, *host, member, 0, 0);
     }
     // Followers learn of a new leader almost at once. Where votes give no two-sided bound, that is
     // enough to detect a different time zone.

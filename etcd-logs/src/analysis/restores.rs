@@ -55,16 +55,13 @@ pub(super) struct Restores {
     pub stride: u64,
 }
 
-/// Returns the first member with the same name, because a restore can change a member's id.
-fn host(roster: &Roster, member: usize) -> usize {
-    let name = &roster.members[member].name;
-    let mut earlier = roster.members[..member].iter();
-    let first = earlier.position(|other| name.is_some() && other.name == *name);
-    first.unwrap_or(member)
+/// Returns whether a Raft node starts with the state that a restore leaves behind.
+pub(super) fn is_restored_start(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::RaftStarted { term: RESTORED_TERM, last } if last.term == RESTORED_TERM)
 }
 
 fn host_of_id(roster: &Roster, id: u64) -> Option<usize> {
-    roster.member_index(id).map(|member| host(roster, member))
+    roster.member_index(id).map(|member| roster.hosts[member])
 }
 
 /// Applies `change` to each Raft term in an event, except those that describe log entries.
@@ -110,7 +107,7 @@ fn find_starts(collector: &Collector, roster: &Roster) -> Vec<Start> {
         let (Some(member), Some(term)) = (author, own_term(&record.kind)) else {
             continue;
         };
-        let state = &mut hosts[host(roster, member)];
+        let state = &mut hosts[roster.hosts[member]];
         let mut start = Start {
             at: record.at,
             id: roster.members[member].id,
@@ -127,13 +124,13 @@ fn find_starts(collector: &Collector, roster: &Roster) -> Vec<Start> {
             (starts.len() - 1, term)
         });
         *state = Some((latest, highest.max(term)));
-        if let EventKind::RaftStarted { last, .. } = record.kind {
+        if let EventKind::RaftStarted { .. } = record.kind {
             start.lost_term = Some(highest).filter(|highest| *highest > term);
             start.can_enter = start.lost_term.is_some() || term <= RESTORED_TERM;
             // A restore onto new machines leaves no earlier term to compare with.
             let is_apart =
                 |old: usize| roster.members[old].foreign != roster.members[member].foreign;
-            start.is_proof = (term, last.term) == (RESTORED_TERM, RESTORED_TERM)
+            start.is_proof = is_restored_start(&record.kind)
                 && (start.lost_term.is_some() || leader.is_some_and(is_apart));
             *state = Some((starts.len(), term));
             starts.push(start);
@@ -316,7 +313,7 @@ impl Restores {
             starts.any(|start| {
                 let is_peer =
                     |old: usize| roster.members[old].foreign == roster.members[*member].foreign;
-                host_of_id(roster, start.id) == Some(host(roster, *member))
+                host_of_id(roster, start.id) == Some(roster.hosts[*member])
                     || (start.is_proof && start.previous_leader.is_some_and(is_peer))
             })
         };
@@ -358,7 +355,7 @@ impl Restores {
                     && own_term(&record.kind).is_some_and(|term| term <= RESTORED_TERM);
                 record.at >= start.at.plus(if is_startup { -NODE_STARTUP } else { 0 })
             };
-            let entries = &entries[host(roster, member)];
+            let entries = &entries[roster.hosts[member]];
             let end = entries.partition_point(|it| it.0.at <= record.at.plus(NODE_STARTUP));
             if let Some((_, raise)) = entries[..end].iter().rfind(|(start, _)| is_after(start)) {
                 change_terms(&mut record.kind, |term| *term += raise);

@@ -1,4 +1,5 @@
 //! Identifies the members: their ids, their names, and which of them form the cluster.
+use super::hosts::find_hosts;
 use super::model::Member;
 use crate::collector::{Author, Block, Collector, Record};
 use crate::event::EventKind;
@@ -9,6 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The members, with the lookups that resolve a record's author.
 pub(super) struct Roster {
     pub members: Vec<Member>,
+    /// The host of each member, as the index of the first member that ran on it.
+    pub hosts: Vec<usize>,
     /// The timer settings of each member, as far as its log contains them.
     pub timers: Vec<Timers>,
     /// The id of the cluster that most members belong to.
@@ -65,6 +68,7 @@ impl Roster {
         let mut roster = Self {
             timers: vec![Timers::default(); members.len()],
             cluster: main_cluster(collector),
+            hosts: find_hosts(collector, &members, &groups),
             members,
             linked,
             block_authors: Vec::new(),

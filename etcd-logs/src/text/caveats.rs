@@ -3,7 +3,7 @@ use super::format::format_value;
 use super::{Explanation, templates};
 use crate::analysis::{Analysis, Member};
 use crate::caveat::Caveat;
-use crate::finding::{Finding, FindingKind};
+use crate::finding::{Finding, FindingKind, Value};
 use etcd_text::{Args, Language, Localized};
 
 etcd_text::templates! {
@@ -114,15 +114,7 @@ impl Analysis {
         };
         let members = self.members.iter().enumerate();
         let foreign = members.filter(|(at, member)| member.foreign && !is_explained(*at));
-        let label = |(_, member): (usize, &Member)| {
-            let label = member.label();
-            // Different clusters often use the same member names.
-            if self.cluster_members().any(|own| own.label() == label) {
-                format!("{label} ({:x})", member.id)
-            } else {
-                label
-            }
-        };
+        let label = |(_, member)| self.foreign_label(member);
         let (template, value) = match &foreign.map(label).collect::<Vec<_>>()[..] {
             [] => return None,
             [only] => (OTHER_CLUSTER, only.clone()),
@@ -132,6 +124,16 @@ impl Analysis {
             }
         };
         Some(template.format(language, &Args::new().text("value", value)))
+    }
+
+    /// Names a member of another cluster. Adds its id if this cluster uses the same name.
+    fn foreign_label(&self, member: &Member) -> String {
+        let label = member.label();
+        if self.cluster_members().any(|own| own.label() == label) {
+            format!("{label} ({:x})", member.id)
+        } else {
+            label
+        }
     }
 
     /// Explains a finding that exists only to report its caveat.
@@ -164,7 +166,10 @@ impl Analysis {
         caveat: Caveat,
         language: Language,
     ) -> Option<String> {
-        let value = format_value(finding.caveat(caveat)?, &self.members, language);
+        let value = match (caveat, finding.caveat(caveat)?) {
+            (Caveat::OtherCluster, Value::Member(at)) => self.foreign_label(&self.members[*at]),
+            (_, value) => format_value(value, &self.members, language),
+        };
         Some(template(caveat).format(language, &Args::new().text("value", value)))
     }
 }

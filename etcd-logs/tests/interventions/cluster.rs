@@ -89,6 +89,19 @@ impl Cluster {
         self
     }
 
+    /// Lets every member log the peer URLs of all three, which are in this domain.
+    pub(crate) fn peer_urls(&mut self, domain: &str) -> &mut Self {
+        for (peer, id) in self.ids.into_iter().enumerate() {
+            let url = format!("http://m{peer}.{domain}:2380");
+            let old = format!("added member {id:x} [{url}] to cluster {:x}", self.cluster);
+            let fields = format!(r#","added-peer-id":"{id:x}","added-peer-peer-urls":["{url}"]"#);
+            for member in 0..self.logs.len() {
+                self.line(member, &old, "added member", &fields);
+            }
+        }
+        self
+    }
+
     pub(crate) fn start_process(&mut self, member: usize) {
         let name = format!(r#","name":"m{member}""#);
         self.line(
