@@ -5,12 +5,15 @@ mod certainty;
 mod clock;
 mod coverage;
 mod disruption;
+mod event_index;
 mod excluded_members;
+mod exits;
 mod finding_builder;
 mod followers;
 mod gaps;
 mod history;
 mod hosts;
+mod intervals;
 mod leaderless_members;
 mod leaders;
 mod lifecycle;
@@ -38,16 +41,16 @@ use history::History;
 /// Runs every analysis step on the collected records. `files` holds the file names.
 pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     let mut history = History::new(collector);
-    history.processes = lifecycle::find_processes(&history);
+    history.set_processes(lifecycle::find_processes(&history));
     let (leaders, mut findings) = history.without_other_clusters(|history| {
         let mut leaders = leaders::find_leaders(history);
-        history.leaderships.clone_from(&leaders);
+        history.set_leaderships(&leaders);
         let findings = gaps::find_gaps(history, &mut leaders);
         (leaders, findings)
     });
     let mut gaps: Vec<Gap> = findings.iter().map(Finding::to_gap).collect();
     // Copy the leaderships again, now that `find_gaps` has set their ends.
-    history.leaderships.clone_from(&leaders);
+    history.set_leaderships(&leaders);
     let (excluded_gaps, excluded) =
         excluded_members::find_excluded(&history, &collector.mismatches, &gaps);
     gaps.extend(excluded_gaps);

@@ -393,8 +393,7 @@ impl Collector {
             None => self.current_block(source).id = Some(id),
             Some(_) => {
                 let source = &mut self.sources[source as usize];
-                let earlier = source.blocks.iter().rposition(|block| block.id == Some(id));
-                if source.mixed || earlier.is_some() {
+                if source.mixed || source.blocks.iter().any(|block| block.id == Some(id)) {
                     source.mixed = true;
                     return;
                 }

@@ -226,9 +226,11 @@ impl Finding {
         stored.map(|(_, value)| value)
     }
 
-    /// Appends a template value. An earlier value for the same placeholder takes precedence.
+    /// Appends a template value, unless the placeholder already has one.
     pub(crate) fn push_value(&mut self, placeholder: Placeholder, value: Value) {
-        self.values.push((placeholder.name(), value));
+        if self.value(placeholder).is_none() {
+            self.values.push((placeholder.name(), value));
+        }
     }
 
     /// Returns whether the finding quotes a log message, such as the reason for an exit.
@@ -256,6 +258,17 @@ impl Finding {
 
 const MAX_EVIDENCE_LINES: usize = 8;
 
+/// Returns the first [`MAX_EVIDENCE_LINES`] distinct lines of both lists.
+fn first_lines(earlier: &[LineLocation], later: &[LineLocation]) -> Vec<LineLocation> {
+    let mut lines = Vec::new();
+    for line in earlier.iter().chain(later) {
+        if lines.len() < MAX_EVIDENCE_LINES && !lines.contains(line) {
+            lines.push(*line);
+        }
+    }
+    lines
+}
+
 /// Merges findings with the same kind, member and certainty, and sorts the result by severity. A
 /// merged finding describes its longest outage and cites at most [`MAX_EVIDENCE_LINES`] lines.
 ///
@@ -268,11 +281,14 @@ pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
             merged.has_same_subject(&finding) && merged.sure == finding.sure
         };
         match all.iter_mut().find(matches) {
-            None => all.push(finding),
+            None => all.push(Finding {
+                lines: first_lines(&[], &finding.lines),
+                ..finding
+            }),
             Some(merged) => {
                 merged.times += finding.times;
                 let longer = finding.outage_duration() > merged.outage_duration();
-                let lines = [&merged.lines[..], &finding.lines].concat();
+                let lines = first_lines(&merged.lines, &finding.lines);
                 if longer {
                     let times = merged.times;
                     *merged = Finding { times, ..finding };
@@ -280,14 +296,6 @@ pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
                 merged.lines = lines;
             }
         }
-    }
-    for finding in &mut all {
-        let mut seen = Vec::new();
-        finding.lines.retain(|line| {
-            let is_kept = seen.len() < MAX_EVIDENCE_LINES && !seen.contains(line);
-            seen.extend(is_kept.then_some(*line));
-            is_kept
-        });
     }
     all.sort_by_key(|finding| {
         let is_harmless = finding.kind.is_harmless();

@@ -1,4 +1,5 @@
 //! Checks whether the lines behind a finding also fit another explanation.
+use super::event_index::Topic;
 use super::finding_builder::{MAX_SHUTDOWN, is_kill_proved};
 use super::history::History;
 use super::process::Exit;
@@ -32,8 +33,7 @@ pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
             !cites_own_line(history, finding) || may_be_failed_start(history, finding)
         }
         (FindingKind::AllCrashed, _) => voters.iter().any(|voter| {
-            let mut processes = history.processes[*voter].iter();
-            let cited = processes.rfind(|process| finding.lines.contains(&process.line));
+            let cited = history.cited_process(*voter, &finding.lines);
             cited.is_some_and(|process| match process.exit {
                 Exit::Sudden => !is_kill_proved(history, *voter, process),
                 exit => exit == Exit::Requested,
@@ -47,8 +47,7 @@ pub(super) fn has_alternative(history: &History, finding: &Finding) -> bool {
 /// removed, and it was either down or kept running and reacted to the lack of a leader.
 fn confirms_quorum_loss(history: &History, voter: usize, from: Time, until: Time) -> bool {
     let peer = history.member_id(voter);
-    let mut earlier = history.events_between(history.start(), from).iter();
-    if earlier.any(|event| event.kind == EventKind::PeerRemoved { peer }) {
+    if history.has_event(Topic::Removal(peer), history.start(), from) {
         return false;
     }
     let Some(process) = history.process_at(voter, from.plus(1)) else {

@@ -127,23 +127,13 @@ impl<'s> LeaderLoss<'s> {
     /// time. Exits shortly before it count too, because a member still votes while it shuts down.
     fn recent_exits(&self) -> Vec<(usize, &'s Process)> {
         let voters = self.history.voters(self.leadership.from);
-        let mut exits: Vec<(usize, &Process)> = Vec::new();
-        for voter in 0..self.history.members.len() {
-            let processes = self.history.processes[voter].iter();
-            // A member may have been added during the leadership.
-            let was_voter =
-                |at| voters.contains(&voter) || self.history.voters(at).contains(&voter);
-            let is_recent = |process: &&Process| {
-                let earliest = self.leadership.from.plus(-SHUTDOWN_WINDOW);
-                process.exit != Exit::None
-                    && process.until >= earliest
-                    && process.until <= self.until
-                    && was_voter(process.until)
-            };
-            exits.extend(processes.filter(is_recent).map(|process| (voter, process)));
-        }
-        exits.sort_by_key(|(_, process)| process.until);
-        exits
+        let earliest = self.leadership.from.plus(-SHUTDOWN_WINDOW);
+        // A member may have been added during the leadership.
+        let was_voter = |(member, process): &(usize, &Process)| {
+            voters.contains(member) || self.history.voters(process.until).contains(member)
+        };
+        let exits = self.history.exits_between(earliest, self.until);
+        exits.filter(was_voter).collect()
     }
 
     /// Checks whether all processes exited within a short time. Does not apply if a voter's log is

@@ -3,7 +3,7 @@
 //! Many causes are inferred from the absence of a line: a process was killed because it logged no
 //! signal, or was paused because it logged no slow sync. That holds only for a complete log.
 use super::alternatives::has_alternative;
-use super::coverage::{Coverage, find_coverage, has_gap};
+use super::coverage::{Coverage, find_coverage};
 use super::history::History;
 use crate::anomaly::{Anomaly, AnomalyKind};
 use crate::caveat::Caveat;
@@ -12,6 +12,7 @@ use crate::event::{Event, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{SECOND, Time};
+use std::collections::BTreeSet;
 
 /// How long before or after the start of a finding an unrecognized error may be related to it.
 const ERROR_WINDOW: i64 = 10 * SECOND;
@@ -42,7 +43,7 @@ impl Evidence {
 struct Audit<'a> {
     history: &'a History,
     coverage: Vec<Option<Coverage>>,
-    /// The unrecognized errors, each with the event that gives its time and author.
+    /// The unrecognized errors, each with the event that gives its time and author, sorted by time.
     errors: Vec<(&'a Event, &'a Anomaly)>,
     inconsistency: Option<&'a Anomaly>,
     contradicted_term: Option<u64>,
@@ -71,19 +72,20 @@ pub(super) fn audit(
     };
     let other_cluster = (0..history.members.len())
         .find(|member| history.members[*member].foreign && !is_explained(*member));
+    let mut lowered = BTreeSet::new();
     for finding in findings {
         if audit.add_caveats(finding) || has_alternative(history, finding) {
             finding.sure = Certainty::Likely;
-            let key = (finding.kind, finding.member, finding.from);
-            for gap in gaps.iter_mut() {
-                if (gap.cause, gap.member, gap.from) == key {
-                    gap.sure = Certainty::Likely;
-                }
-            }
+            lowered.insert((finding.kind, finding.member, finding.from));
         }
         if let Some(member) = other_cluster.filter(|_| !finding.kind.is_harmless()) {
             let name = Caveat::OtherCluster.name();
             finding.values.push((name, Value::Member(member)));
+        }
+    }
+    for gap in gaps {
+        if lowered.contains(&(gap.cause, gap.member, gap.from)) {
+            gap.sure = Certainty::Likely;
         }
     }
 }
@@ -185,7 +187,7 @@ impl Audit<'_> {
         };
         let until = finding.until.unwrap_or(history.end());
         members.into_iter().find_map(|member| {
-            let log = self.coverage[member]?;
+            let log = self.coverage[member].as_ref()?;
             let is_cut_short = log.ends_early && log.last < until;
             let caveat = match evidence {
                 // The line is still true, but the condition may have ended since.
@@ -193,7 +195,7 @@ impl Audit<'_> {
                 Evidence::Stated => return None,
                 _ if is_cut_short => Caveat::LogEndsEarly,
                 _ if log.starts_late && log.first > finding.from => Caveat::LogStartsLate,
-                _ if self.is_filtered(member, finding.from, until) => Caveat::LogHasGaps,
+                _ if self.is_filtered(log, finding.from, until) => Caveat::LogHasGaps,
                 _ => return None,
             };
             Some((caveat, Value::Member(member)))
@@ -201,12 +203,10 @@ impl Audit<'_> {
     }
 
     /// Returns whether a member's log lacks an election since the one that precedes `from`.
-    fn is_filtered(&self, member: usize, from: Time, until: Time) -> bool {
-        let history = self.history;
-        let mut leaderships = history.leaderships.iter();
-        let previous = leaderships.rfind(|leadership| leadership.from <= from);
-        let start = previous.map_or(from, |leadership| leadership.from);
-        has_gap(history, member, start.plus(-SECOND), until)
+    fn is_filtered(&self, log: &Coverage, from: Time, until: Time) -> bool {
+        let previous = self.history.elections_until(from).last();
+        let start = previous.map_or(from, |(elected, _)| *elected);
+        log.has_gap(start.plus(-SECOND), until)
     }
 
     /// Returns an unrecognized error near the start of a problem, preferring the affected member's.
@@ -215,9 +215,13 @@ impl Audit<'_> {
         if finding.kind.is_harmless() || finding.has_quote() {
             return None;
         }
-        let errors = self.errors.iter().copied();
+        let delay = |event: &Event| event.at.since(finding.from);
+        let first = self
+            .errors
+            .partition_point(|(event, _)| delay(event) < -ERROR_WINDOW);
+        let errors = self.errors[first..].iter().copied();
         errors
-            .filter(|(event, _)| event.at.since(finding.from).abs() <= ERROR_WINDOW)
+            .take_while(|(event, _)| delay(event) <= ERROR_WINDOW)
             .min_by_key(|(event, _)| event.member != finding.member)
     }
 }
@@ -246,12 +250,9 @@ fn find_inconsistency(collector: &Collector) -> Option<&Anomaly> {
 fn find_contradicted_term(history: &History) -> Option<(u64, LineLocation)> {
     history.events.iter().find_map(|event| {
         let (term, member) = (event.kind.elected_term()?, event.member?);
-        let mut same_term = history
-            .leaderships
-            .iter()
-            .filter(|known| known.term == term);
-        let is_contradicted =
-            same_term.clone().next().is_some() && !same_term.any(|known| known.leader == member);
+        let leaderships = &history.leaderships;
+        let known = leaderships.binary_search_by_key(&term, |known| known.term);
+        let is_contradicted = leaderships[known.ok()?].leader != member;
         let logged_term = history.term_stride.map_or(term, |stride| term % stride);
         (is_contradicted && !history.members[member].foreign).then_some((logged_term, event.place))
     })

@@ -8,7 +8,6 @@ use crate::time::{SECOND, Time};
 const MARGIN: i64 = SECOND;
 
 /// The extent of one member's log.
-#[derive(Clone, Copy)]
 pub(super) struct Coverage {
     pub first: Time,
     pub last: Time,
@@ -16,6 +15,19 @@ pub(super) struct Coverage {
     pub starts_late: bool,
     /// Whether a peer heard from the member after its last line.
     pub ends_early: bool,
+    /// The times of the elections in which the log lacks the member's own part, sorted.
+    missing_elections: Vec<Time>,
+}
+
+impl Coverage {
+    /// Returns whether the log lacks its member's part in an election between the two times. It is
+    /// then filtered, or its level is above `info`.
+    pub(super) fn has_gap(&self, from: Time, until: Time) -> bool {
+        let next = self.missing_elections.partition_point(|at| *at < from);
+        self.missing_elections
+            .get(next)
+            .is_some_and(|at| *at <= until)
+    }
 }
 
 /// Returns the coverage of each member, or `None` for a member without lines.
@@ -25,9 +37,8 @@ pub(super) fn find_coverage(history: &History) -> Vec<Option<Coverage>> {
 }
 
 fn coverage(history: &History, member: usize) -> Option<Coverage> {
-    let mut own = history.events.iter();
-    let is_own = |event: &&Event| event.member == Some(member);
-    let (first, last) = (own.clone().find(is_own)?.at, own.rfind(is_own)?.at);
+    let mut own = history.member_events(member, history.start(), history.end());
+    let (first, last) = (own.clone().next()?.at, own.next_back()?.at);
     let id = history.member_id(member);
     let is_heard = |from: Time, until: Time| {
         let mut events = history.events_between(from, until).iter();
@@ -43,6 +54,7 @@ fn coverage(history: &History, member: usize) -> Option<Coverage> {
         last,
         starts_late: !is_first_start || is_heard(history.start(), first.plus(-margin)),
         ends_early: is_heard(last.plus(margin), history.end()),
+        missing_elections: find_missing_elections(history, member),
     })
 }
 
@@ -58,9 +70,8 @@ fn heard_peer(kind: &EventKind) -> Option<u64> {
     }
 }
 
-/// Returns whether a member's log lacks its own part in an election between the two times. Its log
-/// is then filtered, or its level is above `info`.
-pub(super) fn has_gap(history: &History, member: usize, from: Time, until: Time) -> bool {
+/// Returns the times at which a member took part in an election that its own log lacks.
+fn find_missing_elections(history: &History, member: usize) -> Vec<Time> {
     let id = history.member_id(member);
     let margin = MARGIN + history.precision;
     let has_lines = |from, until| history.member_events(member, from, until).next().is_some();
@@ -72,8 +83,7 @@ pub(super) fn has_gap(history: &History, member: usize, from: Time, until: Time)
                 | EventKind::VoteAnswered { .. }
         )
     };
-    let mut events = history.events_between(from, until).iter();
-    events.any(|event| {
+    let missing = history.events.iter().filter(|event| {
         let took_part = match event.kind {
             EventKind::AnswerReceived {
                 from,
@@ -96,5 +106,6 @@ pub(super) fn has_gap(history: &History, member: usize, from: Time, until: Time)
                 .any(logs_election)
             && has_lines(history.start(), before)
             && has_lines(after, history.end())
-    })
+    });
+    missing.map(|event| event.at).collect()
 }

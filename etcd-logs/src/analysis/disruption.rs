@@ -1,4 +1,5 @@
 //! Checks whether a member that had been isolated forced a healthy leader to step down.
+use super::event_index::Topic;
 use super::finding_builder::event_locations;
 use super::loss::LeaderLoss;
 use crate::event::{Event, EventKind, VoteOutcome};
@@ -56,14 +57,14 @@ impl LeaderLoss<'_> {
         if lost_before {
             return None;
         }
-        let events = self
-            .history
-            .member_events(member, self.history.start(), higher_term.at);
-        let elections: Vec<&Event> = events
-            .filter(
-                |event| matches!(event.kind, EventKind::ElectionStarted { term, .. } if term + 1 >= self.leadership.term),
-            )
-            .collect();
+        let all = self.history.events_on(
+            Topic::Election(member),
+            self.history.start(),
+            higher_term.at,
+        );
+        let is_recent = |event: &&Event| matches!(event.kind, EventKind::ElectionStarted { term, .. } if term + 1 >= self.leadership.term);
+        let mut elections: Vec<&Event> = all.rev().take_while(is_recent).collect();
+        elections.reverse();
         // The logs start in the middle of a leader change.
         if elections.is_empty() && higher_term.at.since(self.history.start()) < START_OF_LOG {
             return None;

@@ -1,13 +1,13 @@
 //! Finds members that could not take part in the cluster: members of another cluster, removed
 //! members, and members whose process failed.
 use super::history::History;
-use super::model::Leadership;
 use super::process::Exit;
 use crate::collector::Mismatches;
 use crate::event::{Event, EventKind, Failure};
 use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND};
+use std::collections::BTreeSet;
 
 /// Lines within this time of a cluster id mismatch count as concurrent with it.
 const MISMATCH_WINDOW: i64 = 60 * SECOND;
@@ -113,6 +113,9 @@ fn find_removed_members(history: &History) -> Vec<Finding> {
 /// Returns a finding for each member's first process failure that no gap reports already. The
 /// finding lasts until a later process of that member stays up.
 fn find_failed_members(history: &History, gaps: &[Gap]) -> Vec<Finding> {
+    let gap_starts = BTreeSet::from_iter(gaps.iter().map(|gap| gap.from));
+    let leaderships = history.leaderships.iter();
+    let leadership_ends = BTreeSet::from_iter(leaderships.map(|it| (it.leader, it.until)));
     let mut found = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
         for (at, process) in processes.iter().enumerate() {
@@ -121,12 +124,9 @@ fn find_failed_members(history: &History, gaps: &[Gap]) -> Vec<Finding> {
                 (Exit::Failed(_), Some(kind)) => kind,
                 _ => continue,
             };
-            let ended_leadership = |leadership: &Leadership| {
-                leadership.leader == member && leadership.until == Some(process.until)
-            };
             // Without the other members' logs, the end of a leadership may have no gap.
-            let has_gap = gaps.iter().any(|gap| gap.from == process.until);
-            if has_gap && history.leaderships.iter().any(ended_leadership) {
+            let has_gap = gap_starts.contains(&process.until);
+            if has_gap && leadership_ends.contains(&(member, Some(process.until))) {
                 continue;
             }
             // The gap ends when a later process stays up.

@@ -1,8 +1,10 @@
 //! Builder methods that assemble a finding from its kind, evidence and template values.
 
+use super::event_index::Topic;
+use super::exits::MemberExits;
 use super::history::History;
-use super::process::{Exit, Process};
-use crate::event::{ConnectionError, Event, EventKind, LineLocation};
+use super::process::Process;
+use crate::event::{Event, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::message::PEER_REJECTED;
 use crate::placeholder::Placeholder;
@@ -73,9 +75,9 @@ impl Finding {
         self.with_value(placeholder, (count > 1).then_some(Value::Count(count)))
     }
 
-    /// Returns the processes of the affected member, or none if the finding has no member.
-    fn member_processes<'h>(&self, history: &'h History) -> &'h [Process] {
-        self.member.map_or(&[], |member| &history.processes[member])
+    /// Returns the exits of the affected member, if the finding has a member.
+    fn member_exits<'h>(&self, history: &'h History) -> Option<&'h MemberExits> {
+        Some(&history.exits.members[self.member?])
     }
 
     /// Quotes the message of the first supporting line, if it gives the reason for an exit or a
@@ -85,23 +87,17 @@ impl Finding {
         let Some(quote) = self.lines.first().and_then(|line| history.quotes.get(line)) else {
             return self;
         };
-        let processes = self.member_processes(history).iter();
-        let quotes = processes.filter_map(|process| history.quotes.get(&process.line));
-        let same = quotes.filter(|other| other.text == quote.text);
-        let times = same.clone().count();
-        let version = same
-            .map(|quote| &quote.version)
-            .find(|version| !version.is_empty());
+        let exits = self.member_exits(history);
+        let same = exits.and_then(|exits| exits.by_reason.get(&quote.text));
+        let version = same.and_then(|same| same.version.clone());
         self.with_value(Placeholder::Quote, Value::Text(quote.text.clone()))
-            .with_value(Placeholder::Version, version.cloned().map(Value::Text))
-            .with_repeat_count(Placeholder::Exits, times as u64)
+            .with_value(Placeholder::Version, version.map(Value::Text))
+            .with_repeat_count(Placeholder::Exits, same.map_or(0, |same| same.count))
     }
 
     /// Adds how often the member's process died without logging a reason, if it is crash-looping.
     pub(super) fn with_crash_count(self, history: &History) -> Self {
-        let processes = self.member_processes(history).iter();
-        let killed = processes.filter(|process| process.exit == Exit::Sudden);
-        match killed.count() {
+        match self.member_exits(history).map_or(0, |exits| exits.sudden) {
             0..CRASH_LOOP_EXITS => self,
             times => self.with_value(Placeholder::Exits, Value::Count(times as u64)),
         }
@@ -139,26 +135,20 @@ impl Finding {
 /// again without having closed them. Refused connections alone also fit a clean shutdown whose
 /// lines are missing, or a firewall.
 pub(super) fn is_kill_proved(history: &History, member: usize, process: &Process) -> bool {
-    let mut starts = history.processes[member].iter().map(|next| next.first_line);
-    let restart = starts.find(|start| *start > process.first_line);
+    let next = history.process_after(member, process.first_line);
+    let restart = next.map(|next| next.first_line);
     let end = restart.unwrap_or(history.end());
     let id = history.member_id(member);
-    let stream_ended = |error| {
-        let mut events = history.events_between(process.until, end).iter();
-        events.any(|event| event.kind == EventKind::StreamLost { peer: id, error })
-    };
+    let is_broken = history.has_event(Topic::BrokenStream(id), process.until, end);
+    let is_closed = history.has_event(Topic::ClosedStream(id), process.until, end);
     // A proxy or a firewall can reset the connections of a process that keeps running.
     let last_line = restart.map_or(end, |restart| restart.plus(-STARTUP_LINES));
     let mut later = history.member_events(member, process.until.plus(2 * SECOND), last_line);
-    let kept_running = process.next_start.is_none()
-        && stream_ended(ConnectionError::Broken)
-        && later.next().is_some();
+    let kept_running = process.next_start.is_none() && is_broken && later.next().is_some();
     // A log that starts during a shutdown lacks the line about the signal.
     let was_observed =
         process.from.is_some() || process.until.since(process.first_line) > MAX_SHUTDOWN;
-    !kept_running
-        && !stream_ended(ConnectionError::Closed)
-        && ((restart.is_some() && was_observed) || stream_ended(ConnectionError::Broken))
+    !kept_running && !is_closed && ((restart.is_some() && was_observed) || is_broken)
 }
 
 /// Returns a finding if a certificate was rejected between the two times. Prefers a line from the

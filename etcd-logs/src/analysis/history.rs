@@ -1,5 +1,7 @@
 //! The events of all members in time order, with the queries that the analysis needs.
 use super::clock;
+use super::event_index::{EventIndex, Topic};
+use super::exits::Exits;
 use super::lifecycle::find_processes;
 use super::membership::Membership;
 use super::model::{Leadership, Member, is_foreign};
@@ -12,7 +14,7 @@ use crate::event::{Event, EventKind, LineLocation, Role};
 use crate::message::Timers;
 use crate::time::{MS, SECOND, Time};
 use std::collections::{BTreeMap, BTreeSet};
-use std::mem::replace;
+use std::mem::{replace, take};
 
 /// etcd's default for `--election-timeout`.
 const DEFAULT_ELECTION_TIMEOUT: i64 = SECOND;
@@ -24,6 +26,7 @@ const DEFAULT_HEARTBEAT_INTERVAL: i64 = 100 * MS;
 pub(super) struct History {
     pub members: Vec<Member>,
     pub events: Vec<Event>,
+    pub index: EventIndex,
     /// The election timeout in microseconds.
     pub election_timeout: i64,
     /// The heartbeat interval in microseconds.
@@ -38,8 +41,11 @@ pub(super) struct History {
     pub precision: i64,
     /// The leader of each term. Empty until the leaders have been found.
     pub leaderships: Vec<Leadership>,
+    /// The start and the leader of each leadership, sorted by time.
+    pub elections: Vec<(Time, usize)>,
     /// The processes of each member, sorted by time. Empty until they have been found.
     pub processes: Vec<Vec<Process>>,
+    pub exits: Exits,
     /// The id of the cluster that most members belong to.
     pub cluster: Option<u64>,
     /// The forced starts and restores, sorted by time.
@@ -104,7 +110,10 @@ impl History {
                 0
             },
             leaderships: Vec::new(),
+            elections: Vec::new(),
             processes: Vec::new(),
+            exits: Exits::default(),
+            index: EventIndex::default(),
             recoveries: find_recoveries(collector, &roster, &restores, &events),
             term_stride: (!restores.all.is_empty()).then_some(restores.stride),
             membership: Membership::default(),
@@ -113,9 +122,20 @@ impl History {
             events,
         };
         history.attribute_late_heartbeats();
+        history.index = EventIndex::new(&history.events);
         history.membership = Membership::new(&history);
-
         history
+    }
+
+    pub(super) fn set_leaderships(&mut self, leaderships: &[Leadership]) {
+        self.leaderships = leaderships.to_vec();
+        self.elections = leaderships.iter().map(|it| (it.from, it.leader)).collect();
+        self.elections.sort_unstable();
+    }
+
+    /// Returns the elections up to and including this time.
+    pub(super) fn elections_until(&self, at: Time) -> &[(Time, usize)] {
+        &self.elections[..self.elections.partition_point(|(from, _)| *from <= at)]
     }
 
     /// Runs an analysis step without the events and processes of other clusters, so that they
@@ -131,10 +151,12 @@ impl History {
         });
         let own = own.cloned().collect();
         let events = replace(&mut self.events, own);
-        let own = find_processes(self);
-        let processes = replace(&mut self.processes, own);
+        let index = replace(&mut self.index, EventIndex::new(&self.events));
+        let processes = take(&mut self.processes);
+        self.set_processes(find_processes(self));
         let result = step(self);
-        (self.events, self.processes) = (events, processes);
+        (self.events, self.index) = (events, index);
+        self.set_processes(processes);
         result
     }
 
@@ -230,17 +252,15 @@ impl History {
         member: usize,
         from: Time,
         until: Time,
-    ) -> impl Iterator<Item = &Event> + Clone {
-        let all = self.events_between(from, until).iter();
-        all.filter(move |event| event.member == Some(member))
+    ) -> impl DoubleEndedIterator<Item = &Event> + Clone {
+        self.events_on(Topic::Author(member), from, until)
     }
 
     /// Returns the events in which a member starts an election, from `from` up to and including
     /// `until`.
     pub(super) fn member_elections(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
-        let is_election = |event: &&Event| matches!(event.kind, EventKind::ElectionStarted { .. });
-        let events = self.member_events(member, from, until);
-        events.filter(is_election).collect()
+        self.events_on(Topic::Election(member), from, until)
+            .collect()
     }
 
     pub(super) fn member_id(&self, member: usize) -> u64 {

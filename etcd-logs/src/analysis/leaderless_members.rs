@@ -1,12 +1,13 @@
 //! Finds members that had no leader while the rest of the cluster had one, or might have had one.
 use super::finding_builder::find_certificate_error;
 use super::history::History;
-use super::model::{Leadership, Span};
-use super::process::Exit;
+use super::intervals::Intervals;
+use super::model::Span;
 use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
+use std::collections::BTreeMap;
 
 /// How long before its role change a member may log the election or step-down that causes it.
 const ELECTION_LINE_MARGIN: i64 = 10 * MS;
@@ -16,28 +17,6 @@ const STREAM_TIMEOUT_DELAY: i64 = 6 * SECOND;
 
 /// How long before a period a certificate error can be its cause.
 const CERTIFICATE_WINDOW: i64 = 10 * SECOND;
-
-/// The number of consecutive gaps that a search skips at once if none is near the period.
-const GAPS_PER_BLOCK: usize = 64;
-
-/// Consecutive gaps, and the time that they span together.
-struct GapBlock<'a> {
-    gaps: &'a [Gap],
-    from: Time,
-    until: Time,
-}
-
-fn gap_blocks<'a>(history: &History, gaps: &'a [Gap]) -> Vec<GapBlock<'a>> {
-    let block = |gaps: &'a [Gap]| {
-        let ends = gaps.iter().map(|gap| gap.until.unwrap_or(history.end()));
-        Some(GapBlock {
-            gaps,
-            from: gaps.iter().map(|gap| gap.from).min()?,
-            until: ends.max()?,
-        })
-    };
-    gaps.chunks(GAPS_PER_BLOCK).filter_map(block).collect()
-}
 
 /// A period in which a running member knew no leader.
 struct LeaderlessPeriod {
@@ -57,7 +36,13 @@ pub(super) fn find_leaderless(
     findings: &mut [Finding],
 ) -> Vec<Finding> {
     let timeout = history.election_timeout;
-    let blocks = gap_blocks(history, gaps);
+    let gap_times = Intervals::new(gaps.iter().map(|gap| (gap.from, gap.until)));
+    let span_times = Intervals::new(spans.iter().map(|span| (span.from, span.until)));
+    let mut findings_by_gap = BTreeMap::new();
+    for finding in findings {
+        let key = (finding.kind, finding.member, finding.from);
+        findings_by_gap.entry(key).or_insert(finding);
+    }
     let mut found = Vec::new();
     for LeaderlessPeriod {
         span: mut period,
@@ -67,21 +52,18 @@ pub(super) fn find_leaderless(
         let member = Some(period.member);
         let mut until = period.until.unwrap_or(history.end());
         // The member may have become the leader even if its own line about that is missing.
-        let is_within = |leadership: &&Leadership| {
-            Some(leadership.leader) == member
-                // A leadership from before the logs start only appears to begin at their start.
-                && leadership.from > period.from.max(history.start())
-                && leadership.from < until
-        };
-        if let Some(leadership) = history.leaderships.iter().rfind(is_within) {
-            (until, period.until) = (leadership.from, Some(leadership.from));
+        let earlier = history.elections_until(until.plus(-1)).iter().rev();
+        // A leadership from before the logs start only appears to begin at their start.
+        let mut within = earlier.take_while(|(at, _)| *at > period.from.max(history.start()));
+        if let Some(&(elected, _)) = within.find(|(_, leader)| *leader == period.member) {
+            (until, period.until) = (elected, Some(elected));
         }
         // Trim the period to the part that no gap covers.
         let mut own_gap = None;
         let (earliest, latest) = (period.from.plus(-timeout), until.plus(timeout));
-        for gap in (blocks.iter())
-            .filter(|block| block.from <= latest && block.until >= earliest)
-            .flat_map(|block| block.gaps)
+        for gap in gap_times
+            .overlapping(earliest, latest)
+            .map(|position| &gaps[position])
             .filter(|gap| !gap.kept_out || gap.member == member)
         {
             let end = gap.until.unwrap_or(history.end());
@@ -89,7 +71,7 @@ pub(super) fn find_leaderless(
                 continue;
             }
             if gap.member == member {
-                own_gap.get_or_insert((gap.cause, gap.from));
+                own_gap.get_or_insert((gap.cause, member, gap.from));
             }
             if gap.from <= period.from.plus(timeout) {
                 period.from = period.from.max(end)
@@ -99,9 +81,8 @@ pub(super) fn find_leaderless(
         }
         // During a shutdown of the whole cluster, it is normal for the last members to lose their
         // leader.
-        let is_stopped = history.processes[period.member]
-            .iter()
-            .any(|process| process.exit != Exit::None && process.until == until);
+        let mut exits = history.exits_between(until, until);
+        let is_stopped = exits.any(|(stopped, _)| stopped == period.member);
         let min_duration = match (follows_start, is_stopped) {
             (true, _) => history.max_startup_time(),
             (_, true) => history.max_failover_time(),
@@ -111,14 +92,17 @@ pub(super) fn find_leaderless(
         if took < min_duration {
             continue;
         }
-        let mut findings = findings.iter_mut();
-        match findings.find(|finding| {
-            finding.member == member && own_gap == Some((finding.kind, finding.from))
-        }) {
+        match own_gap.and_then(|key| findings_by_gap.get_mut(&key)) {
             Some(finding) => finding.push_value(Placeholder::ExtraOutage, Value::Duration(took)),
             None => {
                 let end = (period.until.is_some() || until < history.end()).then_some(until);
-                found.extend(build_finding(history, spans, &period, end));
+                let middle = Time(period.from.0 / 2 + until.0 / 2);
+                let leader = span_times
+                    .overlapping(middle, middle)
+                    .map(|position| &spans[position])
+                    .filter(|span| span.member != period.member && span.until != Some(middle))
+                    .find_map(|span| span.leader);
+                found.extend(build_finding(history, &period, end, leader));
             }
         }
     }
@@ -154,9 +138,8 @@ fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<LeaderlessPeriod
     } in &mut all
     {
         let (from, until) = (period.from, period.until.unwrap_or(history.end()));
-        *follows_start = history.processes[period.member]
-            .iter()
-            .any(|process| process.from == Some(from));
+        let process = history.process_after(period.member, from.plus(-1));
+        *follows_start = process.is_some_and(|process| process.from == Some(from));
         let mut events =
             history.member_events(period.member, from.plus(-ELECTION_LINE_MARGIN), until);
         // The member lost contact one election timeout before it started an election or stepped
@@ -182,16 +165,15 @@ fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<LeaderlessPeriod
 
 /// Builds the finding for a member's leaderless period, which lasts until `end`. The cause is lost
 /// contact, or rejected certificates if the period never ends and a line shows them. Returns `None`
-/// if no line supports the finding.
+/// if no line supports the finding. `leader` is the leader that another member had meanwhile.
 fn build_finding(
     history: &History,
-    spans: &[Span],
     period: &Span,
     end: Option<Time>,
+    leader: Option<usize>,
 ) -> Option<Finding> {
     let until = end.unwrap_or(history.end());
     let member = period.member;
-    let middle = Time(period.from.0 / 2 + until.0 / 2);
     let lines = history.member_events(member, period.from, until.plus(STREAM_TIMEOUT_DELAY));
     let first = lines.clone().find(|event| {
         event.at >= period.from.plus(history.election_timeout) || event.kind.is_turning_point()
@@ -220,12 +202,6 @@ fn build_finding(
     if !silent.is_empty() {
         cause = cause.with_value(Placeholder::SilentPeers, Value::Members(silent));
     }
-    let is_witness = |span: &&Span| {
-        span.member != member
-            && span.from <= middle
-            && span.until.is_none_or(|until| until > middle)
-    };
-    let leader = spans.iter().filter(is_witness).find_map(|span| span.leader);
     cause = match leader {
         Some(leader) => cause.with_value(Placeholder::Leader, Value::Member(leader)),
         None => cause.with_value(Placeholder::MemberWithoutWitness, Value::Member(member)),

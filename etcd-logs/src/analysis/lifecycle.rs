@@ -1,4 +1,5 @@
 //! Reconstructs each member's processes: when they started and how they exited.
+use super::event_index::Topic;
 use super::history::History;
 use super::process::{Exit, Process};
 use crate::event::{ConnectionError, Event, EventKind, Failure};
@@ -163,21 +164,15 @@ fn apply_peer_reports(history: &History, member: usize, process: &mut Process) {
         Exit::None => history.end(),
         _ => process.until.plus(MAX_REPORT_DELAY),
     };
-    let after = history.events_between(process.until.plus(-REPORT_MARGIN), end);
-    let mut after = after.iter();
-    let report = after.find_map(|event| match event.kind {
-        EventKind::StreamLost { peer, error } if peer == id && error == ConnectionError::Broken => {
-            Some((event, event.at))
-        }
+    let from = process.until.plus(-REPORT_MARGIN);
+    let Some(event) = history.events_on(Topic::ProcessGone(id), from, end).next() else {
+        return;
+    };
+    let at = match event.kind {
+        EventKind::StreamLost { .. } => event.at,
         // A refused connection means that the process had exited earlier.
-        EventKind::PeerUnreachable { peer, error }
-            if peer == id && error == ConnectionError::Refused =>
-        {
-            Some((event, process.until))
-        }
-        _ => None,
-    });
-    let Some((event, at)) = report else { return };
+        _ => process.until,
+    };
     (process.exit, process.until, process.line) =
         (Exit::Sudden, at.max(process.until), event.place);
     process.next_start = None;

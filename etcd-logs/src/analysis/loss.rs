@@ -5,6 +5,7 @@ use super::process::{Exit, Process};
 use crate::event::{Event, EventKind, LineLocation};
 use crate::finding::{Finding, FindingKind};
 use crate::time::{SECOND, Time};
+use std::collections::BTreeSet;
 
 /// etcd closes a peer stream that carries no data for this long.
 pub(super) const READ_TIMEOUT: i64 = 5 * SECOND;
@@ -23,7 +24,7 @@ pub(super) struct LeaderLoss<'s> {
     /// is missing, an isolated candidate's election is the fallback.
     pub first_election: Option<&'s Event>,
     /// The members that logged that they follow this leader in its term.
-    followers: Vec<usize>,
+    followers: BTreeSet<usize>,
 }
 
 impl<'s> LeaderLoss<'s> {
@@ -47,7 +48,7 @@ impl<'s> LeaderLoss<'s> {
             until,
             elections: Vec::new(),
             first_election: None,
-            followers: Vec::new(),
+            followers: BTreeSet::new(),
         };
         // Start a little early, because a follower may log the election before the leader does.
         for event in history.events_between(leadership.from.plus(-SECOND), until) {
@@ -62,7 +63,7 @@ impl<'s> LeaderLoss<'s> {
                 EventKind::LeaderChanged { leader, term, .. }
                     if leader == Some(id) && term == leadership.term =>
                 {
-                    loss.followers.push(member);
+                    loss.followers.insert(member);
                     loss.elections.retain(|known| known.member != event.member);
                 }
                 EventKind::ElectionStarted { term, .. } | EventKind::TimeoutNow { term, .. }

@@ -53,7 +53,8 @@ impl LeaderLoss<'_> {
             .or(leader_end)
             .map_or(self.until, |event| event.at);
         let mut stalls = Vec::new();
-        for event in self.events_until_reelection(self.history.end()) {
+        let latest_report = election_time.plus(self.history.index.longest_stall);
+        for event in self.events_until_reelection(latest_report) {
             let started = match event.kind {
                 EventKind::LateHeartbeat { silence, .. } if silence >= threshold => {
                     event.at.plus(-silence)

@@ -1,6 +1,6 @@
 //! Tracks which members vote at a given time, through removals, forced starts and restores.
 use super::history::History;
-use super::recovery::{Recovery, RecoveryKind};
+use super::recovery::RecoveryKind;
 use crate::event::{Event, EventKind};
 use crate::finding::{Finding, FindingKind};
 use crate::time::Time;
@@ -10,12 +10,20 @@ use crate::time::Time;
 pub(super) struct Membership {
     /// Every configuration that a member logged, sorted by time.
     configurations: Vec<Configuration>,
-    /// The times at which each member was removed. There are several only if a restore undid one.
+    /// The positions in `configurations` of those that each member logged.
+    by_author: Vec<Vec<usize>>,
+    /// The position of the first configuration that lists each member.
+    first_listed: Vec<Option<usize>>,
+    /// Whether each member was added but never connected.
+    never_joined: Vec<bool>,
+    /// The times at which each member's removal was logged, sorted.
     removals: Vec<Vec<Time>>,
     /// The first and the last time at which each member wrote a line or was named as a peer.
     seen: Vec<Option<(Time, Time)>>,
     /// The time of the first removal or recovery.
     first_change: Option<Time>,
+    /// The time of the first forced start.
+    first_forced: Option<Time>,
     /// When each restore began a new history, sorted.
     restores: Vec<Time>,
 }
@@ -36,11 +44,13 @@ fn connected_peer(event: &Event) -> Option<u64> {
 }
 
 impl Membership {
-    /// Collects the configurations and removals. `history` must have its events and recoveries.
+    /// Collects the configurations and removals. `history` must have its events, their index and its recoveries.
     pub(super) fn new(history: &History) -> Self {
         let count = history.members.len();
         let mut membership = Self {
             removals: vec![Vec::new(); count],
+            by_author: vec![Vec::new(); count],
+            first_listed: vec![None; count],
             seen: vec![None; count],
             ..Self::default()
         };
@@ -60,7 +70,7 @@ impl Membership {
                     let voters = ids.iter().filter_map(|id| history.member_index(*id));
                     let (at, voters) = (event.at, voters.collect::<Vec<_>>());
                     if !voters.is_empty() {
-                        (membership.configurations).push(Configuration { at, author, voters });
+                        membership.add_configuration(Configuration { at, author, voters });
                     }
                 }
                 EventKind::PeerRemoved { peer } => {
@@ -69,13 +79,13 @@ impl Membership {
                 _ => {}
             }
         }
-        for member in 0..count {
-            let forced = history.recoveries.iter().filter(|recovery| {
-                recovery.kind == RecoveryKind::Forced
-                    && recovery.member != member
-                    && membership.existed_before(member, recovery.at)
+        let recoveries = history.recoveries.iter();
+        for forced in recoveries.filter(|it| it.kind == RecoveryKind::Forced) {
+            membership.first_forced.get_or_insert(forced.at);
+            let others = (0..count).filter(|member| {
+                *member != forced.member && membership.existed_before(*member, forced.at)
             });
-            removed.extend(forced.map(|recovery| (member, recovery.at)));
+            removed.extend(others.map(|member| (member, forced.at)));
         }
         let recoveries = history.recoveries.iter();
         let restores = recoveries.filter(|it| it.kind != RecoveryKind::Forced);
@@ -83,16 +93,53 @@ impl Membership {
         membership.restores.sort();
         let recovered = history.recoveries.iter().map(|recovery| recovery.since);
         membership.first_change = removed.iter().map(|(_, at)| *at).chain(recovered).min();
+        removed.sort_unstable();
         for (member, at) in removed {
             membership.removals[member].push(at);
         }
+        let never_joined = (0..count).map(|member| membership.find_never_joined(history, member));
+        membership.never_joined = never_joined.collect();
         membership
     }
 
+    fn add_configuration(&mut self, config: Configuration) {
+        let position = self.configurations.len();
+        self.by_author[config.author].push(position);
+        for voter in &config.voters {
+            self.first_listed[*voter].get_or_insert(position);
+        }
+        self.configurations.push(config);
+    }
+
+    /// Returns the first configuration that lists a member.
+    fn first_listing(&self, member: usize) -> Option<&Configuration> {
+        Some(&self.configurations[self.first_listed[member]?])
+    }
+
     fn existed_before(&self, member: usize, at: Time) -> bool {
-        let mut earlier = self.configurations.iter().take_while(|it| it.at < at);
         self.seen[member].is_some_and(|(first, _)| first < at)
-            || earlier.any(|config| config.voters.contains(&member))
+            || self.first_listing(member).is_some_and(|it| it.at < at)
+    }
+
+    fn find_never_joined(&self, history: &History, member: usize) -> bool {
+        let Some(added) = self
+            .first_listing(member)
+            .filter(|_| !history.has_log(member))
+        else {
+            return false;
+        };
+        // A restarted member also lists the old members one by one as it replays its log.
+        let mut events = history.member_events(added.author, history.start(), added.at);
+        let last_role = events.rfind(|event| matches!(event.kind, EventKind::RoleChanged { .. }));
+        let is_added = last_role.is_some_and(|event| event.kind.elected_term().is_some());
+        let id = history.member_id(member);
+        let is_contact = |event: &Event| match event.kind {
+            EventKind::PeerReachable { peer }
+            | EventKind::StreamLost { peer, .. }
+            | EventKind::AnswerReceived { from: peer, .. } => peer == id,
+            _ => false,
+        };
+        is_added && !history.events.iter().any(is_contact)
     }
 }
 
@@ -108,8 +155,11 @@ impl History {
     /// unless the cluster is restored.
     pub(super) fn is_removed(&self, member: usize, at: Time) -> bool {
         let start = self.history_start(at);
-        let mut removals = self.membership.removals[member].iter();
-        removals.any(|removal| Some(*removal) >= start && *removal <= at)
+        let removals = &self.membership.removals[member];
+        let earlier = &removals[..removals.partition_point(|removal| *removal <= at)];
+        earlier
+            .last()
+            .is_some_and(|removal| Some(*removal) >= start)
     }
 
     /// Returns when a member first wrote a line or was named as a peer.
@@ -125,24 +175,33 @@ impl History {
         &all[all.partition_point(|config| Some(config.at) < start)..]
     }
 
+    /// Returns the last of those configurations that each member logged, the newest first.
+    fn latest_configurations(&self, at: Time) -> Vec<&Configuration> {
+        let all = &self.membership.configurations;
+        let start = self.history_start(at);
+        let latest = self.membership.by_author.iter().filter_map(|own| {
+            let last = *own[..own.partition_point(|position| all[*position].at <= at)].last()?;
+            (Some(all[last].at) >= start).then_some(last)
+        });
+        let mut positions: Vec<usize> = latest.collect();
+        positions.sort_unstable();
+        positions
+            .iter()
+            .rev()
+            .map(|position| &all[*position])
+            .collect()
+    }
+
     /// Returns whether the logs show who the voters are at this time.
     pub(super) fn knows_voters(&self, at: Time) -> bool {
-        let is_forced = |it: &Recovery| it.kind == RecoveryKind::Forced && it.at <= at;
-        !self.configurations(at).is_empty() || self.recoveries.iter().any(is_forced)
+        let is_forced = self.membership.first_forced.is_some_and(|it| it <= at);
+        is_forced || !self.configurations(at).is_empty()
     }
 
     /// Returns the voters at a given time. Uses the view of most members, because a restarting
     /// member replays all earlier configurations. The view of a removed member is out of date.
     pub(super) fn voters(&self, at: Time) -> Vec<usize> {
-        let mut latest: Vec<&Configuration> = Vec::new();
-        for config in self.configurations(at).iter().rev() {
-            if !latest.iter().any(|seen| seen.author == config.author) {
-                latest.push(config);
-            }
-            if latest.len() == self.members.len() {
-                break;
-            }
-        }
+        let mut latest = self.latest_configurations(at);
         if latest.iter().any(|it| !self.is_removed(it.author, at)) {
             latest.retain(|config| !self.is_removed(config.author, at));
         }
@@ -197,28 +256,6 @@ impl History {
 
     /// Returns whether a leader added this member as a voter, but no member ever connected to it.
     pub(super) fn never_joined(&self, member: usize) -> bool {
-        if self.has_log(member) {
-            return false;
-        }
-        let mut all = self.membership.configurations.iter();
-        let is_added = all
-            .find(|it| it.voters.contains(&member))
-            .is_some_and(|added| {
-                // A restarted member also lists the old members one by one as it replays its log.
-                let mut events = self.events_between(self.start(), added.at).iter();
-                let last_role = events.rfind(|event| {
-                    event.member == Some(added.author)
-                        && matches!(event.kind, EventKind::RoleChanged { .. })
-                });
-                last_role.is_some_and(|event| event.kind.elected_term().is_some())
-            });
-        let id = self.member_id(member);
-        let is_contact = |event: &Event| match event.kind {
-            EventKind::PeerReachable { peer }
-            | EventKind::StreamLost { peer, .. }
-            | EventKind::AnswerReceived { from: peer, .. } => peer == id,
-            _ => false,
-        };
-        is_added && !self.events.iter().any(is_contact)
+        self.membership.never_joined[member]
     }
 }

@@ -1,5 +1,7 @@
 //! Finds what operators did to recover a cluster, and records in the findings how they ended.
+use super::event_index::Topic;
 use super::history::History;
+use super::intervals::Intervals;
 use super::model::Leadership;
 use super::restores::{NODE_STARTUP, Restores};
 use super::roster::Roster;
@@ -52,17 +54,13 @@ pub(super) fn find_recoveries(
         if let Some(member) = member.filter(|at| !roster.members[*at].foreign) {
             let at = at.plus(-roster.members[member].clock);
             let since = process_start(events, member, at).unwrap_or(at.plus(-NODE_STARTUP));
-            let index = all.partition_point(|other| other.at <= at);
-            all.insert(
-                index,
-                Recovery {
-                    kind,
-                    at,
-                    since,
-                    member,
-                    line,
-                },
-            );
+            all.push(Recovery {
+                kind,
+                at,
+                since,
+                member,
+                line,
+            });
         }
     };
     for first in restores.all.iter().map(|restore| &restore.starts[0]) {
@@ -78,6 +76,7 @@ pub(super) fn find_recoveries(
             add(RecoveryKind::Forced, *at, id, *line);
         }
     }
+    all.sort_by_key(|recovery| recovery.at);
     all
 }
 
@@ -103,16 +102,24 @@ impl History {
     pub(super) fn recovery_after(&self, leadership: &Leadership, until: Time) -> Option<&Recovery> {
         let process = self.process_at(leadership.leader, leadership.from);
         let process = process.filter(|_| self.has_log(leadership.leader));
-        self.recoveries.iter().find(|recovery| {
-            (leadership.from.plus(1)..=until).contains(&recovery.since)
-                && process.is_none_or(|process| process.until <= recovery.at)
-        })
+        let later = self.recoveries_after(leadership.from).iter();
+        later
+            .take_while(|recovery| recovery.since <= until)
+            .find(|recovery| {
+                recovery.since > leadership.from
+                    && process.is_none_or(|process| process.until <= recovery.at)
+            })
+    }
+
+    /// Returns the recoveries that are later than this time.
+    fn recoveries_after(&self, at: Time) -> &[Recovery] {
+        &self.recoveries[self.recoveries.partition_point(|it| it.at <= at)..]
     }
 
     /// Returns when the first leader after this time was elected.
     fn next_election(&self, at: Time) -> Option<Time> {
-        let elections = self.leaderships.iter().map(|leadership| leadership.from);
-        elections.filter(|from| *from >= at).min()
+        let earlier = self.elections_until(at.plus(-1)).len();
+        self.elections.get(earlier).map(|(from, _)| *from)
     }
 
     /// Returns whether a finding reports one of the removals that make up a forced start.
@@ -173,6 +180,8 @@ pub(super) fn resolve(
 ) {
     findings.retain(|it| !(it.kept_out && history.is_forced_removal(it.kind, it.from)));
     gaps.retain(|it| !(it.kept_out && history.is_forced_removal(it.cause, it.from)));
+    let members = 0..history.members.len();
+    let replacements = Vec::from_iter(members.map(|member| history.find_replacement(member)));
     for finding in findings {
         let mut end = None;
         if finding.kind == FindingKind::SpaceExceeded {
@@ -190,10 +199,11 @@ pub(super) fn resolve(
         } else if let Some(member) = finding.member
             && (finding.until.is_none() || needs_repair(finding.kind))
         {
-            let mut later = history.recoveries.iter().filter(|it| it.at > finding.from);
-            let recovered = later.find_map(|it| history.next_election(it.at));
-            let recovered = recovered.filter(|at| !fails_after(history, member, *at));
-            let replaced = history.find_replacement(member);
+            let recovery = history.recoveries_after(finding.from).first();
+            let fails_after = |at| history.has_event(Topic::Failure(member), at, history.end());
+            let recovered = recovery.and_then(|it| history.next_election(it.at));
+            let recovered = recovered.filter(|at| !fails_after(*at));
+            let replaced = replacements[member];
             if needs_repair(finding.kind) {
                 if let Some((successor, _)) = replaced {
                     let id = Value::Id(history.member_id(successor));
@@ -218,17 +228,6 @@ pub(super) fn resolve(
     }
 }
 
-/// Returns whether a member still fails, or is rejected, after the cluster has recovered.
-fn fails_after(history: &History, member: usize, recovered: Time) -> bool {
-    let mut later = history.member_events(member, recovered, history.end());
-    later.any(|event| {
-        matches!(
-            event.kind,
-            EventKind::ProcessFailed(_) | EventKind::ClusterMismatch { .. }
-        )
-    })
-}
-
 /// Returns when the `NOSPACE` alarm was disarmed, unless it was raised again afterwards.
 fn find_disarm(history: &History, collector: &Collector) -> Option<Time> {
     let all = collector.interventions.iter();
@@ -249,6 +248,9 @@ fn find_disarm(history: &History, collector: &Collector) -> Option<Time> {
 /// clean shutdown or no outage at all, the recovery gets a finding of its own, because it can lose
 /// data. A finding that covers several recoveries of one kind names the last.
 pub(super) fn record_recoveries(history: &History, findings: &mut Vec<Finding>, gaps: &[Gap]) {
+    let is_outage = |gap: &&Gap| !gap.kept_out && !gap.cause.is_harmless();
+    let outages: Vec<&Gap> = gaps.iter().filter(is_outage).collect();
+    let outage_times = Intervals::new(outages.iter().map(|gap| (gap.from, gap.until)));
     for recovery in history.recoveries.iter().rev() {
         let at = recovery.at;
         let placeholder = match recovery.kind {
@@ -256,12 +258,9 @@ pub(super) fn record_recoveries(history: &History, findings: &mut Vec<Finding>, 
             RecoveryKind::Restored => Placeholder::RestoredAt,
             RecoveryKind::Recreated => Placeholder::RecreatedAt,
         };
-        let outage = gaps.iter().find(|gap| {
-            let is_open = gap.from <= at && gap.until.is_none_or(|until| until >= at);
-            is_open && !gap.kept_out && !gap.cause.is_harmless()
-        });
+        let outage = outage_times.overlapping(at, at).next();
         let known = findings.iter().position(|finding| match outage {
-            Some(gap) => finding.includes(gap),
+            Some(position) => finding.includes(outages[position]),
             None => finding.is_recovery() && finding.value(placeholder).is_some(),
         });
         let elected = history.next_election(at);

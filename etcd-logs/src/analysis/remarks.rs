@@ -1,4 +1,5 @@
 //! Finds noteworthy events that did not leave the cluster without a leader.
+use super::event_index::Topic;
 use super::finding_builder::find_certificate_error;
 use super::history::History;
 use super::process::Exit;
@@ -6,6 +7,7 @@ use crate::event::{Event, EventKind, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
+use std::collections::BTreeSet;
 
 /// Lines within this time of each other report the same occurrence.
 const SAME_OCCURRENCE: i64 = 100 * MS;
@@ -45,6 +47,8 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
         }
     };
     let drift_reports = drift_reports(history);
+    let problem_lines = cited_lines(known.iter().filter(|it| !it.kind.is_harmless()));
+    let is_explained = |line| is_near_any(line, &problem_lines);
     for event in &history.events {
         let cause = |kind, from| Finding::new(kind, from, vec![event.place]);
         let with_duration = |kind, took: i64| {
@@ -65,10 +69,10 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
             EventKind::Defragmented { took } if took >= history.election_timeout => {
                 (with_duration(FindingKind::Defragmented, took), event.member)
             }
-            EventKind::LateHeartbeat { silence, .. } if !is_explained(known, event.place) => {
+            EventKind::LateHeartbeat { silence, .. } if !is_explained(event.place) => {
                 (late_heartbeat(history, event, silence), event.member)
             }
-            EventKind::SlowSync { took } if !is_explained(known, event.place) => {
+            EventKind::SlowSync { took } if !is_explained(event.place) => {
                 (with_duration(FindingKind::SlowWrites, took), event.member)
             }
             // A slow or paused process also reports drift, although the clocks agree.
@@ -109,19 +113,19 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
 /// Returns a finding for each process that died silently and that no known finding cites. Skips
 /// members without a log, and processes that appear only in the first second of their log.
 fn find_crashes(history: &History, known: &[Finding]) -> Vec<Finding> {
+    let cited = cited_lines(known.iter());
     let mut crashes = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
         for process in processes
             .iter()
             .filter(|process| process.exit == Exit::Sudden)
         {
-            let cites_exit = |finding: &Finding| finding.lines.contains(&process.line);
             // The log may begin in the middle of a clean shutdown.
             let was_observed =
                 process.from.is_some() || process.until.since(process.first_line) > SECOND;
-            if history.has_log(member) && was_observed && !known.iter().any(cites_exit) {
-                let mut starts = processes.iter().filter_map(|process| process.from);
-                let restart = starts.find(|from| *from > process.until);
+            if history.has_log(member) && was_observed && !cited.contains(&process.line) {
+                let next = history.process_after(member, process.until);
+                let restart = next.and_then(|next| next.from);
                 let crash = Finding::new(FindingKind::Killed, process.until, vec![process.line])
                     .with_member(member)
                     .with_exit_uncertainty(process)
@@ -191,18 +195,25 @@ fn drifting_member(
 
 /// Returns whether any member logged that it sent a snapshot to this member.
 fn has_snapshot_sender(history: &History, member: Option<usize>) -> bool {
-    let id = member.map(|member| history.member_id(member));
-    let mut all = history.events.iter();
-    all.any(|event| matches!(event.kind, EventKind::SnapshotStarted { to, .. } if Some(to) == id))
+    let topic = member.map(|member| Topic::Snapshot(history.member_id(member)));
+    topic.is_some_and(|topic| history.has_event(topic, history.start(), history.end()))
 }
 
-/// Returns whether a line is at or near the evidence for a known problem. Nearby lines count
-/// because a leader logs a late heartbeat once per follower.
-fn is_explained(known: &[Finding], line: LineLocation) -> bool {
-    let is_near = |other: &LineLocation| {
-        other.file == line.file && other.line.abs_diff(line.line) <= NEARBY_LINES
+fn cited_lines<'f>(findings: impl Iterator<Item = &'f Finding>) -> BTreeSet<LineLocation> {
+    findings
+        .flat_map(|finding| &finding.lines)
+        .copied()
+        .collect()
+}
+
+/// Returns whether a line is at or near one of `others`. Nearby lines count because a leader logs a
+/// late heartbeat once per follower.
+fn is_near_any(line: LineLocation, others: &BTreeSet<LineLocation>) -> bool {
+    let first = LineLocation {
+        line: line.line.saturating_sub(NEARBY_LINES),
+        offset: 0,
+        ..line
     };
-    known
-        .iter()
-        .any(|finding| !finding.kind.is_harmless() && finding.lines.iter().any(is_near))
+    let next = others.range(first..).next();
+    next.is_some_and(|next| next.file == line.file && next.line.abs_diff(line.line) <= NEARBY_LINES)
 }

@@ -2,6 +2,7 @@
 //!
 //! The rest of the analysis relies on terms that only grow. So the terms after the n-th restore are
 //! raised by n times a stride that exceeds every logged term, and lowered again in the result.
+use super::intervals::Intervals;
 use super::model::Analysis;
 use super::roster::Roster;
 use crate::collector::{Collector, Record};
@@ -170,8 +171,11 @@ fn group_starts(starts: &[Start], roster: &Roster) -> Vec<Restore> {
             && is_foreign(start)
             && !is_foreign(&restore.starts[0])
     };
-    for (index, start) in starts.iter().enumerate().filter(|(_, it)| it.can_enter) {
+    // The latest start of each host so far, in time order.
+    let mut latest: Vec<&Start> = Vec::new();
+    for start in starts {
         match all.last_mut() {
+            _ if !start.can_enter => {}
             Some(restore) if is_unrelated(restore, start) => {}
             Some(restore) if !has_entered(restore, start) => restore.starts.push(*start),
             // A member that is started twice before the first election stays in its history.
@@ -181,7 +185,7 @@ fn group_starts(starts: &[Start], roster: &Roster) -> Vec<Restore> {
                     starts: vec![*start],
                 };
                 // The members that started a little earlier were still waiting for a leader.
-                for earlier in starts[..index].iter().rev() {
+                for earlier in latest.iter().copied().rev() {
                     let is_waiting = earlier.lost_term.is_some()
                         && earlier.settled.is_some_and(|at| at >= start.at);
                     if is_waiting && !has_entered(&restore, earlier) {
@@ -192,6 +196,8 @@ fn group_starts(starts: &[Start], roster: &Roster) -> Vec<Restore> {
             }
             _ => {}
         }
+        latest.retain(|earlier| host_of_id(roster, earlier.id) != host_of_id(roster, start.id));
+        latest.push(start);
     }
     all
 }
@@ -340,10 +346,14 @@ impl Restores {
             }
         }
         let mut records = collector.records.clone();
+        let periods = self
+            .all
+            .iter()
+            .map(|it| (it.starts[0].at, Some(it.completed())));
+        let periods = Intervals::new(periods);
         records.retain(|record| {
-            let is_during = |it: &Restore| (it.starts[0].at..=it.completed()).contains(&record.at);
             !matches!(record.kind, EventKind::ClusterMismatch { .. })
-                || !self.all.iter().any(is_during)
+                || periods.overlapping(record.at, record.at).next().is_none()
         });
         for record in &mut records {
             let Some(member) = roster.author(collector, record.author) else {

@@ -141,13 +141,14 @@ impl Roster {
             return false;
         };
         let Member { id, foreign, .. } = self.members[member];
+        if foreign || self.linked.contains(&id) {
+            return false;
+        }
         let before = collector.cluster_joins.iter();
         let latest = before
             .filter(|join| join.member_id == id && join.at <= record.at)
             .max_by_key(|join| join.at);
-        !foreign
-            && !self.linked.contains(&id)
-            && latest.is_some_and(|join| Some(join.cluster) != self.cluster)
+        latest.is_some_and(|join| Some(join.cluster) != self.cluster)
     }
 
     /// Returns the member that wrote a block, identified by id or else by name.
@@ -330,7 +331,13 @@ fn collect_names(collector: &Collector) -> Names {
     }
     for block in collector.unmixed_blocks() {
         if let (Some(id), Some(name)) = (block.id, &block.name) {
-            names.push((id, name.clone()));
+            // Every restart repeats the pair, but a search finds only the first and the last copy.
+            let pair = (id, name.clone());
+            let mut copies = (0..names.len()).filter(|at| names[*at] == pair);
+            if let Some(previous) = copies.nth(1) {
+                names.remove(previous);
+            }
+            names.push(pair);
         }
     }
     names

@@ -1,7 +1,6 @@
 //! Extracts the data for a timeline of the members: their roles, votes and silences.
 use super::history::History;
 use super::model::{Silence, Span, Vote};
-use super::process::Exit;
 use crate::event::{EventKind, Role, VoteOutcome};
 use crate::time::Time;
 use std::collections::BTreeMap;
@@ -38,13 +37,10 @@ pub(super) fn find_spans(history: &History) -> Vec<Span> {
             };
             push_span(&mut member_spans, next);
         }
-        for process in history.processes[member]
-            .iter()
-            .filter(|process| process.exit != Exit::None)
-        {
-            insert_downtime(&mut member_spans, process.until);
-        }
-        spans.append(&mut member_spans);
+        let exits = history.exits_between(history.start(), history.end());
+        let exits =
+            exits.filter_map(|(exited, process)| (exited == member).then_some(process.until));
+        spans.extend(insert_downtimes(member_spans, exits));
     }
     spans.sort_by_key(|span| (span.from, span.member));
     spans
@@ -65,20 +61,27 @@ fn push_span(member_spans: &mut Vec<Span>, next: Span) {
     member_spans.push(next);
 }
 
-/// Ends the span that was current at `at`, when a process exited, and gives the rest of its time to
-/// a new span without a role. Does nothing if no span had started by then.
-fn insert_downtime(member_spans: &mut Vec<Span>, at: Time) {
-    let Some(index) = member_spans.iter().rposition(|span| span.from <= at) else {
-        return;
-    };
-    let down = Span {
-        from: at,
-        role: None,
-        leader: None,
-        ..member_spans[index]
-    };
-    member_spans[index].until = Some(at);
-    member_spans.insert(index + 1, down);
+/// Ends the span that was current when a process exited, and gives the rest of its time to a new
+/// span without a role. `exits` must be sorted. Ignores an exit before the first span.
+fn insert_downtimes(member_spans: Vec<Span>, exits: impl Iterator<Item = Time>) -> Vec<Span> {
+    let mut later = member_spans.into_iter().peekable();
+    let mut spans: Vec<Span> = Vec::new();
+    for at in exits {
+        spans.extend(std::iter::from_fn(|| later.next_if(|span| span.from <= at)));
+        let Some(current) = spans.last_mut() else {
+            continue;
+        };
+        let down = Span {
+            from: at,
+            role: None,
+            leader: None,
+            ..*current
+        };
+        current.until = Some(at);
+        spans.push(down);
+    }
+    spans.extend(later);
+    spans
 }
 
 /// Returns the vote requests with their outcomes, combining the logs of both sides.
@@ -131,6 +134,7 @@ pub(super) fn find_votes(history: &History) -> Vec<Vote> {
 /// Returns the silences of at least an election timeout that the members logged themselves.
 pub(super) fn find_silences(history: &History) -> Vec<Silence> {
     let mut silences: Vec<Silence> = Vec::new();
+    let mut last_ends: Vec<Option<Time>> = vec![None; history.members.len()];
     for event in &history.events {
         let (
             Some(member),
@@ -143,8 +147,8 @@ pub(super) fn find_silences(history: &History) -> Vec<Silence> {
             continue;
         }
         let from = event.at.plus(-silence);
-        let covers = |known: &Silence| known.member == member && known.until >= from;
-        if !silences.iter().any(covers) {
+        if last_ends[member] < Some(from) {
+            last_ends[member] = Some(event.at);
             silences.push(Silence {
                 member,
                 from,
