@@ -276,7 +276,8 @@ fn lines_without_timestamps_show_leaders_but_no_durations() {
     let text = "raft.node: a1 elected leader b2 at term 2\na1 is starting a new election at term 2\n\
         a1 became candidate at term 3\na1 became leader at term 3\n";
     let analysis = analyze(text);
-    assert_eq!(analysis.leaders.len(), 2);
+    let has_ended = analysis.leaders.iter().map(|it| it.until.is_some());
+    assert_eq!(Vec::from_iter(has_ended), [true, false]);
     assert_eq!((kinds(&analysis), analysis.gaps.len()), (vec![], 0));
     assert!(!analysis.summary(Language::English).contains("no outage"));
     assert!(notes(text, Language::English)[0].contains("no timestamps"));

@@ -56,6 +56,18 @@ fn other_logs_fail_and_missing_files_are_usage_errors() {
     exits(2, "logs nowhere.log");
 }
 
+#[test]
+fn without_timestamps_only_the_last_leader_lasts_until_the_logs_end() {
+    let dir = TestDir::new("logs-untimed");
+    dir.write(
+        "m.log",
+        "a1 became leader at term 2\na1 became leader at term 3\n",
+    );
+    let out = dir.exits(0, "logs m.log").out;
+    let leaders = "term 2\n-  a1 is the leader in term 3 until the logs end\n";
+    assert!(out.contains(leaders), "{out}");
+}
+
 /// The logs page offers a scenario for most findings.
 #[test]
 fn every_scenario_of_a_finding_runs() {

@@ -35,6 +35,11 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
         let next = leaderships.get(at + 1).cloned();
         let until = next.as_ref().map(|next| next.from);
         let leadership = &mut leaderships[at];
+        // Without timestamps, every line would be evidence about the end of every leadership.
+        if until.is_some() && history.end() == Time(0) {
+            leadership.until = until;
+            continue;
+        }
         let loss = LeaderLoss::new(history, leadership, next.as_ref());
         let is_refuted = |cause: &Finding| {
             // The logs start in the middle of an election.

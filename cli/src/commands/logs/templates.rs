@@ -8,8 +8,8 @@ etcd_text::templates! {
     };
     /// A leadership whose end is shown by a log line.
     pub(super) const FORMER_LEADER = {
-        en: "{from}  {leader} is the leader in term {term} until {until}",
-        zh: "{from}  {leader} 是领导者，任期 {term}，至 {until}",
+        en: "{from}  {leader} is the leader in term {term}[ until {until}]",
+        zh: "{from}  {leader} 是领导者，任期 {term}[，至 {until}]",
     };
     /// A leadership whose end no log line shows.
     pub(super) const LAST_FOLLOWED_LEADER = {

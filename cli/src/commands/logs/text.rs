@@ -55,12 +55,15 @@ fn format_leadership(analysis: &Analysis, leadership: &Leadership, language: Lan
     let Some(until) = leadership.until else {
         return templates::CURRENT_LEADER.format(language, &args);
     };
+    if !analysis.has_timestamps() {
+        return templates::FORMER_LEADER.format(language, &args);
+    }
     let template = if leadership.ended {
         templates::FORMER_LEADER
     } else {
         templates::LAST_FOLLOWED_LEADER
     };
-    template.format(language, &args.text("until", format_end(analysis, until)))
+    template.format(language, &args.text("until", time_of_day(until)))
 }
 
 /// Formats a finding: its time span, then its explanation, advice and log lines, indented.
@@ -111,15 +114,6 @@ fn without_bold(text: &str) -> String {
 fn format_start(analysis: &Analysis, time: Time) -> String {
     if analysis.has_timestamps() {
         time.to_string()
-    } else {
-        "-".to_owned()
-    }
-}
-
-/// Formats the end of a period, or a dash if the logs have no timestamps.
-fn format_end(analysis: &Analysis, time: Time) -> String {
-    if analysis.has_timestamps() {
-        time_of_day(time)
     } else {
         "-".to_owned()
     }
