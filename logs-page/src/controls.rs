@@ -1,5 +1,4 @@
 //! Renders the header and the footer, which hold the page's controls.
-use crate::event_message::event_text;
 use crate::markup::{to_html, to_plain_html};
 use crate::page::{Page, Screen};
 use crate::templates;
@@ -162,7 +161,7 @@ impl Page {
     /// Returns the description of the event at the cursor, or an empty string if it has none.
     fn cursor_event_text(&self) -> String {
         let event = self.listed_event(self.view.cursor);
-        let text = event.and_then(|event| event_text(&self.analysis, event, self.view.language));
+        let text = event.and_then(|event| self.describe_event(event));
         text.unwrap_or_default()
     }
 }

@@ -1,15 +1,21 @@
 //! Chooses the one-sentence message that describes a log event.
+use crate::lookup::Lookup;
 use crate::templates;
 use crate::totals::count_members;
-use etcd_logs::{Analysis, Event, EventKind, Failure, Language, Role, VoteOutcome, duration};
+use etcd_logs::{Analysis, Event, EventKind, Failure, Language, Role, Time, VoteOutcome, duration};
 use etcd_text::{Args, Localized};
 
 /// A template and its arguments, apart from the member that logged the event.
 type Message = (Localized, Args);
 
 /// Describes an event, with member names between `**`. Returns `None` if it is not worth showing.
-pub(crate) fn event_text(analysis: &Analysis, event: &Event, language: Language) -> Option<String> {
-    let (template, args) = message_for(analysis, event)?;
+pub(crate) fn event_text(
+    analysis: &Analysis,
+    lookup: &Lookup,
+    event: &Event,
+    language: Language,
+) -> Option<String> {
+    let (template, args) = message_for(analysis, lookup, event)?;
     let author = match author_id(analysis, event) {
         Some(id) => bold_name(analysis, id),
         None => templates::UNKNOWN_MEMBER.format(language, &Args::new()),
@@ -18,7 +24,7 @@ pub(crate) fn event_text(analysis: &Analysis, event: &Event, language: Language)
 }
 
 /// Returns the message for an event, or `None` if the event is not worth showing.
-fn message_for(analysis: &Analysis, event: &Event) -> Option<Message> {
+fn message_for(analysis: &Analysis, lookup: &Lookup, event: &Event) -> Option<Message> {
     let args = Args::new();
     let peer = |id| Args::new().text("peer", bold_name(analysis, id));
     let took = |micros| {
@@ -36,7 +42,7 @@ fn message_for(analysis: &Analysis, event: &Event) -> Option<Message> {
         EventKind::ElectionStarted { times, .. } => {
             (templates::ELECTIONS_STARTED, args.text("count", times))
         }
-        EventKind::RoleChanged { role, term } => role_message(analysis, event, role, term)?,
+        EventKind::RoleChanged { role, term } => role_message(analysis, lookup, event, role, term)?,
         EventKind::VoteAnswered {
             to,
             pre,
@@ -49,7 +55,7 @@ fn message_for(analysis: &Analysis, event: &Event) -> Option<Message> {
                 VoteOutcome::Granted => templates::VOTE_GRANTED,
                 VoteOutcome::Refused if pre => templates::PRE_VOTE_REJECTED,
                 VoteOutcome::Refused => templates::VOTE_REJECTED,
-                VoteOutcome::Ignored if is_author_leader(analysis, event, term) => {
+                VoteOutcome::Ignored if is_author_leader(lookup, event, term) => {
                     templates::LEADER_IGNORED_VOTE_REQUEST
                 }
                 VoteOutcome::Ignored => templates::VOTE_REQUEST_IGNORED,
@@ -90,13 +96,19 @@ fn message_for(analysis: &Analysis, event: &Event) -> Option<Message> {
 }
 
 /// Returns the message for a member that takes on `role` in `term`, or `None` for a follower.
-fn role_message(analysis: &Analysis, event: &Event, role: Role, term: u64) -> Option<Message> {
+fn role_message(
+    analysis: &Analysis,
+    lookup: &Lookup,
+    event: &Event,
+    role: Role,
+    term: u64,
+) -> Option<Message> {
     let args = Args::new().text("term", term);
     Some(match role {
-        Role::Leader => match votes_received(analysis, event, term) {
+        Role::Leader => match votes_received(analysis, lookup, event, term) {
             0 => (templates::BECAME_LEADER, args),
             received => {
-                let voters = count_voters(analysis, event);
+                let voters = count_voters(analysis, lookup, event);
                 // The leader also voted for itself.
                 (
                     templates::BECAME_LEADER_WITH_VOTES,
@@ -135,31 +147,28 @@ fn bold_name(analysis: &Analysis, id: u64) -> String {
 }
 
 /// Returns whether the member that logged the event was the leader in `term`.
-fn is_author_leader(analysis: &Analysis, event: &Event, term: u64) -> bool {
-    // Terms start again after a restore, so a term can have had several leaders.
-    let mut leaders = analysis.leaders.iter();
-    let found = leaders.rfind(|leadership| leadership.term == term && leadership.from <= event.at);
+fn is_author_leader(lookup: &Lookup, event: &Event, term: u64) -> bool {
+    let all = lookup.leaderships(term);
+    let found = all[..all.partition_point(|it| it.from <= event.at)].last();
     found.is_some_and(|leadership| Some(leadership.leader) == event.member)
 }
 
 /// Counts the voters that the author of an event knew at the time, or else all member names.
-fn count_voters(analysis: &Analysis, event: &Event) -> usize {
-    let earlier = &analysis.events[..analysis.events.partition_point(|it| it.at <= event.at)];
-    let logged = earlier.iter().rev().find_map(|it| match &it.kind {
-        EventKind::Voters(ids) if it.member == event.member => Some(ids.len()),
-        _ => None,
-    });
+fn count_voters(analysis: &Analysis, lookup: &Lookup, event: &Event) -> usize {
+    let logged = event
+        .member
+        .and_then(|member| lookup.count_voters(member, event.at));
     let logged = logged.filter(|count| *count > 0);
     logged.unwrap_or_else(|| count_members(analysis))
 }
 
 /// Counts the votes that other members granted in `term` to the member that logged the event.
-fn votes_received(analysis: &Analysis, event: &Event, term: u64) -> usize {
-    let granted = analysis.votes.iter().filter(|vote| {
-        // A restore repeats terms, but a candidate waits for two election timeouts at most.
-        let is_near = |at: i64| at.abs_diff(event.at.0) / 2 <= analysis.timers.0.unsigned_abs();
-        let is_granted = matches!(vote.answer, Some((at, VoteOutcome::Granted)) if is_near(at.0));
-        !vote.pre && vote.term == term && Some(vote.candidate) == event.member && is_granted
-    });
-    granted.count()
+fn votes_received(analysis: &Analysis, lookup: &Lookup, event: &Event, term: u64) -> usize {
+    // A restore repeats terms, but a candidate waits for two election timeouts at most.
+    let wait = analysis.timers.0.saturating_mul(2);
+    let from = Time(event.at.0.saturating_sub(wait));
+    let until = Time(event.at.0.saturating_add(wait));
+    event
+        .member
+        .map_or(0, |member| lookup.count_votes(term, member, from, until))
 }

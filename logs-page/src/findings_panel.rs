@@ -1,5 +1,4 @@
 //! Renders the panel next to the diagram: notices, findings, and the events around the cursor.
-use crate::event_message::event_text;
 use crate::lesson::lesson_for;
 use crate::link::script_link;
 use crate::markup::{escape, to_html};
@@ -86,15 +85,21 @@ impl Page {
         if items.is_empty() {
             return String::new();
         }
-        let list = self.join_first(&items, MAX_NAMES, ", ");
+        let list = self.join_first(items.into_iter(), MAX_NAMES, ", ");
         let notice = self.format(template, Args::new().text("list", list));
         format!("<p class=\"note logs-notice\">{}</p>", escape(&notice))
     }
 
     /// Joins the first `max` items, followed by the number of omitted items, if any.
-    pub(crate) fn join_first(&self, items: &[String], max: usize, separator: &str) -> String {
-        let list = items[..items.len().min(max)].join(separator);
-        match items.len().saturating_sub(max) {
+    pub(crate) fn join_first(
+        &self,
+        items: impl ExactSizeIterator<Item = String>,
+        max: usize,
+        separator: &str,
+    ) -> String {
+        let omitted = items.len().saturating_sub(max);
+        let list = Vec::from_iter(items.take(max)).join(separator);
+        match omitted {
             0 => list,
             more => self.format(
                 templates::AND_MORE,
@@ -233,7 +238,7 @@ impl Page {
             .visible_events()
             .filter_map(|index| self.listed_event(index));
         events
-            .filter(|event| event_text(&self.analysis, event, self.view.language).is_none())
+            .filter(|event| self.describe_event(event).is_none())
             .map(|event| event.place)
     }
 
@@ -241,7 +246,7 @@ impl Page {
     fn render_event(&self, index: usize) -> Option<String> {
         let event = self.listed_event(index)?;
         let is_current = index == self.view.cursor;
-        let description = event_text(&self.analysis, event, self.view.language);
+        let description = self.describe_event(event);
         let description = description.map_or(String::new(), |text| to_html(&text));
         let quote = if is_current || description.is_empty() {
             self.render_quote(event.place)

@@ -89,9 +89,7 @@ impl Page {
         let now = self.cursor_time();
         let spans = &self.spans[member];
         let span = spans[..spans.partition_point(|span| span.from.0 <= now)].last();
-        let mut stalls = self.analysis.silences.iter();
-        let is_stalled = stalls
-            .any(|stall| stall.member == member && (stall.from.0..stall.until.0).contains(&now));
+        let is_stalled = !self.lookup.stalls(member, now, now + 1).is_empty();
         let is_stale = || {
             span.and_then(|span| self.stale_since(span))
                 .is_some_and(|time| time <= now)

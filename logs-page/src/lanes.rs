@@ -142,9 +142,9 @@ impl Page {
     /// Returns the time at which the leader in `span` lost its followers, if it did.
     pub(crate) fn stale_since(&self, span: &Span) -> Option<i64> {
         // Terms start again after a restore, so a member can lead the same term twice.
-        let leaders = self.analysis.leaders.iter();
+        let leaders = self.lookup.leaderships(span.term).iter();
         let until = leaders
-            .filter(|leadership| (leadership.term, leadership.leader) == (span.term, span.member))
+            .filter(|leadership| leadership.leader == span.member)
             .min_by_key(|leadership| leadership.from.0.abs_diff(span.from.0))?
             .until;
         until.map(|until| until.0)
@@ -162,34 +162,21 @@ impl Page {
         let (from, until) = (span.from.0, self.end_time(span.until));
         let stale_since = self.stale_since(span).filter(|_| kind == BarKind::Leader);
         let stale_since = stale_since.map_or(until, |time| time.max(from).min(until));
-        let mut bars = vec![
-            Bar {
-                from,
-                until: stale_since,
-                kind,
-            },
-            Bar {
-                from: stale_since,
-                until,
-                kind: BarKind::StaleLeader,
-            },
+        let parts = [
+            (from, stale_since, kind),
+            (stale_since, until, BarKind::StaleLeader),
         ];
-        for stall in &self.analysis.silences {
-            if stall.member == span.member && stall.from.0 < until && stall.until.0 > from {
-                let around_stall = bars.into_iter().flat_map(|bar| {
-                    [
-                        Bar {
-                            until: bar.until.min(stall.from.0),
-                            ..bar
-                        },
-                        Bar {
-                            from: bar.from.max(stall.until.0),
-                            ..bar
-                        },
-                    ]
+        let mut bars = Vec::new();
+        for (mut from, until, kind) in parts {
+            for stall in self.lookup.stalls(span.member, from, until) {
+                bars.push(Bar {
+                    from,
+                    until: stall.from.0,
+                    kind,
                 });
-                bars = around_stall.filter(|bar| bar.from < bar.until).collect();
+                from = stall.until.0;
             }
+            bars.push(Bar { from, until, kind });
         }
         bars.retain(|bar| bar.from < bar.until);
         bars

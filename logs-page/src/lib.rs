@@ -15,6 +15,7 @@ mod labels;
 mod lanes;
 mod lesson;
 mod link;
+mod lookup;
 mod markup;
 mod members;
 mod page;

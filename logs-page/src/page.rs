@@ -1,5 +1,6 @@
 //! The state of the page, how it is loaded, and the top-level rendering.
 use crate::event_message::event_text;
+use crate::lookup::Lookup;
 use crate::members::Comparison;
 use crate::templates;
 use crate::time::UtcOffset;
@@ -38,6 +39,7 @@ pub struct Page {
     pub progress: ReadProgress,
     pub(crate) screen: Screen,
     pub(crate) analysis: Analysis,
+    pub(crate) lookup: Lookup,
     /// What the lines mean, if the analysis shows no cause.
     pub(crate) notes: Vec<Note>,
     /// The role spans of each member, in chronological order.
@@ -65,6 +67,7 @@ impl Page {
             progress: ReadProgress::default(),
             screen: Screen::Start,
             analysis: Analysis::default(),
+            lookup: Lookup::default(),
             notes: Vec::new(),
             spans: Vec::new(),
             log_ends: Vec::new(),
@@ -115,7 +118,8 @@ impl Page {
             self.spans[span.member].push(span.clone());
         }
         self.log_ends = log_ends_by_member(&analysis);
-        self.listed_events = events_to_list(&analysis);
+        self.lookup = Lookup::new(&analysis);
+        self.listed_events = events_to_list(&analysis, &self.lookup);
         self.screen = if self.listed_events.is_empty() {
             Screen::Start
         } else {
@@ -183,6 +187,11 @@ impl Page {
     /// Returns the event at `index` in [`listed_events`](Self::listed_events).
     pub(crate) fn listed_event(&self, index: usize) -> Option<&Event> {
         Some(&self.analysis.events[*self.listed_events.get(index)? as usize])
+    }
+
+    /// Describes an event in the page's language, or returns `None` if it is not worth showing.
+    pub(crate) fn describe_event(&self, event: &Event) -> Option<String> {
+        event_text(&self.analysis, &self.lookup, event, self.view.language)
     }
 
     /// Returns the end of a period in microseconds. An open period lasts until the logs end.
@@ -256,7 +265,7 @@ fn log_ends_by_member(analysis: &Analysis) -> Vec<Vec<(Time, LogEnd)>> {
 }
 
 /// Returns the indexes of the events that have a description or are evidence for a finding.
-fn events_to_list(analysis: &Analysis) -> Vec<u32> {
+fn events_to_list(analysis: &Analysis, lookup: &Lookup) -> Vec<u32> {
     let findings = analysis.findings.iter();
     let evidence: BTreeSet<LineLocation> =
         findings.flat_map(|finding| finding.lines.clone()).collect();
@@ -265,7 +274,7 @@ fn events_to_list(analysis: &Analysis) -> Vec<u32> {
     // connection.
     let mut previous = None;
     for (index, event) in (0..).zip(&analysis.events) {
-        let text = event_text(analysis, event, Language::English);
+        let text = event_text(analysis, lookup, event, Language::English);
         if (text.is_some() && text != previous) || evidence.contains(&event.place) {
             listed.push(index);
         }

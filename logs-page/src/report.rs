@@ -48,11 +48,8 @@ impl Page {
                 is_leaderless: false,
             });
         }
-        let texts: Vec<String> = periods
-            .iter()
-            .map(|period| self.format_period(period))
-            .collect();
-        self.join_first(&texts, MAX_OCCURRENCES, "; ")
+        let texts = periods.iter().map(|period| self.format_period(period));
+        self.join_first(texts, MAX_OCCURRENCES, "; ")
     }
 
     /// Formats the start of a period and, depending on its length, its end and duration.
