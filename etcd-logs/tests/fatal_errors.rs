@@ -41,6 +41,15 @@ fn the_panic_after_a_cut_line_completes_its_quote() {
     assert_failed(&analysis, 1, "execute job failed: unknown entry type 9");
 }
 
+/// The journal's time is local, and only the JSON line has a time in UTC.
+#[test]
+fn a_panic_that_seems_to_be_hours_later_does_not_end_the_failure() {
+    let text = [CUT_PANIC, GO_PANIC].map(|line| format!("Mar  4 13:06:07 n1 {line}\n"));
+    let analysis = read_named([("journal", text.concat())]).analysis();
+    assert_failed(&analysis, 1, "unknown entry type 9");
+    assert_eq!(analysis.findings[0].until, None);
+}
+
 #[test]
 fn a_fatal_level_outweighs_a_known_message() {
     let line = r#"etcd[7]: {"level":"fatal","msg":"leadership transfer failed","error":"no peer"}"#;

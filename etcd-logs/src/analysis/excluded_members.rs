@@ -186,13 +186,17 @@ fn find_anonymous_exits(history: &History) -> Vec<Finding> {
 }
 
 /// Builds the finding for an exit of an unknown member. The finding has no end only if the logs end
-/// soon after the exit, because any later line may come from the restarted member.
+/// soon after the exit or show only further failures, because any other line may come from the
+/// restarted member.
 fn describe_anonymous_exit(history: &History, event: &Event, exit: Exit) -> Option<Finding> {
     let kind = match exit {
         Exit::Failed(Failure::Membership) => FindingKind::WrongCluster,
         exit => exit.finding_kind()?,
     };
-    let has_later_lines = history.end().since(event.at) > MIN_STABLE_UPTIME;
+    let later = history.events_between(event.at.plus(MIN_STABLE_UPTIME + 1), history.end());
+    let has_later_lines = later
+        .iter()
+        .any(|it| !matches!(it.kind, EventKind::ProcessFailed(_)));
     let finding = Finding::new(kind, event.at, vec![event.place]).with_quote(history);
     Some(finding.excluded_until(has_later_lines.then_some(event.at)))
 }
