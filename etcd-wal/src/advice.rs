@@ -34,6 +34,8 @@ pub(crate) enum Advice<'a> {
         voters: usize,
         /// The members that must not be started, because they were removed or are damaged.
         except: Vec<&'a Member>,
+        /// The members that might not be safe to start, because their copies might be incomplete.
+        incomplete: Vec<&'a Member>,
     },
     /// Start these voters, which were added but never joined, and which the quorum needs.
     StartAddedVoters(Vec<NodeId>),
@@ -46,7 +48,7 @@ pub(crate) enum Advice<'a> {
         /// The members that lose the fewest entries.
         candidates: Vec<&'a Member>,
         quorum: Quorum,
-        /// The voters whose logs are missing or cannot be read to the end.
+        /// The voters whose logs are missing, damaged or possibly incomplete.
         unknown: Vec<NodeId>,
         /// The writes that might have been acknowledged, but that a candidate can discard.
         loss: Writes,
@@ -87,6 +89,15 @@ fn is_damaged(member: &Member) -> bool {
     member.damage.is_some() && !member.is_incomplete_copy
 }
 
+/// Returns whether the only sign of an incomplete copy is one that etcd's own repair of a torn write
+/// leaves too. Ruling out such a member could rule out the only survivor.
+fn may_be_repaired(member: &Member) -> bool {
+    member.lacks_preallocation
+        && member.damage.is_none()
+        && !member.ends_early
+        && !member.lacks_quorum_entries
+}
+
 impl Cluster {
     /// Returns the recommended steps, the least destructive one first.
     pub(crate) fn advice(&self) -> Vec<Advice<'_>> {
@@ -106,8 +117,9 @@ impl Cluster {
         let is_removed = |member: &Member| removed.iter().any(|other| other.id == member.id);
         let damaged = self.members_where(|member| is_damaged(member) && !is_removed(member));
         // A torn last record was never synced, so the member did not acknowledge it.
-        let intact =
-            self.members_where(|m| voters.contains(&m.id) && m.damage.is_none() && !m.ends_early);
+        let intact = self.members_where(|member| {
+            voters.contains(&member.id) && member.damage.is_none() && !member.may_be_incomplete()
+        });
         let damaged_voters = damaged.iter().filter(|m| voters.contains(&m.id)).count();
         let quorum = if intact.len() >= quorum_size(voters.len()) {
             Quorum::Intact
@@ -125,6 +137,8 @@ impl Cluster {
             ([_, _, ..], _) if quorum != Quorum::Lost => steps.push(Advice::Restart {
                 voters: voters.len(),
                 except: self.members_where(|member| is_damaged(member) || is_removed(member)),
+                incomplete: self
+                    .members_where(|m| m.may_be_incomplete() && !is_damaged(m) && !is_removed(m)),
             }),
             _ => {}
         }
@@ -139,7 +153,13 @@ impl Cluster {
                 Quorum::Unknown | Quorum::Lost => Advice::KeepDamaged(damaged),
             });
         }
-        if intact.is_empty() && quorum == Quorum::Lost {
+        let mut unknown = voters.clone();
+        unknown.retain(|id| intact.iter().all(|member| member.id != *id));
+        let mut usable = intact;
+        if quorum != Quorum::Intact {
+            usable.extend(self.members_where(|m| voters.contains(&m.id) && may_be_repaired(m)));
+        }
+        if usable.is_empty() && quorum == Quorum::Lost {
             let mut absent = self.absent();
             absent.retain(|id| voters.contains(id));
             steps.push(Advice::RestoreDatabase {
@@ -147,13 +167,9 @@ impl Cluster {
                 latest: self.latest_writes(),
             });
         } else if voters.len() > 1 {
-            steps.extend(self.force(intact, voters, quorum));
+            steps.extend(self.force(usable, unknown, quorum));
         }
         steps
-    }
-
-    fn members_where(&self, predicate: impl Fn(&Member) -> bool) -> Vec<&Member> {
-        self.members.iter().filter(|m| predicate(m)).collect()
     }
 
     /// Returns whether a log adds this voter, but none has the name that a member publishes when
@@ -169,19 +185,17 @@ impl Cluster {
         !self.member_names.contains_key(&id) && self.members.iter().any(adds_voter)
     }
 
-    /// Chooses the `intact` voters that lose the least with `--force-new-cluster`, which discards
+    /// Chooses the `usable` voters that lose the least with `--force-new-cluster`, which discards
     /// the entries after the member's own commit index. It does not work on a learner.
     fn force<'a>(
         &'a self,
-        mut intact: Vec<&'a Member>,
-        mut voters: Vec<NodeId>,
+        mut usable: Vec<&'a Member>,
+        unknown: Vec<NodeId>,
         quorum: Quorum,
     ) -> Option<Advice<'a>> {
-        voters.retain(|id| intact.iter().all(|member| member.id != *id));
-        let unknown = voters;
-        let rank = |member: &Member| (member.last_committed_index(), member.last());
-        let best = *intact.iter().max_by_key(|member| rank(member))?;
-        intact.retain(|member| rank(member) == rank(best));
+        let rank = |m: &Member| (m.last_committed_index(), m.last(), !m.may_be_incomplete());
+        let best = *usable.iter().max_by_key(|member| rank(member))?;
+        usable.retain(|member| rank(member) == rank(best));
 
         let newest = *self.newest().first()?;
         let last_at_risk = self.possible_commit_index().unwrap_or(newest.last().index);
@@ -204,7 +218,7 @@ impl Cluster {
             }
         }
         Some(Advice::Force {
-            candidates: intact,
+            candidates: usable,
             quorum,
             unknown,
             loss,

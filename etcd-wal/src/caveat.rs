@@ -15,6 +15,13 @@ pub(crate) enum Caveat<'a> {
     UnverifiedOrigin(Vec<&'a Member>),
     /// The files of this member show that it had more entries than were read.
     LogEndsEarly(&'a Member),
+    /// The WAL files of these members end without their preallocated zeros.
+    NotPreallocated(Vec<&'a Member>),
+    /// The entry at `commit` is committed, but without these voters no quorum has it.
+    QuorumEntriesMissing {
+        members: Vec<&'a Member>,
+        commit: Index,
+    },
     /// This member has entries of an unknown kind.
     UnknownRequests { member: &'a Member, first: Index },
     /// The files do not show who the voters are.
@@ -48,6 +55,13 @@ impl Cluster {
         let members = self.members.iter();
         let ending_early = members.filter(|member| member.ends_early && member.damage.is_none());
         caveats.extend(ending_early.map(Caveat::LogEndsEarly));
+        let members = self.members_where(|member| member.lacks_quorum_entries);
+        if !members.is_empty() {
+            let commit = self.known_commit_index();
+            caveats.push(Caveat::QuorumEntriesMissing { members, commit });
+        }
+        let cut = self.members_where(|member| member.lacks_preallocation);
+        caveats.extend((!cut.is_empty()).then_some(Caveat::NotPreallocated(cut)));
         caveats.extend(self.members.iter().find_map(unknown_requests));
         if self.config().is_none() {
             caveats.push(Caveat::UnknownMembership);

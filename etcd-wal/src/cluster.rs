@@ -66,12 +66,17 @@ impl Cluster {
             .iter()
             .map(|member| member.common_prefix_end(&members[0], 0));
         let agree = prefix_ends.min().unwrap_or(0);
-        Ok(Self {
+        let mut cluster = Self {
             members,
             agree,
             member_names,
             skipped_files,
-        })
+        };
+        let lacking = cluster.voters_lacking_quorum_entries();
+        for member in &mut cluster.members {
+            member.lacks_quorum_entries = lacking.contains(&member.id);
+        }
+        Ok(cluster)
     }
 
     /// Returns the name of a member, or its hexadecimal ID if the name is unknown. If a member that
@@ -96,6 +101,10 @@ impl Cluster {
     pub fn newest(&self) -> Vec<&Member> {
         let newest = self.members.iter().rev().max_by_key(|member| member.last());
         newest.map_or(Vec::new(), |newest| self.members_with_same_log(newest))
+    }
+
+    pub(crate) fn members_where(&self, predicate: impl Fn(&Member) -> bool) -> Vec<&Member> {
+        self.members.iter().filter(|m| predicate(m)).collect()
     }
 
     /// Returns the members whose log is identical to that of `member`, including `member` itself.

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// The term of the entries that add the initial members, and of the snapshot that
 /// `etcdutl snapshot restore` writes. No leader ever has this term.
-const BOOTSTRAP_TERM: Term = 1;
+pub(crate) const BOOTSTRAP_TERM: Term = 1;
 
 /// A position in a WAL from which it cannot be read, and the reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,6 +59,10 @@ pub struct Member {
     pub(crate) after_damage: Vec<(Index, String)>,
     /// Whether the files show that the member had more entries than were read.
     pub(crate) ends_early: bool,
+    /// Whether the last WAL file ends with a record instead of preallocated zeros.
+    pub(crate) lacks_preallocation: bool,
+    /// Whether the log ends before a commit index that too few voters have reached.
+    pub(crate) lacks_quorum_entries: bool,
     /// The last cluster version that the WAL sets.
     version: Option<String>,
     /// Whether the WAL has a snapshot record with [`BOOTSTRAP_TERM`].
@@ -73,7 +77,15 @@ pub struct Member {
 impl Member {
     /// Returns whether the whole log was read. If not, the member might have had any later entry.
     pub(crate) fn is_intact(&self) -> bool {
-        self.damage.is_none() && self.torn.is_none() && !self.ends_early
+        self.damage.is_none() && self.torn.is_none() && !self.may_be_incomplete()
+    }
+
+    /// Returns whether the files that were read might lack a part of the member's WAL.
+    pub(crate) fn may_be_incomplete(&self) -> bool {
+        self.is_incomplete_copy
+            || self.ends_early
+            || self.lacks_preallocation
+            || self.lacks_quorum_entries
     }
 
     /// Returns whether the data was restored from a backup, or `None` if the start of the log is

@@ -1,7 +1,8 @@
 //! Determines the current membership and the commit index of the cluster from the newest log.
+use crate::advice::quorum_size;
 use crate::cluster::Cluster;
 use crate::conf_change::is_member;
-use crate::member::Member;
+use crate::member::{BOOTSTRAP_TERM, Member};
 use raft_core::{ConfState, Index, NodeId};
 
 impl Cluster {
@@ -17,6 +18,43 @@ impl Cluster {
                 .min(self.common_prefix_end(member, newest))
         };
         self.members.iter().map(known).max().unwrap_or(0)
+    }
+
+    /// Returns the voters whose logs end before the known commit index, if too few voters remain to
+    /// have committed it. Complete copies of stopped members cannot show this.
+    pub(crate) fn voters_lacking_quorum_entries(&self) -> Vec<NodeId> {
+        let commit = self.known_commit_index();
+        let (Some(&newest), Some(config)) = (self.newest().first(), self.config()) else {
+            return Vec::new();
+        };
+        // The initial entries are committed without a quorum, and so are those of a forced start.
+        if newest.term(commit) == Some(BOOTSTRAP_TERM) || self.has_fork() {
+            return Vec::new();
+        }
+        let lacking = |voters: &[NodeId]| -> Vec<NodeId> {
+            let read = self.members.iter().filter(|m| voters.contains(&m.id));
+            let short = read.filter(|m| m.damage.is_none() && m.last().index < commit);
+            short.map(|member| member.id).collect()
+        };
+        let might_have_quorum =
+            |voters: &[NodeId]| voters.len() - lacking(voters).len() >= quorum_size(voters.len());
+
+        // A change takes effect only when the leader applies it, so the entry might have been
+        // committed by the voters before the last committed change, or after any later change.
+        let changes = newest.conf_changes.iter().map(|change| change.index);
+        let changes = changes.filter(|index| newest.term(*index) > Some(BOOTSTRAP_TERM));
+        let (committed, later): (Vec<Index>, Vec<Index>) = changes.partition(|i| *i <= commit);
+        let before_last = committed.last().map(|index| index.saturating_sub(1));
+        let mut other_configs = before_last
+            .into_iter()
+            .chain(later)
+            .map(|i| newest.config(i));
+        if might_have_quorum(&config.voters)
+            || other_configs.any(|other| other.is_none_or(|it| might_have_quorum(&it.voters)))
+        {
+            return Vec::new();
+        }
+        lacking(&config.voters)
     }
 
     /// Returns the highest index of the newest log that might be committed, because a majority

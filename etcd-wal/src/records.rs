@@ -33,9 +33,11 @@ pub(crate) enum FileEnd {
     /// The last record is complete.
     #[default]
     Clean,
-    /// The last record is complete, but more should follow: either the file is full, so etcd has
-    /// started another, or it ends on a sector boundary without its preallocated zeros.
-    MoreExpected,
+    /// The last record is complete, and the file is full, so etcd has started another.
+    Full,
+    /// The last record is complete, but the zeros that etcd preallocates do not follow it. Either
+    /// the copy was cut there, or etcd once truncated the file to repair a torn write.
+    NotPreallocated,
     /// Zeros end the file for etcd, but complete records follow them.
     Hole { offset: u64, later: LaterRecords },
     /// A crash interrupted the write of a record. etcd drops it if this is the last file.
@@ -160,14 +162,14 @@ impl RecordDecoder {
             Completeness::Complete if self.size.is_some() || self.received > 0 => {
                 FileEnd::Torn { offset }
             }
-            Completeness::Complete if offset.is_multiple_of(SECTOR_SIZE) => FileEnd::MoreExpected,
+            Completeness::Complete if is_short => FileEnd::NotPreallocated,
             Completeness::Complete => FileEnd::Clean,
         });
         let end = match (end, self.remainder.records(on_entry)) {
             (FileEnd::Torn { offset }, Some(later)) => FileEnd::Hole { offset, later },
             (FileEnd::Torn { offset }, None) if is_short => FileEnd::Truncated { offset },
             (FileEnd::Clean, Some(later)) => FileEnd::Hole { offset, later },
-            (FileEnd::Clean, None) if offset >= SEGMENT_SIZE => FileEnd::MoreExpected,
+            (FileEnd::Clean, None) if offset >= SEGMENT_SIZE => FileEnd::Full,
             (end, _) => end,
         };
         (end, self.checksums.unwrap_or_default())

@@ -1,14 +1,15 @@
 //! Assembles the summary and the detailed notes about a cluster, in display order.
 use crate::cluster::Cluster;
+use crate::member::Member;
 use crate::templates;
 use etcd_text::Localized;
 
 impl Cluster {
     /// Returns a text that names the newest log and describes how each other log differs from it.
     pub fn summary(&self) -> Localized<String> {
-        self.verdict()
-            .map(|verdict| verdict.text())
-            .unwrap_or_default()
+        let verdict = self.verdict().map(|verdict| verdict.text());
+        let incomplete = self.members_where(Member::may_be_incomplete);
+        templates::with_incomplete_copies(verdict.unwrap_or_default(), &incomplete)
     }
 
     /// Returns one note for each file that is corrupt, torn or unreadable.

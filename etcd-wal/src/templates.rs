@@ -6,7 +6,7 @@ mod problems;
 mod verdict;
 
 pub(crate) use problems::{corrupt_wal, torn_wal};
-pub(crate) use verdict::{absent_members, removed_members};
+pub(crate) use verdict::{absent_members, removed_members, with_incomplete_copies};
 
 use crate::member::Member;
 use etcd_text::{Args, Localized};

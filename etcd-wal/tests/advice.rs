@@ -112,7 +112,7 @@ fn the_warning_before_a_forced_start_names_writes_that_only_other_members_have()
 fn the_warning_before_a_forced_start_says_whose_writes_are_unknown() {
     let notes = members("split", &["m1"], &[]);
     let unknown = Localized {
-        en: "loses any writes that only m2 and m3 have",
+        en: "can lose any writes that only m2 and m3 have",
         zh: "只存在于 m2、m3",
     };
     assert!(notes.find(unknown).is_some(), "{notes:#?}");

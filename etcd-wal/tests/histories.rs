@@ -8,7 +8,7 @@ use crate::builder::{
 const NEVER_COMMITTED: [&str; 2] = ["never committed", "从未提交"];
 
 #[track_caller]
-fn assert_mentions(text: &str, present: &[&str], absent: &[&str]) {
+pub(crate) fn assert_mentions(text: &str, present: &[&str], absent: &[&str]) {
     for part in present {
         assert!(text.contains(part), "expected {part:?} in:\n{text}");
     }
@@ -261,21 +261,6 @@ fn a_log_that_ends_before_its_snapshot_file_proves_nothing() {
         &["had more entries"],
         &["did not reach a quorum"],
     );
-}
-
-#[test]
-fn a_copy_that_is_cut_between_two_records_proves_nothing() {
-    let padded = (0..512).map(|length| Wal::new(3).puts(&"k".repeat(length), 1));
-    let mut padded = padded.filter(|wal| wal.file(2).1.len() % 512 == 0);
-    let short = padded.next().expect("one of the logs ends with a sector");
-    let mut files = [
-        short.clone().puts("k", 2).file(1),
-        short.file(2),
-        short.file(3),
-    ];
-    assert_mentions(&report(&read(&files)), &["did not reach a quorum"], &[]);
-    files[1].1.truncate(files[1].1.len() - 1024);
-    assert_mentions(&report(&read(&files)), &[], &["did not reach a quorum"]);
 }
 
 #[test]

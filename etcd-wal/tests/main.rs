@@ -3,6 +3,7 @@ mod advice;
 mod archives;
 mod builder;
 mod histories;
+mod incomplete_copies;
 mod recordings;
 mod recoveries;
 mod shared_cases;

@@ -1,5 +1,5 @@
-//! Tests against data directories recorded from real clusters, with the trailing zeros of the WAL
-//! files removed.
+//! Tests against data directories recorded from real clusters, with all but the first eight
+//! preallocated zeros of each WAL file removed.
 //!
 //! From etcd 3.4:
 //! - `split`: the leader received three writes after the others had crashed. The other two then

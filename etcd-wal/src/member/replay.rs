@@ -94,7 +94,8 @@ impl Member {
         self.is_incomplete_copy = end.is_incomplete_copy();
         match end {
             FileEnd::Clean => {}
-            FileEnd::MoreExpected => self.ends_early = is_last,
+            FileEnd::Full => self.ends_early = is_last,
+            FileEnd::NotPreallocated => self.lacks_preallocation = is_last,
             FileEnd::Torn { offset }
             | FileEnd::Truncated { offset }
             | FileEnd::Hole { offset, .. }

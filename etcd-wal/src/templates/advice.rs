@@ -35,6 +35,10 @@ etcd_text::templates! {
         en: "If the cluster is down, start all members[ except {except}] with their existing data directories. Once a quorum is running ({quorum} of {voters} voters), it elects a leader and keeps every acknowledged write.",
         zh: "如果集群已停止，请用现有的数据目录启动[除 {except} 以外的]所有成员。只要运行的投票成员达到法定人数（{voters} 个中的 {quorum} 个），就能选出领导者，已确认的写入都会保留。",
     };
+    const RESTART_IF_COMPLETE = {
+        en: "If the cluster is down, first make sure that the original data {incomplete|directory|directories} of {incomplete} {incomplete|is|are} complete, because starting a member that has lost entries can lose acknowledged writes. Then start all members[ except {except}] with their existing data directories. A leader needs {quorum} of {voters} voters.",
+        zh: "如果集群已停止，请先确认 {incomplete} 的原始数据目录是完整的，因为启动丢失了条目的成员可能丢失已确认的写入。然后用现有的数据目录启动[除 {except} 以外的]所有成员。选出领导者需要 {voters} 个投票成员中的 {quorum} 个。",
+    };
     const START_ADDED_VOTERS = {
         en: "{members} {members|was added as a voter|were added as voters} and {members|counts|count} toward the quorum, but never joined in these logs. If that is still so, start {members|it|each} with a new data directory and --initial-cluster-state=existing, which loses nothing. If a member was added by mistake, remove it once the cluster has a leader.",
         zh: "{members} 已被添加为投票成员并计入法定人数（quorum），但在这些日志中从未加入集群。如果现在仍是如此，请用新的数据目录和 --initial-cluster-state=existing 启动，这不会丢失数据。如果是误加的成员，等集群有了领导者再将其移除。",
@@ -57,8 +61,8 @@ etcd_text::templates! {
     };
 
     const QUORUM_INTACT = {
-        en: "The WALs of a quorum are intact, so nothing here calls for --force-new-cluster. If you ever have to recover from a single member, first stop all members and back up every data directory. {candidates} would lose the least.",
-        zh: "法定人数（quorum）成员的 WAL 完好，因此这里没有理由使用 --force-new-cluster。万一只能从单个成员恢复，请先停止所有成员并备份每个数据目录。从 {candidates} 恢复损失最小。",
+        en: "The WALs of a quorum are intact, so nothing here calls for --force-new-cluster. If you ever have to recover from a single member, first stop all members and back up every data directory. Of the intact voters, {candidates} would lose the least.",
+        zh: "法定人数（quorum）成员的 WAL 完好，因此这里没有理由使用 --force-new-cluster。万一只能从单个成员恢复，请先停止所有成员并备份每个数据目录。在完好的投票成员中，从 {candidates} 恢复损失最小。",
     };
     const QUORUM_UNKNOWN = {
         en: "Force a new cluster only if so many voters are lost for good that no quorum can start.",
@@ -77,8 +81,8 @@ etcd_text::templates! {
         zh: "在 etcd 3.5.22 和 3.6.1 之前，被强制启动的成员可能在数据库中保留已从 WAL 丢弃的写入，之后加入的成员会缺少这些写入，且不会报错。使用这些版本时，请在强制启动后执行“etcdctl snapshot save”，停止该成员，把该快照恢复到新的数据目录（--initial-cluster 中只列出该成员），再用新目录启动它，不要带 --force-new-cluster。",
     };
     const UNKNOWN_LOSS = {
-        en: "Forcing a new cluster loses any writes that only {members} {members|has|have}. Raftglass cannot list those, because {members|that WAL is|those WALs are} missing here or not fully readable.",
-        zh: "如果有写入只存在于 {members}，强制建立新集群会丢失这些写入。相应的 WAL 未提供或无法读完，因此 Raftglass 无法列出它们。",
+        en: "Forcing a new cluster can lose any writes that only {members} {members|has|have}. Raftglass cannot list those, because {members|that WAL is|those WALs are} missing here, damaged or possibly incomplete.",
+        zh: "如果有写入只存在于 {members}，强制建立新集群可能丢失这些写入。相应的 WAL 未提供、已损坏或可能不完整，因此 Raftglass 无法列出它们。",
     };
     const POSSIBLE_LOSS = {
         en: "Forcing {candidates} can lose the following writes, although clients may have received an acknowledgement. After a forced start, check these writes and redo any that were lost: {writes}.",
@@ -127,10 +131,20 @@ impl Advice<'_> {
                     start
                 }
             }
-            Self::Restart { voters, except } => {
+            Self::Restart {
+                voters,
+                except,
+                incomplete,
+            } => {
                 let args = none.text("voters", voters);
                 let args = args.text("quorum", quorum_size(*voters));
-                RESTART.format_both(&with_list(args, "except", &names(except)))
+                let args = with_list(args, "except", &names(except));
+                if incomplete.is_empty() {
+                    RESTART.format_both(&args)
+                } else {
+                    let args = with_list(args, "incomplete", &names(incomplete));
+                    RESTART_IF_COMPLETE.format_both(&args)
+                }
             }
             Self::StartAddedVoters(ids) => {
                 START_ADDED_VOTERS.format_both(&with_list(none, "members", &id_names(cluster, ids)))

@@ -21,6 +21,14 @@ etcd_text::templates! {
         en: "{member}’s log ends at index {last}, but its files suggest that it had more entries. Check that you copied every file in member/wal and member/snap completely.",
         zh: "{member} 的日志止于索引 {last}，但它的文件表明可能还有更多条目。请确认已完整复制 member/wal 和 member/snap 中的所有文件。",
     };
+    const QUORUM_ENTRIES_MISSING = {
+        en: "Entry {index} is committed, so a quorum had it, but the {members|log|logs} of {members} {members|ends|end} before it. {members|This copy is|At least one of these copies is} incomplete or older than the others. Stop the members and copy their data directories again before you act. If the original files are the same, they have lost committed entries.",
+        zh: "条目 {index} 已经提交，说明法定人数（quorum）的成员曾拥有它，但 {members} 的日志在它之前就结束了。其中至少有一份副本不完整，或比其他副本更旧。请先停止成员并重新复制数据目录，再采取行动。如果原文件也是如此，说明它们丢失了已提交的条目。",
+    };
+    const NOT_PREALLOCATED = {
+        en: "The last WAL {members|file|files} of {members} {members|lacks|lack} the zeros that etcd preallocates, so later entries might have been cut off. Compare the file sizes with the originals before you act. etcd also removes these zeros when it repairs a partial write, and then keeps the former file with the suffix .broken.",
+        zh: "{members} 的最后一个 WAL 文件末尾没有 etcd 预分配的零字节，后面的条目可能被截掉了。请先与原文件比较大小，再采取行动。etcd 修复未写完的记录时也会去掉这些零字节，并把修复前的文件以 .broken 后缀保留。",
+    };
     const UNKNOWN_REQUESTS = {
         en: "{member}’s log has entries that Raftglass cannot decode, starting at index {index}. They are compared, but any change that they make to keys or members is not shown.",
         zh: "{member} 的日志中有 Raftglass 无法解析的条目，第一个位于索引 {index}。这些条目参与比较，但它们对键或成员的修改无法显示。",
@@ -45,6 +53,11 @@ impl Caveat<'_> {
             Self::LogEndsEarly(member) => (
                 LOG_ENDS_EARLY,
                 about(&member.name).text("last", member.last().index),
+            ),
+            Self::NotPreallocated(members) => (NOT_PREALLOCATED, members_args(members)),
+            Self::QuorumEntriesMissing { members, commit } => (
+                QUORUM_ENTRIES_MISSING,
+                members_args(members).text("index", commit),
             ),
             Self::UnknownRequests { member, first } => {
                 (UNKNOWN_REQUESTS, about(&member.name).text("index", first))

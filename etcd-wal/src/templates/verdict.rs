@@ -55,6 +55,10 @@ etcd_text::templates! {
         en: "{members} {members|has|have} {count} {count|entry that conflicts|entries that conflict} with the newest log; {count|it was|they were} never committed.",
         zh: "{members} 有 {count} 个条目与最新日志冲突，从未提交。",
     };
+    const INCOMPLETE_COPIES = {
+        en: "The {members|copy|copies} of {members} might be incomplete.",
+        zh: "{members} 的副本可能不完整。",
+    };
 
     const UNCOMMITTED_TAIL = {
         en: "The {last_entries} of {members} did not reach a quorum, so no client received an acknowledgement. {count|It survives|They survive} if {any_member} wins the next election. Otherwise {count|it|they} can be overwritten.",
@@ -97,14 +101,15 @@ impl Verdict<'_> {
 impl Group<'_> {
     fn text(&self) -> Text {
         let args = members_args(&self.members);
+        let is_partly_read = |m: &&Member| m.damage.is_some() || m.may_be_incomplete();
         let (template, args) = match &self.difference {
             Difference::Origin { restored, original } => (
                 DIFFERENT_ORIGIN,
                 args.localized("restored", and_list(&names(restored)))
                     .localized("original", and_list(&names(original))),
             ),
-            // A damaged member is not necessarily behind.
-            Difference::Behind { .. } if self.members.iter().all(|m| m.damage.is_some()) => (
+            // A member whose log was not read to its end is not necessarily behind.
+            Difference::Behind { .. } if self.members.iter().any(is_partly_read) => (
                 READABLE_UP_TO,
                 args.text("last", self.members[0].last().index),
             ),
@@ -142,6 +147,17 @@ impl UncommittedTail<'_> {
         let args = with_entry_count(members_args(&self.members), self.entries);
         UNCOMMITTED_TAIL.format_both(&args.localized("any_member", or_list(&names(&self.members))))
     }
+}
+
+/// Qualifies `summary` if the copies of some members might be `incomplete`.
+pub(crate) fn with_incomplete_copies(summary: Text, incomplete: &[&Member]) -> Text {
+    if incomplete.is_empty() {
+        return summary;
+    }
+    append_sentence(
+        summary,
+        INCOMPLETE_COPIES.format_both(&members_args(incomplete)),
+    )
 }
 
 /// Returns the note about members that were removed from the cluster.
