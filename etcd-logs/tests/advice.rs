@@ -384,3 +384,50 @@ fn a_single_log_of_a_recording_never_leads_to_destructive_advice() {
         }
     }
 }
+
+/// Before 3.4, etcdctl uses the v2 API by default, which lacks most of these commands.
+#[test]
+fn advice_that_uses_etcdctl_sets_it_up_once() {
+    let healthy = analyze(&healthy_majority_logs());
+    let single = analyze(&[damaged_single_member_log()]);
+    for analysis in [&healthy, &single] {
+        for kind in ALL_KINDS {
+            let finding = Finding {
+                kind,
+                ..finding_of_kind(analysis, FindingKind::DamagedLog).clone()
+            };
+            for language in Language::ALL {
+                let advice = analysis.explain(&finding, language).remedy;
+                let is_used = advice.contains("`etcdctl ");
+                let setups = advice.matches("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=");
+                assert_eq!(setups.count(), usize::from(is_used), "{advice}");
+            }
+        }
+    }
+}
+
+/// `--cluster` includes the damaged member, so that check could never pass.
+#[test]
+fn the_health_check_before_a_replacement_leaves_out_the_damaged_member() {
+    let advice = advice_for(&analyze(&healthy_majority_logs()), FindingKind::DamagedLog);
+    assert!(
+        advice.contains("CLIENT_URLS etcdctl endpoint health`"),
+        "{advice}"
+    );
+}
+
+/// With the token of the old cluster, a restore keeps the cluster ID, so an old member can rejoin.
+#[test]
+fn every_restore_sets_a_new_token() {
+    let single = analyze(&[damaged_single_member_log()]);
+    let majority_down = read(&recording("two-stopped")).analysis();
+    for advice in [
+        advice_for(&single, FindingKind::DamagedLog),
+        advice_for(&majority_down, FindingKind::QuorumLost),
+    ] {
+        assert!(
+            advice.contains("--initial-cluster-token NEW_TOKEN"),
+            "{advice}"
+        );
+    }
+}

@@ -4,6 +4,7 @@
 # Writes OUT/PROCEDURE/{before,after}/{logs,data}, the acknowledged keys (`acknowledged.txt`) and
 # those that the recovery lost (`lost.txt`). Requires etcd and etcdctl 3.4, and curl. The members
 # listen on 127.48.NET.0/24. NET and FLAGS can be set in the environment.
+# The recoveries use no flag that the advice (`etcd-text/src/procedure.rs`) omits.
 # To try a different recovery by hand, source this file and call `resume OUT/PROCEDURE`.
 NET=${NET:-0} FLAGS=${FLAGS:---logger=zap}
 declare -A PID
@@ -26,7 +27,7 @@ end() { # TERM|KILL N...
   for n; do kill "-$signal" "${PID[$n]}"; done 2>/dev/null
   for n; do wait "${PID[$n]}"; unset "PID[$n]"; done 2>/dev/null
 }
-ctl() { ETCDCTL_API=3 etcdctl --endpoints "$(client "$1")" "${@:2}"; } # N ARGUMENTS
+ctl() { ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$(client "$1") etcdctl "${@:2}"; } # N ARGUMENTS
 retry() { for _ in $(seq 30); do "$@" >/dev/null 2>&1 && return; sleep 1; done; echo "failed: $*" >&2; return 1; }
 ready() { local n; for n; do retry ctl "$n" get k; done; } # N...
 id() { ctl "$1" member list | grep -F "$(peer "$2")" | cut -d, -f1; } # ASKED N
@@ -88,7 +89,7 @@ no-space() { # Maintenance: space quota
   local FLAGS="$FLAGS --quota-backend-bytes 400000"
   boot 1 2 3; put 1 1 20
   while printf '%040000d' 0 | ctl 1 put filler >/dev/null 2>&1; do sleep 0.2; done; put 1 21 22; sleep 2; before
-  ctl 1 compact --physical "$(ctl 1 get k -w fields | sed -n 's/"Revision" : //p')"
+  ctl 1 compaction --physical "$(ctl 1 endpoint status --write-out fields | sed -n 's/"Revision" : //p')"
   for n in 1 2 3; do ctl "$n" defrag; done; ctl 1 alarm disarm; put 1 23 30; after 1
 }
 single-damaged() { # The only member is killed while it writes, and its WAL is damaged.

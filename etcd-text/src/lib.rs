@@ -34,6 +34,8 @@ mod escape;
 mod language;
 mod localized;
 mod parse;
+#[doc(hidden)]
+pub mod procedure;
 mod template;
 
 pub use args::Args;

@@ -8,12 +8,9 @@ use std::path::Path;
 const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 
 // A phrase that identifies each destructive step.
-const FORCE: Localized = Localized {
-    en: "alone with --force-new-cluster",
-    zh: "用 --force-new-cluster 单独启动",
-};
-const REPLACE: Localized = same("etcdctl member remove");
-const RESTORE: Localized = same("snapshot restore");
+const FORCE: Localized = same("“--force-new-cluster”");
+const REPLACE: Localized = same("etcdctl endpoint health");
+const RESTORE: Localized = same("snapshot status");
 
 const fn same(text: &'static str) -> Localized {
     Localized { en: text, zh: text }
@@ -137,7 +134,10 @@ fn the_only_member_is_backed_up_and_restored_from_its_database() {
 
 #[test]
 fn starting_an_added_voter_comes_before_forcing() {
-    let start = same("--initial-cluster-state=existing");
+    let start = Localized {
+        en: "never joined",
+        zh: "从未加入",
+    };
     let notes = before_recovery("mistaken-add");
     assert!(notes.find(start).is_some() && notes.find(start) < notes.find(FORCE));
     assert_eq!(before_recovery("five-forced").find(start), None);
@@ -161,11 +161,38 @@ fn each_history_of_a_fork_has_its_own_list_of_writes() {
 fn an_earlier_forced_start_calls_for_a_snapshot_before_adding_members() {
     for recording in ["alone", "forced"] {
         let notes = members(recording, &["m1", "m2"], &[]);
-        let position = notes.find(same("etcdctl snapshot save"));
-        let note = &notes.0[position.expect("there is such a step")].en;
-        assert!(
-            note.find("snapshot save") < note.find("member add"),
-            "{note}"
-        );
+        let steps = ["snapshot save", "snapshot restore", "member add"];
+        let positions = steps.map(|step| notes.find(same(step)).expect(step));
+        assert!(positions.is_sorted(), "{notes:#?}");
     }
+}
+
+/// With the token of the old cluster, a restore keeps the cluster ID, so an old member can rejoin.
+#[test]
+fn every_restore_sets_a_new_token_and_offers_a_revision_bump() {
+    for recovery in ["single-damaged", "five-from-db"] {
+        let notes = before_recovery(recovery);
+        let restore = notes.find(same("snapshot restore")).expect(recovery);
+        for flag in ["--initial-cluster-token NEW_TOKEN", "--bump-revision"] {
+            assert_eq!(notes.find(same(flag)), Some(restore), "{notes:#?}");
+        }
+    }
+}
+
+/// A leftover member blocks the addition, and a new voter would stall the forced member.
+#[test]
+fn after_a_forced_start_members_are_removed_and_then_join_as_learners() {
+    let notes = members("split", &["m1"], &[]);
+    let note = &notes.0[notes.find(same("member add")).expect("members are added")];
+    let steps = [
+        "member remove",
+        "--learner",
+        "--initial-cluster-state existing",
+        "member promote",
+    ];
+    assert!(
+        steps
+            .map(|step| note.en.find(step).expect(step))
+            .is_sorted()
+    );
 }

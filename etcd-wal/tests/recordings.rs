@@ -1,5 +1,5 @@
-//! Tests against data directories recorded from real clusters, with all but the first eight
-//! preallocated zeros of each WAL file removed.
+//! Tests against data directories recorded from real clusters. Each WAL file keeps only a few of
+//! its preallocated zeros.
 //!
 //! From etcd 3.4:
 //! - `split`: the leader received three writes after the others had crashed. The other two then
@@ -398,8 +398,7 @@ fn rejects_input_that_does_not_form_one_cluster() {
 fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
     for name in ["alone", "backup", "forced"] {
         let notes = read(&files(name)).details();
-        let advice = notes.iter().find(|note| note.en.contains("member add"));
-        let Localized { en, zh } = advice.expect("there is advice");
+        let (en, zh): (String, String) = notes.into_iter().map(|note| (note.en, note.zh)).unzip();
         for (text, [backup, start, keep, empty]) in [
             (
                 en,

@@ -6,6 +6,10 @@ use crate::finding::{Certainty, Finding, FindingKind};
 use crate::placeholder::Placeholder;
 use etcd_text::Localized;
 
+fn template(advice: &'static destructive_advice::Advice) -> Localized {
+    Localized::from_fn(|language| (**advice).get(language).as_str())
+}
+
 impl Analysis {
     /// Returns the advice that replaces a finding's default advice, if the logs show that the
     /// problem is over or that the precondition of a destructive repair holds.
@@ -17,16 +21,16 @@ impl Analysis {
             DamagedLog | WrongCluster | Removed if self.has_member_returned(finding) => {
                 follow_up_advice::MEMBER_RETURNED
             }
-            DamagedLog if is_healthy() => destructive_advice::REPLACE_DAMAGED,
+            DamagedLog if is_healthy() => template(&destructive_advice::REPLACE_DAMAGED),
             DamagedLog if is_certain && self.is_only_voter(finding) => {
-                destructive_advice::RESTORE_ONLY_MEMBER
+                template(&destructive_advice::RESTORE_ONLY_MEMBER)
             }
-            WrongCluster if is_healthy() => destructive_advice::REPLACE_FOREIGN,
-            Removed if is_healthy() => destructive_advice::ADD_AGAIN,
-            SpaceExceeded if is_healthy() => destructive_advice::COMPACT,
+            WrongCluster if is_healthy() => template(&destructive_advice::REPLACE_FOREIGN),
+            Removed if is_healthy() => template(&destructive_advice::ADD_AGAIN),
+            SpaceExceeded if is_healthy() => template(&destructive_advice::COMPACT),
             QuorumLost if finding.until.is_some() => follow_up_advice::QUORUM_RETURNED,
             QuorumLost if is_certain && self.is_quorum_known_down(finding) => {
-                destructive_advice::REBUILD_CLUSTER
+                template(&destructive_advice::REBUILD_CLUSTER)
             }
             _ => return None,
         })

@@ -4,6 +4,7 @@ use crate::analysis::Analysis;
 use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind, Gap};
 use crate::placeholder::Placeholder;
+use etcd_text::procedure::{CONNECT, START_ADDED_MEMBER, paragraph};
 use etcd_text::{Args, Language, Localized};
 
 /// A started member normally has a leader within this many election timeouts.
@@ -43,8 +44,24 @@ fn sentences(
         .collect()
 }
 
-/// Appends to a finding's `why` how it was resolved, and replaces a `remedy` that is out of date.
+/// Completes an explanation with the finding's outcome, and with the setup that the commands in the
+/// resulting `remedy` need.
 pub(super) fn add_outcome(
+    explanation: &mut super::Explanation,
+    finding: &Finding,
+    args: &Args,
+    language: Language,
+) {
+    describe_outcome(explanation, finding, args, language);
+    let setup = paragraph(&[CONNECT]);
+    let (remedy, setup) = (&mut explanation.remedy, setup.get(language));
+    if remedy.contains("`etcdctl ") && !remedy.contains(setup) {
+        remedy.extend([language.sentence_separator(), setup]);
+    }
+}
+
+/// Appends to a finding's `why` how it was resolved, and replaces a `remedy` that is out of date.
+fn describe_outcome(
     explanation: &mut super::Explanation,
     finding: &Finding,
     args: &Args,
@@ -69,7 +86,11 @@ pub(super) fn add_outcome(
     } else if is_resolved {
         explanation.remedy = advice.join(separator);
     } else if has(Placeholder::NeverJoined) {
-        explanation.remedy = templates::START_ADDED_MEMBER.format(language, args);
+        let steps = paragraph(&[
+            START_ADDED_MEMBER,
+            &[templates::ADDED_MEMBER_RESTORES_QUORUM],
+        ]);
+        explanation.remedy.clone_from(steps.get(language));
     }
     for outcome in outcomes {
         explanation.why += separator;

@@ -4,6 +4,10 @@ use crate::advice::{Advice, Quorum, quorum_size};
 use crate::cluster::Cluster;
 use crate::member::Member;
 use crate::writes::Writes;
+use etcd_text::procedure::{
+    self, BACK_UP_DIRECTORIES, CHECK_AND_BACK_UP, CHOOSE_FILE, CONNECT, FORCE_NEW_CLUSTER,
+    Procedure, REPLACE_MEMBERS, RESTORE, SNAPSHOT_AFTER_FORCE, START_ADDED_MEMBER,
+};
 use etcd_text::{Args, Localized};
 use raft_core::NodeId;
 
@@ -12,8 +16,12 @@ const MAX_LISTED_WRITES: usize = 1000;
 
 etcd_text::templates! {
     const CHOOSE_ONE_HISTORY = {
-        en: "Do not start these members together. First back up the data directory of every member. Then choose one history, normally the one that clients use now, and run only the members that have it. Use --force-new-cluster on one of them only if they are too few for a quorum, and only after stopping all other members.",
-        zh: "不要同时启动这些成员。先备份每个成员的数据目录，再选定一份历史（通常是客户端正在使用的那份），只运行拥有这份历史的成员。仅当它们凑不够法定人数（quorum）时，才在停止其他所有成员之后，对其中一个使用 --force-new-cluster。",
+        en: "Do not start these members together. First back up the data directory of every member. Then choose one history, normally the one that clients use now, and run only the members that have it.",
+        zh: "不要同时启动这些成员。先备份每个成员的数据目录，再选定一份历史（通常是客户端正在使用的那份），只运行拥有这份历史的成员。",
+    };
+    const FORCE_HISTORY = {
+        en: "Force a new cluster from one of those members only if they are too few for a quorum.",
+        zh: "仅当这些成员凑不够法定人数（quorum）时，才用其中一个强制建立新集群。",
     };
     const HISTORY_AT_RISK = {
         en: "If you discard the history of {members}, or force a new cluster, these writes can be lost: {writes}.",
@@ -27,9 +35,9 @@ etcd_text::templates! {
         en: "First back up the data directory of every member. {member} is the only voter, so start it alone, without --force-new-cluster.",
         zh: "先备份每个成员的数据目录。{member} 是唯一的投票成员，单独启动它即可，不需要 --force-new-cluster。",
     };
-    const ADD_MEMBERS = {
-        en: "Once the cluster is healthy, add the other members one at a time: run “etcdctl member add”[{listed} (after “etcdctl member remove” if the member is still listed)], and start the member with a new data directory. Keep their old directories, which might hold the only copy of some writes.",
-        zh: "集群恢复健康后，逐个加入其他成员：执行“etcdctl member add”[{listed}（若该成员仍在成员列表中，先执行“etcdctl member remove”）]，再用新的数据目录启动该成员。请保留它们原有的目录，某些写入可能只存在于其中。",
+    const REPLACE_OTHERS = {
+        en: "Once the cluster is healthy, replace the other members.",
+        zh: "集群恢复健康后，替换其他成员。",
     };
     const RESTART = {
         en: "If the cluster is down, start all members[ except {except}] with their existing data directories. Once a quorum is running ({quorum} of {voters} voters), it elects a leader and keeps every acknowledged write.",
@@ -40,20 +48,20 @@ etcd_text::templates! {
         zh: "如果集群已停止，请先确认 {incomplete} 的原始数据目录是完整的，因为启动丢失了条目的成员可能丢失已确认的写入。然后用现有的数据目录启动[除 {except} 以外的]所有成员。选出领导者需要 {voters} 个投票成员中的 {quorum} 个。",
     };
     const START_ADDED_VOTERS = {
-        en: "{members} {members|was added as a voter|were added as voters} and {members|counts|count} toward the quorum, but never joined in these logs. If that is still so, start {members|it|each} with a new data directory and --initial-cluster-state=existing, which loses nothing. If a member was added by mistake, remove it once the cluster has a leader.",
-        zh: "{members} 已被添加为投票成员并计入法定人数（quorum），但在这些日志中从未加入集群。如果现在仍是如此，请用新的数据目录和 --initial-cluster-state=existing 启动，这不会丢失数据。如果是误加的成员，等集群有了领导者再将其移除。",
+        en: "{members} {members|was added as a voter|were added as voters} and {members|counts|count} toward the quorum, but never joined in these logs. If that is still so, start {members|it|each}, which loses nothing. If a member was added by mistake, remove it once the cluster has a leader.",
+        zh: "{members} 已被添加为投票成员并计入法定人数（quorum），但在这些日志中从未加入集群。如果现在仍是如此，请将其启动，这不会丢失数据。如果是误加的成员，等集群有了领导者再将其移除。",
     };
     const REPLACE = {
-        en: "Do not start {members}. Back up {members|its data directory|their data directories} first. Only when “etcdctl endpoint health” succeeds on the other members, replace {members|it|them one at a time}: run “etcdctl member remove” and “etcdctl member add”, then start the member with a new data directory and --initial-cluster-state=existing.",
-        zh: "不要启动 {members}，先备份其数据目录。只有在其他成员上执行“etcdctl endpoint health”成功之后，才逐个替换：执行“etcdctl member remove”和“etcdctl member add”，再用新的数据目录和 --initial-cluster-state=existing 启动该成员。",
+        en: "Do not start {members}. Back up {members|its data directory|their data directories} first, then replace {members|it|them} while the other members are running.",
+        zh: "不要启动 {members}。先备份其数据目录，再在其他成员运行时进行替换。",
     };
     const KEEP_DAMAGED = {
         en: "Do not start, remove or wipe {members}: {members|it|they} might hold the only copy of some writes. Back up {members|its whole data directory|their whole data directories} first.",
         zh: "不要启动、移除或清空 {members}：某些写入可能只存在于其中。请先完整备份其数据目录。",
     };
     const RESTORE_DATABASE = {
-        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL. If the original files are damaged too, and not only these copies, restore the cluster from a copy of the database: “etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW” (with etcd 3.4 or earlier, use etcdctl). Pass the member’s --name, --initial-cluster and --initial-advertise-peer-urls.[{several} Stop all members first, and restore each from the same file: the one with the highest revision in “etcdutl snapshot status”.] A restore drops all v2 keys. If the database is damaged too, restore your latest backup, which loses every write since it was taken.",
-        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的。如果损坏的不只是这些副本，原文件也是如此，请用数据库的副本恢复集群：“etcdutl snapshot restore COPY/member/snap/db --skip-hash-check --data-dir NEW”（etcd 3.4 及更早版本用 etcdctl），并带上该成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。[{several}请先停止所有成员，并用同一个文件恢复每个成员：选“etcdutl snapshot status”中 revision 最高的那个。]恢复会丢弃所有 v2 键。如果数据库也已损坏，请恢复最近的备份，备份之后的所有写入都会丢失。",
+        en: "[Look for the data of {absent} first, and continue only if it is lost for good. ]No voter here has an intact WAL. If the original files are damaged too, and not only these copies, restore the cluster from a database or a snapshot.",
+        zh: "[请先寻找 {absent} 的数据，确认已永久丢失后再继续。]这里没有任何投票成员的 WAL 是完好的。如果损坏的不只是这些副本，原文件也是如此，请用数据库或快照恢复集群。",
     };
     const DATABASE_LOSS = {
         en: "After a crash, the database can lack the last acknowledged writes. Raftglass does not read the database, so it cannot tell how many.[ After the restore, check the last writes that are readable in the WAL, newest first, and redo any that are lost: {writes}.]",
@@ -72,13 +80,9 @@ etcd_text::templates! {
         en: "Too many WALs are damaged for a quorum to start. If you have no intact copy of them, force a new cluster.",
         zh: "损坏的 WAL 太多，凑不够法定人数（quorum）。如果没有它们的完好副本，就需要强制建立新集群。",
     };
-    const FORCE = {
-        en: "To do so, first stop all members and back up every data directory. Then start {candidates} alone with --force-new-cluster, and remove the flag before its next start. Restoring a backup instead loses every write since that backup, and restoring member/snap/db can lose the last writes before a crash.",
-        zh: "做法是：先停止所有成员并备份每个数据目录，再用 --force-new-cluster 单独启动 {candidates}，并在下次启动前去掉该参数。如果改为恢复备份，会丢失备份之后的所有写入；用 member/snap/db 恢复，则可能丢失崩溃前的最后几次写入。",
-    };
-    const RESTORE_AFTER_FORCE = {
-        en: "Before etcd 3.5.22 and 3.6.1, the forced member’s database can keep writes that were dropped from its WAL, and members added later would silently lack them. With those versions, run “etcdctl snapshot save” after the forced start, stop the member, and restore that snapshot into a new data directory with this member alone in --initial-cluster. Then start it there without --force-new-cluster.",
-        zh: "在 etcd 3.5.22 和 3.6.1 之前，被强制启动的成员可能在数据库中保留已从 WAL 丢弃的写入，之后加入的成员会缺少这些写入，且不会报错。使用这些版本时，请在强制启动后执行“etcdctl snapshot save”，停止该成员，把该快照恢复到新的数据目录（--initial-cluster 中只列出该成员），再用新目录启动它，不要带 --force-new-cluster。",
+    const CHOOSE_MEMBER = {
+        en: "Restoring a backup instead loses every write since that backup, and restoring member/snap/db can lose the last writes before a crash. To force a new cluster, choose {candidates}.",
+        zh: "如果改为恢复备份，会丢失备份之后的所有写入；用 member/snap/db 恢复，则可能丢失崩溃前的最后几次写入。强制建立新集群时，请选择 {candidates}。",
     };
     const UNKNOWN_LOSS = {
         en: "Forcing a new cluster can lose any writes that only {members} {members|has|have}. Raftglass cannot list those, because {members|that WAL is|those WALs are} missing here, damaged or possibly incomplete.",
@@ -95,8 +99,8 @@ etcd_text::templates! {
         zh: "条目 {first} 至 {last} 中的写入（这些条目已被压缩，无法得知其中的键）",
     };
     const MORE_WRITES = {
-        en: "and {count} more (“raftglass wal --format json” lists them, from index {index} on)",
-        zh: "以及另外 {count} 项（可用“raftglass wal --format json”查看，从索引 {index} 起）",
+        en: "and {count} more (“raftglass wal DIRS --format json” lists them, from index {index} on)",
+        zh: "以及另外 {count} 项（可用“raftglass wal DIRS --format json”查看，从索引 {index} 起）",
     };
 }
 
@@ -105,13 +109,14 @@ impl Advice<'_> {
     pub(crate) fn paragraphs(&self, cluster: &Cluster) -> Vec<Text> {
         let none = Args::new();
         let paragraph = match self {
-            Self::ChooseOneHistory => append_sentence(
-                append_sentence(
+            Self::ChooseOneHistory => {
+                let mut paragraphs = vec![
                     CHOOSE_ONE_HISTORY.format_both(&none),
-                    RESTORE_AFTER_FORCE.format_both(&none),
-                ),
-                ADD_MEMBERS.format_both(&none.flag("listed", true)),
-            ),
+                    steps(&[&[FORCE_HISTORY], BACK_UP_DIRECTORIES, FORCE_NEW_CLUSTER]),
+                ];
+                paragraphs.extend(after_lone_start(true, true));
+                return paragraphs;
+            }
             Self::HistoryAtRisk { members, writes } => HISTORY_AT_RISK
                 .format_both(&members_args(members).localized("writes", write_list(writes))),
             Self::ConflictingWrites { members, writes } => CONFLICTING_WRITES
@@ -120,16 +125,14 @@ impl Advice<'_> {
                 member,
                 has_removed_members,
             } => {
-                let mut start = START_ONLY_VOTER.format_both(&none.text("member", &member.name));
+                let start = START_ONLY_VOTER.format_both(&none.text("member", &member.name));
                 let mut changes = member.conf_changes.iter();
-                if changes.any(|change| member.is_forced_entry(change.index)) {
-                    start = append_sentence(start, RESTORE_AFTER_FORCE.format_both(&Args::new()));
-                }
-                if *has_removed_members {
-                    with_added_members(start)
-                } else {
-                    start
-                }
+                let was_forced = changes.any(|change| member.is_forced_entry(change.index));
+                return [
+                    vec![start],
+                    after_lone_start(was_forced, *has_removed_members),
+                ]
+                .concat();
             }
             Self::Restart {
                 voters,
@@ -147,18 +150,27 @@ impl Advice<'_> {
                 }
             }
             Self::StartAddedVoters(ids) => {
-                START_ADDED_VOTERS.format_both(&with_list(none, "members", &id_names(cluster, ids)))
+                let args = with_list(none, "members", &id_names(cluster, ids));
+                let reason = START_ADDED_VOTERS.format_both(&args);
+                append_sentence(reason, steps(&[START_ADDED_MEMBER]))
             }
-            Self::Replace(members) => REPLACE.format_both(&members_args(members)),
+            Self::Replace(members) => {
+                return vec![
+                    REPLACE.format_both(&members_args(members)),
+                    steps(&[CONNECT, CHECK_AND_BACK_UP]),
+                    steps(&[REPLACE_MEMBERS]),
+                ];
+            }
             Self::KeepDamaged(members) => KEEP_DAMAGED.format_both(&members_args(members)),
             Self::RestoreDatabase { absent, latest } => {
-                let args = none.flag("several", cluster.members.len() + absent.len() > 1);
-                let mut args = with_list(args, "absent", &id_names(cluster, absent));
+                let mut args = with_list(none, "absent", &id_names(cluster, absent));
                 if !latest.is_empty() {
                     args = args.localized("writes", write_list(latest));
                 }
                 return vec![
                     RESTORE_DATABASE.format_both(&args),
+                    steps(&[BACK_UP_DIRECTORIES, CHOOSE_FILE]),
+                    steps(&[RESTORE]),
                     DATABASE_LOSS.format_both(&args),
                 ];
             }
@@ -182,18 +194,22 @@ fn force(candidates: &[&Member], quorum: Quorum, unknown: &[String], loss: &Writ
         .iter()
         .any(|member| member.last().index > member.last_committed_index());
     let procedure = |precondition: Localized| {
-        let precondition = precondition.format_both(&args);
-        let mut steps = append_sentence(precondition, FORCE.format_both(&args));
-        if may_have_applied_more {
-            steps = append_sentence(steps, RESTORE_AFTER_FORCE.format_both(&args));
-        }
-        with_added_members(steps)
+        let choice = append_sentence(
+            precondition.format_both(&args),
+            CHOOSE_MEMBER.format_both(&args),
+        );
+        let start = steps(&[BACK_UP_DIRECTORIES, FORCE_NEW_CLUSTER]);
+        [
+            vec![choice, start],
+            after_lone_start(may_have_applied_more, true),
+        ]
+        .concat()
     };
-    let mut paragraphs = vec![match quorum {
-        Quorum::Intact => QUORUM_INTACT.format_both(&args),
+    let mut paragraphs = match quorum {
+        Quorum::Intact => vec![QUORUM_INTACT.format_both(&args)],
         Quorum::Unknown => procedure(QUORUM_UNKNOWN),
         Quorum::Lost => procedure(QUORUM_LOST),
-    }];
+    };
     if !unknown.is_empty() {
         paragraphs.push(UNKNOWN_LOSS.format_both(&with_list(Args::new(), "members", unknown)));
     }
@@ -203,8 +219,32 @@ fn force(candidates: &[&Member], quorum: Quorum, unknown: &[String], loss: &Writ
     paragraphs
 }
 
-fn with_added_members(text: Text) -> Text {
-    append_sentence(text, ADD_MEMBERS.format_both(&Args::new()))
+/// Returns the paragraphs that follow the start of a member as the only voter.
+fn after_lone_start(database_may_be_ahead: bool, has_former_members: bool) -> Vec<Text> {
+    let mut paragraphs = Vec::new();
+    if database_may_be_ahead || has_former_members {
+        paragraphs.push(steps(&[CONNECT]));
+    }
+    if database_may_be_ahead {
+        paragraphs.extend([steps(&[SNAPSHOT_AFTER_FORCE]), steps(&[RESTORE])]);
+    }
+    if has_former_members {
+        paragraphs.push(steps(&[&[REPLACE_OTHERS], REPLACE_MEMBERS]));
+    }
+    paragraphs
+}
+
+/// Joins procedures into one paragraph. Notes are plain text, so quotes replace the backticks.
+fn steps(procedures: &[Procedure]) -> Text {
+    let paragraph = procedure::paragraph(procedures);
+    Localized::from_fn(|language| {
+        let parts = paragraph.get(language).split('`').enumerate();
+        let quoted = parts.map(|(position, part)| match position % 2 {
+            0 => part.to_owned(),
+            _ => format!("“{part}”"),
+        });
+        quoted.collect()
+    })
 }
 
 /// Adds the argument `name` unless `items` is empty, so that a template can leave it out.

@@ -26,8 +26,8 @@ etcd_text::templates! {
         zh: "如果还需要之前的数据，请保留所有备份和旧的数据目录：它们是仅存的副本。",
     };
     pub(crate) const AFTER_FORCED_START = {
-        en: "Remove the `force-new-cluster` setting from **{forced-member}**, or its next start will remove the other members again. Acknowledged writes that it had not recorded as committed are lost, so check the most recent writes. Before etcd 3.5.22 and 3.6.1, such writes can survive on this member alone, so check that `etcdctl endpoint hashkv --cluster` shows equal hashes while no client writes. Keep the data directories of the former members, but do not start etcd on them.",
-        zh: "从 **{forced-member}** 的配置中去掉 `force-new-cluster`，否则它下次启动时会再次移除其他成员。已确认但它尚未记录为已提交的写入已经丢失，请检查最近的写入。在 etcd 3.5.22 和 3.6.1 之前，这类写入可能只保留在该成员上，因此请在没有客户端写入时确认 `etcdctl endpoint hashkv --cluster` 显示的哈希值一致。保留原有成员的数据目录，但不要用它们启动 etcd。",
+        en: "Remove the `force-new-cluster` setting from **{forced-member}**, or its next start will remove the other members again. Acknowledged writes that it had not recorded as committed can be lost, so check the most recent writes. Before etcd 3.5.22 and 3.6.1, such writes can survive on this member alone, so check that `etcdctl endpoint hashkv --cluster` shows equal hashes while no client writes. Keep the data directories of the former members, but do not start etcd on them.",
+        zh: "从 **{forced-member}** 的配置中去掉 `force-new-cluster`，否则它下次启动时会再次移除其他成员。已确认但它尚未记录为已提交的写入可能已经丢失，请检查最近的写入。在 etcd 3.5.22 和 3.6.1 之前，这类写入可能只保留在该成员上，因此请在没有客户端写入时确认 `etcdctl endpoint hashkv --cluster` 显示的哈希值一致。保留原有成员的数据目录，但不要用它们启动 etcd。",
     };
     pub(crate) const SUPERSEDED = {
         en: "The cluster was recovered after this, so do not repeat the recovery. Keep the old data directory until you have checked the data.",
@@ -53,9 +53,9 @@ etcd_text::templates! {
         en: "**{never-joined}** was added as a voter but never connected, so it could not help to form a quorum.",
         zh: "**{never-joined}** 已被添加为投票成员，但从未连接，因此无法参与构成多数派（quorum）。",
     };
-    pub(crate) const START_ADDED_MEMBER = {
-        en: "Start the new member at the peer URL that you gave to `member add`, with `--initial-cluster-state existing`. That restores the quorum and loses no data. In future, add members with `--learner`, because a learner does not count toward the quorum.",
-        zh: "在 `member add` 指定的 peer URL 上，用 `--initial-cluster-state existing` 启动新成员。这样可以恢复多数派，且不会丢失数据。以后请用 `--learner` 添加成员，因为学习者不计入多数派。",
+    pub(crate) const ADDED_MEMBER_RESTORES_QUORUM = {
+        en: "Starting the new member at the peer URL that it was added with restores the quorum and loses no data. In future, add members with `--learner`, because a learner does not count toward the quorum.",
+        zh: "在添加时指定的 peer URL 上启动新成员，即可恢复多数派，且不会丢失数据。以后请用 `--learner` 添加成员，因为学习者不计入多数派。",
     };
     pub(crate) const ENDS_WITH_LEADER = {
         en: "**{leader}** is the leader when the logs end.",
