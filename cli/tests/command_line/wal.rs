@@ -1,4 +1,6 @@
 //! `raftglass wal`, with recordings of real clusters.
+mod manual;
+
 use crate::support::{TestDir, raftglass, repo_path, stderr, stdout};
 use script::OpenOptions;
 use serde_json::{Value, json};
