@@ -1,4 +1,6 @@
 //! `raftglass wal`, with recordings of real clusters.
+#[cfg(unix)]
+mod live;
 mod manual;
 
 use crate::support::{TestDir, raftglass, repo_path, stderr, stdout};
