@@ -190,3 +190,43 @@ fn the_archive_that_the_manual_collects_is_readable() {
         "{report}"
     );
 }
+
+#[test]
+#[ignore = "needs etcd and etcdctl (Debian: etcd-server, etcd-client)"]
+fn leadership_is_moved_before_maintenance() {
+    let cluster = Cluster::new("move-leader", &[1, 2], "");
+    let line = |second: u32, message: &str| {
+        format!(r#"{{"level":"info","ts":"2026-03-04T05:00:{second:02}Z","msg":"{message}"}}"#)
+    };
+    let stopped_leader = [
+        line(1, "a1 became leader at term 2"),
+        line(1, "raft.node: a1 elected leader a1 at term 2"),
+        line(20, "received signal; shutting down"),
+    ];
+    let successor = [
+        line(1, "raft.node: a2 elected leader a1 at term 2"),
+        line(22, "raft.node: a2 lost leader a1 at term 3"),
+        line(22, "a2 became leader at term 3"),
+        line(22, "raft.node: a2 elected leader a2 at term 3"),
+    ];
+    cluster.dir.write("a1.txt", stopped_leader.join("\n"));
+    cluster.dir.write("a2.txt", successor.join("\n"));
+    let report = cluster.dir.exits(0, "logs a1.txt a2.txt").out;
+
+    // Returns the member's own ID and its leader's, in hexadecimal.
+    let ids = |cluster: &Cluster, member| {
+        let status = eventually(|| cluster.etcdctl(member, "endpoint status --write-out fields"));
+        ["\"MemberID\" : ", "\"Leader\" : "].map(|field| {
+            let id = status.lines().find_map(|line| line.strip_prefix(field));
+            let id = id.and_then(|id| id.parse::<u64>().ok());
+            format!("{:x}", id.expect("the status has the ID"))
+        })
+    };
+    let [own, leader] = ids(&cluster, 1);
+    let (leader, follower) = if own == leader { (1, 2) } else { (2, 1) };
+    let [target, _] = ids(&cluster, follower);
+    let operator = Operator::new(cluster, &report);
+    let url = operator.cluster.client_url(leader);
+    operator.run("LEADER_URL", &[("LEADER_URL", url), ("MEMBER_ID", &target)]);
+    assert_eq!(ids(&operator.cluster, leader)[1], target);
+}

@@ -15,8 +15,8 @@ finding_table! {
             zh: "[{likely}无法连接的成员也可能仍在网络分区的另一侧运行，并且有领导者。]",
         },
         advice: {
-            en: "Check on their own hosts whether the other members are running, and start them with their existing data directories. If one was just added, start it with the settings that `member add` printed. These logs do not show that they are gone, and rebuilding the cluster while they run would split it in two. If they are gone for good, stop the remaining members, back up their data directories, and run `raftglass wal` on the copies. It names the member to recover from and the writes at risk. Recovering from an older snapshot instead loses every write since that snapshot.",
-            zh: "到其他成员的主机上确认它们是否在运行，并用原有的数据目录启动它们。如果某个成员刚被添加，用 `member add` 输出的配置启动它。这些日志不能说明它们已经丢失；在它们仍运行时重建集群会造成脑裂。如果确实无法找回，先停止其余成员，备份它们的数据目录，再对副本运行 `raftglass wal`。它会指出应从哪个成员恢复，以及哪些写入有风险。如果改用较早的快照，该快照之后的所有写入都会丢失。",
+            en: "Check on their own hosts whether the other members are running, and start them with their existing data directories. If one was just added, start it with the settings that `member add` printed. These logs do not show that they are gone, and rebuilding the cluster while they run would split it in two. If they are gone for good, stop the remaining members, back up their data directories, and run `raftglass wal BACKUP_DIRS` on the copies. It names the member to recover from and the writes at risk. Recovering from an older snapshot instead loses every write since that snapshot.",
+            zh: "到其他成员的主机上确认它们是否在运行，并用原有的数据目录启动它们。如果某个成员刚被添加，用 `member add` 输出的配置启动它。这些日志不能说明它们已经丢失；在它们仍运行时重建集群会造成脑裂。如果确实无法找回，先停止其余成员，备份它们的数据目录，再对副本运行 `raftglass wal BACKUP_DIRS`。它会指出应从哪个成员恢复，以及哪些写入有风险。如果改用较早的快照，该快照之后的所有写入都会丢失。",
         },
     }
     WRONG_CLUSTER {

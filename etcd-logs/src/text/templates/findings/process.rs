@@ -69,8 +69,8 @@ finding_table! {
             zh: "[{no-log}被强制终止的进程也可能正常关闭连接。]",
         },
         advice: {
-            en: "If the shutdown was not planned, check the liveness probe and the service manager. For maintenance, stop one member at a time, and move leadership away first with `etcdctl move-leader`.",
-            zh: "如果不是计划内的停止，检查存活探针和服务管理器。维护时一次只停一个成员，并先用 `etcdctl move-leader` 转移领导权。",
+            en: "If the shutdown was not planned, check the liveness probe and the service manager. For maintenance, stop one member at a time, and move leadership away first with `ETCDCTL_API=3 etcdctl --endpoints LEADER_URL move-leader MEMBER_ID`.",
+            zh: "如果不是计划内的停止，检查存活探针和服务管理器。维护时一次只停一个成员，并先用 `ETCDCTL_API=3 etcdctl --endpoints LEADER_URL move-leader MEMBER_ID` 转移领导权。",
         },
     }
     NO_LEADER_YET {

@@ -141,8 +141,8 @@ finding_table! {
             zh: "",
         },
         advice: {
-            en: "If `etcdctl alarm list` still shows NOSPACE, back up the cluster with `etcdctl snapshot save`. Check that the disks have room, raise `--quota-backend-bytes` on one member at a time, and run `etcdctl alarm disarm`. These logs do not show a healthy quorum, so analyze the current logs of all members before you discard old revisions.",
-            zh: "如果 `etcdctl alarm list` 仍显示 NOSPACE，先用 `etcdctl snapshot save` 备份集群。确认磁盘空间充足后，逐个成员调大 `--quota-backend-bytes`，再执行 `etcdctl alarm disarm`。这些日志没有表明存在健康的多数派（quorum），因此丢弃历史版本之前，请先分析所有成员的最新日志。",
+            en: "If `etcdctl alarm list` still shows NOSPACE, back up the cluster with `etcdctl snapshot save FILE`. Check that the disks have room, raise `--quota-backend-bytes` on one member at a time, and run `etcdctl alarm disarm`. These logs do not show a healthy quorum, so analyze the current logs of all members before you discard old revisions.",
+            zh: "如果 `etcdctl alarm list` 仍显示 NOSPACE，先用 `etcdctl snapshot save FILE` 备份集群。确认磁盘空间充足后，逐个成员调大 `--quota-backend-bytes`，再执行 `etcdctl alarm disarm`。这些日志没有表明存在健康的多数派（quorum），因此丢弃历史版本之前，请先分析所有成员的最新日志。",
         },
     }
     DEFRAGMENTED {
