@@ -234,6 +234,11 @@
 //! from its storage threads, and only in a response that it created itself. However, anyone who can
 //! send messages can forge votes, so allow only members to connect.
 //!
+//! A heartbeat response with a malformed read context is not an error. If the context is not 8
+//! bytes long, it confirms no read, whereas etcd panics on a shorter one and uses the start of a
+//! longer one. If its read number was never sent, it confirms only the reads that are already
+//! waiting, whereas etcd reads past the end of its queue.
+//!
 //! # Compatibility
 //!
 //! - The behaviour matches etcd-io/raft at the commit named in the README. Moving to a later commit

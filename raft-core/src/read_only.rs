@@ -58,11 +58,12 @@ impl ReadOnly {
     }
 
     /// Records a heartbeat response from `from` (etcd `recvAck`). A context that is not an 8-byte
-    /// read number is ignored.
+    /// read number is ignored. A number that was never sent counts as the latest one, because it
+    /// would otherwise confirm reads that arrive later.
     #[cfg_attr(feature = "calls", traced(etcd = "recvAck"))]
     pub(crate) fn recv_ack(&mut self, from: NodeId, ctx: &[u8]) {
         if let Ok(bytes) = <[u8; 8]>::try_from(ctx) {
-            let position = u64::from_le_bytes(bytes);
+            let position = u64::from_le_bytes(bytes).min(self.last_number());
             let ack = self.acks.entry(from).or_default();
             *ack = position.max(*ack);
         }
@@ -71,7 +72,7 @@ impl ReadOnly {
     /// Removes and returns the reads that a quorum has confirmed (etcd `maybeAdvance`).
     #[cfg_attr(feature = "calls", traced(etcd = "maybeAdvance"))]
     pub(crate) fn maybe_advance(&mut self, voters: &JointConfig) -> Vec<ReadIndexRequest> {
-        let last = self.confirmed + self.unconfirmed.len() as u64;
+        let last = self.last_number();
         // The highest read number that a quorum acknowledged.
         let acked = voters.committed_index(&self.acks);
         let confirmed = acked.min(last);
@@ -88,8 +89,12 @@ impl ReadOnly {
         if self.unconfirmed.is_empty() {
             return Payload::nil();
         }
-        let position = self.confirmed + self.unconfirmed.len() as u64;
-        Payload::from(&position.to_le_bytes())
+        Payload::from(&self.last_number().to_le_bytes())
+    }
+
+    /// Returns the number of the latest read, or 0 if there has been none.
+    fn last_number(&self) -> u64 {
+        self.confirmed + self.unconfirmed.len() as u64
     }
 }
 
@@ -137,8 +142,6 @@ mod tests {
         assert!(reads.heartbeat_ctx().is_nil());
     }
 
-    /// Checks only that a response with too high a number confirms no more reads than are queued.
-    /// No read is added after the response.
     #[test]
     fn unsolicited_responses_do_not_confirm_future_reads() {
         let mut reads = read_only(1);
@@ -147,6 +150,7 @@ mod tests {
             reads.recv_ack(from, b"odd");
         }
         assert_eq!(reads.maybe_advance(&voters()).len(), 1);
+        reads.add_request(2, Message::default());
         assert!(reads.maybe_advance(&voters()).is_empty());
     }
 

@@ -107,6 +107,23 @@ fn a_stale_rejection_of_a_probe_is_ignored() {
 }
 
 #[test]
+fn equal_entries_that_are_resent_within_one_ready_are_shared() {
+    let mut node = leader(|_| ());
+    propose(&mut node, 3);
+    take_messages(&mut node);
+    for from in [2, 3, 2] {
+        node.step(heartbeat_response(from)).unwrap();
+    }
+    propose(&mut node, 1);
+    node.step(heartbeat_response(2)).unwrap();
+    let mut to_2 = take_messages(&mut node);
+    to_2.retain(|m| m.to == 2);
+    let counts: Vec<_> = to_2.iter().map(|m| m.entries.len()).collect();
+    assert_eq!(counts, [4, 4, 5]);
+    assert_eq!(to_2[0].entries.as_ptr(), to_2[1].entries.as_ptr());
+}
+
+#[test]
 fn a_rejection_while_replicating_probes_from_the_match_index() {
     let mut node = leader(|_| ());
     node.step(ack(2, 1)).unwrap();
