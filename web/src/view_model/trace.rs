@@ -232,8 +232,9 @@ mod tests {
         let (tone, notes) = tones(&elected);
         assert_eq!(tone, Tone::Neutral);
         assert!(notes.contains("Nothing was committed") && notes.contains("Leader Completeness"));
+        let replica = r#"{"node":3,"term":1,"what":"append","entries":[{"index":1,"term":1}]}"#;
         let commit = r#"{"node":1,"term":1,"what":"commit","index":1}"#;
-        let (tone, notes) = tones(&format!("{elected}\n{commit}"));
+        let (tone, notes) = tones(&format!("{elected}\n{replica}\n{commit}"));
         assert_eq!(tone, Tone::Good);
         assert!(
             notes.ends_with(": entries are applied in order."),
