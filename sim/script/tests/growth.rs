@@ -1,45 +1,15 @@
-//! Tests that ten times the input allocates at most 15 times the memory. Allocated bytes are a
-//! proxy for both time and memory, and are the same in every run. `bench` measures real figures.
+//! Tests that the cost of a scenario grows linearly with its length.
+use crate::allocations;
 use script::{OpenOptions, open};
-use std::alloc::{GlobalAlloc, Layout, System};
-use std::cell::Cell;
-
-const MAX_RATIO: u64 = 15;
-
-thread_local! {
-    static ALLOCATED: Cell<u64> = const { Cell::new(0) };
-}
-
-/// Counts the bytes that each thread allocates.
-struct Counting;
-
-#[global_allocator]
-static ALLOCATOR: Counting = Counting;
-
-// SAFETY: both methods pass their arguments unchanged to the system allocator.
-#[allow(unsafe_code)]
-unsafe impl GlobalAlloc for Counting {
-    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        ALLOCATED.set(ALLOCATED.get() + layout.size() as u64);
-        unsafe { System.alloc(layout) }
-    }
-
-    unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        unsafe { System.dealloc(pointer, layout) }
-    }
-}
 
 /// Runs `commands` after an election, with `SIZE` replaced by `size` and by ten times that.
 #[track_caller]
 fn assert_linear(commands: &str, size: u64) {
-    let [small, large] = [size, 10 * size].map(|size| {
+    allocations::assert_linear(size, |size| {
         let commands = commands.replace("SIZE", &size.to_string());
         let text = format!("cluster nodes=3 seed=7\ncampaign 1\nrun until quiet\n{commands}");
-        let before = ALLOCATED.get();
         open(&text, &OpenOptions::default()).expect("the script runs");
-        ALLOCATED.get() - before
     });
-    assert!(large <= MAX_RATIO * small, "{small} and {large} bytes");
 }
 
 #[test]

@@ -1,4 +1,6 @@
 //! Integration tests for every kind of script.
+#[path = "../../tests/allocations.rs"]
+mod allocations;
 #[path = "../../rafttest/tests/corpus.rs"]
 mod corpus;
 mod figure_7;

@@ -71,10 +71,15 @@ pub(crate) struct StepContext<'a> {
 
 impl<'a> StepContext<'a> {
     pub(crate) fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
+        // No sentence needs the keys and values, which are all that the summary of a trace omits.
+        let nodes = match lab {
+            Lab::Recording(_) => lab.node_summaries(),
+            _ => lab.nodes(),
+        };
         StepContext {
             lab,
             events,
-            nodes: lab.nodes(),
+            nodes,
             cuts: lab.cuts(),
             depth,
             timeline: None,

@@ -5,7 +5,6 @@
 //! messages and requests. So a checkpoint is at least one step per item of its backlog away from a
 //! neighbour, and all checkpoints together grow no faster than the run.
 use crate::lab::Lab;
-use cluster::Cluster;
 use cluster::event::Event;
 use std::sync::Arc;
 
@@ -47,7 +46,11 @@ impl Checkpoint {
 }
 
 fn backlog(lab: &Lab) -> usize {
-    lab.cluster().map_or(0, Cluster::backlog)
+    match lab {
+        Lab::Cluster(cluster) => cluster.backlog(),
+        Lab::Interaction(_) => 0,
+        Lab::Recording(recording) => recording.backlog(),
+    }
 }
 
 impl Checkpoints {
@@ -111,8 +114,8 @@ impl Checkpoints {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cluster::ClusterConfig;
     use cluster::event::NetworkEvent;
+    use cluster::{Cluster, ClusterConfig};
 
     /// Returns the checkpoints of a run of `len` steps without events.
     fn checkpoints_after(len: usize) -> Checkpoints {

@@ -66,11 +66,14 @@ impl Lab {
         dispatch!(self, lab => lab.nodes())
     }
 
-    /// Works like [`nodes`](Self::nodes), but for a cluster omits the lists that can grow with the
-    /// run; see [`Cluster::node_summaries`].
+    /// Works like [`nodes`](Self::nodes), but for a cluster or a trace omits the lists that can
+    /// grow with the run; see [`Cluster::node_summaries`].
     pub fn node_summaries(&self) -> Vec<NodeView> {
-        self.cluster()
-            .map_or_else(|| self.nodes(), Cluster::node_summaries)
+        match self {
+            Self::Cluster(cluster) => cluster.node_summaries(),
+            Self::Interaction(script) => script.nodes(),
+            Self::Recording(recording) => recording.node_summaries(),
+        }
     }
 
     /// Returns the entries that a node's log holds within `range`, ordered by index.

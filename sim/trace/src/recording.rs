@@ -179,6 +179,12 @@ impl Recording {
         nodes.map(|(id, node)| node.view(*id)).collect()
     }
 
+    /// Works like [`nodes`](Self::nodes), but leaves `kv` empty, because it can grow with the run.
+    pub fn node_summaries(&self) -> Vec<NodeView> {
+        let nodes = self.state.nodes.iter();
+        nodes.map(|(id, node)| node.summary(*id)).collect()
+    }
+
     /// Returns the known entries of a node's log within `range`, ordered by index.
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         let node = self.state.nodes.get(&node);
@@ -189,6 +195,11 @@ impl Recording {
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         let node = self.state.nodes.get(&node).filter(|node| node.up)?;
         Some(node.config.clone())
+    }
+
+    /// Returns the number of messages in flight, all of which a clone has to copy.
+    pub fn backlog(&self) -> usize {
+        self.state.in_flight.len()
     }
 
     /// Returns the messages in flight, in the order in which they were sent.

@@ -1,8 +1,11 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
+#[path = "../../../tests/allocations.rs"]
+mod allocations;
 mod compat;
 mod etcd_scripts;
 mod faults;
+mod growth;
 mod outcomes;
 mod protocol;
 mod requests;

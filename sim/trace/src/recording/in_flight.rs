@@ -115,9 +115,15 @@ pub(super) fn link_messages(
     Ok(())
 }
 
-/// The messages in flight, in the order in which they were sent.
+/// The messages in flight. Both lists are ordered by id, which is the order of sending.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct InFlightMessages(Vec<InFlightMessage>);
+pub(super) struct InFlightMessages {
+    /// The messages whose delivery or loss the trace records. Their number is unlimited, so no step
+    /// may examine them all.
+    awaited: VecDeque<MessageView>,
+    /// The other messages, of which there are at most [`MAX_IN_FLIGHT`].
+    unfinished: Vec<MessageView>,
+}
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
@@ -128,25 +134,41 @@ pub(super) struct InFlightMessage {
 }
 
 impl InFlightMessages {
+    pub(super) fn len(&self) -> usize {
+        self.awaited.len() + self.unfinished.len()
+    }
+
+    /// Returns all messages in the order in which they were sent.
     pub(super) fn views(&self) -> Vec<MessageView> {
-        self.0.iter().map(|flight| flight.view.clone()).collect()
+        let mut views = Vec::with_capacity(self.len());
+        let mut awaited = self.awaited.iter().peekable();
+        for view in &self.unfinished {
+            while let Some(earlier) = awaited.next_if(|it| it.id < view.id) {
+                views.push(earlier.clone());
+            }
+            views.push(view.clone());
+        }
+        views.extend(awaited.cloned());
+        views
     }
 
     /// Adds a message. If that exceeds [`MAX_IN_FLIGHT`], removes and returns the oldest message
     /// whose end the trace does not record.
     pub(super) fn insert(&mut self, message: InFlightMessage) -> Option<MessageView> {
-        self.0.push(message);
-        let oldest = self.0.iter().position(|flight| !flight.has_recorded_end);
-        let too_many = self.0.len() > MAX_IN_FLIGHT;
-        oldest
-            .filter(|_| too_many)
-            .map(|oldest| self.0.remove(oldest).view)
+        if message.has_recorded_end {
+            self.awaited.push_back(message.view);
+        } else {
+            self.unfinished.push(message.view);
+        }
+        let must_evict = self.len() > MAX_IN_FLIGHT && !self.unfinished.is_empty();
+        must_evict.then(|| self.unfinished.remove(0))
     }
 
-    /// Removes and returns the message with this id, if it is in flight.
+    /// Removes and returns the message with this id for the record of its delivery or loss, if it
+    /// is in flight.
     pub(super) fn remove(&mut self, id: MessageId) -> Option<MessageView> {
-        let index = self.0.iter().position(|flight| flight.view.id == id)?;
-        Some(self.0.remove(index).view)
+        let index = self.awaited.binary_search_by_key(&id, |view| view.id);
+        self.awaited.remove(index.ok()?)
     }
 
     /// Removes and returns the messages from `from` to `to` that were sent before message `id` and
@@ -167,9 +189,7 @@ impl InFlightMessages {
     }
 
     fn remove_unfinished(&mut self, is_lost: &dyn Fn(&MessageView) -> bool) -> Vec<MessageView> {
-        let lost = self.0.extract_if(.., |flight| {
-            !flight.has_recorded_end && is_lost(&flight.view)
-        });
-        lost.map(|flight| flight.view).collect()
+        let lost = self.unfinished.extract_if(.., |view| is_lost(view));
+        lost.collect()
     }
 }

@@ -357,9 +357,17 @@ impl Node {
             .collect()
     }
 
-    /// Returns the view of this node, whose id is `id`. Fields that a trace does not record get
-    /// neutral values.
+    /// Returns the view of this node, whose id is `id`.
     pub(super) fn view(&self, id: NodeId) -> NodeView {
+        NodeView {
+            kv: self.kv.as_ref().map(Kv::pairs).unwrap_or_default(),
+            ..self.summary(id)
+        }
+    }
+
+    /// Returns the view of this node without its keys and values. Fields that a trace does not
+    /// record get neutral values.
+    pub(super) fn summary(&self, id: NodeId) -> NodeView {
         let last = self.log.last_id();
         let before = self.log.prev_id();
         // Only candidates have votes, because every role change clears them.
@@ -396,7 +404,7 @@ impl Node {
                 synced_hard_state: (self.term, self.vote, self.committed),
                 ..HostView::default()
             },
-            kv: self.kv.as_ref().map(Kv::pairs).unwrap_or_default(),
+            kv: Vec::new(),
             config: self.config.clone(),
             is_learner: self.config.learners.contains(&id),
             pending_conf_index: 0,

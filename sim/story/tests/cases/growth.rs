@@ -1,0 +1,50 @@
+//! Tests that the cost of narrating a run grows linearly with its length.
+use crate::allocations::assert_linear;
+use story::format::Depth;
+use timeline::Timeline;
+
+/// Returns the trace of a single node that sets this many different keys.
+fn trace(keys: u64) -> String {
+    let record = |fields: &str| format!("{{\"node\":1,\"term\":1,\"what\":{fields}}}\n");
+    let mut text = record(r#""role","role":"StateLeader""#);
+    for index in 1..=keys {
+        let entry = format!(r#""index":{index},"term":1,"data":"k{index}=v""#);
+        text += &record(&format!(r#""append","entries":[{{{entry}}}]"#));
+        text += &record(&format!(r#""commit","index":{index}"#));
+        text += &record(&format!(r#""apply",{entry}"#));
+    }
+    text
+}
+
+/// Plays a trace to its end and explains every step.
+fn narrate(trace: &str) -> Timeline {
+    let mut timeline = script::open(trace, &Default::default()).expect("the trace is valid");
+    while timeline.step() {
+        story::explain_step(&timeline, Depth::Paper);
+    }
+    timeline
+}
+
+#[test]
+fn narrating_a_trace_with_many_keys_costs_linearly() {
+    assert_linear(100, |keys| {
+        let timeline = narrate(&trace(keys));
+        assert_eq!(timeline.lab().nodes()[0].kv.len() as u64, keys);
+    });
+}
+
+#[test]
+fn narrating_a_trace_with_many_messages_in_flight_costs_linearly() {
+    assert_linear(1_000, |messages| {
+        let mut text = String::new();
+        for (node, what) in [(1, "send"), (2, "receive")] {
+            for id in 1..=messages {
+                let message = format!(r#"{{"id":{id},"type":"MsgApp","from":1,"to":2,"term":1}}"#);
+                text +=
+                    &format!(r#"{{"node":{node},"term":1,"what":"{what}","message":{message}}}"#);
+                text.push('\n');
+            }
+        }
+        narrate(&text);
+    });
+}
