@@ -15,7 +15,7 @@ use datadriven::{Form, closest_match, suggest};
 use inspector::catalogue;
 use script::{self, OpenOptions, Run, ScriptError, ScriptKind, kind_of};
 use std::path::{Path, PathBuf};
-use trace::recording::{CHECKED_INVARIANTS, Finding, Liveness, Recording};
+use trace::recording::{CHECKED_INVARIANTS, Finding, Liveness, MAJORITY_INVARIANTS, Recording};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -194,8 +194,16 @@ fn trace_scope(recording: &Recording) -> String {
         let names = unchecked.join(", ");
         text += &format!("\n  not checked (the trace lacks their events): {names}");
     }
-    text += "\n  votes and replicas are not counted, so a leader or a commit without a majority \
-             can pass";
+    let uncounted = match MAJORITY_INVARIANTS.map(|name| checked.contains(&name)) {
+        [true, true] => None,
+        [true, false] => Some(("replicas", "a commit")),
+        [false, true] => Some(("votes", "a leader")),
+        [false, false] => Some(("votes and replicas", "a leader or a commit")),
+    };
+    if let Some((evidence, subject)) = uncounted {
+        text +=
+            &format!("\n  {evidence} are not counted, so {subject} without a majority can pass");
+    }
     match recording.liveness() {
         Liveness::NothingCommitted => text += "\n  no progress: nothing was committed",
         Liveness::Stalled {

@@ -73,7 +73,8 @@ fn every_json_key_is_documented() {
 fn the_page_about_traces_shows_the_current_outputs() {
     let page = regenerate(YOUR_RAFT, &TestDir::new("your-raft"), "");
     expect_file!["../../../docs/your-raft.md"].assert_eq(&page);
-    for checked in trace::recording::CHECKED_INVARIANTS {
+    let always = trace::recording::CHECKED_INVARIANTS.into_iter();
+    for checked in always.chain(trace::recording::MAJORITY_INVARIANTS) {
         assert!(page.contains(&format!("| `{checked}` |")), "{checked}");
     }
 }

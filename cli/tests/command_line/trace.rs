@@ -119,3 +119,28 @@ fn check_says_that_it_does_not_count_a_majority() {
         "a.jsonl: a trace of 1 step\n…votes and replicas are not counted…",
     );
 }
+
+#[test]
+fn check_fails_a_commit_without_a_majority() {
+    let dir = TestDir::new("trace-majority");
+    dir.write(
+        "a.jsonl",
+        r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}
+{"node":1,"term":1,"what":"role","role":"StateLeader"}
+{"node":1,"term":1,"what":"append","entries":[{"index":1,"term":1,"data":"x"}]}
+{"node":1,"term":1,"what":"commit","index":1}
+"#,
+    );
+    assert_like(
+        &dir.exits(1, "check a.jsonl").out,
+        "a.jsonl:4: commit-has-majority: …only 1 of 3 nodes\n…\n  votes are not counted…",
+    );
+}
+
+#[test]
+fn an_exported_trace_with_learners_passes() {
+    let dir = TestDir::new("trace-learners");
+    dir.write("a.raft", "cluster voters=1 learners=(2,3)\nisolate 1\ncampaign 1\nstabilize\nexpect committed(1) > 0\n");
+    dir.exits(0, "trace a.raft --format jsonl --out a.jsonl");
+    dir.exits(0, "check a.jsonl");
+}

@@ -22,6 +22,8 @@ pub fn invariant_key(name: &str) -> Option<Key> {
         "term-never-falls" => keys::CHECK_TERM_NEVER_FALLS,
         "applied-in-order" => keys::CHECK_APPLIED_IN_ORDER,
         "own-term-commit" => keys::CHECK_OWN_TERM_COMMIT,
+        "leader-has-majority" => keys::CHECK_LEADER_HAS_MAJORITY,
+        "commit-has-majority" => keys::CHECK_COMMIT_HAS_MAJORITY,
         _ => return None,
     })
 }
@@ -69,7 +71,9 @@ mod tests {
         let in_clusters = cluster::invariants::TABLE
             .iter()
             .map(|invariant| invariant.name);
-        for name in in_clusters.chain(trace::recording::CHECKED_INVARIANTS) {
+        let in_traces = trace::recording::CHECKED_INVARIANTS.into_iter();
+        let in_traces = in_traces.chain(trace::recording::MAJORITY_INVARIANTS);
+        for name in in_clusters.chain(in_traces) {
             assert_eq!(invariant_key(name).map(name_in_group), Some(name));
         }
     }

@@ -143,6 +143,8 @@ struct Reader {
     errors: Vec<ScriptError>,
     /// Whether any record lacks a time.
     has_untimed_record: bool,
+    /// Whether any record has a position.
+    has_positions: bool,
     /// The unknown fields and record kinds found so far.
     unknown: Vec<UnknownName>,
     /// Whether an unknown name is probably a typo.
@@ -332,6 +334,7 @@ impl Reader {
         if ms + CLOCK_SLACK_MS < last_ms {
             return Err(format!("`ms`: time goes backwards from {last_ms} to {ms}"));
         }
+        self.has_positions |= line.get("position").is_some();
         let position = line.integer_or("position", last_position as u64 + 1)? as usize;
         if position < last_position {
             return Err(format!(

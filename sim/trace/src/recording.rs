@@ -10,12 +10,15 @@ mod in_flight;
 mod indexed_trace;
 mod liveness;
 mod lookahead;
+mod majority;
 mod node;
 mod node_records;
 mod state;
 
 #[cfg(test)]
 mod false_alarm_tests;
+#[cfg(test)]
+mod majority_tests;
 #[cfg(test)]
 mod tests;
 
@@ -24,6 +27,7 @@ pub use crate::compat::CHECKED;
 pub use check::CHECKED_INVARIANTS;
 pub use indexed_trace::Finding;
 pub use liveness::Liveness;
+pub use majority::MAJORITY_INVARIANTS;
 
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, InputError};
@@ -79,7 +83,8 @@ impl Recording {
         &self.trace.findings
     }
 
-    /// Returns those of [`CHECKED_INVARIANTS`] for which the trace has the necessary events.
+    /// Returns those of [`CHECKED_INVARIANTS`] and [`MAJORITY_INVARIANTS`] for which the trace has
+    /// the necessary events.
     pub fn checked_invariants(&self) -> &[&'static str] {
         &self.trace.covered
     }

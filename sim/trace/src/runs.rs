@@ -24,6 +24,8 @@ pub(crate) struct Run {
     pub(crate) nodes: Vec<NodeAtStart>,
     /// The indexes of the run's records, after merging.
     pub(crate) records: Range<usize>,
+    /// Whether a header lists `nodes`, and they can be assumed to be the initial voters.
+    pub(crate) lists_voters: bool,
     /// Whether one of the run's parts might be the start of the next test.
     pub(crate) is_ambiguous: bool,
 }

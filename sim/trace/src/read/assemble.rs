@@ -34,6 +34,8 @@ impl Reader {
                     nodes.push(*node);
                 }
             }
+            // Raftglass's own traces have positions, and also list learners and nonmembers.
+            let lists_voters = !nodes.is_empty() && !self.has_positions;
             if nodes.is_empty() {
                 nodes = infer_initial_nodes(&parsed.trace.records[first..]);
             }
@@ -43,6 +45,7 @@ impl Reader {
             runs.push(Run {
                 nodes,
                 records,
+                lists_voters,
                 is_ambiguous,
             });
         }

@@ -2,7 +2,7 @@
 use super::{Liveness, Recording};
 use cluster::input::Input;
 
-const HEADER: &str =
+pub(super) const HEADER: &str =
     r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}"#;
 
 /// n1 is elected in term 1.
@@ -11,7 +11,7 @@ const ELECTED: &str = "1 1 role Candidate; 1 1 vote 1; 2 1 vote 1; 1 1 role Lead
 const COMMITTED: &str = "1 1 append 1 1 a; 2 1 append 1 1 a; 1 1 commit 1; 2 1 commit 1";
 
 /// Expands `NODE TERM KIND ARGUMENTS… [@MS]` to a record, and `header` to a header line.
-fn record(short: &str) -> String {
+pub(super) fn record(short: &str) -> String {
     let (short, ms) = match short.split_once('@') {
         Some((short, ms)) => (short, format!(r#","ms":{ms}"#)),
         None => (short, String::new()),
@@ -276,8 +276,9 @@ fn snapshots_can_keep_or_discard_the_entries_after_them() {
 fn a_leader_commits_an_earlier_term_only_through_an_entry_of_its_own() {
     let reelected = "1 1 append 1 1 a; 1 2 role Candidate; 1 2 role Leader; 2 2 append 1 1 a";
     assert_violates(&[ELECTED, reelected, "1 2 commit 1"], &["own-term-commit"]);
+    let replicated = "1 2 append 2 2 b; 2 2 append 2 2 b";
     for commit in ["1 2 commit 2", "1 2 commit 1; 1 2 commit 2"] {
-        assert_violates(&[ELECTED, reelected, "1 2 append 2 2 b", commit], &[]);
+        assert_violates(&[ELECTED, reelected, replicated, commit], &[]);
     }
     let known = "1 1 crash; 1 1 start 0 1; 1 2 role Leader; 1 2 commit 1";
     assert_violates(&[ELECTED, COMMITTED, known], &[]);
@@ -321,10 +322,16 @@ fn only_a_cluster_that_waits_for_a_leader_or_a_commit_is_stalled() {
 
 #[test]
 fn only_invariants_with_the_necessary_events_count_as_checked() {
-    let elected = ["election-safety", "vote-once", "term-never-falls"];
+    let elected = [
+        "election-safety",
+        "vote-once",
+        "term-never-falls",
+        "leader-has-majority",
+    ];
     assert_eq!(open(&[ELECTED]).checked_invariants(), elected);
     let all = open(&[ELECTED, COMMITTED, "1 1 apply 1 a"]);
-    assert_eq!(all.checked_invariants(), super::CHECKED_INVARIANTS);
+    let names = [&super::CHECKED_INVARIANTS[..], &super::MAJORITY_INVARIANTS];
+    assert_eq!(all.checked_invariants(), names.concat());
 }
 
 #[test]

@@ -5,6 +5,7 @@ use super::check::TraceChecker;
 use super::coverage::covered_invariants;
 use super::in_flight::{MessageLink, link_messages};
 use super::liveness::{Liveness, LivenessWatch};
+use super::majority::{MAJORITY_INVARIANTS, Tally};
 use super::state::{Effects, RecordContext, RecordError, State};
 use crate::runs::Run;
 use crate::{ParsedTrace, Record, RecordKind};
@@ -66,8 +67,10 @@ impl IndexedTrace {
             parsed,
         };
         match indexed.analyze() {
-            Ok(()) => {
+            Ok(counted) => {
                 indexed.covered = covered_invariants(&indexed.parsed.trace, &indexed.findings);
+                let majorities = MAJORITY_INVARIANTS.iter();
+                (indexed.covered).extend(majorities.filter(|name| counted.contains(name)));
                 Ok(indexed)
             }
             Err(RecordError { record, reason }) => {
@@ -104,9 +107,20 @@ impl IndexedTrace {
         is_first.then_some(run)
     }
 
-    /// Applies and checks every record once, and stores the results. Fails at the first record
-    /// that contradicts the records before it.
-    fn analyze(&mut self) -> Result<(), RecordError> {
+    /// Returns the tally of each run, or none at all unless every run can be counted.
+    fn tallies(&self) -> Vec<Tally> {
+        let records = &self.parsed.trace.records;
+        let tally = |run: &Run| Tally::new(run, &records[run.records.clone()]);
+        let tallies: Option<_> = self.runs.iter().map(tally).collect();
+        // A misspelled event might be the missing vote or replica.
+        let tallies = tallies.filter(|_| !self.parsed.is_doubtful);
+        tallies.unwrap_or_default()
+    }
+
+    /// Applies and checks every record once, and stores the results. Returns the invariants for
+    /// which a majority was counted. Fails at the first record that contradicts the records before
+    /// it.
+    fn analyze(&mut self) -> Result<Vec<&'static str>, RecordError> {
         let (trace, mut last_id) = (&self.parsed.trace, 0);
         for run in &self.runs {
             link_messages(
@@ -120,6 +134,7 @@ impl IndexedTrace {
         let mut watch = LivenessWatch::default();
         let mut found: Vec<(usize, Vec<Violation>)> = Vec::new();
         let mut oddities = Oddities::default();
+        let (tallies, mut counted) = (self.tallies(), Vec::new());
         let mut events = Vec::new();
         for step in 0..self.step_count() {
             if let Some(run) = self.begin_step(step, &mut state, &mut events) {
@@ -141,6 +156,13 @@ impl IndexedTrace {
                 events.clear();
                 oddities.observe(self.parsed.lines[index], &effects, &state);
                 found.push((index, checker.check_record(&context, effects, &state)));
+                if let Some(tally) = tallies.get(self.run_containing(index))
+                    && let Some(now) = state.nodes.get(&record.node)
+                    && let Some(count) = tally.count(record, now)
+                {
+                    counted.push(count.invariant);
+                    found.push((index, Vec::from_iter(count.violation)));
+                }
                 if let RecordKind::Violated {
                     invariant,
                     evidence,
@@ -166,7 +188,7 @@ impl IndexedTrace {
                 });
             }
         }
-        Ok(())
+        Ok(counted)
     }
 
     pub(super) fn step_count(&self) -> usize {

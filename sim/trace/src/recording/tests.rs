@@ -47,11 +47,12 @@ fn a_minimal_trace_can_be_played() {
         r#"{"node":1,"term":1,"what":"receive","message":{"type":"MsgVoteResp","from":2,"to":1,"term":1}}"#,
         r#"{"node":1,"term":1,"what":"role","role":"StateLeader"}"#,
         r#"{"node":1,"term":1,"what":"append","entries":[{"index":1,"term":1},{"index":2,"term":1,"data":"x=1"}]}"#,
+        r#"{"node":2,"term":1,"what":"append","entries":[{"index":1,"term":1}]}"#,
         r#"{"node":1,"term":1,"what":"commit","index":1}"#,
         r#"{"node":1,"term":1,"what":"apply","index":1}"#,
     ]);
     assert_eq!(findings(&recording), [] as [&str; 0]);
-    assert_eq!(recording.steps(), 11);
+    assert_eq!(recording.steps(), 12);
     assert!(!recording.is_timed());
     let mut events = Vec::new();
     for _ in 0..3 {
@@ -81,7 +82,7 @@ fn a_minimal_trace_can_be_played() {
     );
     assert_eq!((nodes[1].term, nodes[1].vote), (1, 1));
     assert_eq!(&*recording.entries(1, 1..=9)[1].text, "x=1");
-    assert_eq!(recording.now_ms(), 11 * super::STEP_MS);
+    assert_eq!(recording.now_ms(), 12 * super::STEP_MS);
     assert_eq!(nodes[2].config.voters, [1, 2, 3]);
 }
 
