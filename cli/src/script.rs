@@ -64,8 +64,12 @@ pub(crate) fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> S
     errors.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// Fails if the run has a violation that its script does not expect.
+/// Fails if the run has a violation that its script does not expect, and warns about the other
+/// violations that it does not name.
 pub(crate) fn check_violations(file: &Path, run: &Run) -> Result<(), CliError> {
+    for warning in unnamed_violation_warnings(run) {
+        eprintln!("{}: {warning}", files::name(file));
+    }
     match describe_unexpected_violation(run) {
         None => Ok(()),
         Some(text) => Err(CliError::Failed(format!("{}: {text}", files::name(file)))),
@@ -79,6 +83,18 @@ pub(crate) fn describe_unexpected_violation(run: &Run) -> Option<String> {
         text += " (the run starts from impossible logs, so this is not a fault in Raft)";
     }
     Some(text)
+}
+
+/// Returns a warning for each violated invariant that the run's script does not name, except for
+/// the violation that fails the run.
+pub(crate) fn unnamed_violation_warnings(run: &Run) -> Vec<String> {
+    let (mut unnamed, failure) = (run.unnamed_violations(), run.unexpected_violation());
+    unnamed.retain(|found| Some(*found) != failure);
+    let warning = |found: &Violation| {
+        let (invariant, evidence) = (found.invariant, &found.evidence);
+        format!("warning: {invariant} is violated, but no `expect` names it: {evidence}")
+    };
+    unnamed.into_iter().map(warning).collect()
 }
 
 /// Describes a violation with its evidence.

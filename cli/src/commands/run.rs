@@ -5,8 +5,8 @@ use crate::outcome::Outcome;
 use crate::output::{self, BufferedStdout};
 use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file};
 use clap::{Args, ValueEnum};
-use cluster::event::{Event, LabEvent, NodeEvent};
-use script::{Question, command_text};
+use cluster::event::{Event, LabEvent, NetworkEvent, NodeEvent};
+use script::{Question, Run, command_text};
 use serde::Serialize;
 use std::path::PathBuf;
 use timeline::Timeline;
@@ -43,7 +43,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         remarks.extend(run.asks.iter().map(answer_remark));
         remarks.sort_by_key(|(position, _)| *position);
     }
-    let differs = print_all(&mut run.timeline, options.format, &remarks);
+    let named = named_invariants(&run);
+    let differs = print_all(&mut run.timeline, options.format, &remarks, &named);
     check_completed(file, failure)?;
     if let Some(line) = differs {
         if let Lab::Interaction(interaction) = run.timeline.lab() {
@@ -57,6 +58,15 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     }
     check_violations(file, &run)?;
     Ok(Outcome::Passed)
+}
+
+/// Returns the violated invariants that the script names. A trace names none.
+fn named_invariants(run: &Run) -> Vec<&'static str> {
+    let unnamed = run.unnamed_violations();
+    let violations = run.timeline.lab().violations().iter();
+    let mut named: Vec<_> = violations.map(|found| found.invariant).collect();
+    named.retain(|name| unnamed.iter().all(|found| found.invariant != *name));
+    named
 }
 
 /// Returns the position of a question and a line that states its answer.
@@ -75,6 +85,7 @@ fn print_all(
     timeline: &mut Timeline,
     format: Format,
     remarks: &[(usize, String)],
+    named: &[&str],
 ) -> Option<usize> {
     let mut out = BufferedStdout::default();
     let mut differs = None;
@@ -94,7 +105,7 @@ fn print_all(
         }
         // The rest is played even if nobody reads it, because it decides the exit code.
         if !output::is_stdout_closed() {
-            print_step(&mut out, timeline, format);
+            print_step(&mut out, timeline, format, named);
         }
         differs = differs.or_else(|| {
             timeline
@@ -120,7 +131,7 @@ fn line_with_different_output(event: &Event) -> Option<usize> {
 }
 
 /// Prints the input and the events of the step that was just played.
-fn print_step(out: &mut BufferedStdout, timeline: &Timeline, format: Format) {
+fn print_step(out: &mut BufferedStdout, timeline: &Timeline, format: Format, named: &[&str]) {
     if let (Format::Text, true, Some(input)) = (
         format,
         timeline.lab().is_interactive(),
@@ -132,21 +143,53 @@ fn print_step(out: &mut BufferedStdout, timeline: &Timeline, format: Format) {
         }
     }
     for event in timeline.events() {
-        print_event(out, timeline, event, format);
+        print_event(out, timeline, event, format, named);
     }
 }
 
 /// The JSON form of an event, with its position and time.
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct JsonEvent<'a> {
     position: usize,
-    ms: u64,
+    /// The time, unless the event has its own `ms`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ms: Option<u64>,
+    /// The time of an event that has its own `ms`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    at_ms: Option<u64>,
     #[serde(flatten)]
     event: &'a Event,
+    /// For a violation, whether the script names its invariant.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    named: Option<bool>,
+}
+
+impl<'a> JsonEvent<'a> {
+    fn new(position: usize, ms: u64, event: &'a Event, named: &[&str]) -> Self {
+        let has_own_ms = matches!(event, Event::Network(NetworkEvent::Delayed { .. }));
+        let invariant = match event {
+            Event::Lab(LabEvent::Violated { violation }) => Some(violation.invariant),
+            _ => None,
+        };
+        Self {
+            position,
+            ms: (!has_own_ms).then_some(ms),
+            at_ms: has_own_ms.then_some(ms),
+            event,
+            named: invariant.map(|invariant| named.contains(&invariant)),
+        }
+    }
 }
 
 /// Prints one event, unless the format omits it.
-fn print_event(out: &mut BufferedStdout, timeline: &Timeline, event: &Event, format: Format) {
+fn print_event(
+    out: &mut BufferedStdout,
+    timeline: &Timeline,
+    event: &Event,
+    format: Format,
+    named: &[&str],
+) {
     let (position, ms) = (timeline.position(), timeline.lab().now_ms());
     match (format, event) {
         (Format::Text, Event::Node(NodeEvent::Raft { event, .. })) => writeln!(out, "  {event}"),
@@ -158,11 +201,7 @@ fn print_event(out: &mut BufferedStdout, timeline: &Timeline, event: &Event, for
         (Format::Text, _) => {}
         (Format::Events, event) => writeln!(out, "{position} {ms}ms {event}"),
         (Format::Jsonl, event) => {
-            let line = JsonEvent {
-                position,
-                ms,
-                event,
-            };
+            let line = JsonEvent::new(position, ms, event, named);
             writeln!(out, "{}", output::json(&line));
         }
     }

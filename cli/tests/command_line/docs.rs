@@ -161,7 +161,7 @@ fn run_example(line: &str, options: &str, dir: &TestDir) -> String {
 }
 
 /// Returns the kind, the JSON fields and the doc comment of every event, parsed from the source.
-fn parse_events() -> Vec<(String, Vec<String>, String)> {
+pub(crate) fn parse_events() -> Vec<(String, Vec<String>, String)> {
     let lines = EVENTS.iter().flat_map(|file| {
         let (_, body) = file.split_once("Event {\n").expect("an enum of events");
         body.lines().take_while(|line| *line != "    }")

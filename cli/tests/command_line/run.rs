@@ -48,7 +48,7 @@ fn a_delayed_event_keeps_its_delay_in_ms_as_released() {
     let event: Value = serde_json::from_str(line).expect("a line is JSON");
     assert_eq!(event["kind"], "delayed");
     assert_eq!(event["ms"], 70);
-    assert!(line.contains("\"ms\":25,"), "the time comes first: {line}");
+    assert_eq!(event["atMs"], 25);
 }
 
 #[test]

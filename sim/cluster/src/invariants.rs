@@ -198,12 +198,17 @@ impl Checker {
     }
 }
 
-/// Adds to `known` the violations that it does not contain yet, up to a fixed limit, and returns
-/// the added ones.
+/// Adds to `known` the violations that it does not contain yet, and returns the added ones. Beyond
+/// a fixed limit, only the first violation of each invariant is added.
 pub fn add_new_violations(known: &mut Vec<Violation>, found: Vec<Violation>) -> Vec<Violation> {
     let mut new = Vec::new();
     for violation in found {
-        if known.len() < MAX_VIOLATIONS && !known.contains(&violation) {
+        let is_new = if known.len() < MAX_VIOLATIONS {
+            !known.contains(&violation)
+        } else {
+            known.iter().all(|it| it.invariant != violation.invariant)
+        };
+        if is_new {
             known.push(violation.clone());
             new.push(violation);
         }

@@ -10,6 +10,7 @@ mod marks;
 mod print;
 mod resolve;
 mod syntax;
+mod violations;
 
 pub use datum::{Datum, Terms, Type};
 #[cfg(not(target_arch = "wasm32"))]

@@ -35,8 +35,9 @@ To translate a caption, start a comment with a language tag, as in `# zh: 一次
 
 `raftglass check FILE` runs a scenario and shows the output of `print` and similar commands. The check fails if an
 `expect` does not hold, a command fails or an [invariant](#invariants) is violated unexpectedly. To permit all
-violations, use `violated` in a `goal`, an `ask` or an `expect` that follows the first violation. An unmet `goal` is an
-error only if you check a link or the directory of a lesson or challenge. `check` also warns about some likely mistakes.
+violations, use `violated` in a `goal`, an `ask` or an `expect` that follows the first violation. `check` then lists
+each violated invariant that no `violated(NAME)` names. An unmet `goal` is an error only if you check a link or the
+directory of a lesson or challenge. `check` also warns about some likely mistakes.
 See [limits](limits.md) for the maximum size of a script and its run.
 ";
 

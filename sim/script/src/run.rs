@@ -254,6 +254,24 @@ impl Run {
         (!is_expected).then_some(found)
     }
 
+    /// Returns the first violation of each invariant that no expectation, goal or question names,
+    /// oldest first. `violated` without a name and `!violated(NAME)` name no invariant.
+    pub fn unnamed_violations(&self) -> Vec<&Violation> {
+        let mut found: Vec<&Violation> = Vec::new();
+        for violation in self.timeline.lab().violations() {
+            if found.iter().all(|it| it.invariant != violation.invariant) {
+                found.push(violation);
+            }
+        }
+        found.retain(|Violation { invariant, .. }| {
+            let expected = self.expectations.iter().map(|it| &it.condition);
+            let mut conditions = expected.chain(self.goals.iter().map(|it| &it.condition));
+            !conditions.any(|condition| condition.names_violation(invariant))
+                && !(self.asks.iter()).any(|it| it.answer.mentions_violation(invariant))
+        });
+        found
+    }
+
     pub(super) fn new(timeline: Timeline) -> Self {
         Self {
             timeline,

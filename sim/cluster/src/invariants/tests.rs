@@ -331,3 +331,19 @@ fn a_violation_is_reported_once() {
     assert_eq!(add_new_violations(&mut known, vec![a, b.clone()]), [b]);
     assert_eq!(known.len(), 2);
 }
+
+#[test]
+fn many_violations_of_one_invariant_do_not_hide_another() {
+    let many = |invariant| {
+        let violation = |number: usize| Violation {
+            invariant,
+            section: "5.2",
+            evidence: number.to_string(),
+        };
+        (0..2 * MAX_VIOLATIONS).map(violation).collect()
+    };
+    let mut known = Vec::new();
+    let added = ["log-matching", "election-safety"]
+        .map(|invariant| add_new_violations(&mut known, many(invariant)).len());
+    assert_eq!(added, [MAX_VIOLATIONS, 1]);
+}

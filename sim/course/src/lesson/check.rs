@@ -178,6 +178,13 @@ impl Checker<'_> {
             let (invariant, evidence) = (violation.invariant, &violation.evidence);
             self.report_problem(0, format!("{invariant} is violated: {evidence}"));
         }
+        for violation in run.unnamed_violations() {
+            if Some(violation) != run.unexpected_violation() {
+                let (invariant, evidence) = (violation.invariant, &violation.evidence);
+                let reason = "is violated, but no `expect` names it";
+                self.warn(0, format!("{invariant} {reason}: {evidence}"));
+            }
+        }
         let mut names = BTreeSet::new();
         for CardAnchor { name, line, .. } in &anchors {
             if name != LEAVES_OUT && !names.insert(name) {

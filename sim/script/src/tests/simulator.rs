@@ -200,3 +200,26 @@ fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     assert_eq!(pin_to_v1(etcd_script), etcd_script);
     assert!(first_error("cluster simulator=3").contains("version 1 or 2"));
 }
+
+#[test]
+fn only_a_condition_that_asks_for_a_violation_names_it() {
+    let is_listed = |before: &str, after: &str| {
+        let run = play_ok(&format!(
+            "cluster rules-off=quorum-size clock=off\n{before}\npartition (1) (2,3)\n\
+             campaign 1\ncampaign 2\nstabilize\n{after}"
+        ));
+        let unnamed = run.unnamed_violations();
+        unnamed.iter().any(|it| it.invariant == "election-safety")
+    };
+    assert!(is_listed("", "expect violated"));
+    assert!(is_listed("", "expect violated(committed-is-durable)"));
+    assert!(is_listed("expect !violated(election-safety)", ""));
+    assert!(is_listed(
+        "expect !(up(1) && violated(election-safety))",
+        ""
+    ));
+    assert!(is_listed("expect violated(election-safety) == false", ""));
+    assert!(!is_listed("", "expect up(1) && violated(election-safety)"));
+    assert!(!is_listed("", "expect violated(election-safety) != false"));
+    assert!(!is_listed("goal violated(election-safety)", ""));
+}
