@@ -150,7 +150,8 @@ impl Link {
     }
 
     /// Encodes the link as a URL fragment, including the `#`. Aliases in the script are replaced by
-    /// their original names, so that released versions can open the link.
+    /// their original names and no comment is continued, so that released versions run the same
+    /// commands.
     pub fn encode(&self) -> Result<String, LinkError> {
         let text = self.to_payload();
         if text.len() > TEXT_LIMIT {
@@ -178,7 +179,7 @@ impl Link {
             "{}{V2_SUFFIX}\n{position}\n{}\n{}",
             one_line(engine),
             one_line(&self.view),
-            script::without_aliases(&self.script)
+            script::without_continued_comments(&script::without_aliases(&self.script))
         )
     }
 
@@ -191,9 +192,11 @@ impl Link {
             "" => None,
             number => Some(number.parse().ok()?),
         };
+        // Only the links of released versions have a comment that ends with a backslash.
+        let script = script::join_released_comments(script);
         let (engine, script) = match engine.strip_suffix(V2_SUFFIX) {
-            Some(engine) => (engine, script.to_string()),
-            None => (engine, script::pin_to_v1(script)),
+            Some(engine) => (engine, script),
+            None => (engine, script::pin_to_v1(&script)),
         };
         Some(Self {
             engine: engine.to_string(),
@@ -275,6 +278,22 @@ mod tests {
         }
         let run = link(script).open().expect("the script should run");
         assert_eq!(run.timeline.position(), 3);
+    }
+
+    #[test]
+    fn a_link_runs_the_commands_that_ran_when_it_was_created() {
+        let script = "cluster clock=off\ncrash 1 # note \\\ncrash 2\nmark end\n";
+        let running = |link: Link| {
+            let run = link.open().expect("the script should run");
+            assert_eq!((run.marks[0].1, run.departures.len()), (4, 0));
+            Vec::from_iter(run.timeline.lab().nodes().iter().map(|node| node.up))
+        };
+        for engine in ["0.1.0", "0.1.0+2"] {
+            let released = Link::from_payload(&format!("{engine}\n\n\n{script}"));
+            assert_eq!(running(released.expect(engine)), [false, true, true]);
+        }
+        let new = Link::from_payload(&link(script).to_payload());
+        assert_eq!(running(new.expect("it is valid")), [false, false, true]);
     }
 
     #[test]

@@ -1,36 +1,26 @@
-//! Parses a whole scenario into commands with their comments, or collects its errors.
+//! Parses a scenario into commands with their comments, or collects its errors.
+//!
+//! A compiled command is many times larger than its text. So a scenario is parsed twice, one line
+//! at a time: first to find its errors, and then to run or format it.
+use super::caption::CommentBlock;
 use super::command::{self, Args, Command, Setup};
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::limits::{MARK_LIMIT, add_repeated_bytes};
+use super::lines::{CommandText, Line, LineStart, Lines, Rewriter};
 use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::statement::{EXPECTED_COMMAND, Statement};
-use super::{Caption, NO_COMMAND, OpenOptions, alias, commands};
+use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
 use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
 
-/// Starts a comment after a command.
-const TRAILING_COMMENT: &str = " # ";
-
-/// A parsed line of a scenario. A trailing comment becomes a separate line before its command.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Line {
-    Blank,
-    /// The text of a comment, without `#` and the space after it.
-    Comment(String),
-    Command(Statement),
-}
-
-/// A compiled scenario.
+/// The part of a scenario that is known before its steps run.
 #[derive(Clone, Debug)]
 pub(super) struct Scenario {
     /// The 1-based line of the `cluster` command.
     pub(super) line: usize,
     pub(super) setup: Setup,
-    /// All parsed lines, for the formatter.
-    pub(super) lines: Vec<Line>,
     /// The comment before `cluster`.
     pub(super) caption: Caption,
-    pub(super) steps: Vec<Step>,
     /// Problems that do not prevent the scenario from running.
     pub(super) warnings: Vec<ScriptError>,
 }
@@ -43,103 +33,47 @@ pub(super) struct Step {
     pub(super) command: Command,
 }
 
-/// Builds the caption of the command at `line`. `before` holds the preceding lines, and the caption
-/// is the comment block at their end, ignoring trailing blank lines. Comment lines that start with
-/// a language tag and a colon are translations.
-fn build_caption(before: &[Line], line: usize) -> Caption {
-    let is_comment = |line: &Line| matches!(line, Line::Comment(_));
-    let last = before.iter().rposition(|line| *line != Line::Blank);
-    let before = &before[..last.map_or(0, |last| last + 1)];
-    let block = before.rsplit(|line| !is_comment(line)).next();
-    let mut original = Vec::new();
-    let mut others: Vec<(&str, Vec<&str>)> = Vec::new();
-    for line in block.unwrap_or_default() {
-        let Line::Comment(text) = line else { continue };
-        match split_translation(text) {
-            None => original.push(text.as_str()),
-            Some((tag, text)) => match others.iter_mut().find(|(other, _)| *other == tag) {
-                Some((_, lines)) => lines.push(text),
-                None => others.push((tag, vec![text])),
-            },
-        }
-    }
-    let join_lines = |lines: Vec<&str>| Arc::from(lines.join("\n").trim_matches('\n'));
-    let translated = |(tag, lines)| (Arc::from(tag), join_lines(lines));
-    Caption {
-        line,
-        position: 0,
-        text: join_lines(original),
-        others: others.into_iter().map(translated).collect(),
-    }
+/// A line of a scenario after parsing.
+#[expect(clippy::large_enum_variant, reason = "only one line exists at a time")]
+pub(super) enum ParsedLine<'a> {
+    Blank,
+    /// The text of a comment, without `#` and the space after it.
+    Comment(&'a str),
+    Command(CommandText, ParsedCommand),
+    /// A command whose error the parser has recorded.
+    Invalid,
 }
 
-/// Splits a translated comment such as `zh: 一次选举` into its language tag and text.
-fn split_translation(line: &str) -> Option<(&str, &str)> {
-    // Chinese input methods produce a full-width colon without a space after it.
-    let (tag, text) = match line.split_once('：') {
-        Some((tag, text)) if tag.len() < 4 => (tag, text.trim_start()),
-        _ => line.split_once(": ")?,
-    };
-    let is_tag = matches!(tag.len(), 2 | 3) && tag.bytes().all(|byte| byte.is_ascii_lowercase());
-    is_tag.then_some((tag, text))
-}
-
-/// Parses and compiles a scenario. On failure, returns the first error of each line.
-pub(super) fn parse_scenario(
-    source: &str,
-    options: &OpenOptions,
-) -> Result<Scenario, Vec<ScriptError>> {
-    parse_continuation(source, options, Vec::new())
-}
-
-/// Works like [`parse_scenario`], but conditions can also refer to the marks of an earlier run.
-pub(super) fn parse_continuation(
-    source: &str,
-    options: &OpenOptions,
-    earlier_marks: Vec<Arc<str>>,
-) -> Result<Scenario, Vec<ScriptError>> {
-    let mut parser = Parser {
-        earlier_marks,
-        options: options.clone(),
-        ..Parser::default()
-    };
-    parser.parse_lines(source);
-    parser.finish()
+/// A valid command.
+pub(super) struct ParsedCommand {
+    pub(super) statement: Statement,
+    /// The step to run, or `None` if the command only sets up the cluster.
+    step: Option<Step>,
+    /// The text with the original names, if the command has aliases.
+    without_aliases: Option<String>,
 }
 
 /// Returns `source` with the aliases in its valid commands replaced by their original names.
 pub(super) fn replace_aliases(source: &str) -> String {
-    let mut parser = Parser::default();
-    parser.parse_lines(source);
-    let mut replacements = parser.alias_replacements.iter().peekable();
-    let mut text = String::new();
-    for (original, line) in source.split_inclusive('\n').zip(1..) {
-        match replacements.next_if(|(replaced, _)| *replaced == line) {
-            Some((_, replacement)) => {
-                text.push_str(replacement);
-                text.push_str(&original[original.trim_end().len()..]);
-            }
-            None => text.push_str(original),
+    let mut parser = Parser::new(source, &OpenOptions::default());
+    let mut rewriter = Rewriter::new(source);
+    while let Some(line) = parser.next_line() {
+        if let ParsedLine::Command(written, command) = line
+            && let Some(text) = command.without_aliases
+        {
+            rewriter.replace(&written, &text);
         }
     }
-    text
+    rewriter.finish()
 }
 
-/// The start of one source line within a command that can continue over several lines.
-struct LineStart {
-    /// The byte offset where this line starts in the joined command.
-    offset: usize,
-    /// The 1-based line in the file.
-    line: usize,
-}
-
-/// The state of parsing a scenario line by line.
-#[derive(Default)]
-struct Parser {
+/// Parses a scenario line by line. As an iterator, it yields the steps of the valid commands.
+pub(super) struct Parser<'a> {
+    lines: Lines<'a>,
     options: OpenOptions,
     /// The number of nodes at the current command, or `None` before `cluster`.
     nodes: Option<u64>,
-    earlier_marks: Vec<Arc<str>>,
+    earlier_marks: &'a Names,
     marks: Vec<Arc<str>>,
     /// References to marks that might be defined later, each with the error to report otherwise.
     deferred_marks: Vec<(MarkUse, ScriptError)>,
@@ -148,56 +82,95 @@ struct Parser {
     scenario: Option<Scenario>,
     /// Whether a `cluster` command was missing or failed to parse.
     invalid_cluster: bool,
-    lines: Vec<Line>,
-    /// The number and the new text of each line that belongs to a command with an alias.
-    alias_replacements: Vec<(usize, String)>,
+    /// Whether a step has ended the setup of the cluster.
+    has_steps: bool,
+    comments: CommentBlock,
     /// The size of the `repeat` commands so far when they are written out.
     repeated_bytes: usize,
 }
 
-impl Parser {
-    /// Parses every line of `source`, stopping early after [`ERROR_LIMIT`] errors.
-    fn parse_lines(&mut self, source: &str) {
-        let mut lines = source.lines().zip(1..);
-        while let Some((text, line)) = lines.next() {
-            let trimmed = text.trim();
-            if trimmed.is_empty() {
-                self.lines.push(Line::Blank);
-            } else if let Some(comment) = trimmed.strip_prefix(['#', '＃']) {
-                let comment = comment.trim_start_matches('#');
-                let comment = comment.strip_prefix(' ').unwrap_or(comment);
-                self.lines.push(Line::Comment(comment.to_string()));
-            } else {
-                let (mut text, line_starts) = join_continued(text, line, &mut lines);
-                let comment = text.split_off(find_trailing_comment(&text).unwrap_or(text.len()));
-                if let Some(comment) = comment.strip_prefix(TRAILING_COMMENT) {
-                    self.lines.push(Line::Comment(comment.trim().to_string()));
-                }
-                if let Some(command) = self.parse_command(&text, &line_starts) {
-                    self.record_alias_replacement(command + &comment, &line_starts);
-                }
-            }
-            if self.errors.len() >= ERROR_LIMIT {
-                return;
+impl Iterator for Parser<'_> {
+    type Item = Step;
+
+    fn next(&mut self) -> Option<Step> {
+        loop {
+            if let ParsedLine::Command(_, command) = self.next_line()?
+                && command.step.is_some()
+            {
+                return command.step;
             }
         }
     }
+}
 
-    /// Records the new text of a command. It goes on the command's last line, and any earlier lines
-    /// only continue, so that all line numbers stay the same.
-    fn record_alias_replacement(&mut self, command: String, line_starts: &[LineStart]) {
-        if let [earlier @ .., last] = line_starts {
-            let continued = earlier.iter().map(|start| (start.line, "\\".to_owned()));
-            self.alias_replacements.extend(continued);
-            self.alias_replacements.push((last.line, command));
+impl<'a> Parser<'a> {
+    pub(super) fn new(source: &'a str, options: &OpenOptions) -> Self {
+        Self::continuing(source, options, &[])
+    }
+
+    /// Works like [`new`](Self::new), but conditions can also refer to the marks of an earlier run.
+    pub(super) fn continuing(
+        source: &'a str,
+        options: &OpenOptions,
+        earlier_marks: &'a Names,
+    ) -> Self {
+        Self {
+            lines: Lines::new(source),
+            options: options.clone(),
+            nodes: None,
+            earlier_marks,
+            marks: Vec::new(),
+            deferred_marks: Vec::new(),
+            errors: Vec::new(),
+            warnings: Vec::new(),
+            scenario: None,
+            invalid_cluster: false,
+            has_steps: false,
+            comments: CommentBlock::default(),
+            repeated_bytes: 0,
         }
     }
 
-    /// Parses and compiles one command, and records either the command and its warnings or its
-    /// error. Typographic punctuation is converted to ASCII first, unless the command parses as
-    /// written. If the command is valid and has aliases, returns its text with the original names.
-    fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) -> Option<String> {
-        let line = line_starts[0].line;
+    /// Returns the scenario as far as it has been parsed, or the errors so far.
+    pub(super) fn scenario_so_far(&self) -> Result<&Scenario, Vec<ScriptError>> {
+        let scenario = self.scenario.as_ref().filter(|_| self.errors.is_empty());
+        scenario.ok_or_else(|| self.errors.clone())
+    }
+
+    /// Parses the next line. Returns `None` at the end, and after [`ERROR_LIMIT`] errors.
+    pub(super) fn next_line(&mut self) -> Option<ParsedLine<'a>> {
+        if self.errors.len() >= ERROR_LIMIT {
+            return None;
+        }
+        Some(match self.lines.next()? {
+            Line::Blank => {
+                self.comments.close();
+                ParsedLine::Blank
+            }
+            Line::Comment(comment) => {
+                self.comments.push(comment);
+                ParsedLine::Comment(comment)
+            }
+            Line::Command(written) => {
+                if let Some(comment) = &written.comment {
+                    self.comments.push(comment.trim());
+                }
+                let command = self.parse_command(&written.text, &written.line_starts);
+                if written.comment_lines > 0 {
+                    let reason = "this line is not a command, so it is read as part of the comment \
+                        that ends with `\\`; correct the command, or start the line with `#`";
+                    let warning = ScriptError::new(written.last_line() + 1, reason);
+                    self.warnings.push(warning);
+                }
+                command.map_or(ParsedLine::Invalid, |it| ParsedLine::Command(written, it))
+            }
+        })
+    }
+
+    /// Parses and compiles one command, and records either its warnings or its error. Typographic
+    /// punctuation is converted to ASCII first, unless the command parses as written.
+    fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) -> Option<ParsedCommand> {
+        let caption = self.comments.take_caption(line_starts[0].line);
         let normalized = if text.is_ascii() || parses_as_written(text, self.nodes) {
             String::new()
         } else {
@@ -209,28 +182,29 @@ impl Parser {
             &normalized
         };
         let scope = Scope::new(self.nodes);
-        let statement =
-            Statement::parse(&mut TokenStream::new(text), &scope).and_then(|statement| {
-                self.compile(line, &statement, &scope)?;
-                for mut mark in scope.marks.take() {
-                    // The answer to a question is evaluated at the end, so it can use a later mark.
-                    if statement.spec.name == "ask"
-                        && mark.requirement == MarkRequirement::DefinedAbove
-                    {
-                        mark.requirement = MarkRequirement::DefinedAnywhere;
-                    }
-                    self.check_mark(mark, text, line_starts)?;
+        let parsed = Statement::parse(&mut TokenStream::new(text), &scope).and_then(|statement| {
+            let step = self.compile(caption, &statement, &scope)?;
+            for mut mark in scope.marks.take() {
+                // The answer to a question is evaluated at the end, so it can use a later mark.
+                if statement.spec.name == "ask" && mark.requirement == MarkRequirement::DefinedAbove
+                {
+                    mark.requirement = MarkRequirement::DefinedAnywhere;
                 }
-                let warnings = scope.warnings.take().into_iter();
-                self.warnings
-                    .extend(warnings.map(|warning| to_script_error(warning, text, line_starts)));
-                Ok(statement)
-            });
-        match statement {
-            Ok(statement) => {
-                self.lines.push(Line::Command(statement));
+                self.check_mark(mark, text, line_starts)?;
+            }
+            let warnings = scope.warnings.take().into_iter();
+            self.warnings
+                .extend(warnings.map(|warning| to_script_error(warning, text, line_starts)));
+            Ok((statement, step))
+        });
+        match parsed {
+            Ok((statement, step)) => {
                 let aliases = scope.aliases.take();
-                (!aliases.is_empty()).then(|| alias::replace(text, &aliases))
+                Some(ParsedCommand {
+                    statement,
+                    step,
+                    without_aliases: (!aliases.is_empty()).then(|| alias::replace(text, &aliases)),
+                })
             }
             Err(error) => {
                 let mut words = text.split_whitespace();
@@ -254,8 +228,8 @@ impl Parser {
         text: &str,
         line_starts: &[LineStart],
     ) -> ParseResult<()> {
-        let mut known = self.earlier_marks.iter().chain(&self.marks);
-        if known.any(|known| *known == mark.name) {
+        let earlier = self.earlier_marks.iter().map(|(name, _)| name);
+        if earlier.chain(&self.marks).any(|known| *known == mark.name) {
             return Ok(());
         }
         let must_be_above = mark.requirement == MarkRequirement::DefinedAbove;
@@ -274,16 +248,21 @@ impl Parser {
         Ok(())
     }
 
-    /// Compiles a statement and adds it to the scenario, updating the node count and the known
+    /// Compiles a statement and returns its step, updating the node count and the known
     /// marks. `cluster` creates the scenario, and a `disk` before all other commands changes its
     /// setup. After a missing or invalid `cluster`, other statements are ignored.
-    fn compile(&mut self, line: usize, statement: &Statement, scope: &Scope) -> ParseResult<()> {
-        let caption = build_caption(&self.lines, line);
+    fn compile(
+        &mut self,
+        caption: Caption,
+        statement: &Statement,
+        scope: &Scope,
+    ) -> ParseResult<Option<Step>> {
+        let line = caption.line;
         let args = Args { statement, scope };
         let is_cluster = statement.spec.name == "cluster";
         let Some(scenario) = &mut self.scenario else {
             if !is_cluster && self.invalid_cluster {
-                return Ok(());
+                return Ok(None);
             }
             if !is_cluster {
                 self.invalid_cluster = true;
@@ -298,18 +277,16 @@ impl Parser {
                 line,
                 setup,
                 caption,
-                lines: Vec::new(),
-                steps: Vec::new(),
                 warnings: Vec::new(),
             });
-            return Ok(());
+            return Ok(None);
         };
         if is_cluster {
             let expected = "`cluster` only once, as the first command";
             return Err(SyntaxError::new(0, expected));
         }
-        if statement.spec.name == "disk" && scenario.steps.is_empty() {
-            return commands::add_disk(&args, &mut scenario.setup.config);
+        if statement.spec.name == "disk" && !self.has_steps {
+            return commands::add_disk(&args, &mut scenario.setup.config).map(|()| None);
         }
         self.repeated_bytes = add_repeated_bytes(self.repeated_bytes, &args)?;
         let command = command::compile(statement, scope)?;
@@ -326,17 +303,18 @@ impl Parser {
                 return Err(args.invalid("name", expected));
             }
         }
-        scenario.steps.push(Step {
+        self.has_steps = true;
+        Ok(Some(Step {
             line,
             caption,
             command,
-        });
-        Ok(())
+        }))
     }
 
-    /// Checks the deferred mark references, then returns the scenario or up to [`ERROR_LIMIT`]
-    /// errors.
-    fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
+    /// Parses the remaining lines and checks the deferred mark references. Returns the scenario, or
+    /// the first error of each line, up to [`ERROR_LIMIT`].
+    pub(super) fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
+        while self.next_line().is_some() {}
         if self.errors.len() < ERROR_LIMIT {
             self.marks.sort_unstable();
             let unknown = self.deferred_marks.into_iter();
@@ -357,7 +335,7 @@ impl Parser {
         }
         match (self.errors.is_empty(), self.scenario) {
             (true, Some(mut scenario)) => {
-                (scenario.lines, scenario.warnings) = (self.lines, self.warnings);
+                scenario.warnings = self.warnings;
                 Ok(scenario)
             }
             (true, None) => Err(vec![ScriptError::new(1, NO_COMMAND)]),
@@ -372,45 +350,6 @@ fn parses_as_written(text: &str, nodes: Option<u64>) -> bool {
     let quotes = [" “", "=“", "(“", ",“"];
     let is_quoted = !text.contains('"') && quotes.iter().any(|quote| text.contains(quote));
     !is_quoted && Statement::parse(&mut TokenStream::new(text), &Scope::new(nodes)).is_ok()
-}
-
-/// Returns the byte offset of the first ` # ` outside quotes.
-fn find_trailing_comment(text: &str) -> Option<usize> {
-    let mut quoted = false;
-    let mut escaped = false;
-    for (offset, c) in text.char_indices() {
-        match c {
-            _ if escaped => escaped = false,
-            '\\' => escaped = quoted,
-            '"' => quoted = !quoted,
-            _ if !quoted && text[offset..].starts_with(TRAILING_COMMENT) => return Some(offset),
-            _ => {}
-        }
-    }
-    None
-}
-
-/// Joins a line with its continuation lines, and returns where each of them starts.
-fn join_continued<'a>(
-    first: &str,
-    line: usize,
-    lines: &mut impl Iterator<Item = (&'a str, usize)>,
-) -> (String, Vec<LineStart>) {
-    let mut text = first.trim_end().to_string();
-    let mut line_starts = vec![LineStart { offset: 0, line }];
-    while text.ends_with('\\') {
-        text.pop();
-        let Some((next, line)) = lines.next() else {
-            break;
-        };
-        text.push(' ');
-        line_starts.push(LineStart {
-            offset: text.len(),
-            line,
-        });
-        text.push_str(next.trim_end());
-    }
-    (text, line_starts)
 }
 
 /// Converts a syntax error to a script error with its line, its column and the word found there.

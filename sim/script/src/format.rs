@@ -1,6 +1,6 @@
 //! Formats a scenario in its canonical layout: one command per line, arguments in declaration
 //! order, comments preserved, and no consecutive blank lines.
-use super::file::{self, Line};
+use super::file::{self, ParsedLine, Parser};
 use super::{OpenOptions, ScriptError, is_scenario};
 
 /// Formats a scenario without changing its meaning. Aliases are replaced by their original names.
@@ -13,19 +13,37 @@ pub fn format(source: &str) -> Result<String, Vec<ScriptError>> {
         return Ok(source.to_string());
     }
     // Errors must point into the text as it was written.
-    file::parse_scenario(source, &OpenOptions::default())?;
+    Parser::new(source, &OpenOptions::default()).finish()?;
     let source = without_aliases(source);
+    let mut parser = Parser::new(&source, &OpenOptions::default());
     let mut text = String::new();
-    for line in file::parse_scenario(&source, &OpenOptions::default())?.lines {
+    while let Some(line) = parser.next_line() {
         match line {
-            Line::Blank if text.is_empty() || text.ends_with("\n\n") => continue,
-            Line::Blank => {}
-            Line::Comment(comment) => text.push_str(format!("# {comment}").trim_end()),
-            Line::Command(statement) => text.push_str(&statement.to_string()),
+            ParsedLine::Blank if text.is_empty() || text.ends_with("\n\n") => {}
+            ParsedLine::Blank => text.push('\n'),
+            ParsedLine::Comment(comment) => push_comment(&mut text, comment),
+            ParsedLine::Command(written, command) => {
+                if let Some(comment) = &written.comment {
+                    push_comment(&mut text, comment.trim());
+                }
+                text.push_str(&command.statement.to_string());
+                if text.ends_with('\\') {
+                    // Continue on an empty line, or the next command would be joined to this one.
+                    text.push_str("\\\n");
+                }
+                text.push('\n');
+            }
+            ParsedLine::Invalid => {}
         }
-        text.push('\n');
     }
-    Ok(format!("{}\n", text.trim_end()))
+    parser.finish()?;
+    text.truncate(text.trim_end().len());
+    Ok(text + "\n")
+}
+
+fn push_comment(text: &mut String, comment: &str) {
+    text.push_str(format!("# {comment}").trim_end());
+    text.push('\n');
 }
 
 /// Replaces the aliases in a scenario with their original names, so that released versions can read

@@ -1,7 +1,8 @@
 //! The part of a `look` command that opens a tab of the web app and selects a call or a field.
 use crate::command::{self, Command};
+use crate::file::Parser;
 use crate::scope::Scope;
-use crate::{OpenOptions, Run, file};
+use crate::{OpenOptions, Run};
 use raft_core::NodeId;
 use std::fmt;
 
@@ -56,13 +57,11 @@ pub struct InspectorCue {
 
 /// Returns the inspector cues of a scenario in script order. `run` must be the run of `source`.
 pub fn inspector_cues(source: &str, run: &Run) -> Vec<InspectorCue> {
-    let Ok(scenario) = file::parse_scenario(source, &OpenOptions::default()) else {
-        return Vec::new();
-    };
+    let steps = Parser::new(source, &OpenOptions::default());
     let mut cues = Vec::new();
-    for (step, &(line, position)) in scenario.steps.iter().zip(&run.commands) {
+    for (&(line, position), step) in run.commands.iter().zip(steps) {
         if let Some(cue) = cue_of(&step.command) {
-            let look = run.looks.iter().rfind(|look| look.line <= line);
+            let look = run.looks[..run.looks.partition_point(|look| look.line <= line)].last();
             cues.push(InspectorCue {
                 line,
                 position,

@@ -16,9 +16,11 @@ mod alias;
 mod keywords;
 mod lex;
 mod limits;
+mod lines;
 mod list;
 mod scope;
 
+mod caption;
 mod file;
 mod spec;
 mod statement;
@@ -57,6 +59,7 @@ pub use initial_logs::{InitialLogs, puzzle_row};
 pub use inspector_cue::{CallSelector, InspectorCue, inspector_cues};
 pub use kind::{ScriptKind, is_scenario, kind_of};
 pub use limits::MARK_LIMIT;
+pub use lines::{join_released_comments, without_continued_comments};
 pub use predicate::{
     CONDITION_LIMIT, Datum, Expression, Names, Predicate, PredicateError, Terms, Type,
 };
@@ -73,6 +76,7 @@ pub use version::pin_to_v1;
 pub use write::write;
 
 use datadriven::Form;
+use file::Parser;
 use player::OnFailure;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
@@ -154,12 +158,40 @@ fn play_any(
         return Ok((Run { remarks, ..run }, None));
     }
     if is_scenario(source) {
-        let scenario = file::parse_scenario(source, options)?;
-        return player::run(&scenario, on_failure).map_err(|error| vec![error]);
+        let mut parser = Parser::new(source, options);
+        // A saved run from before the limit must still open, as far as it fits.
+        if on_failure == OnFailure::Stop {
+            check_action_count(&mut parser, source, options)?;
+        }
+        let steps = &mut Parser::new(source, options);
+        return player::run(&parser.finish()?, steps, on_failure).map_err(|error| vec![error]);
     }
     open_etcd_script(source, options)
         .map(|timeline| (Run::new(timeline), None))
         .map_err(|error| vec![error])
+}
+
+/// Advances `parser` until the commands have more than [`ACTION_LIMIT`] actions, and fails there
+/// without reading the rest of `source`.
+fn check_action_count(
+    parser: &mut Parser<'_>,
+    source: &str,
+    options: &OpenOptions,
+) -> Result<(), Vec<ScriptError>> {
+    let mut actions = 0_u64;
+    let Some(excess) = parser.find(|step| {
+        actions = actions.saturating_add(limits::certain_actions(&step.command));
+        actions > ACTION_LIMIT as u64
+    }) else {
+        return Ok(());
+    };
+    // The commands for a node that has panicked are skipped, and only a run reveals a panic.
+    let steps = &mut Parser::new(source, options).take_while(|step| step.line <= excess.line);
+    if let Ok((_, None)) = player::run(parser.scenario_so_far()?, steps, OnFailure::Stop) {
+        return Ok(());
+    }
+    let reason = format!("the script exceeds the limit of {ACTION_LIMIT} actions; shorten it");
+    Err(vec![ScriptError::new(excess.line, reason)])
 }
 
 /// Opens an etcd interaction test at its start. Fails for every other kind of script.

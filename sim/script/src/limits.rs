@@ -1,8 +1,10 @@
 //! The limits that keep the time and memory of any scenario bounded, however short its text is.
-use super::command::Args;
+use super::command::{Args, Command};
 use super::lex::ParseResult;
+use super::scope::Scope;
 use super::value::Value;
 use cluster::event::{Event, LogEvent};
+use cluster::input::Input;
 use timeline::Timeline;
 
 /// Maximum number of marks in one run.
@@ -44,6 +46,27 @@ pub(super) fn add_repeated_bytes(total: usize, args: &Args<'_>) -> ParseResult<u
         return Err(args.invalid("times", expected));
     }
     Ok(total)
+}
+
+/// Returns the number of actions that a command applies in any state of the cluster.
+pub(super) fn certain_actions(command: &Command) -> u64 {
+    match command {
+        Command::Inputs { inputs, times } => {
+            let actions = inputs.iter().filter(|input| **input != Input::Next);
+            times.saturating_mul(actions.count() as u64)
+        }
+        Command::Sequence(commands) => {
+            let counts = commands.iter().map(certain_actions);
+            counts.fold(0, u64::saturating_add)
+        }
+        Command::NeedsLeader { statement, nodes } => {
+            let scope = &Scope::new(*nodes);
+            let unresolved = (statement.spec.compile)(&Args { statement, scope });
+            unresolved.map_or(0, |command| certain_actions(&command))
+        }
+        Command::StageTo { .. } => 1,
+        _ => 0,
+    }
 }
 
 /// Returns the number of operations in the step that led to the timeline's position.

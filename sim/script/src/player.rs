@@ -39,6 +39,7 @@ pub(super) enum OnFailure {
 /// Fails if the cluster configuration is invalid.
 pub(super) fn run(
     scenario: &Scenario,
+    steps: &mut dyn Iterator<Item = Step>,
     on_failure: OnFailure,
 ) -> Result<(Run, Option<ScriptError>), ScriptError> {
     let setup = &scenario.setup;
@@ -56,20 +57,19 @@ pub(super) fn run(
     }
     player.on_failure = on_failure;
     let added = player.push_repeatedly(&[Input::AddNode], setup.extra_nodes);
-    let failure = added.and_then(|()| player.play_steps(scenario)).err();
+    let failure = added.and_then(|()| player.play_steps(steps)).err();
     player.evaluate_answers_at_marks();
     Ok((player.run, failure))
 }
 
-/// Runs the commands of a scenario on an existing timeline, ignoring the scenario's setup. Returns
-/// the timeline with the error that stopped the run, or else the error of the first skipped
-/// command.
+/// Runs steps on an existing timeline. Returns the timeline with the error that stopped the run, or
+/// else the error of the first skipped command.
 pub(super) fn continue_run(
     timeline: Timeline,
-    scenario: &Scenario,
+    steps: &mut dyn Iterator<Item = Step>,
 ) -> (Timeline, Option<ScriptError>) {
-    let mut player = Player::new(timeline, scenario.line);
-    let failure = player.play_steps(scenario).err();
+    let mut player = Player::new(timeline, 1);
+    let failure = player.play_steps(steps).err();
     let departure = player.run.departures.into_iter().next();
     (player.run.timeline, failure.or(departure))
 }
@@ -102,11 +102,11 @@ impl Player {
         }
     }
 
-    fn play_steps(&mut self, scenario: &Scenario) -> Result<(), ScriptError> {
-        scenario
-            .steps
-            .iter()
-            .try_for_each(|step| self.play_step(step))
+    fn play_steps(&mut self, steps: &mut dyn Iterator<Item = Step>) -> Result<(), ScriptError> {
+        for step in steps {
+            self.play_step(&step)?;
+        }
+        Ok(())
     }
 
     /// Records the caption and position of one command and runs it. With [`OnFailure::Continue`],

@@ -29,9 +29,12 @@ share it, run `raftglass link write.raft --base URL` with your site's URL.
 Write one command per line. A command is a name followed by its positional arguments, then `name=value` arguments in any
 order. End a line with `\\` to continue it on the next line. Nothing runs unless the whole file parses.
 
-A line that starts with `#` is a comment. So is the text after an unquoted `#` with a space on each side. The comments
-directly before a command or on its line form a caption in the web app. It can stay visible until the next caption.
-To translate a caption, start a comment with a language tag, as in `# zh: 一次选举`.
+A line that starts with `#` is a comment. So is the text after an unquoted `#` with a space on each side. A comment
+ends with its line, even after `\\`. If `\\` ends the comment of a command and the next line is not a command, that line
+joins the comment with a warning.
+
+The comments directly before a command or on its line form a caption in the web app. It can stay visible until the next
+caption. To translate a caption, start a comment with a language tag, as in `# zh: 一次选举`.
 
 `raftglass check FILE` runs a scenario and shows the output of `print` and similar commands. The check fails if an
 `expect` does not hold, a command fails or an [invariant](#invariants) is violated unexpectedly. To permit all

@@ -1,5 +1,6 @@
 //! Runs additional commands on an existing timeline.
-use super::{OpenOptions, file, player};
+use super::file::Parser;
+use super::{OpenOptions, player};
 use datadriven::ScriptError;
 use timeline::Timeline;
 
@@ -17,8 +18,9 @@ pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Ve
     }
     // The parser requires `cluster` first. `shifted_up(1)` removes this line from line numbers.
     let source = format!("cluster nodes={}\n{text}", lab.nodes().len());
-    let marks = timeline.names().iter().map(|(name, _)| name.clone());
-    match file::parse_continuation(&source, &OpenOptions::default(), marks.collect()) {
+    let marks = timeline.names().to_vec();
+    let parser = || Parser::continuing(&source, &OpenOptions::default(), &marks);
+    match parser().finish() {
         Err(errors) => {
             let errors = errors
                 .into_iter()
@@ -30,8 +32,8 @@ pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Ve
             let reason = "`disk` must come directly after `cluster`, at the start of the script";
             (timeline, Err(vec![ScriptError::new(1, reason)]))
         }
-        Ok(scenario) => {
-            let (timeline, failure) = player::continue_run(timeline, &scenario);
+        Ok(_) => {
+            let (timeline, failure) = player::continue_run(timeline, &mut parser());
             let failure = failure.map(|error| vec![error.shifted_up(1)]);
             (timeline, failure.map_or(Ok(()), Err))
         }

@@ -4,6 +4,7 @@ use cluster::view::NodeView;
 use raft_core::StateType;
 
 mod aliases;
+mod comments;
 mod conditions;
 mod errors;
 mod initial_logs;

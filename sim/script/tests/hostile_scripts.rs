@@ -90,7 +90,7 @@ fn numbers_out_of_range_are_rejected() {
     assert_rejected("cluster nodes=3 tick=0ms", "expected tick from 1");
     assert_rejected(
         "cluster clock=off\ntick 1 18446744073709551615",
-        "the run has reached the limit of 200000 actions",
+        "line 2: the script exceeds the limit of 200000 actions",
     );
     assert_rejected("cluster\nrun 18446744073709551616ms", "expected a duration");
     assert_rejected(
@@ -127,10 +127,42 @@ fn too_many_marks_are_rejected_before_anything_runs() {
 }
 
 #[test]
+fn too_many_actions_are_rejected_without_reading_the_rest() {
+    for commands in [
+        "heal\ntick 1 199999\nstep 5\nheal",
+        "heal\nrepeat 2 tick leader 99999\nheal\nheal",
+    ] {
+        assert_rejected(
+            &format!("cluster\nexpect false\n{commands}\nnot a command"),
+            "line 6: the script exceeds the limit of 200000 actions",
+        );
+    }
+}
+
+#[test]
+fn actions_that_are_skipped_do_not_count() {
+    let panic =
+        "cluster nodes=1 clock=off\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize";
+    let steps = count_steps(panic).expect("the script runs");
+    assert_eq!(count_steps(&format!("{panic}\ntick 1 300000")), Ok(steps));
+    let saved = script::play_lenient("cluster\ncrash 1\ntick 1 300000\ncrash 2");
+    assert_eq!(saved.expect("a saved run opens").timeline.len(), 2);
+}
+
+#[test]
+fn a_repeated_command_can_start_far_into_its_line() {
+    let spaces = " ".repeat(70_000);
+    assert_eq!(
+        count_steps(&format!("cluster\nrepeat 2{spaces}heal")),
+        Ok(2)
+    );
+}
+
+#[test]
 fn repeated_commands_are_limited_in_total() {
     let reason = "line 52, column 8: expected no more than 16 MB of repeated commands";
     assert_rejected(
-        &format!("cluster\n{}", "repeat 10000 heal\n".repeat(60)),
+        &format!("cluster\n{}", "repeat 10000 run 1s\n".repeat(60)),
         reason,
     );
 }

@@ -118,7 +118,7 @@ fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
     }
     // Pad the template so that its offsets are also offsets in the whole line.
     let start = args.statement.value_offset("do", 0);
-    let template = format!("{:start$}{text}", "");
+    let template = " ".repeat(start) + text;
     let without_placeholders = template.replace(ITERATION_PLACEHOLDER, "   ");
     if let Some(offset) = lex::find_placeholder(&without_placeholders) {
         let expected = format!("the placeholder `{ITERATION_PLACEHOLDER}`");

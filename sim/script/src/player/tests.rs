@@ -1,16 +1,16 @@
 //! Tests that the work of a scenario is counted and limited.
 use super::*;
 use crate::OpenOptions;
-use crate::file::parse_scenario;
+use crate::file::Parser;
 
 /// Plays commands after an election with only `left` operations to spend, and returns the error.
 fn error_with(left: usize, commands: &str) -> Option<String> {
     let options = OpenOptions::default();
     let elected = crate::open("cluster\ncampaign 1\nrun until quiet", &options).unwrap();
-    let scenario = parse_scenario(&format!("cluster\n{commands}"), &options).unwrap();
+    let source = format!("cluster\n{commands}");
     let mut player = Player::new(elected, 1);
     player.operations.set(OPERATION_LIMIT - left);
-    let error = player.play_steps(&scenario).err();
+    let error = player.play_steps(&mut Parser::new(&source, &options)).err();
     error.map(|error| error.to_string())
 }
 

@@ -1,7 +1,7 @@
 //! Tests that formatting preserves meaning, and that printed conditions and inputs parse back.
 use super::*;
 use crate::command::{self, Args, Command};
-use crate::file::{self, Line};
+use crate::file::{ParsedLine, Parser};
 use crate::lex::TokenStream;
 use crate::scope::Scope;
 use crate::statement::Statement;
@@ -13,13 +13,18 @@ use proptest::prelude::*;
 use raft_core::NO_LIMIT;
 
 /// Returns the commands and captions of a scenario, without line numbers.
-fn commands_and_captions(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
-    let mut parsed = file::parse_scenario(source, &OpenOptions::default()).ok()?;
-    parsed.lines.retain(|line| matches!(line, Line::Command(_)));
-    let captions = parsed.steps.into_iter().map(|step| step.caption);
-    let captions = captions.chain([parsed.caption]);
+fn commands_and_captions(source: &str) -> Option<(Vec<Statement>, Vec<Caption>)> {
+    let new_parser = || Parser::new(source, &OpenOptions::default());
+    let (mut parser, mut statements) = (new_parser(), Vec::new());
+    while let Some(line) = parser.next_line() {
+        if let ParsedLine::Command(_, command) = line {
+            statements.push(command.statement);
+        }
+    }
+    let captions = new_parser().map(|step| step.caption);
+    let captions = captions.chain([parser.finish().ok()?.caption]);
     let without_line = |caption| Caption { line: 0, ..caption };
-    Some((parsed.lines, captions.map(without_line).collect()))
+    Some((statements, captions.map(without_line).collect()))
 }
 
 /// Generates blank lines and comments.
