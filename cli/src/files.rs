@@ -1,6 +1,6 @@
 //! Finds, reads and writes files. `-` is standard input or standard output.
 use crate::error::CliError;
-use crate::output;
+use crate::{out_of_memory, output};
 use std::fmt::Display;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Read, Write};
@@ -113,18 +113,18 @@ pub(crate) fn read(path: &Path) -> Result<String, PathError> {
     let limit = MAX_BYTES >> 20;
     let size = fs::metadata(path).map_or(0, |metadata| metadata.len());
     if is_regular(path) && size > MAX_BYTES {
-        let size = size >> 20;
         return Err(fail(format!(
-            "the file is {size} MB, but the limit is {limit} MB"
+            "the file is {size} bytes, but the limit is {MAX_BYTES} bytes ({limit} MiB)"
         )));
     }
+    out_of_memory::blame(&name(path));
     // A pipe has no size, and might never end.
     let mut input = open(path)?.take(MAX_BYTES + 1);
-    let mut bytes = Vec::new();
+    let mut bytes = Vec::with_capacity(size.min(MAX_BYTES) as usize);
     let read = input.read_to_end(&mut bytes);
     read.map_err(|error| fail(error.to_string()))?;
     if input.limit() == 0 {
-        return Err(fail(format!("the input exceeds the limit of {limit} MB")));
+        return Err(fail(format!("the input exceeds the limit of {limit} MiB")));
     }
     datadriven::decode(bytes).map_err(|error| fail(error.to_string()))
 }

@@ -1,5 +1,4 @@
 //! The `raftglass` command-line tool.
-#![forbid(unsafe_code)]
 
 /// Like the standard `print!`, but escapes control characters and never panics.
 macro_rules! print {
@@ -25,6 +24,7 @@ mod files;
 mod initial_logs;
 mod interrupt;
 mod language;
+mod out_of_memory;
 mod outcome;
 mod output;
 mod panics;

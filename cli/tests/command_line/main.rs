@@ -12,6 +12,7 @@ mod lessons;
 mod link;
 mod logs;
 mod manual;
+mod memory;
 mod out;
 mod poster;
 mod released;

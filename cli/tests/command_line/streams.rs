@@ -94,7 +94,7 @@ fn commands_can_be_chained() {
     let endless = dir.shell(2, "yes | $RAFTGLASS run -").err;
     assert_like(
         &endless,
-        "…<stdin>: the input exceeds the limit of 256 MB\n…",
+        "…<stdin>: the input exceeds the limit of 256 MiB\n…",
     );
 }
 
