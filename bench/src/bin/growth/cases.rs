@@ -26,6 +26,8 @@ pub(crate) enum Input {
     Script(fn(usize) -> String),
     /// Like `Script`, for commands that are past a limit.
     RejectedScript(fn(usize) -> String),
+    /// A trace, whose steps are narrated.
+    Trace(fn(usize) -> String),
     Logs(fn(usize) -> Vec<File>),
 }
 
@@ -37,6 +39,7 @@ impl Case {
                 let text = format!("{setup}\n{}\n", commands(size));
                 vec![("input.raft".into(), text.into_bytes())]
             }
+            Input::Trace(text) => vec![("input.jsonl".into(), text(size).into_bytes())],
             Input::Logs(files) => files(size),
         }
     }
@@ -89,6 +92,17 @@ pub(crate) const CASES: &[Case] = &[
         10_000,
         Input::RejectedScript(|n| lines(n, |n| format!("mark m{n}"))),
     ),
+    case(
+        "actions past the limit",
+        500_000,
+        Input::RejectedScript(|n| "heal\n".repeat(n)),
+    ),
+    case("events of a narrated trace", 9_000, Input::Trace(trace)),
+    case(
+        "leader changes in a log",
+        4_000,
+        Input::Logs(leader_changes),
+    ),
     logs("MB of logs, mostly slow requests", noisy_logs),
     logs("MB of logs, only restarts and elections", eventful_logs),
     logs("MB of logs in a .tar.gz archive", |megabytes| {
@@ -115,6 +129,49 @@ pub(crate) const CASES: &[Case] = &[
 
 fn lines(count: usize, line: fn(usize) -> String) -> String {
     (1..=count).map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns a trace in which three nodes append, commit and apply one new key after another.
+fn trace(events: usize) -> String {
+    const EVENTS_PER_KEY: usize = 9;
+    let record = |node, fields: &str| format!("{{\"node\":{node},\"term\":1,\"what\":{fields}}}\n");
+    let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}"#;
+    let mut text = format!("{header}\n{}", record(1, r#""role","role":"StateLeader""#));
+    for index in 1..=events / EVENTS_PER_KEY {
+        let data = format!(r#""index":{index},"data":"k{index}=v""#);
+        for fields in [
+            format!(r#""append","entries":[{{"term":1,{data}}}]"#),
+            format!(r#""commit","index":{index}"#),
+            format!(r#""apply",{data}"#),
+        ] {
+            text.extend((1..=3).map(|node| record(node, &fields)));
+        }
+    }
+    text
+}
+
+/// Returns the log of a follower that gets a new leader every five seconds.
+fn leader_changes(count: usize) -> Vec<File> {
+    const FOLLOWER: &str = "a1a1a1a1a1a1a1a1";
+    const LEADERS: [&str; 2] = ["b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"];
+    let mut text = String::new();
+    for change in 0..count {
+        let (term, old, new) = (change + 2, LEADERS[change % 2], LEADERS[1 - change % 2]);
+        let messages = [
+            format!("raft.node: {FOLLOWER} lost leader {old} at term {term}"),
+            format!("{FOLLOWER} became follower at term {term}"),
+            format!("raft.node: {FOLLOWER} elected leader {new} at term {term}"),
+        ];
+        for (message, seconds) in messages.iter().zip(5 * change..) {
+            let (day, hour) = (1 + seconds / 86_400, seconds / 3_600 % 24);
+            let (minute, second) = (seconds / 60 % 60, seconds % 60);
+            text += &format!(
+                "{{\"level\":\"info\",\"ts\":\"2027-01-{day:02}T{hour:02}:{minute:02}:{second:02}.000Z\",\
+                 \"logger\":\"raft\",\"caller\":\"etcdserver/zap_raft.go:77\",\"msg\":\"{message}\"}}\n"
+            );
+        }
+    }
+    vec![("m1.log".into(), text.into_bytes())]
 }
 
 /// Returns one file per member, made by `extend` from its recorded log.

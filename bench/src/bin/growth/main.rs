@@ -9,6 +9,9 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::time::Duration;
+use story::format::Depth;
+use story::i18n::Locale;
+use timeline::Timeline;
 
 const FACTOR: usize = 10;
 const MAX_RATIO: f64 = 15.0;
@@ -130,11 +133,24 @@ fn measure_here(case: &Case, directory: &Path) {
     match case.input {
         Input::Script(_) => drop(black_box(play().expect("the script runs"))),
         Input::RejectedScript(_) => assert!(play().is_err(), "the script is past a limit"),
+        Input::Trace(_) => narrate(play().expect("the trace is valid")),
         Input::Logs(_) => read_logs(&paths),
     }
     let nanoseconds = processor_ns() - start;
     let status = fs::read_to_string("/proc/self/status").expect("/proc is mounted");
     println!("ns {nanoseconds} KiB {}", number_after(&status, "VmHWM:"));
+}
+
+/// Does the work of `raftglass tell`, without printing.
+fn narrate(mut timeline: Timeline) {
+    while timeline.step() {
+        let step = story::describe_step(timeline.lab(), timeline.events(), Depth::Paper);
+        if step.notable_headline().is_some() {
+            for report in story::explain_step(&timeline, Depth::Paper).reports() {
+                black_box(report.render_report(Locale::EN));
+            }
+        }
+    }
 }
 
 fn read_logs(paths: &[PathBuf]) {
