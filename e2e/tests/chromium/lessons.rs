@@ -52,7 +52,8 @@ async fn step_to_goal(app: &App) -> Result<usize> {
         if card.has("question") {
             questions += 1;
             if card.has("answer") {
-                app.fill("answer", "999").await?
+                app.fill("answer", "999").await?;
+                app.click("send").await?;
             } else {
                 app.click_css(".question li:last-child button, .question button:last-of-type")
                     .await?;

@@ -81,7 +81,7 @@ async fn the_library_imports_exported_progress() -> Result {
     app.wait_for_notice("imported progress").await?;
     app.page.driver().refresh().await?;
     app.click("learn").await?;
-    app.wait_for_text("library", "22 lessons done").await?;
+    app.wait_for_text("library", "25 lessons done").await?;
     app.expect_accessible().await?;
     app.finish().await
 }
