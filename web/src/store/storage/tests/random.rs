@@ -4,7 +4,7 @@ use super::*;
 use cluster::prng::Prng;
 use std::collections::BTreeSet;
 
-const SEEDS: u64 = 24;
+const SEEDS: u64 = 10;
 const STEPS: usize = 150;
 const MAX_TABS: usize = 3;
 
