@@ -89,8 +89,8 @@ fn is_damaged(member: &Member) -> bool {
     member.damage.is_some() && !member.is_incomplete_copy
 }
 
-/// Returns whether the only sign of an incomplete copy is one that etcd's own repair of a torn write
-/// leaves too. Ruling out such a member could rule out the only survivor.
+/// Returns whether the only sign of an incomplete copy is one that etcd's own repair of a torn
+/// write leaves too. Ruling out such a member could rule out the only survivor.
 fn may_be_repaired(member: &Member) -> bool {
     member.lacks_preallocation
         && member.damage.is_none()

@@ -44,7 +44,8 @@ fn connected_peer(event: &Event) -> Option<u64> {
 }
 
 impl Membership {
-    /// Collects the configurations and removals. `history` must have its events, their index and its recoveries.
+    /// Collects the configurations and removals. `history` must have its events, their index and
+    /// its recoveries.
     pub(super) fn new(history: &History) -> Self {
         let count = history.members.len();
         let mut membership = Self {

@@ -93,7 +93,8 @@ pub(crate) fn is_bind_error(text: &[u8]) -> bool {
     text.starts_with(b"listen tcp ") && contains(text, ": bind: ")
 }
 
-/// Returns whether systemd reports that etcd exited with status 1, as it does after a fatal message.
+/// Returns whether systemd reports that etcd exited with status 1, as it does after a fatal
+/// message.
 pub(crate) fn is_service_failure(text: &[u8]) -> bool {
     let units = ["etcd.service: ", "etcd-member.service: ", "etcd@"];
     units.iter().any(|unit| text.starts_with(unit.as_bytes()))

@@ -19,16 +19,16 @@ enum Form {
     /// A number after this prefix, as in `S1` or `Server 2`.
     Numbered(String),
     /// A single letter, as in `(a)`.
-    Letter,
-    /// Words without punctuation before the entries, as in `Alice 1 2` but also `Quiz 2`.
-    Words,
-    /// Words that a colon or a cell sets off from the entries.
+    SingleLetter,
+    /// Phrase without punctuation before the entries, as in `Alice 1 2` but also `Quiz 2`.
+    Phrase,
+    /// Phrase that a colon or a cell sets off from the entries.
     Name,
 }
 
 impl Form {
     /// Returns `None` for a label that names a role.
-    fn of(row: &Row) -> Option<Self> {
+    fn new(row: &Row) -> Option<Self> {
         let Some(label) = row.label.as_ref().map(|label| label.to_lowercase()) else {
             return Some(Self::Unlabeled);
         };
@@ -37,16 +37,16 @@ impl Form {
         Some(match label.find(|c: char| c.is_ascii_digit()) {
             _ if words.any(|word| ROLES.contains(&word)) => return None,
             Some(digit) => Self::Numbered(label[..digit].trim().to_owned()),
-            None if letters == 1 => Self::Letter,
+            None if letters == 1 => Self::SingleLetter,
             None if row.is_label_set_off => Self::Name,
-            None => Self::Words,
+            None => Self::Phrase,
         })
     }
 }
 
 /// Returns the most common form with its number of rows. More entries break a tie.
 fn usual_form(rows: &[Row]) -> Option<(Form, usize)> {
-    let forms = Vec::from_iter(rows.iter().map(Form::of));
+    let forms = Vec::from_iter(rows.iter().map(Form::new));
     let weight = |form: &Form| {
         let alike = rows.iter().zip(&forms);
         let alike = alike.filter(|(_, other)| other.as_ref() == Some(form));
@@ -66,9 +66,9 @@ pub(super) fn skip_titles(rows: &mut Vec<Row>, notes: &mut Vec<Note<Remark>>) {
     let first_log = rows.iter().find(|row| !row.is_bare);
     let first_log = first_log.map_or(0, |row| row.line);
     rows.retain(|row| {
-        let form = Form::of(row).filter(|form| *form != usual);
+        let form = Form::new(row).filter(|form| *form != usual);
         let is_heading = form.is_some() && row.is_bare && row.line < first_log;
-        let is_numbered = form == Some(Form::Words) && row.entries.len() == 1 && !row.has_field();
+        let is_numbered = form == Some(Form::Phrase) && row.entries.len() == 1 && !row.has_field();
         let is_title = row.is_whole_line && (is_heading || is_numbered);
         if is_title {
             notes.push(Note {
@@ -89,7 +89,7 @@ pub(super) fn check(
 ) -> Result<(), ParseError<Fault>> {
     let usual = usual_form(rows).map(|(form, _)| form);
     for row in rows {
-        let form = Form::of(row);
+        let form = Form::new(row);
         let is_unusual = form.is_some() && form != usual;
         // `S3 term=2` among `S1` and `S2` has an empty log, but `Leader term: 2` is not a node.
         let is_field = row.is_only_fields && !row.is_label_set_off;

@@ -20,7 +20,8 @@ impl Operator {
         }
     }
 
-    /// Returns the shortest command or group of flags that contains `part`, with `values` filled in.
+    /// Returns the shortest command or group of flags that contains `part`, with `values` filled
+    /// in.
     #[track_caller]
     pub(super) fn printed(&self, part: &str, values: Values) -> String {
         let quoted = self.advice.split('`').skip(1).step_by(2);
