@@ -20,9 +20,9 @@ enum Form {
     Numbered(String),
     /// A single letter, as in `(a)`.
     SingleLetter,
-    /// Phrase without punctuation before the entries, as in `Alice 1 2` but also `Quiz 2`.
+    /// Words without punctuation before the entries, as in `Alice 1 2` but also `Quiz 2`.
     Phrase,
-    /// Phrase that a colon or a cell sets off from the entries.
+    /// Words that a colon or a cell sets off from the entries.
     Name,
 }
 
