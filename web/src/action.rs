@@ -196,7 +196,7 @@ pub(crate) enum Run {
     Fork,
     /// The saved runs and the progress of all tabs have been read from browser storage.
     SavedWorkLoaded(Vec<SavedRun>, LessonProgress),
-    /// A save has failed, or has deleted older runs.
+    /// A save has failed, or has deleted an older run.
     SaveProblem(SaveProblem),
     /// Opens the saved run with this name.
     Reopen(String),

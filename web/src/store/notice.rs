@@ -134,8 +134,9 @@ impl Notices {
     }
 
     /// Shows an informational notice that does not expire.
-    pub(crate) fn show_until_dismissed(&mut self, key: Key, args: Args, offer: Option<Offer>) {
-        self.add_or_replace(NoticeText::info(key, args), offer, Lifetime::UntilDismissed);
+    pub(crate) fn show_until_dismissed(&mut self, key: Key, offer: Option<Offer>) {
+        let text = NoticeText::info(key, Vec::new());
+        self.add_or_replace(text, offer, Lifetime::UntilDismissed);
     }
 
     /// Shows all `texts` in a single notice, or does nothing if there are none. The notice survives

@@ -16,6 +16,7 @@ pub(crate) use problem::SaveProblem;
 use super::Store;
 use super::lesson_progress::LessonProgress;
 use super::saved_run::RunToSave;
+use saved_runs::Saved;
 use std::cell::Cell;
 
 /// The part of the Web Storage API that the app uses.
@@ -77,26 +78,30 @@ impl<S: Storage> Saver<S> {
     /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if
     /// the user has not been told about it yet.
     pub(crate) fn save_current(&self, store: &Store, now_ms: u64) -> Option<SaveProblem> {
-        let deleted = match store.run_to_save() {
+        let saved = match store.run_to_save() {
             Some(run) => saved_runs::save(&self.local, &run, now_ms),
-            None => Ok(0),
+            None => Ok(Saved::AsUsual),
         };
         // This comes second, because the text records which saved run it continues.
         let for_reload = self.save_tab(store);
-        let failure = match deleted {
+        let failure = match saved {
             Err(NotSaved) => Some(SaveProblem::RunNotSaved),
             Ok(_) if for_reload.is_err() && store.has_work() => Some(SaveProblem::NoReload),
             Ok(_) => None,
         };
+        if saved == Ok(Saved::InPlaceOfAnother) {
+            store.run.save_state.reported.set(None);
+            return Some(SaveProblem::RunDeleted);
+        }
         let is_reported = store.run.save_state.reported.replace(failure) == failure;
-        let deletion = deleted.ok().and_then(SaveProblem::after_deleting);
-        deletion.or(failure.filter(|_| !is_reported))
+        failure.filter(|_| !is_reported)
     }
 
     /// Saves a run that another run has replaced.
     pub(crate) fn save_previous(&self, run: &RunToSave, now_ms: u64) -> Option<SaveProblem> {
         match saved_runs::save(&self.local, run, now_ms) {
-            Ok(deleted) => SaveProblem::after_deleting(deleted),
+            Ok(Saved::AsUsual) => None,
+            Ok(Saved::InPlaceOfAnother) => Some(SaveProblem::RunDeleted),
             Err(NotSaved) => Some(SaveProblem::PreviousRunNotSaved),
         }
     }

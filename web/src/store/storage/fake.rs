@@ -23,6 +23,11 @@ impl FakeStorage {
             .set(room.map(|room| size(&self.contents()) + room));
     }
 
+    /// Rejects every write, as a browser does if the disk is full.
+    pub(super) fn block(&self) {
+        self.quota.set(Some(0));
+    }
+
     pub(super) fn contents(&self) -> BTreeMap<String, String> {
         self.items.borrow().clone()
     }

@@ -6,7 +6,7 @@ use super::{Digest, NotSaved, Storage};
 use crate::store::saved_run::{RunToSave, SavedRun};
 use std::cmp::Reverse;
 
-/// The key prefix of saved runs. It is followed by the time at which the run was first saved.
+/// The key prefix of saved runs. It is followed by a name that starts with a time.
 const KEY_PREFIX: &str = "raftglass.work.";
 /// The name of the single run that the first release saved. It is not a time.
 const LEGACY_NAME: &str = "1";
@@ -19,8 +19,7 @@ const MS_PER_MINUTE: u64 = 60_000;
 /// A saved run as it is stored.
 struct Entry {
     name: String,
-    value: String,
-    /// The value without its time.
+    /// The stored value without its time.
     text: String,
     saved_ms: Option<u64>,
 }
@@ -34,12 +33,11 @@ impl Entry {
             // Earlier releases recorded only when the page was opened, in the name.
             None => {
                 let opened = name.split('-').next().filter(|_| name != LEGACY_NAME);
-                (value.clone(), opened.and_then(|ms| ms.parse().ok()))
+                (value, opened.and_then(|ms| ms.parse().ok()))
             }
         };
         Some(Entry {
             name: name.to_owned(),
-            value,
             text,
             saved_ms,
         })
@@ -80,20 +78,29 @@ pub(crate) fn load_all(storage: &impl Storage, now_ms: u64) -> Vec<SavedRun> {
     entries(storage).into_iter().map(run).collect()
 }
 
-/// Saves a run unless it is unchanged. Returns the number of older runs that were deleted because
-/// the storage was full.
+/// What a successful save has cost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Saved {
+    /// At most the oldest of [`MAX_RUNS`] runs.
+    AsUsual,
+    /// The storage was full, so the run has overwritten another one.
+    InPlaceOfAnother,
+}
+
+/// Saves a run unless it is unchanged. Nothing is removed before the run is stored, because storage
+/// that rejects one write might also reject putting a removed run back.
 ///
 /// # Errors
-/// Fails if the run does not fit even in place of all others. The storage is then unchanged.
+/// Fails if the run does not fit even in place of another one. The storage is then unchanged.
 pub(super) fn save(
     storage: &impl Storage,
     run: &RunToSave,
     now_ms: u64,
-) -> Result<usize, NotSaved> {
+) -> Result<Saved, NotSaved> {
     let text = run.text.as_deref().ok_or(NotSaved)?;
     let (previous, digest) = (run.state.saved_as.get(), Digest::new(text));
     if previous == Some(digest) {
-        return Ok(0);
+        return Ok(Saved::AsUsual);
     }
     let mut others = entries(storage);
     let is_previous = |entry: &Entry| Some(Digest::new(&entry.text)) == previous;
@@ -103,9 +110,21 @@ pub(super) fn save(
         Some(at) => others.remove(at).name,
         None => unused_name(&others, now_ms),
     };
-    let deleted = write(storage, &key(&name), &with_time(text, now_ms), &others)?;
+    let value = with_time(text, now_ms);
+    let try_write = |name: &str| storage.set(&key(name), &value).is_ok();
+    let saved = if try_write(&name) {
+        Saved::AsUsual
+    } else {
+        let overwritten = others.iter().rposition(|entry| try_write(&entry.name));
+        others.remove(overwritten.ok_or(NotSaved)?);
+        storage.remove(&key(&name));
+        Saved::InPlaceOfAnother
+    };
+    for oldest in others.iter().skip(MAX_RUNS - 1) {
+        storage.remove(&key(&oldest.name));
+    }
     run.state.saved_as.set(Some(digest));
-    Ok(deleted)
+    Ok(saved)
 }
 
 /// Returns a name in the form that earlier releases can list too.
@@ -113,30 +132,6 @@ fn unused_name(entries: &[Entry], now_ms: u64) -> String {
     let mut names = (0..=entries.len()).map(|number| format!("{now_ms}-{number}"));
     let unused = names.find(|name| entries.iter().all(|entry| entry.name != *name));
     unused.unwrap_or_default()
-}
-
-/// Stores `value`, and deletes the oldest of `others` while there are too many or it does not fit.
-/// Returns the number that were deleted for lack of space. If it never fits, puts them all back.
-fn write(
-    storage: &impl Storage,
-    new_key: &str,
-    value: &str,
-    others: &[Entry],
-) -> Result<usize, NotSaved> {
-    let allowed = others.len().min(MAX_RUNS - 1);
-    let mut kept = others.len();
-    while kept > allowed || storage.set(new_key, value).is_err() {
-        if kept == 0 {
-            for entry in others {
-                // Each of these fitted a moment ago.
-                let _ = storage.set(&key(&entry.name), &entry.value);
-            }
-            return Err(NotSaved);
-        }
-        kept -= 1;
-        storage.remove(&key(&others[kept].name));
-    }
-    Ok(allowed - kept)
 }
 
 pub(super) fn delete_all(storage: &impl Storage) {

@@ -36,8 +36,6 @@ pub(crate) fn open(storage: &impl Storage, url: &str, arrival: Arrival) -> Optio
 /// Stores the text for `url`, and keeps the texts of all other URLs.
 pub(super) fn save(storage: &impl Storage, url: &str, text: &str) -> Result<(), NotSaved> {
     if let Some((other_url, other_text)) = latest(storage).filter(|(other, _)| other != url) {
-        // The new key is shorter, so the text fits where it was.
-        storage.remove(LATEST_KEY);
         storage.set(&earlier_key(&other_url), &other_text)?;
     }
     storage.set(LATEST_KEY, &format!("{url}\n{text}"))?;

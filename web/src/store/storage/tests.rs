@@ -112,13 +112,24 @@ fn a_run_that_cannot_fit_deletes_nothing_and_is_reported_once() {
 }
 
 #[test]
+fn storage_that_rejects_every_write_loses_nothing() {
+    let (browser, mut tab) = browser_with_runs(3);
+    let before = browser.local.contents();
+    browser.local.block();
+    tab.propose("later=x");
+    tab.autosave();
+    assert_eq!(tab.problems, [SaveProblem::RunNotSaved]);
+    assert_eq!(browser.local.contents(), before);
+}
+
+#[test]
 fn a_run_that_fits_in_place_of_an_older_one_reports_the_deletion() {
     let (browser, mut tab) = browser_with_runs(3);
     browser.local.limit(Some(50));
     tab.go("seed=4", Arrival::Link);
     tab.propose("run4=x");
     tab.autosave();
-    assert_eq!(tab.problems, [SaveProblem::RunsDeleted(1)]);
+    assert_eq!(tab.problems, [SaveProblem::RunDeleted]);
     let saved = ["run1=x", "run2=x", "run3=x", "run4=x"].map(|run| is_saved(&browser, run));
     assert_eq!(saved, [false, true, true, true]);
 }

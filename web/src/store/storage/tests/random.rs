@@ -4,8 +4,8 @@ use super::*;
 use cluster::prng::Prng;
 use std::collections::BTreeSet;
 
-const SEEDS: u64 = 10;
-const STEPS: usize = 150;
+const SEEDS: u64 = MAX_RUNS as u64;
+const STEPS: usize = 120;
 const MAX_TABS: usize = 3;
 
 /// Returns the keys of the proposals in the text of a run.
@@ -74,6 +74,7 @@ impl Visit<'_> {
                     self.tabs.remove(0);
                 }
             }
+            _ if random < 100 => self.browser.local.block(),
             _ => (self.browser.local).limit((random < 400).then_some(random as usize)),
         }
     }
@@ -140,8 +141,8 @@ impl Visit<'_> {
         let is_gone = |run: &&String| !after.iter().any(|other| contains(other, &proposals(run)));
         let gone = before.iter().filter(is_gone).count();
         match *problems {
-            [SaveProblem::RunsDeleted(count)] => {
-                assert!(gone <= count + usize::from(before.len() == MAX_RUNS));
+            [SaveProblem::RunDeleted] => {
+                assert!(gone <= 1, "the notice is about one run");
                 self.coverage.deleted_for_space += 1;
             }
             _ if gone > 0 => {
@@ -175,6 +176,11 @@ fn a_run_disappears_only_if_a_newer_one_replaces_it_or_the_user_is_told() {
             coverage: &mut coverage,
             accounted_for: BTreeSet::new(),
         };
+        // The later visits start close to the limit.
+        for earlier in 0..seed {
+            visit.tabs[0].propose(&format!("key-earlier{earlier}=x"));
+            visit.save(0, |tab| tab.act(Run::SetSeed(earlier)));
+        }
         (0..STEPS).for_each(|number| visit.step(number));
     }
     let Coverage {
