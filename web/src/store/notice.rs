@@ -92,17 +92,17 @@ pub(crate) struct Notice {
     /// Additional texts that are shown in the same notice.
     pub extra_texts: Vec<NoticeText>,
     pub offer: Option<Offer>,
-    lifetime: Lifetime,
+    removed_by: RemovedBy,
     /// How many times in a row the same notice was shown.
     pub count: u32,
 }
 
-/// How long a notice stays, counted in calls of [`Notices::expire`].
+/// What removes a notice: a call of [`Notices::expire`], or only the user.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Lifetime {
-    UntilNextExpire,
-    UntilSecondExpire,
-    UntilDismissed,
+enum RemovedBy {
+    NextExpire,
+    SecondExpire,
+    Dismissal,
 }
 
 /// The visible notices, oldest first.
@@ -121,7 +121,7 @@ impl Notices {
     /// Shows a notice, replacing any with the same key and evicting an old one if there are too
     /// many. Always returns `true`, so that a reducer can return it as "the state changed".
     pub(crate) fn show(&mut self, text: NoticeText) -> bool {
-        self.add_or_replace(text, None, Lifetime::UntilNextExpire);
+        self.add_or_replace(text, None, RemovedBy::NextExpire);
         true
     }
 
@@ -130,13 +130,13 @@ impl Notices {
     pub(crate) fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
         self.remove_offers();
         let text = NoticeText::info(key, args);
-        self.add_or_replace(text, Some(offer), Lifetime::UntilSecondExpire);
+        self.add_or_replace(text, Some(offer), RemovedBy::SecondExpire);
     }
 
     /// Shows an informational notice that does not expire.
     pub(crate) fn show_until_dismissed(&mut self, key: Key, offer: Option<Offer>) {
         let text = NoticeText::info(key, Vec::new());
-        self.add_or_replace(text, offer, Lifetime::UntilDismissed);
+        self.add_or_replace(text, offer, RemovedBy::Dismissal);
     }
 
     /// Shows all `texts` in a single notice, or does nothing if there are none. The notice survives
@@ -144,7 +144,7 @@ impl Notices {
     pub(crate) fn show_combined(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some(first) = texts.next() {
-            self.add_or_replace(first, None, Lifetime::UntilSecondExpire);
+            self.add_or_replace(first, None, RemovedBy::SecondExpire);
             if let Some(notice) = self.list.last_mut() {
                 notice.extra_texts = texts.collect();
             }
@@ -155,10 +155,10 @@ impl Notices {
     /// button or from [`Notices::show_combined`] is kept the first time and removed the second
     /// time.
     pub(crate) fn expire(&mut self) {
-        (self.list).retain(|notice| notice.lifetime != Lifetime::UntilNextExpire);
+        (self.list).retain(|notice| notice.removed_by != RemovedBy::NextExpire);
         for notice in &mut self.list {
-            if notice.lifetime == Lifetime::UntilSecondExpire {
-                notice.lifetime = Lifetime::UntilNextExpire;
+            if notice.removed_by == RemovedBy::SecondExpire {
+                notice.removed_by = RemovedBy::NextExpire;
             }
         }
     }
@@ -183,7 +183,7 @@ impl Notices {
     /// Appends a notice with a new ID. It replaces any notice with the same key, and counts as a
     /// repetition if the arguments are also the same. Beyond [`MAX_SHOWN`] notices, evicts the
     /// oldest one, preferably one that has no button and would expire anyway.
-    fn add_or_replace(&mut self, text: NoticeText, offer: Option<Offer>, lifetime: Lifetime) {
+    fn add_or_replace(&mut self, text: NoticeText, offer: Option<Offer>, removed_by: RemovedBy) {
         let NoticeText { kind, key, args } = text;
         let same = self.list.iter().position(|notice| notice.key == key);
         let count = match same.map(|at| self.list.remove(at)) {
@@ -197,13 +197,13 @@ impl Notices {
             key,
             args,
             extra_texts: Vec::new(),
-            lifetime,
+            removed_by,
             offer,
             count,
         });
         if self.list.len() > MAX_SHOWN {
             let is_minor = |notice: &Notice| {
-                notice.offer.is_none() && notice.lifetime != Lifetime::UntilDismissed
+                notice.offer.is_none() && notice.removed_by != RemovedBy::Dismissal
             };
             let oldest = self.list[..MAX_SHOWN].iter().position(is_minor);
             self.list.remove(oldest.unwrap_or(0));
