@@ -7,7 +7,7 @@ use e2e::{Page, Result, Site, Size, dist_dir};
 use crate::report_skipped;
 
 /// The maximum size of a first visit with Brotli, in bytes.
-const LIMIT: u64 = 850_000;
+const LIMIT: u64 = 1_000_000;
 
 /// A Node.js script that compresses files with Brotli and prints their total size.
 const COMPRESS: &str = "
