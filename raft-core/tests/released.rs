@@ -10,7 +10,7 @@ use std::path::Path;
 /// Returns the contents of a file in the repository's `released` directory.
 fn read_released(file: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../released")
+        .join("../tests/released")
         .join(file);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }

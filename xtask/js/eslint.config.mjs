@@ -4,8 +4,8 @@ import globals from 'globals';
 
 /** The files that predate the checks for JavaScript. Every other file is linted. */
 const unchecked = [
-  'e2e/pages/{course,other}.js',
-  'e2e/tests/chromium/{first_look,glass}.js',
+  'tests/e2e/pages/{course,other}.js',
+  'tests/e2e/tests/chromium/{first_look,glass}.js',
   'examples/plain-html/page.js',
   'examples/reveal/deck.js',
   'static/{boot,embed,frame,load,logs,logs-worker,raft-glass,speaker,sw}.js',
@@ -13,7 +13,7 @@ const unchecked = [
 ];
 
 export default [
-  { ignores: [...unchecked, 'dist/', 'target/', '**/.docusaurus/', 'e2e/vendor/'] },
+  { ignores: [...unchecked, 'dist/', 'target/', '**/.docusaurus/', 'tests/e2e/vendor/'] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
 ];

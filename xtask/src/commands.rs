@@ -160,7 +160,7 @@ fn compare_with_raft_rs() -> Result<()> {
         "run",
         "--release",
         "--locked",
-        "--manifest-path=bench/raft-rs/Cargo.toml",
+        "--manifest-path=tests/bench/raft-rs/Cargo.toml",
     ]);
     run_command(
         command

@@ -13,7 +13,11 @@ const FUZZER: &str = "--manifest-path=raft-core/fuzz/Cargo.toml";
 
 /// Fails if rustfmt would change a file.
 pub(crate) fn check_format() -> Result<()> {
-    let selections = ["--all", FUZZER, "--manifest-path=bench/raft-rs/Cargo.toml"];
+    let selections = [
+        "--all",
+        FUZZER,
+        "--manifest-path=tests/bench/raft-rs/Cargo.toml",
+    ];
     all(selections.map(|selection| run(cargo().args(["fmt", "--check", selection]))))
 }
 

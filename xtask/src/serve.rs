@@ -29,16 +29,16 @@ pub(crate) const SOURCES: [&str; 20] = [
     "raft-core/traced",
     "sim",
     "web",
-    "etcd-archive/Cargo.toml",
-    "etcd-archive/src",
-    "etcd-logs/Cargo.toml",
-    "etcd-logs/src",
-    "etcd-text/Cargo.toml",
-    "etcd-text/src",
-    "etcd-wal/Cargo.toml",
-    "etcd-wal/src",
-    "logs-page",
-    "puzzle-page",
+    "etcd-tools/etcd-archive/Cargo.toml",
+    "etcd-tools/etcd-archive/src",
+    "etcd-tools/etcd-logs/Cargo.toml",
+    "etcd-tools/etcd-logs/src",
+    "text/etcd-text/Cargo.toml",
+    "text/etcd-text/src",
+    "etcd-tools/etcd-wal/Cargo.toml",
+    "etcd-tools/etcd-wal/src",
+    "etcd-tools/logs-page",
+    "puzzles/puzzle-page",
 ];
 
 /// A script that reloads the page after the next build, when the server responds to `changed`. It
@@ -192,11 +192,12 @@ mod tests {
     /// `cli/build.rs` has its own list, because the CLI embeds the web app.
     #[test]
     fn the_etcd_crates_of_the_logs_page_are_watched() {
-        let manifest = include_str!("../../logs-page/Cargo.toml");
+        let manifest = include_str!("../../etcd-tools/logs-page/Cargo.toml");
         for line in manifest.lines().filter(|line| line.starts_with("etcd-")) {
             let source = line.replace(".workspace = true", "/src");
-            assert!(super::SOURCES.contains(&&*source), "{source}");
-            assert!(include_str!("../../cli/build.rs").contains(&source));
+            let mut sources = super::SOURCES.into_iter();
+            let source = sources.find(|path| path.ends_with(&source)).expect(line);
+            assert!(include_str!("../../cli/build.rs").contains(source));
         }
     }
 }

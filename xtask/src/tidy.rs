@@ -194,8 +194,8 @@ fn only_main_imports_the_commands_of_the_cli() {
 #[test]
 fn the_modules_of_etcd_logs_have_no_import_cycle() {
     let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    for Source { path, text } in sources("etcd-logs/src") {
-        let module = path.split(['/', '.']).nth(2).expect("a file below src");
+    for Source { path, text } in sources("etcd-tools/etcd-logs/src") {
+        let module = path.split(['/', '.']).nth(3).expect("a file below src");
         let code = text
             .split("#[cfg(test)]\nmod tests {")
             .next()
@@ -220,8 +220,8 @@ fn the_modules_of_etcd_logs_have_no_import_cycle() {
 /// can miss a new dependency of `bench`.
 #[test]
 fn the_lock_file_of_the_raft_rs_benchmark_has_the_dependencies_of_bench() {
-    let lock = include_str!("../../bench/raft-rs/Cargo.lock");
-    let manifest = include_str!("../../bench/Cargo.toml");
+    let lock = include_str!("../../tests/bench/raft-rs/Cargo.lock");
+    let manifest = include_str!("../../tests/bench/Cargo.toml");
     let (_, dependencies) = manifest.split_once("[dependencies]\n").expect("a table");
     for line in dependencies.lines().take_while(|line| !line.is_empty()) {
         let name = line.split([' ', '.']).next().unwrap_or_default();

@@ -6,7 +6,7 @@ const EXERCISE: &str = "https://example.org/puzzle.html#exercise=6&level=easy&v=
 
 /// Returns a link that reaches the goal of `01-two-leaders`.
 fn result() -> &'static str {
-    let released = include_str!("../../../released/4d8aadc/results.txt");
+    let released = include_str!("../../../tests/released/4d8aadc/results.txt");
     released.split(' ').next().expect("it begins with a link")
 }
 

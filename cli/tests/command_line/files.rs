@@ -105,7 +105,7 @@ fn the_page_about_limits_contains_the_current_numbers() {
 
 #[test]
 fn submissions_are_found_in_lms_exports() {
-    let released = include_str!("../../../released/4d8aadc/results.txt");
+    let released = include_str!("../../../tests/released/4d8aadc/results.txt");
     let link = released.split(' ').next().expect("it begins with a link");
     let lines = [
         "name,link",

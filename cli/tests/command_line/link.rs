@@ -60,7 +60,7 @@ fn an_unmet_goal_fails() {
 #[test]
 fn a_link_to_a_trace_or_an_etcd_script_is_checked_like_the_file() {
     let dir = TestDir::new("link-kinds");
-    let trace = include_str!("../../../released/5858931/traces/double-vote.jsonl");
+    let trace = include_str!("../../../tests/released/5858931/traces/double-vote.jsonl");
     let script = include_str!("../../../sim/tests/testdata/election.txt");
     let wrong = script.replace("became leader", "became king");
     for (name, text, code, expected) in [

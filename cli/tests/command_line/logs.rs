@@ -4,7 +4,7 @@ use std::fs;
 use std::io::Write;
 use std::process::Stdio;
 
-const PAUSED: &str = "etcd-logs/tests/recordings/paused";
+const PAUSED: &str = "etcd-tools/etcd-logs/tests/recordings/paused";
 
 #[test]
 fn standard_input_is_read_and_a_closed_pipe_is_not_an_error() {
@@ -72,7 +72,10 @@ fn without_timestamps_only_the_last_leader_lasts_until_the_logs_end() {
 #[test]
 fn every_scenario_of_a_finding_runs() {
     let mut played = 0;
-    let recordings = concat!(env!("CARGO_MANIFEST_DIR"), "/../etcd-logs/tests/recordings");
+    let recordings = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../etcd-tools/etcd-logs/tests/recordings"
+    );
     for recording in fs::read_dir(recordings).expect("the recordings are there") {
         let mut reader = etcd_logs::Reader::default();
         let recording = recording.expect("a readable directory").path();

@@ -1,10 +1,10 @@
 //! Tests the files, options and output of earlier releases. The `released` test of the web crate
-//! opens the other files in `released/`.
+//! opens the other files in `tests/released/`.
 use crate::support::{TestDir, assert_like, exits, repo_path};
 use serde_json::Value;
 use std::fs;
 
-const RELEASED: &str = "released/5858931";
+const RELEASED: &str = "tests/released/5858931";
 
 #[test]
 fn scripts_of_the_first_release_pass_with_warnings() {
@@ -82,7 +82,7 @@ fn assert_extends(current: &Value, released: &Value, path: &str) {
 fn json_output_keeps_the_fields_and_values_of_every_release() {
     let parse = |text: &str| serde_json::from_str::<Value>(text).expect("valid JSON");
     let mut compared = 0;
-    let releases = fs::read_dir(repo_path("released")).expect("released/ exists");
+    let releases = fs::read_dir(repo_path("tests/released")).expect("tests/released/ exists");
     for release in releases.flatten().filter(|entry| entry.path().is_dir()) {
         let release = TestDir(release.path());
         let expected = release.read("expected.txt");
@@ -98,7 +98,7 @@ fn json_output_keeps_the_fields_and_values_of_every_release() {
 
 #[test]
 fn answers_to_a_released_worksheet_get_the_same_grades() {
-    let dir = TestDir(repo_path("released/61b4281e/worksheet"));
+    let dir = TestDir(repo_path("tests/released/61b4281e/worksheet"));
     let grades = dir.exits(1, "check --links answers.txt --csv").out;
     assert_eq!(grades, dir.read("grades.csv"));
 }

@@ -88,7 +88,7 @@ fn answer_without(script: &str, question: &str, rule: &str) -> String {
 #[test]
 fn lesson_29_has_the_recorded_logs_and_loses_the_election_because_of_them() {
     let script = read("lessons/29-look-at-a-real-one/lesson.raft");
-    let recorded = read("released/d1e02c7/scripts/from-wal-split.raft");
+    let recorded = read("tests/released/d1e02c7/scripts/from-wal-split.raft");
     let is_disk = |line: &&str| line.starts_with("disk ");
     assert!(
         script

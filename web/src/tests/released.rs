@@ -1,5 +1,5 @@
 //! Checks that scripts, links and stored data from earlier releases still open.
-//! `released/README.md` describes the files.
+//! `tests/released/README.md` describes the files.
 use crate::action::Study;
 use crate::i18n::keys;
 use crate::store::Store;
@@ -39,7 +39,7 @@ fn file_names(directory: &Path) -> Vec<String> {
 
 #[test]
 fn data_from_earlier_releases_still_opens() {
-    let releases = repository_root().join("released");
+    let releases = repository_root().join("tests/released");
     let mut problems = Vec::new();
     for release in file_names(&releases) {
         let directory = releases.join(&release);
@@ -86,10 +86,8 @@ fn data_from_earlier_releases_still_opens() {
                             "progress" => expected
                                 .check(&location, |line| check_path_resumes(&read(&path), line)),
                             "lessons" => check_lesson_directory(&path),
-                            _ => {
-                                Err("released/README.md does not describe this directory"
-                                    .to_owned())
-                            }
+                            _ => Err("tests/released/README.md does not describe this directory"
+                                .to_owned()),
                         };
                         record(location, result);
                     }

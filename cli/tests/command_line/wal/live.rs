@@ -15,7 +15,7 @@ fn follow_wal(cluster: Cluster, directories: &str) -> Operator {
 }
 
 fn follow_logs(cluster: Cluster, recording: &str) -> Operator {
-    let report = exits(0, &format!("logs etcd-logs/tests/{recording}")).out;
+    let report = exits(0, &format!("logs etcd-tools/etcd-logs/tests/{recording}")).out;
     Operator::new(cluster, &report)
 }
 

@@ -269,7 +269,7 @@ fn a_trace_has_no_calls_and_an_etcd_script_has() {
     );
 
     store.open_script_text(include_str!(
-        "../../../../released/5858931/traces/elected.jsonl"
+        "../../../../tests/released/5858931/traces/elected.jsonl"
     ));
     store.reduce(Time::Step);
     let vm = calls(&store);

@@ -1,0 +1,239 @@
+//! Checks the analysis against cases with a known cause that are kept outside the repository. The
+//! tests are skipped if those are absent.
+
+use crate::support::{directories, false_claims_of_subsets, files, read, summary};
+use etcd_logs::{Analysis, FindingKind, Language};
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+
+/// Returns a subdirectory of `shared` next to the repository, or `None` if it does not exist.
+fn external_directory(name: &str) -> Option<PathBuf> {
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("../../../shared")
+        .join(name);
+    if !directory.is_dir() {
+        let _ = writeln!(
+            std::io::stderr(),
+            "skipped: recorded etcd logs: put them in ../shared/{name}"
+        );
+        return None;
+    }
+    Some(directory)
+}
+
+fn log_files(directory: &Path) -> Vec<PathBuf> {
+    let mut files = files(directory);
+    files.retain(|path| !path.ends_with("README.txt") && !path.ends_with("expected.json"));
+    files
+}
+
+/// Returns the summary and the explanation of every finding as plain text.
+fn full_report(analysis: &Analysis, language: Language) -> String {
+    let mut text = analysis.summary(language) + "\n";
+    for finding in &analysis.findings {
+        let explanation = analysis.explain(finding, language);
+        text += &format!(
+            "[{}] {} {} {} {}\n",
+            finding.kind.name(),
+            explanation.headline,
+            explanation.why,
+            explanation.sure,
+            explanation.remedy
+        );
+    }
+    text.replace("**", "")
+}
+
+/// Each case has a name, phrases that the report must contain, and phrases that it must not
+/// contain.
+const CASES: [(&str, &[&str], &[&str]); 14] = [
+    (
+        "01-one-way-loss",
+        &["cut off from the other members"],
+        &["blocked on its disk", "was unresponsive"],
+    ),
+    ("02-all-stood-still", &[], &["was unresponsive"]),
+    (
+        "03-power-cut",
+        &["went down unexpectedly"],
+        &["had a leader throughout"],
+    ),
+    (
+        "04-follower-alone",
+        &[
+            "dd10baefc4a12959 had no leader for 1",
+            "followed 7aecf97c143e82da",
+        ],
+        &["The cluster had no leader"],
+    ),
+    (
+        "05-only-the-victims-file",
+        &[
+            "m2 had no leader for 13.8 s. Its log does not show whether the other members had a leader.",
+        ],
+        &["The cluster had no leader", "m1 was unresponsive", "m1 was"],
+    ),
+    (
+        "06-certificates-expired",
+        &["certificate has expired", "after 2026-12-23T00:43:30Z"],
+        &["The cluster had no leader from", "Enable `--pre-vote`"],
+    ),
+    (
+        "07-panic-at-every-start",
+        &[
+            "unexpected removal of unknown remote peer",
+            "exited this way",
+            "3.5.0",
+        ],
+        &[],
+    ),
+    (
+        "08-last-words-ignored",
+        &["freepages: failed to get all reachable pages"],
+        &["nor a fatal error"],
+    ),
+    (
+        "09-the-worst-is-not-the-worst",
+        &["had no leader for 8.7 s. Quorum was lost: 1 of 3 members"],
+        &["The most serious: These logs do not show"],
+    ),
+    (
+        "10-slow-disk-called-network",
+        &["blocked on its disk"],
+        &["overlay network"],
+    ),
+    (
+        "11-stopped-members-called-network",
+        &["1 of 3 members was running"],
+        &["overlay network"],
+    ),
+    ("12-k0s", &["m"], &[]),
+    ("13-utf16-of-powershell", &["m"], &[]),
+    ("14-zip", &["m"], &[]),
+];
+
+#[test]
+fn each_report_has_the_required_and_no_forbidden_phrases() {
+    let Some(directory) = external_directory("cases/logs") else {
+        return;
+    };
+    let mut failures = String::new();
+    for (name, required, forbidden) in CASES {
+        let analysis = read(&log_files(&directory.join(name))).analysis();
+        let text = full_report(&analysis, Language::English);
+        let missing = required.iter().filter(|phrase| !text.contains(**phrase));
+        let false_claims = forbidden.iter().filter(|phrase| text.contains(**phrase));
+        let problems: Vec<_> = missing
+            .map(|phrase| format!("lacks “{phrase}”"))
+            .chain(false_claims.map(|phrase| format!("says “{phrase}”")))
+            .collect();
+        if analysis.members.is_empty() || !problems.is_empty() {
+            failures += &format!("== {name}: {problems:?}\n{text}\n");
+        }
+    }
+    assert!(failures.is_empty(), "{failures}");
+}
+
+/// Returns the words of the (possibly nested) array under `key` in `expected.json`.
+fn json_list(text: &str, key: &str) -> Vec<String> {
+    let start = text
+        .find(&format!("\"{key}\""))
+        .expect("the key should exist");
+    let mut depth = 0;
+    let length = text[start..].find(|character| {
+        depth += i32::from(character == '[') - i32::from(character == ']');
+        character == ']' && depth == 0
+    });
+    let list = &text[start..start + length.expect("the array should be closed")];
+    let phrases =
+        list.split(|character: char| !character.is_ascii_alphanumeric() && character != '-');
+    phrases
+        .filter(|word| !word.is_empty())
+        .skip(1)
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Also checks that no subset of the files yields a claim that the full set refutes.
+#[test]
+fn finds_the_expected_leaders_and_causes_of_each_recording() {
+    let Some(directory) = external_directory("etcd-logs") else {
+        return;
+    };
+    let mut failures = String::new();
+    for directory in directories(&directory) {
+        let logs = log_files(&directory);
+        let mut extensions = logs.iter().filter_map(|path| path.extension());
+        if !extensions.any(|extension| extension == "log") {
+            continue;
+        }
+        failures += &false_claims_of_subsets(&logs);
+        let Ok(expected) = std::fs::read_to_string(directory.join("expected.json")) else {
+            continue;
+        };
+        let analysis = read(&logs).analysis();
+        let mut leaders = Vec::new();
+        for leadership in &analysis.leaders {
+            let id = analysis.members[leadership.leader].id;
+            leaders.extend([leadership.term.to_string(), format!("{id:x}")]);
+        }
+        let causes: Vec<&str> = analysis.gaps.iter().map(|gap| gap.cause.name()).collect();
+        if leaders != json_list(&expected, "leaders") || causes != json_list(&expected, "causes") {
+            failures += &format!("== {}\n{}", directory.display(), summary(&analysis));
+        }
+    }
+    assert!(failures.is_empty(), "{failures}");
+}
+
+/// Each recovery has a name, its problems, and whether the cluster is still down when the logs end.
+const RECOVERIES: [(&str, &[FindingKind], bool); 4] = [
+    (
+        "1-forced",
+        &[FindingKind::QuorumLost, FindingKind::LostContact],
+        false,
+    ),
+    (
+        "2-restored",
+        &[FindingKind::Killed, FindingKind::Unknown],
+        false,
+    ),
+    ("3-4-only-member-damaged", &[FindingKind::DamagedLog], true),
+    ("5-replaced", &[FindingKind::Removed], false),
+];
+
+#[test]
+fn finds_the_leaders_and_problems_of_each_recovery() {
+    let Some(root) = external_directory("cases/etcd/logs") else {
+        return;
+    };
+    for (name, problems, is_down) in RECOVERIES {
+        let analysis = read(&log_files(&root.join(name))).analysis();
+        let expected = std::fs::read_to_string(root.join(name).join("expected.json"));
+        let expected = expected.expect("each case should have an expected.json");
+        let leaders = analysis.leaders.iter().flat_map(|it| {
+            [
+                it.term.to_string(),
+                format!("{:x}", analysis.members[it.leader].id),
+            ]
+        });
+        assert_eq!(
+            Vec::from_iter(leaders),
+            json_list(&expected, "leaders"),
+            "{name}"
+        );
+        let mut kinds = crate::support::kinds(&analysis);
+        assert!(!kinds.contains(&FindingKind::ClocksDiffer), "{name}");
+        assert!(!kinds.contains(&FindingKind::AllCrashed), "{name}");
+        kinds.retain(|kind| !kind.is_harmless());
+        assert_eq!(kinds, problems, "{name}");
+        assert_eq!(analysis.findings[0].until.is_none(), is_down, "{name}");
+        for language in [Language::English, Language::Chinese] {
+            for finding in &analysis.findings {
+                let advice = analysis.explain(finding, language).remedy;
+                for command in ["member remove", "member add", "--force-new-cluster"] {
+                    assert!(!advice.contains(command), "{name}: {advice}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Regenerates the screenshots and the animation in `docs/images/`: `cargo xtask doc-images`.
+
+#![forbid(unsafe_code)]
+
+mod animation;
+mod callouts;
+mod images;
+
+use std::{env, process::ExitCode};
+
+use e2e::tour::{self, Step};
+use e2e::{Page, Result, Site, Size, workspace};
+use images::Images;
+
+/// The window size for screenshots.
+const WINDOW: Size = Size::new(1280, 800);
+/// The selector for a screenshot of the whole window.
+const WHOLE_WINDOW: &str = "html";
+
+/// A script that adds `#doc-report`, an invisible element from the top of the logs page to just
+/// above the end of the last lane. The margin of the screenshot adds the rest of that lane.
+const MARK_REPORT: &str = "
+  const lanes = document.querySelector('raft-glass').shadowRoot.querySelectorAll('.lane');
+  const { bottom } = lanes[lanes.length - 1].getBoundingClientRect();
+  const report = document.body.appendChild(document.createElement('div'));
+  report.id = 'doc-report';
+  report.style.cssText = `position: fixed; inset: 0 0 auto; height: ${bottom - 7}px`;";
+
+#[tokio::main]
+async fn main() -> ExitCode {
+    if env::args().len() > 1 {
+        eprintln!("doc-images: expected no arguments");
+        return ExitCode::from(2);
+    }
+    match regenerate().await {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("doc-images: {error}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+/// Creates all images before it replaces any, so that a failed step leaves the old ones intact.
+async fn regenerate() -> Result {
+    let mut images = Images::new(workspace().join("target/doc-images"))?;
+    capture_tour(&mut images).await?;
+    capture_tools(&mut images).await?;
+    animation::record(&mut images).await?;
+    images.copy_to(&workspace().join("docs/images"))
+}
+
+/// Opens an empty page in English and in the light theme, whatever the system's settings are.
+/// `motion` is the value of `prefers-reduced-motion`.
+async fn open(size: Size, motion: &str) -> Result<Page> {
+    let page = Page::open(size).await?;
+    page.prefer_languages("en").await?;
+    page.emulate_media(&[
+        ("prefers-color-scheme", "light"),
+        ("prefers-reduced-motion", motion),
+    ])
+    .await?;
+    Ok(page)
+}
+
+/// Takes the screenshots of `docs/getting-started.md`.
+async fn capture_tour(images: &mut Images) -> Result {
+    let site = Site::dist("/").await?;
+    let page = open(WINDOW, "reduce").await?;
+    page.visit(&site.url("")).await?;
+    page.wait_for_lanes(3).await?;
+    images::settle(&page).await?;
+    callouts::add(&page).await?;
+    images.still(&page, "overview", WHOLE_WINDOW).await?;
+    callouts::remove(&page).await?;
+    for step in tour::STEPS {
+        step.perform(&page).await?;
+        if let Step::Screenshot(name, css) = step {
+            images.still(&page, name, css).await?;
+        }
+    }
+    page.finish().await
+}
+
+/// Takes the screenshots of the puzzle page and the logs page.
+async fn capture_tools(images: &mut Images) -> Result {
+    let site = Site::dist("/").await?;
+    let page = open(WINDOW, "reduce").await?;
+    page.visit(&site.url("puzzle.html")).await?;
+    page.wait_for_element("[data-name=reachability]").await?;
+    images.still(&page, "puzzle", WHOLE_WINDOW).await?;
+
+    page.visit(&site.url("logs.html")).await?;
+    page.click("[data-name=example]").await?;
+    page.wait_for_element("[data-name=finding]").await?;
+    images.still(&page, "etcd-logs", WHOLE_WINDOW).await?;
+
+    page.visit(&site.url("logs.html")).await?;
+    let recording = workspace().join("etcd-tools/etcd-wal/tests/recordings/split");
+    let wal = "member/wal/0000000000000000-0000000000000000.wal";
+    let files = ["m1", "m2", "m3"].map(|name| recording.join(name).join(wal).display().to_string());
+    let input = page.find("[data-name=choose] input").await?;
+    input.send_keys(files.join("\n")).await?;
+    page.until("document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane')")
+        .await?;
+    images::settle(&page).await?;
+    page.js(MARK_REPORT).await?;
+    images
+        .still(&page, "data-directories", "#doc-report")
+        .await?;
+    page.finish().await
+}

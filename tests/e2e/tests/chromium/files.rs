@@ -1,0 +1,77 @@
+//! Tests dropping several files at once.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+const TRACE: &str = r#"{"node":1,"term":1,"what":"role","role":"StateLeader"}"#;
+const OTHER: &str = r#"{"node":2,"term":1,"what":"role","role":"StateFollower"}"#;
+const SCRIPT: &str = "cluster nodes=5 seed=1\n";
+const IMAGE: &str = "\u{89}PNG\0\0\0\rIHDR";
+
+#[tokio::test]
+async fn dropped_files_are_combined_or_the_opened_one_is_named() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.drop_files(&[
+        (".DS_Store", "\0\0\0\u{1}Bud1"),
+        ("Thumbs.db", "\u{d0}\0"),
+        (
+            "en.md",
+            include_str!("../../../../lessons/02-an-election/en.md"),
+        ),
+        (
+            "lesson.raft",
+            include_str!("../../../../lessons/02-an-election/lesson.raft"),
+        ),
+    ])
+    .await?;
+    let view = app
+        .until(|view| view.text_contains("name", "Leader election"))
+        .await?;
+    assert_eq!(view.notices.len(), 0);
+    app.page.driver().refresh().await?;
+    app.until(|view| view.text_contains("name", "Leader election"))
+        .await?;
+
+    app.drop_files(&[("n1.jsonl", TRACE), ("n2.jsonl", OTHER)])
+        .await?;
+    let view = app.until(|view| view.has("trace")).await?;
+    assert!(view.lanes.len() == 2 && !view.has_notice("Opened "));
+    app.page.driver().refresh().await?;
+    app.until(|view| view.has("trace")).await?;
+
+    let mixed = [
+        ("a.png", IMAGE),
+        ("notes.md", "# Ours"),
+        ("run.jsonl", TRACE),
+    ];
+    app.drop_files(&mixed).await?;
+    let view = app
+        .until(|view| view.has_notice("Opened run.jsonl"))
+        .await?;
+    assert_eq!(view.lanes.len(), 1);
+
+    app.drop_files(&[("a.raft", SCRIPT), ("b.raft", SCRIPT)])
+        .await?;
+    let view = app.until(|view| view.has_notice("Opened a.raft")).await?;
+    assert!(view.has("script-dialog"));
+
+    app.drop_files(&[("mine.zip", "PK\u{3}\u{4}\0mine/lesson.raft")])
+        .await?;
+    app.until(|view| view.has_notice("Extract it")).await?;
+    app.drop_files(&[(".DS_Store", "")]).await?;
+    app.wait_for_notice("None of these files").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_script_that_is_loaded_by_url_can_be_utf_16() -> Result {
+    let dir = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("utf-16");
+    let units = "\u{feff}cluster nodes=5\r\n".encode_utf16();
+    let bytes: Vec<u8> = units.flat_map(u16::to_le_bytes).collect();
+    std::fs::create_dir_all(&dir).expect("the directory can be created");
+    std::fs::write(dir.join("five.raft"), bytes).expect("the file can be written");
+    let site = e2e::Site::course(&dir, true).await?;
+    let page = e2e::Page::open_url(&site.url("raftglass/?src=/five.raft")).await?;
+    page.wait_for_lanes(5).await?;
+    page.close().await
+}

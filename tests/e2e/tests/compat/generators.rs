@@ -1,0 +1,131 @@
+//! Builds sites with the real site generators, following examples/README.md. A missing generator is
+//! reported as skipped.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use crate::report_skipped;
+use e2e::{Error, Page, Result, Site, copy_dist};
+
+const README: &str = include_str!("../../../../examples/README.md");
+
+/// One minimal site per line: the start of its row in the README, the build command, the output
+/// directory, and then each file with its content. SETTING is replaced by the setting that the
+/// README requires, and EMBED by its script and element. MkDocs has highlighting switched off,
+/// because its theme would fetch it from another host.
+const SITES: &str = r#"
+Jekyll | jekyll build | _site | index.md ---\n---\n# Week 5\n\nEMBED
+MkDocs | mkdocs build | site | mkdocs.yml {site_name: x, theme: {name: mkdocs, highlightjs: false}} | docs/index.md # Week 5\n\nEMBED
+mdBook | mdbook build | book | book.toml [book] | src/SUMMARY.md - [Week 5](index.md) | src/index.md # Week 5\n\nEMBED
+Quarto | quarto render | _site | _quarto.yml project: {type: website, SETTING} | index.qmd # Week 5\n\nEMBED
+Hugo | hugo --quiet | public | hugo.toml SETTING | layouts/index.html {{ .Content }} | content/_index.md # Week 5\n\nEMBED
+Sphinx | sphinx-build . site | site | conf.py SETTING | embed.html EMBED | index.rst Week 5\n======\n\n.. raw:: html\n   :file: embed.html\n
+Jupyter Book 1 | jupyter-book build . | _build/html | _config.yml SETTING | _toc.yml {format: jb-book, root: index} | index.md # Week 5\n\nEMBED
+VitePress | vitepress build | .vitepress/dist | .vitepress/config.mjs export default { SETTING } | index.md <raft-glass v-pre lesson="08"></raft-glass>
+Docusaurus | docusaurus build | build | src/pages/index.mdx <raft-glass lesson="08"></raft-glass> | docusaurus.config.js export default { SETTING, title: 'x', url: 'https://course.example', baseUrl: '/', plugins: ['@docusaurus/plugin-content-pages'], themes: ['@docusaurus/theme-classic'] }
+Marp | marp --no-stdin SETTING index.md | . | index.md # Week 5\n\nEMBED
+pandoc | pandoc --standalone --self-contained --output=index.html index.md | . | index.md <script type="module" SETTING src="raftglass/raft-glass.js"></script>\n\n<raft-glass lesson="08"></raft-glass>
+"#;
+
+/// Returns the last inline code span in a piece of Markdown.
+fn last_code_span(markdown: &str) -> &str {
+    markdown.rsplit('`').nth(1).unwrap_or_default()
+}
+
+/// Writes a site, builds it and returns its directory. Returns `None` if the generator is not
+/// installed.
+fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
+    let row = README
+        .lines()
+        .find(|line| line.starts_with(&format!("| {name}")));
+    let cells: Vec<_> = row.expect(name).split('|').collect();
+    let example = README.split("```").nth(1).expect("the script and the tag");
+    let example = example.trim_start_matches("html\n");
+    let command = command.replace("SETTING", last_code_span(cells[3]));
+    let (program, arguments) = command.split_once(' ').unwrap_or((&command, ""));
+    // Node.js finds the generator's packages in a parent directory.
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR"))
+        .join("sites")
+        .join(program);
+    let _ = fs::remove_dir_all(&root);
+    copy_dist(&root.join(last_code_span(cells[2])).join("raftglass"))?;
+    for file in files {
+        let (file, text) = file.split_once(' ').expect("a name and a text");
+        let text = text
+            .replace("\\n", "\n")
+            .replace("SETTING", last_code_span(cells[3]))
+            .replace("EMBED", example);
+        let path = root.join(file);
+        fs::create_dir_all(path.parent().unwrap_or(&root)).map_err(Error::io(file))?;
+        fs::write(path, text).map_err(Error::io(file))?;
+    }
+    let mut tool = Command::new(program);
+    tool.args(arguments.split_whitespace()).current_dir(&root);
+    let Ok(output) = tool.output() else {
+        report_skipped(&format!(
+            "a site made by {program}: install {program} on PATH"
+        ));
+        return Ok(None);
+    };
+    let printed = String::from_utf8_lossy(&output.stderr) + String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{tool:?}: {printed}");
+    Ok(Some(root))
+}
+
+#[tokio::test]
+async fn embeds_work_in_sites_of_every_installed_generator() -> Result {
+    for site in SITES.trim().lines() {
+        let [name, command, site, files @ ..] = &*site.split(" | ").collect::<Vec<_>>() else {
+            panic!("{site}");
+        };
+        let Some(root) = build_site(name, command, files)? else {
+            continue;
+        };
+        let site = Site::without_policy(&root.join(site)).await?;
+        let page = Page::open_url(&site.url("")).await?;
+        page.until("document.querySelector('raft-glass')?.glass?.(1).state().then(({ value }) => value?.lesson?.startsWith('08-'))")
+            .await?;
+        page.expect_only_requests_to(&site).await?;
+        page.screenshot(&format!("site-{name}")).await?;
+        // Ignore console messages that the generator's theme causes.
+        let console = page.console().await?;
+        let own_message = console.iter().find(|line| line.contains("/raftglass/"));
+        assert_eq!(own_message, None, "{name}");
+        page.close().await?;
+    }
+    Ok(())
+}
+
+/// Needs `npm install` in `examples/reveal`.
+#[tokio::test]
+async fn slides_keep_their_keys_and_step_the_run_by_fragments() -> Result {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/reveal");
+    if !dir.join("node_modules").is_dir() {
+        report_skipped("no node_modules in examples/reveal; run `npm install` there");
+        return Ok(());
+    }
+    let site = Site::course(&dir, false).await?;
+    let page = Page::open_url(&site.url("")).await?;
+    page.until("document.querySelector('.reveal.ready') && document.getElementById('figure').shadowRoot?.querySelector('.lane')")
+        .await?;
+    // Go to the slide, through its fragments and back. The run must follow each key.
+    for (key, mark) in [
+        ("Right", "a"),
+        ("Right", "b"),
+        ("Right", "c"),
+        ("Left", "b"),
+        ("Left", "a"),
+    ] {
+        page.keys(&format!("Arrow{key}")).await?;
+        page.until(&format!(
+            "document.getElementById('figure').glass(1).state().then(({{ value }}) => \
+             value.marks.some(({{ name, position }}) => name === '{mark}' && position === value.position))"
+        ))
+        .await?;
+    }
+    page.screenshot("example-reveal").await?;
+    page.finish().await
+}
