@@ -1,7 +1,7 @@
 //! The crash report. After a panic the last render stays on screen, below a card with a report that
 //! the user can copy.
-use crate::action::{Action, Command, Select, Time, View};
-use crate::i18n::{Locale, keys};
+use model::action::{Action, Command, Select, Time, View};
+use model::i18n::{Locale, keys};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::panic::PanicHookInfo;

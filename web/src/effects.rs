@@ -10,7 +10,7 @@ pub(crate) mod solver;
 pub(crate) mod speaker;
 pub(crate) mod storage;
 
-use crate::store::prefs::Motion;
+use model::store::prefs::Motion;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Window};
 

@@ -2,14 +2,14 @@
 //! because its host page controls the rest.
 
 use super::{App, Msg};
-use crate::action::Run;
 use crate::effects;
 use crate::effects::storage::{WebStorage, full_url, now_ms};
-use crate::store::Store;
-use crate::store::prefs::Prefs;
-use crate::store::saved_run::RunToSave;
-use crate::store::storage::{SaveProblem, Saver, progress, saved_runs};
 use gloo_timers::callback::Timeout;
+use model::action::Run;
+use model::store::Store;
+use model::store::prefs::Prefs;
+use model::store::saved_run::RunToSave;
+use model::store::storage::{SaveProblem, Saver, progress, saved_runs};
 use yew::html::Scope;
 
 /// The delay between a change and saving the run.

@@ -1,10 +1,10 @@
 //! Performs exports: downloads images and files, and copies texts and links.
 
 use super::{App, Msg};
-use crate::action::{Export, View};
 use crate::effects::{self, files, image};
-use crate::i18n::{Key, keys};
-use crate::view_model::{share, text};
+use model::action::{Export, View};
+use model::i18n::{Key, keys};
+use model::view_model::{share, text};
 use web_sys::Element;
 use yew::Context;
 

@@ -9,7 +9,6 @@ mod panels;
 mod presentation;
 mod side_panel;
 
-use crate::action::{Action, Panel, View};
 use crate::components::button::on_click;
 use crate::components::deferred::{Part, Redraw};
 use crate::components::focus::{Reveal, Subject};
@@ -22,18 +21,19 @@ use crate::components::{
     timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
-use crate::i18n::{Locale, keys};
-use crate::store::Store;
-use crate::store::embedding::Pane;
-use crate::store::prefs::Depth;
-use crate::store::sizes::MeasuredPane;
-use crate::view_model::lesson::{self, CardVm};
-use crate::view_model::logs::LogsVm;
-use crate::view_model::menu;
-use crate::view_model::narration::NarrationVm;
-use crate::view_model::playback_controls::ControlOptions;
-use crate::view_model::rich_text::plain;
-use crate::view_model::{self, timeline_pane::tracks};
+use model::action::{Action, Panel, View};
+use model::i18n::{Locale, keys};
+use model::store::Store;
+use model::store::embedding::Pane;
+use model::store::prefs::Depth;
+use model::store::sizes::MeasuredPane;
+use model::view_model::lesson::{self, CardVm};
+use model::view_model::logs::LogsVm;
+use model::view_model::menu;
+use model::view_model::narration::NarrationVm;
+use model::view_model::playback_controls::ControlOptions;
+use model::view_model::rich_text::plain;
+use model::view_model::{self, timeline_pane::tracks};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -408,7 +408,7 @@ impl Layout<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::Run;
+    use model::action::Run;
 
     /// With asynchronous storage writes, a script can leave the storage longer or shorter than Raft
     /// expects.
@@ -431,7 +431,7 @@ mod tests {
                 if is_inconsistent || store.position().is_multiple_of(16) {
                     store.selection.node = nodes.first().map(|node| node.id);
                     store.selection.follower = nodes.last().map(|node| node.id);
-                    for tab in crate::store::prefs::Tab::ALL {
+                    for tab in model::store::prefs::Tab::ALL {
                         store.view.prefs.tab = tab;
                         let _ = render(
                             &store,

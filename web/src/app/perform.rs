@@ -1,17 +1,17 @@
 //! Performs the store's effects and turns their results into actions.
 
 use super::{App, Msg, is_new_run};
-use crate::action::{Action, Client, Run, Study, View};
-use crate::assets;
 use crate::effects::dropped::{self, Dropped};
 use crate::effects::lessons::{self, Loaded};
 use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::{self, image};
 use crate::host::api::{ApiError, Output};
 use crate::host::events;
-use crate::i18n::keys;
-use crate::store::effect::Effect;
-use crate::view_model::speaker::{self, SpeakerVm};
+use model::action::{Action, Client, Run, Study, View};
+use model::assets;
+use model::i18n::keys;
+use model::store::effect::Effect;
+use model::view_model::speaker::{self, SpeakerVm};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::Context;

@@ -1,7 +1,7 @@
 //! Prepares a redraw during playback over several animation frames: one lays out the logs, the next
 //! builds the rest of the page, and only the third changes the DOM.
 
-use crate::view_model::logs::LogsVm;
+use model::view_model::logs::LogsVm;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Html;
@@ -55,8 +55,8 @@ impl StagedRedraw {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::Store;
-    use crate::view_model::logs::logs;
+    use model::store::Store;
+    use model::view_model::logs::logs;
 
     fn started() -> StagedRedraw {
         let (redraw, store) = (StagedRedraw::default(), Store::fresh());

@@ -1,6 +1,6 @@
 //! Buttons with a common style and a hint for their keyboard shortcut.
 
-use crate::action::Action;
+use model::action::Action;
 use yew::prelude::*;
 
 /// Returns a click handler that dispatches `action`.

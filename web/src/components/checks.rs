@@ -1,6 +1,6 @@
 //! The invariants and their violations.
-use crate::i18n::keys;
-use crate::view_model::checks::ChecksVm;
+use model::i18n::keys;
+use model::view_model::checks::ChecksVm;
 use yew::prelude::*;
 
 type Props = super::props::Props<ChecksVm>;

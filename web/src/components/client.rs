@@ -3,9 +3,9 @@
 use super::button::{Button, on_click};
 use super::focus::focus_page;
 use super::handlers::input_value;
-use crate::action::{Action, Client, Command};
-use crate::i18n::keys;
-use crate::view_model::client::{ClientVm, OutcomeVm};
+use model::action::{Action, Client, Command};
+use model::i18n::keys;
+use model::view_model::client::{ClientVm, OutcomeVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<ClientVm>;

@@ -2,8 +2,8 @@
 use super::button::on_click;
 use super::node::fields;
 use super::props::Props;
-use crate::i18n::keys;
-use crate::view_model::details::{DetailsVm, RecentStepVm};
+use model::i18n::keys;
+use model::view_model::details::{DetailsVm, RecentStepVm};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! Tests of the markup of the diagrams.
 use super::panel_tests::markup;
-use crate::i18n::Locale;
-use crate::store::sizes::Size;
-use crate::view_model::fixture::{
+use model::i18n::Locale;
+use model::store::sizes::Size;
+use model::view_model::fixture::{
     cluster_with_proposal, diagram_context, elected_cluster, figure_7,
 };
-use crate::view_model::{logs, network_diagram, timeline_pane};
+use model::view_model::{logs, network_diagram, timeline_pane};
 use script::{self, OpenOptions};
 use std::io::Write as _;
 use std::path::Path;

@@ -1,7 +1,7 @@
 //! Focus management. The focus moves into a panel when it opens and back when it closes, and to the
 //! heading of each new lesson card.
-use crate::action::Panel;
 use js_sys::Reflect;
+use model::action::Panel;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;

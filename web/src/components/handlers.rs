@@ -1,6 +1,6 @@
 //! DOM event handlers that several components share.
-use crate::action::{Action, Hover, Select};
 use crate::effects::dropped::{self, DroppedFile};
+use model::action::{Action, Hover, Select};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::button::on_click;
 use super::props::Props;
 use super::segmented_control::segmented_control;
-use crate::action::{Panel, Run, Study, View};
-use crate::i18n::{Key, Locale, keys};
-use crate::view_model::header::HeaderVm;
+use model::action::{Panel, Run, Study, View};
+use model::i18n::{Key, Locale, keys};
+use model::view_model::header::HeaderVm;
 use yew::prelude::*;
 
 /// Renders the header.

@@ -3,10 +3,10 @@ use super::badge::{Badge, badge};
 use super::hatches::hatch_fill;
 use super::message_layer::marker_svg;
 use super::props::Props;
-use crate::i18n::keys;
-use crate::view_model::legend::{LegendItems, LegendLine, LegendSymbol};
-use crate::view_model::logs::{MessageMarkerVm, MessageStyle, Size};
-use crate::view_model::style::RoleStyle;
+use model::i18n::keys;
+use model::view_model::legend::{LegendItems, LegendLine, LegendSymbol};
+use model::view_model::logs::{MessageMarkerVm, MessageStyle, Size};
+use model::view_model::style::RoleStyle;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 use super::button::Button;
 use super::focus::use_focused_heading;
 use super::handlers::{filter_map_event, input_value};
-use crate::action::{Action, Client, Direction, Export, Select, Study};
-use crate::i18n::{Key, keys};
-use crate::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
+use model::action::{Action, Client, Direction, Export, Select, Study};
+use model::i18n::{Key, keys};
+use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
 
 type CardProps = super::props::Props<CardVm>;

@@ -3,12 +3,12 @@ use super::button::{Button, on_click};
 use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
-use crate::action::{Action, Export, Panel, Run, Study, View};
 use crate::effects::dropped::DroppedFile;
-use crate::i18n::{Key, keys};
-use crate::view_model::library::thumbnail::ThumbnailRowVm;
-use crate::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
-use crate::view_model::style::{RoleStyle, hue_class};
+use model::action::{Action, Export, Panel, Run, Study, View};
+use model::i18n::{Key, keys};
+use model::view_model::library::thumbnail::ThumbnailRowVm;
+use model::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
+use model::view_model::style::{RoleStyle, hue_class};
 use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the lesson

@@ -1,7 +1,7 @@
 //! Fetches a table of the inspector's texts when a tab needs it.
 
-use crate::action::{Action, Table, View};
-use crate::i18n::Locale;
+use model::action::{Action, Table, View};
+use model::i18n::Locale;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,7 @@
 //! A container that reports its size, so that diagrams can add or remove columns instead of scaling
 //! their text.
-use crate::action::{Action, View};
-use crate::store::sizes::{MeasuredPane, Size};
+use model::action::{Action, View};
+use model::store::sizes::{MeasuredPane, Size};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};

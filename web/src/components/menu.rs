@@ -6,9 +6,9 @@ use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segmented_control::segmented_control;
-use crate::action::{Action, Panel, Run, View};
-use crate::i18n::{Key, Locale, keys};
-use crate::view_model::menu::MenuVm;
+use model::action::{Action, Panel, Run, View};
+use model::i18n::{Key, Locale, keys};
+use model::view_model::menu::MenuVm;
 use yew::prelude::*;
 
 /// A link from the menu to another panel.

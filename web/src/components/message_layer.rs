@@ -5,14 +5,14 @@
 use super::button::on_click;
 use super::handlers::on_hover;
 use super::memo::keyed;
-use crate::action::{Action, Hover, Select};
 use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
-use crate::view_model::logs::{
-    AnimationTiming, MessageLayerVm, MessageMarkerVm, MessageStyle, Point, Size,
-};
-use crate::view_model::style::hue_class;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Object, Reflect};
+use model::action::{Action, Hover, Select};
+use model::view_model::logs::{
+    AnimationTiming, MessageLayerVm, MessageMarkerVm, MessageStyle, Point, Size,
+};
+use model::view_model::style::hue_class;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};

@@ -2,9 +2,9 @@
 use super::button::{Button, on_click};
 use super::node::action_button;
 use super::props::Props;
-use crate::action::Select;
-use crate::i18n::{args, keys};
-use crate::view_model::message::{FieldVm, InspectorVm, MessageVm, MessagesVm};
+use model::action::Select;
+use model::i18n::{args, keys};
+use model::view_model::message::{FieldVm, InspectorVm, MessageVm, MessagesVm};
 use std::rc::Rc;
 use yew::prelude::*;
 

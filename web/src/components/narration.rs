@@ -3,10 +3,10 @@
 use super::button::{Button, on_click};
 use super::props::Props;
 use super::rich_text::rich_text;
-use crate::action::{Action, Command, Panel, Run, View};
-use crate::i18n::keys;
-use crate::view_model::narration::NarrationVm;
-use crate::view_model::rich_text::Segment;
+use model::action::{Action, Command, Panel, Run, View};
+use model::i18n::keys;
+use model::view_model::narration::NarrationVm;
+use model::view_model::rich_text::Segment;
 use yew::prelude::*;
 
 /// Renders the headline, its explanation and a suggestion.

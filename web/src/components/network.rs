@@ -1,9 +1,9 @@
 //! The network panel: a partition editor, every directed link, and all network faults.
 use super::button::{Button, on_click};
 use super::settings;
-use crate::action::Command;
-use crate::i18n::keys;
-use crate::view_model::network::{FaultVm, LinkVm, NetworkVm};
+use model::action::Command;
+use model::i18n::keys;
+use model::view_model::network::{FaultVm, LinkVm, NetworkVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<NetworkVm>;

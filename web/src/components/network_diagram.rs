@@ -6,8 +6,8 @@ use super::memo::{keyed, memo};
 use super::message_layer::MessageLayer;
 use super::props::Props;
 use crate::components::px::px;
-use crate::tenths::Tenths;
-use crate::view_model::network_diagram::{NetworkDiagramVm, SideVm};
+use model::tenths::Tenths;
+use model::view_model::network_diagram::{NetworkDiagramVm, SideVm};
 use yew::prelude::*;
 
 /// Renders the network diagram.

@@ -2,10 +2,10 @@
 
 use super::button::{Button, on_click, shortcut_hint};
 use super::props::Props;
-use crate::action::{Action, Command, Panel, View};
-use crate::i18n::keys;
-use crate::view_model::labels::Field;
-use crate::view_model::node::{ActionVm, NodePanelVm, NodeVm};
+use model::action::{Action, Command, Panel, View};
+use model::i18n::keys;
+use model::view_model::labels::Field;
+use model::view_model::node::{ActionVm, NodePanelVm, NodeVm};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use super::focus::focus_without_scrolling;
 use super::handlers::filter_map_event;
 use super::load_texts::LoadTexts;
 use super::segmented_control::segmented_control;
-use crate::action::{Action, Select, Table};
-use crate::i18n::keys;
-use crate::view_model::node_tree::{NodeTreeVm, RowChange, RowVm, StageButtonVm, StageVm};
+use model::action::{Action, Select, Table};
+use model::i18n::keys;
+use model::view_model::node_tree::{NodeTreeVm, RowChange, RowVm, StageButtonVm, StageVm};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The notices. They have their own row, so that they never cover the diagram.
 use super::button::on_click;
-use crate::action::View;
-use crate::i18n::keys;
-use crate::view_model::notices::NoticeVm;
+use model::action::View;
+use model::i18n::keys;
+use model::view_model::notices::NoticeVm;
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<NoticeVm>>;

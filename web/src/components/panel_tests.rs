@@ -1,14 +1,14 @@
 //! Tests of the markup of the panels, rendered without a browser.
 use super::memo;
 use super::props::Props;
-use crate::action::{Action, Client, Direction, Run, Select, Study, Time};
-use crate::i18n::Locale;
-use crate::keyboard::bindings;
-use crate::store::Store;
-use crate::store::options::Options;
-use crate::store::prefs::{Motion, Prefs};
-use crate::view_model::{lesson, narration, node, notices, progress, script};
 use cluster::input::{Input, NodeInput};
+use model::action::{Action, Client, Direction, Run, Select, Study, Time};
+use model::i18n::Locale;
+use model::keyboard::bindings;
+use model::store::Store;
+use model::store::options::Options;
+use model::store::prefs::{Motion, Prefs};
+use model::view_model::{lesson, narration, node, notices, progress, script};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
@@ -37,7 +37,7 @@ fn props<T: PartialEq>(vm: T) -> Props<T> {
 async fn the_headline_has_its_paper_section() {
     let store = store_after(&[Action::Client(Client::ProposeDraft)]);
     let vm = narration::narration(&store);
-    let facts = super::details::details(&props(crate::view_model::details::details(&store)));
+    let facts = super::details::details(&props(model::view_model::details::details(&store)));
     let html =
         memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
     assert!(
@@ -50,7 +50,7 @@ async fn the_headline_has_its_paper_section() {
 #[tokio::test]
 async fn the_node_tab_is_a_tree_with_one_tab_stop_and_marks_the_next_stage() {
     let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into()]);
-    let vm = crate::view_model::node_tree::node_tree(&store).expect("there is a node");
+    let vm = model::view_model::node_tree::node_tree(&store).expect("there is a node");
     let html = memo::markup(html! { <super::node_tree::NodeTree ..props(vm) /> }).await;
     assert_eq!(html.matches("tabindex=\"0\"").count(), 1, "{html}");
     assert_eq!(html.matches("is-next").count(), 1, "{html}");
@@ -77,7 +77,7 @@ fn the_arrow_keys_expand_enter_leave_and_collapse_a_branch() {
         ("Enter", "raft", true),
     ] {
         let rows = |store: &Store| {
-            crate::view_model::node_tree::node_tree(store)
+            model::view_model::node_tree::node_tree(store)
                 .map(|vm| vm.rows)
                 .unwrap_or_default()
         };
@@ -159,7 +159,7 @@ async fn a_notice_with_an_offer_has_a_button() {
 
 #[tokio::test]
 async fn an_answered_card_has_question_answer_and_explanation() {
-    let files = crate::store::fixture::lesson_files("02-an-election");
+    let files = model::store::fixture::lesson_files("02-an-election");
     let mut store = store_after(&[Action::Study(Study::Start(Box::new(files)))]);
     let is_asked = |store: &Store| {
         let lesson = store.study.lesson.as_ref();

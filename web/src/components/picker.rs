@@ -1,7 +1,7 @@
 //! A drop-down list.
 use super::handlers::filter_map_event;
-use crate::action::Action;
-use crate::view_model::labels::Choice;
+use model::action::Action;
+use model::view_model::labels::Choice;
 use yew::prelude::*;
 
 /// A labelled `<select>` whose options dispatch actions.

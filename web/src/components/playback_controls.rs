@@ -3,9 +3,9 @@
 use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use super::props::Props;
-use crate::action::{Panel, Time, View};
-use crate::i18n::{Key, keys};
-use crate::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
+use model::action::{Panel, Time, View};
+use model::i18n::{Key, keys};
+use model::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
 /// Renders the back, play and step buttons, and the clock.

@@ -1,7 +1,7 @@
 //! The presentation panel: display modes, the speaker window and exports.
 use super::button::{on_click, shortcut_hint};
-use crate::action::{Action, Export, Panel, Run, View};
-use crate::i18n::keys;
+use model::action::{Action, Export, Panel, Run, View};
+use model::i18n::keys;
 use yew::prelude::*;
 
 /// The state of the display modes that the panel toggles.

@@ -2,10 +2,10 @@
 use super::button::on_click;
 use super::node::fields;
 use super::px::SMALL_TEXT_BASELINE;
-use crate::i18n::{Key, Locale, args, keys};
-use crate::store::prefs::Depth;
-use crate::tenths::Tenths;
-use crate::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm, TRANSITIONS};
+use model::i18n::{Key, Locale, args, keys};
+use model::store::prefs::Depth;
+use model::tenths::Tenths;
+use model::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm, TRANSITIONS};
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<ProgressVm>>;

@@ -1,8 +1,8 @@
 //! The props that most components take, and the common markup of a panel.
 use super::button::Button;
 use super::focus::with_focus;
-use crate::action::{Action, View};
-use crate::i18n::{Key, Locale, keys};
+use model::action::{Action, View};
+use model::i18n::{Key, Locale, keys};
 use std::rc::Rc;
 use yew::prelude::*;
 

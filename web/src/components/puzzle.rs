@@ -1,6 +1,6 @@
 //! The link to the log editor, and the warning about initial logs that Raft cannot produce.
-use crate::i18n::{Locale, keys};
-use crate::view_model::puzzle::WarningVm;
+use model::i18n::{Locale, keys};
+use model::view_model::puzzle::WarningVm;
 use yew::prelude::*;
 
 /// Renders a link to the puzzle page.

@@ -1,6 +1,6 @@
 //! The quorum panel, which shows how close each election or commit is to a majority.
-use crate::i18n::{Locale, args, keys};
-use crate::view_model::quorum::{MajorityVm, MemberVm, MeterVm, QuorumVm, Response};
+use model::i18n::{Locale, args, keys};
+use model::view_model::quorum::{MajorityVm, MemberVm, MeterVm, QuorumVm, Response};
 use yew::prelude::*;
 
 type Props = super::props::Props<QuorumVm>;

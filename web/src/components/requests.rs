@@ -2,10 +2,10 @@
 use super::focus::focus_page;
 use super::handlers::input_value;
 use super::picker::{Picker, picker};
-use crate::action::{Action, Client};
-use crate::i18n::{Key, keys};
-use crate::store::client::RequestEdit;
-use crate::view_model::requests::{RequestVm, RequestsVm, Status};
+use model::action::{Action, Client};
+use model::i18n::{Key, keys};
+use model::store::client::RequestEdit;
+use model::view_model::requests::{RequestVm, RequestsVm, Status};
 use yew::prelude::*;
 
 type Props = super::props::Props<RequestsVm>;

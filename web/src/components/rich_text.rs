@@ -1,6 +1,6 @@
 //! Renders narration text with its emphasis, values and keyboard keys.
 
-use crate::view_model::rich_text::Segment;
+use model::view_model::rich_text::Segment;
 use yew::prelude::*;
 
 /// Renders each segment as plain text, `<b>`, `<code>` or `<kbd>`.

@@ -3,10 +3,10 @@ use super::button::on_click;
 use super::handlers::filter_map_event;
 use super::picker::{Picker, picker};
 use super::props::Props;
-use crate::action::{Direction, Time};
-use crate::i18n::keys;
-use crate::store::run_to::Breakpoint;
-use crate::view_model::run_to::{RunToVm, function_groups};
+use model::action::{Direction, Time};
+use model::i18n::keys;
+use model::store::run_to::Breakpoint;
+use model::view_model::run_to::{RunToVm, function_groups};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -4,10 +4,10 @@ use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
 use super::puzzle;
-use crate::action::{Action, Export, Run};
 use crate::effects::dropped::DroppedFile;
-use crate::i18n::keys;
-use crate::view_model::script::{OutputVm, ScriptPanelVm};
+use model::action::{Action, Export, Run};
+use model::i18n::keys;
+use model::view_model::script::{OutputVm, ScriptPanelVm};
 use yew::prelude::*;
 
 /// Renders the script panel. `files` receives the files that the user picks.

@@ -1,8 +1,8 @@
 //! A segmented control, which shows all of its choices at once.
 
 use super::button::on_click;
-use crate::action::Action;
-use crate::view_model::labels::Choice;
+use model::action::Action;
+use model::view_model::labels::Choice;
 use yew::prelude::*;
 
 /// Renders a button for each choice. `name` is the `data-name` attribute of the group.

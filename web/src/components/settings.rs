@@ -2,9 +2,9 @@
 use super::button::on_click;
 use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
-use crate::action::{Action, Command};
-use crate::i18n::keys;
-use crate::view_model::settings::{Control, GroupVm, SettingRowVm};
+use model::action::{Action, Command};
+use model::i18n::keys;
+use model::view_model::settings::{Control, GroupVm, SettingRowVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<GroupVm>>;

@@ -1,8 +1,8 @@
 //! The panel for sharing the current position.
 use super::button::{Button, on_click};
-use crate::action::Export;
-use crate::i18n::keys;
-use crate::view_model::share::{QrCodeVm, ShareVm, SnippetVm};
+use model::action::Export;
+use model::i18n::keys;
+use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<ShareVm>;

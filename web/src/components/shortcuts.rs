@@ -1,6 +1,6 @@
 //! The panel with all keyboard shortcuts.
-use crate::i18n::{Locale, keys};
-use crate::keyboard::{Binding, BindingGroup, groups};
+use model::i18n::{Locale, keys};
+use model::keyboard::{Binding, BindingGroup, groups};
 use yew::prelude::*;
 
 type Props = super::props::Props<()>;

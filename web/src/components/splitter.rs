@@ -2,9 +2,9 @@
 use super::handlers::filter_map_event;
 use super::props::Props;
 use super::px::px;
-use crate::action::{Action, View};
-use crate::i18n::keys;
-use crate::store::sizes::PanelWidth;
+use model::action::{Action, View};
+use model::i18n::keys;
+use model::store::sizes::PanelWidth;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

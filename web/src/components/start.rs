@@ -2,9 +2,9 @@
 
 use super::button::{Button, on_click};
 use super::props::Props;
-use crate::action::Run;
-use crate::i18n::keys;
-use crate::view_model::start::{NextActionsVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
+use model::action::Run;
+use model::i18n::keys;
+use model::view_model::start::{NextActionsVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
 
 /// Renders the start page, which introduces Raftglass and offers a few ways to start.

@@ -3,10 +3,10 @@ use super::button::on_click;
 use super::focus::focus_without_scrolling;
 use super::handlers::filter_map_event;
 use super::props::Props;
-use crate::action::{Action, View};
-use crate::i18n::keys;
-use crate::store::prefs::Tab;
-use crate::view_model::tabs::{SummaryVm, TabVm};
+use model::action::{Action, View};
+use model::i18n::keys;
+use model::store::prefs::Tab;
+use model::view_model::tabs::{SummaryVm, TabVm};
 use web_sys::Element;
 use yew::prelude::*;
 

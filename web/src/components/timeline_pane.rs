@@ -4,10 +4,10 @@ mod tracks;
 
 use super::handlers::filter_map_event;
 use super::props::Props;
-use crate::action::{Action, Time};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use crate::view_model::timeline_pane::TimelineVm;
+use model::action::{Action, Time};
+use model::view_model::timeline_pane::TimelineVm;
 pub(crate) use tracks::tracks;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The panel for a trace that another Raft implementation recorded.
 use super::button::on_click;
-use crate::i18n::keys;
-use crate::view_model::style::Tone;
-use crate::view_model::trace::{FindingVm, TraceVm};
+use model::i18n::keys;
+use model::view_model::style::Tone;
+use model::view_model::trace::{FindingVm, TraceVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<TraceVm>;

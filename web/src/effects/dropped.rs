@@ -1,10 +1,10 @@
 //! Reads dropped or chosen files and decides which of them to open together.
 use super::lessons::{Loaded, is_scenario_or_trace};
-use crate::action::{FileError, FileErrorKind};
-use crate::store::lesson::LessonFiles;
-use crate::store::setup::MAX_TRACE_BYTES;
 use course::lesson::{Kind, language};
 use js_sys::{Array, Promise, Reflect};
+use model::action::{FileError, FileErrorKind};
+use model::store::lesson::LessonFiles;
+use model::store::setup::MAX_TRACE_BYTES;
 use script::DecodeError;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

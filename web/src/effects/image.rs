@@ -2,8 +2,8 @@
 //!
 //! Styles are inlined, so the image needs neither the app's style sheets nor its fonts and looks
 //! the same in any viewer.
-use crate::tenths::Tenths;
 use cluster::observe::escape_control_chars;
+use model::tenths::Tenths;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window};
 

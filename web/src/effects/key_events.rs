@@ -1,10 +1,10 @@
 //! Listens for key presses, dispatches their actions, and manages the focus so that shortcuts keep
 //! working.
 
-use crate::action::Action;
 use crate::components::focus::focus_without_scrolling;
-use crate::keyboard::{self, Focus, Modifiers};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use model::action::Action;
+use model::keyboard::{self, Focus, Modifiers};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -1,11 +1,11 @@
 //! Fetches lessons, challenges and scripts, either built-in ones or from a given URL.
-use crate::i18n::Locale;
-use crate::store::catalogue::{self, LessonLocation};
-use crate::store::lesson::LessonFiles;
-use crate::store::path::split_query;
-use crate::store::setup::is_built_in_scenario;
 use course::legacy_names;
 use course::lesson::Kind;
+use model::i18n::Locale;
+use model::store::catalogue::{self, LessonLocation};
+use model::store::lesson::LessonFiles;
+use model::store::path::split_query;
+use model::store::setup::is_built_in_scenario;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Response};

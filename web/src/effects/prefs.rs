@@ -1,9 +1,9 @@
 //! Loads and saves the user's preferences in `localStorage`.
 use super::storage::WebStorage;
 use super::window;
-use crate::i18n::Locale;
-use crate::store::prefs::{self, Depth, Prefs, StopAt, Tab, Theme};
-use crate::store::storage::Storage;
+use model::i18n::Locale;
+use model::store::prefs::{self, Depth, Prefs, StopAt, Tab, Theme};
+use model::store::storage::Storage;
 
 const KEY: &str = "raftglass.prefs.1";
 /// The stored word that turns large text on.

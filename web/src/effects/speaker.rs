@@ -4,9 +4,9 @@
 //! `BroadcastChannel`. Either side can be reloaded, because the window keeps the channel name in
 //! its URL and the app keeps it in `sessionStorage`.
 use super::storage::WebStorage;
-use crate::store::storage::Storage;
 use gloo_events::EventListener;
 use js_sys::{Date, Reflect};
+use model::store::storage::Storage;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, MessageEvent};
 use yew::Callback;

@@ -1,8 +1,8 @@
 //! The browser's `localStorage` and `sessionStorage`.
 use super::window;
-use crate::store::options::Options;
-use crate::store::storage::tab::{self, Arrival};
-use crate::store::storage::{NotSaved, Storage};
+use model::store::options::Options;
+use model::store::storage::tab::{self, Arrival};
+use model::store::storage::{NotSaved, Storage};
 use web_sys::PerformanceNavigation;
 
 /// A storage area. It can be blocked, for example in a cross-site iframe, and is then always empty.

@@ -1,9 +1,9 @@
 //! Version 1 of the API that a host page can call on a mounted app. Every call returns a value or
 //! an error with a code, and none throws.
-use crate::action::Time;
-use crate::store::embedding::Start;
-use crate::store::{Store, notice};
-use crate::view_model::text;
+use model::action::Time;
+use model::store::embedding::Start;
+use model::store::{Store, notice};
+use model::view_model::text;
 use serde::Serialize;
 use timeline::Stop;
 

@@ -2,10 +2,10 @@
 //!
 //! Events are plain values, found by comparing the store with its state at the previous report.
 //! Only their delivery uses the browser.
-use crate::store::Store;
-use crate::store::history::Cursor;
-use crate::store::notice::NoticeKind;
 use js_sys::Function;
+use model::store::Store;
+use model::store::history::Cursor;
+use model::store::notice::NoticeKind;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsValue;
@@ -226,10 +226,10 @@ fn error_code(kind: NoticeKind) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Action, FileError, FileErrorKind, Run, Select, Study, Time, View};
-    use crate::store::fixture::lesson_files;
-    use crate::store::lesson::LessonFiles;
     use course::link::Link;
+    use model::action::{Action, FileError, FileErrorKind, Run, Select, Study, Time, View};
+    use model::store::fixture::lesson_files;
+    use model::store::lesson::LessonFiles;
 
     fn reduce(store: &mut Store, action: impl Into<Action>) -> Vec<HostEvent> {
         let before = ReportedState::from_store(store);

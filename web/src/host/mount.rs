@@ -1,16 +1,16 @@
 //! The functions exported to JavaScript: `mount`, `needs`, `learn`, and the `Handle` that `mount`
 //! returns.
-use crate::action::Action;
 use crate::app::{AppProps, Msg, Reply};
-use crate::assets;
 use crate::crash_report;
 use crate::effects;
 use crate::host::api::{ApiError, Argument, Call};
 use crate::host::events;
 use crate::host::roots::{Mailbox, Root};
-use crate::store::options::{Options, RUN_OPTIONS};
-use crate::store::prefs::{Depth, Prefs};
 use js_sys::{Array, Function, Object, Promise, Reflect};
+use model::action::Action;
+use model::assets;
+use model::store::options::{Options, RUN_OPTIONS};
+use model::store::prefs::{Depth, Prefs};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 

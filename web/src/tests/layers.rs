@@ -1,69 +1,19 @@
-//! Checks that the source files respect the layers described in ARCHITECTURE.md.
-use crate::test_support::sources;
-use std::path::Path;
+//! Checks the one layer of this crate that the compiler does not enforce.
+use std::fs;
+use walkdir::WalkDir;
 
-/// Asserts that no code in the file or directory `below` contains any of `words`. Comments and test
-/// files are ignored.
-fn assert_not_used_in(below: &str, words: &[&str]) {
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    for (path, text) in sources(&src.join(below)) {
-        for (number, line) in (1..).zip(text.lines()) {
-            let code = line.split("//").next().unwrap_or_default();
-            for word in words {
-                assert!(!code.contains(word), "{}:{number}: {line}", path.display());
-            }
+#[test]
+fn components_do_not_use_the_simulator() {
+    let files = WalkDir::new(concat!(env!("CARGO_MANIFEST_DIR"), "/src/components"));
+    for file in files {
+        let file = file.expect("the directory is readable");
+        if file.file_type().is_dir() || file.file_name().to_string_lossy().contains("tests") {
+            continue;
         }
-    }
-}
-
-#[test]
-fn components_use_neither_the_simulator_nor_raft_core() {
-    let simulator = ["cluster", "course", "script", "timeline", "trace"];
-    let simulator = simulator.map(|name| format!("use {name}::"));
-    let mut words: Vec<&str> = simulator.iter().map(String::as_str).collect();
-    words.push("raft_core");
-    assert_not_used_in("components", &words);
-}
-
-#[test]
-fn view_models_and_the_store_use_no_browser_api() {
-    for below in [
-        "view_model",
-        "view_model.rs",
-        "store",
-        "store.rs",
-        "action.rs",
-        "keyboard.rs",
-    ] {
-        assert_not_used_in(below, &["web_sys", "gloo", "js_sys", "wasm_bindgen"]);
-    }
-}
-
-#[test]
-fn the_store_uses_nothing_above_it() {
-    for below in ["action.rs", "store.rs", "store"] {
-        for above in [
-            "app",
-            "assets",
-            "components",
-            "effects",
-            "host",
-            "keyboard",
-            "view_model",
-        ] {
-            assert_not_used_in(below, &[&format!("crate::{above}")]);
+        let code = fs::read_to_string(file.path()).expect("the file is readable");
+        for library in ["cluster", "course", "script", "timeline", "trace"] {
+            let import = format!("use {library}::");
+            assert!(!code.contains(&import), "{}", file.path().display());
         }
-    }
-    // A `Store` method defined in a higher layer would be a dependency that no `use` reveals.
-    for elsewhere in [
-        "app",
-        "assets.rs",
-        "components",
-        "host",
-        "host.rs",
-        "keyboard.rs",
-        "view_model",
-    ] {
-        assert_not_used_in(elsewhere, &["impl Store "]);
     }
 }

@@ -1,15 +1,15 @@
 //! An embed: the selected panes, the headline or lesson card, and one row of controls.
 
 use super::Layout;
-use crate::action::{Client, Export, View};
 use crate::components::button::{Button, on_click};
 use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::narration;
-use crate::i18n::keys;
-use crate::store::embedding::{Controls, Pane};
-use crate::store::prefs::Tab;
-use crate::view_model::lesson::embedded_propose_label;
+use model::action::{Client, Export, View};
+use model::i18n::keys;
+use model::store::embedding::{Controls, Pane};
+use model::store::prefs::Tab;
+use model::view_model::lesson::embedded_propose_label;
 use yew::prelude::*;
 
 impl Layout<'_> {

@@ -1,14 +1,14 @@
 //! Maps each panel to its view model and component.
 
 use super::Layout;
-use crate::action::Panel;
 use crate::components::memo::memo;
 use crate::components::{
     compare, legend, library, menu, network, node, playback_controls, present, requests, script,
     settings, share, shortcuts,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
-use crate::view_model::{self as vm, diagram_context::DiagramContext};
+use model::action::Panel;
+use model::view_model::{self as vm, diagram_context::DiagramContext};
 use yew::prelude::*;
 
 impl Layout<'_> {

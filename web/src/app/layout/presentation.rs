@@ -2,15 +2,15 @@
 //! presenter's controls.
 
 use super::Layout;
-use crate::action::{Client, Command, Study, View};
 use crate::components::button::Button;
 use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::narration;
 use crate::components::presenter_controls::PresenterControls;
-use crate::i18n::keys;
-use crate::view_model::rich_text::plain;
-use crate::view_model::{header, script};
+use model::action::{Client, Command, Study, View};
+use model::i18n::keys;
+use model::view_model::rich_text::plain;
+use model::view_model::{header, script};
 use yew::prelude::*;
 
 impl Layout<'_> {

@@ -10,9 +10,9 @@ use crate::components::{
     calls, checks, details, messages, narration, progress, quorum, requests, run_to, script, start,
     tabs, trace,
 };
-use crate::i18n::keys;
-use crate::store::prefs::Tab;
-use crate::view_model as vm;
+use model::i18n::keys;
+use model::store::prefs::Tab;
+use model::view_model as vm;
 use yew::prelude::*;
 
 impl Layout<'_> {

@@ -1,13 +1,13 @@
 //! The selected call: its source with the lines that ran, its explanation and its link to etcd.
 
 use super::scroller::{Target, use_scroller};
-use crate::action::{Table, View};
 use crate::components::button::Button;
 use crate::components::props::Props;
-use crate::i18n::keys;
-use crate::view_model::calls::SelectedCallVm;
-use crate::view_model::calls::source::{LineState, LineVm, ValueVm};
-use crate::view_model::calls::syntax::{TokenKind, tokens};
+use model::action::{Table, View};
+use model::i18n::keys;
+use model::view_model::calls::SelectedCallVm;
+use model::view_model::calls::source::{LineState, LineVm, ValueVm};
+use model::view_model::calls::syntax::{TokenKind, tokens};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,13 +2,13 @@
 //! time in all of them together.
 
 use super::Props;
-use crate::action::{Command, Run};
 use crate::components::button::Button;
-use crate::i18n::keys;
-use crate::view_model::compare::strategies::{
+use model::action::{Command, Run};
+use model::i18n::keys;
+use model::view_model::compare::strategies::{
     ArcVm, BackoffVm, BlockVm, LogRowVm, Span, StrategiesVm, StrategyVm, WIDTH,
 };
-use crate::view_model::style::hue_class;
+use model::view_model::style::hue_class;
 use yew::prelude::*;
 
 /// The height of the ruler above the leader's log, in SVG units.

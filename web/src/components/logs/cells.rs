@@ -2,11 +2,11 @@
 
 use crate::components::hatches::hatch_fill;
 use crate::components::px::{TEXT_BASELINE, px};
-use crate::view_model::logs::{
+use model::view_model::logs::{
     CELL_GAP, CellText, CellVm, Durability, FoldVm, Geometry, NO_OP, RemovedEntriesVm,
     RemovedEntryVm, SnapshotVm, TermRunVm,
 };
-use crate::view_model::style::hue_class;
+use model::view_model::style::hue_class;
 use yew::prelude::*;
 
 /// The maximum corner radius of a cell.

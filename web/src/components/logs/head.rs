@@ -1,14 +1,14 @@
 //! The head of a lane, with the node's badge, role and `Progress`. Clicking it selects the node.
 
 use super::label::label;
-use crate::action::{Action, Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use crate::view_model::logs::{Geometry, HeadVm, LaneVm};
-use crate::view_model::style::proportional_width;
+use model::action::{Action, Hover, Select};
+use model::view_model::logs::{Geometry, HeadVm, LaneVm};
+use model::view_model::style::proportional_width;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Renders the labels of the logs pane.
 
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
-use crate::view_model::logs::{Align, LABEL_PADDING, LabelStyle, LabelVm};
-use crate::view_model::style::hue_class;
+use model::view_model::logs::{Align, LABEL_PADDING, LabelStyle, LabelVm};
+use model::view_model::style::hue_class;
 use yew::prelude::*;
 
 /// The height of the highlight behind a label that changed.

@@ -5,17 +5,17 @@ use super::head::{HeadProps, head};
 use super::label::label;
 use super::progress::carets;
 use super::rejection::{outline, pointer};
-use crate::action::{Action, Hover, Select, Study};
 use crate::components::deferred::{Part, Redraw};
 use crate::components::handlers::{filter_map_event, on_hover};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use crate::tenths::Tenths;
-use crate::view_model::logs::{
+use model::action::{Action, Hover, Select, Study};
+use model::tenths::Tenths;
+use model::view_model::logs::{
     BarMetrics, BracketVm, CELL_GAP, CellVm, Extent, Geometry, LaneVm, PrefixBarVm, PrefixKind,
     QuorumCount, QuorumDotsVm,
 };
-use crate::view_model::style::hue_class;
+use model::view_model::style::hue_class;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use super::label::label;
 use super::rejection::arc;
-use crate::view_model::logs::{Geometry, ProgressCaretsVm};
-use crate::view_model::style::hue_class;
+use model::view_model::logs::{Geometry, ProgressCaretsVm};
+use model::view_model::style::hue_class;
 use yew::prelude::*;
 
 /// Renders Match as a filled caret and Next as a hollow one. Both slide when they change.

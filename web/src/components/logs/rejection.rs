@@ -2,7 +2,7 @@
 
 use super::label::style_classes;
 use crate::components::px::px;
-use crate::view_model::logs::{
+use model::view_model::logs::{
     ArcVm, CARET_REACH, CELL_GAP, Geometry, OutlineKind, OutlineVm, PointerVm,
 };
 use yew::prelude::*;

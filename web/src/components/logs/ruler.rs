@@ -1,9 +1,9 @@
 //! The ruler, which shows the indexes above the columns.
 
 use super::label::label;
-use crate::action::{Action, Study};
 use crate::components::px::{px, view_box};
-use crate::view_model::logs::{Extent, FoldLabelVm, Geometry, RulerVm};
+use model::action::{Action, Study};
+use model::view_model::logs::{Extent, FoldLabelVm, Geometry, RulerVm};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The links in the network diagram.
-use crate::action::Action;
 use crate::components::button::on_click;
 use crate::components::props::Props;
-use crate::view_model::network_diagram::{DirectionVm, LinksVm, Point};
+use model::action::Action;
+use model::view_model::network_diagram::{DirectionVm, LinksVm, Point};
 use yew::prelude::*;
 
 /// Renders a healthy link as a thin line, and a link with a cut as two separate directions.

@@ -1,13 +1,13 @@
 //! A node in the network diagram, with its election timer.
-use crate::action::{Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::props::Props;
 use crate::components::px::px;
-use crate::tenths::Tenths;
-use crate::view_model::network_diagram::NodeVm;
-use crate::view_model::style::hue_class;
+use model::action::{Hover, Select};
+use model::tenths::Tenths;
+use model::view_model::network_diagram::NodeVm;
+use model::view_model::style::hue_class;
 use yew::prelude::*;
 
 /// How far the background of a selected or hovered node extends beyond its disc.

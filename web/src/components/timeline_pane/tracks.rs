@@ -1,9 +1,9 @@
 //! Renders branches as tracks under the timeline.
-use crate::action::Action;
 use crate::components::button::on_click;
 use crate::components::props::Props;
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
-use crate::view_model::timeline_pane::tracks::{TRACK_HEIGHT, TrackVm, TracksVm};
+use model::action::Action;
+use model::view_model::timeline_pane::tracks::{TRACK_HEIGHT, TrackVm, TracksVm};
 use yew::prelude::*;
 
 /// The space between a label and the start of its track.

@@ -1,0 +1,63 @@
+//! Generates the catalogue of built-in lessons and challenges that `store/catalogue.rs` includes.
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+fn main() {
+    let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("Cargo sets this variable"));
+    let out = PathBuf::from(env::var("OUT_DIR").expect("Cargo sets this variable"));
+    for (kind, script) in [("lessons", "lesson.raft"), ("challenges", "challenge.raft")] {
+        let directory = here.join("../..").join(kind);
+        println!("cargo:rerun-if-changed={}", directory.display());
+        fs::write(
+            out.join(format!("{kind}.rs")),
+            catalogue(&directory, script),
+        )
+        .expect("OUT_DIR is writable");
+    }
+}
+
+/// Returns Rust code for a slice with one `CatalogueEntry` per subdirectory that contains a file
+/// named `script`. It does not validate the lessons, because `raftglass check` does.
+fn catalogue(directory: &Path, script: &str) -> String {
+    let entries = fs::read_dir(directory).expect("the lessons directory is readable");
+    let mut directories: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+    directories.sort();
+    let mut code = String::from("&[\n");
+    for directory in directories
+        .iter()
+        .filter(|path| path.join(script).is_file())
+    {
+        let id = directory.file_name().unwrap_or_default().to_string_lossy();
+        let entries = fs::read_dir(directory).expect("the lesson directory is readable");
+        let mut files: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+        files.sort();
+        let (mut minutes, mut texts) = (0, String::new());
+        for file in files
+            .iter()
+            .filter(|file| file.extension().is_some_and(|kind| kind == "md"))
+        {
+            let text = fs::read_to_string(file).expect("the lesson text is readable");
+            let value_after = |prefix: &str| {
+                text.lines()
+                    .find_map(|line| line.strip_prefix(prefix))
+                    .unwrap_or("")
+                    .trim()
+            };
+            let tag = file.file_stem().unwrap_or_default().to_string_lossy();
+            let _ = write!(
+                texts,
+                "Summary {{ tag: {tag:?}, title: {:?}, watch: {:?} }}, ",
+                value_after("# "),
+                value_after("watch:")
+            );
+            minutes = value_after("minutes:").parse().unwrap_or(minutes);
+        }
+        let _ = writeln!(
+            code,
+            "    CatalogueEntry {{ id: {id:?}, minutes: {minutes}, summaries: &[{texts}] }},"
+        );
+    }
+    code.push_str("]\n");
+    code
+}

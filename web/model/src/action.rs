@@ -1,0 +1,460 @@
+//! Every action that the user, the clock or the host page can dispatch.
+//!
+//! Actions are grouped by topic. The store has one reducer per group, which matches it
+//! exhaustively, so a forgotten case does not compile.
+
+use crate::i18n::{Key, Locale};
+use crate::store::calls::CallChoice;
+use crate::store::client::RequestEdit;
+use crate::store::lesson::LessonFiles;
+use crate::store::lesson_progress::LessonProgress;
+use crate::store::options::Options;
+use crate::store::playback::Speed;
+use crate::store::prefs::{Depth, StopAt, Tab, Theme};
+use crate::store::run_to::Breakpoint;
+use crate::store::saved_run::SavedRun;
+use crate::store::sizes::{MeasuredPane, Size};
+use crate::store::storage::SaveProblem;
+use cluster::input::Input;
+use cluster::view::HostStage;
+use raft_core::ProbeStrategy;
+use timeline::EventFilter;
+
+pub use timeline::Direction;
+
+/// An input to [`Store::reduce`](crate::store::Store::reduce).
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    Time(Time),
+    Select(Select),
+    Client(Client),
+    Command(Command),
+    Run(Run),
+    Study(Study),
+    View(View),
+    Export(Export),
+    /// The host page changed the options. If `is_new_run` is false, only the appearance and the
+    /// speed change.
+    SetOptions {
+        options: Box<Options>,
+        is_new_run: bool,
+    },
+}
+
+/// Actions that move through the run or control playback.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Time {
+    /// Real time has passed since the last animation frame, in milliseconds.
+    Elapsed(f64),
+    TogglePlay,
+    /// Steps forward. The [`StopAt`] preference sets how far.
+    Step,
+    /// Steps back. The [`StopAt`] preference sets how far.
+    Back,
+    /// Jumps to this position.
+    Seek(usize),
+    /// Jumps back to the position at which the run opened, or from there to position 0.
+    Home,
+    /// Jumps to the last recorded position.
+    End,
+    /// Jumps to the next event that matches the event filter.
+    NextMatch,
+    /// Jumps to the previous event that matches the event filter.
+    PrevMatch,
+    /// Sets which events `NextMatch` and `PrevMatch` search for and the timeline shows. With
+    /// `None`, the timeline shows all events and the search stops at any notable one, such as a
+    /// role change, commit, rejection or crash.
+    SetEventFilter(Option<EventFilter>),
+    Faster,
+    Slower,
+    SetSpeed(Speed),
+    /// Runs until the node's host has completed the stage.
+    RunToStage {
+        node: u64,
+        stage: HostStage,
+    },
+    /// Chooses the function that `RunTo` searches for.
+    SetBreakpoint(Breakpoint),
+    /// Jumps to the nearest step in which the chosen function runs.
+    RunTo {
+        direction: Direction,
+        /// Where a failed search of a long run continues. `None` means the current position.
+        from: Option<usize>,
+    },
+    /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
+    /// steps.
+    Clicker(Direction),
+}
+
+/// Actions that change the selection.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Select {
+    /// Selects the node with this ID, or clears the selection.
+    Node(Option<u64>),
+    /// The user clicked this node in a diagram.
+    ClickNode(u64),
+    /// The user pressed a digit key. It answers the open question if there is one, and otherwise
+    /// selects a node.
+    Digit(u64),
+    /// Selects the message with this ID, or clears the selection.
+    Message(Option<u64>),
+    /// Selects a message in the sequence diagram. Unless it is in flight, first seeks to the
+    /// position at which it was `sent`.
+    SentMessage { id: u64, sent: usize },
+    /// Selects the next message in flight, in the order of sending, and wraps around.
+    NextMessage,
+    /// The pointer entered or left something that can be highlighted.
+    Hover(Option<Hover>),
+    /// Selects the follower whose Progress is shown in detail.
+    Follower(Option<u64>),
+    /// Pins the Node tab to this node. With `None`, the tab shows the node that acted in each step.
+    Inspect(Option<u64>),
+    /// Selects the field of the Node tab with this dotted path, such as `raftLog.unstable.offset`,
+    /// and expands it and its ancestors. `None` clears the selection.
+    Field(Option<String>),
+    /// Selects a visible row of the Node tab. `expand` shows or hides its children.
+    FieldRow { path: String, expand: Option<bool> },
+    /// Moves this node to the next side in the partition editor.
+    CycleSide(u64),
+    /// Pauses and selects a call in the Calls tab.
+    Call(CallChoice),
+}
+
+/// Actions that edit or send client requests.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Client {
+    /// Replaces the text of the proposal field.
+    Draft(String),
+    /// Proposes the drafted text, or the suggested value if the draft is empty.
+    ProposeDraft,
+    /// Proposes a value without using the draft.
+    Propose {
+        /// The node that receives the proposal. `None` means the leader, or the first running node
+        /// if there is no leader.
+        via: Option<u64>,
+        /// The key and value, such as `x=1`.
+        text: String,
+    },
+    /// Edits one field of the request in the client panel.
+    Edit(RequestEdit),
+    /// Sends the request in the client panel.
+    SendRequest,
+}
+
+/// Actions that change the simulated cluster.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Command {
+    /// Applies a simulator input.
+    Input(Box<Input>),
+    /// Restores all cut links.
+    Heal,
+    /// Partitions the network as set up in the partition editor.
+    Partition,
+    /// Proposes the typed membership changes together, for example `v4 r3`.
+    ChangeMembership(String),
+    /// Changes the setting `name` to the typed number or range.
+    Set { name: &'static str, text: String },
+    /// Applies a keyboard shortcut to the selected node or message.
+    OnSelected(Shortcut),
+    /// Makes a follower's log diverge, and plays the rejection and the backoff.
+    CauseRejection,
+    /// Returns to the opening of the start page's run and plays one of its actions.
+    Start(StartAction),
+}
+
+/// An action of the start page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StartAction {
+    /// Plays until the pending proposal is applied.
+    FollowProposal,
+    /// Heals the partition, and plays until the follower's stale tail is replaced.
+    Reconnect,
+    /// Crashes the leader, and plays until another one is elected.
+    CrashLeader,
+}
+
+/// Actions that choose which run or branch is shown.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Run {
+    /// Starts the built-in scenario with this ID.
+    LoadScenario(String),
+    /// Restarts the default scenario with this number of nodes.
+    SetNodes(u64),
+    /// Restarts the scenario with this seed.
+    SetSeed(u64),
+    /// Parses the typed seed and restarts the scenario with it.
+    SeedText(String),
+    /// Restarts the scenario with this probe strategy.
+    SetProbe(ProbeStrategy),
+    /// Returns to the start page, or in an embed to the default scenario. This can be undone.
+    Reset,
+    /// Undoes the last command. If there is none, returns to the previous run.
+    Undo,
+    Redo,
+    /// Starts a new branch here. The recorded steps after this position stay on the old branch and
+    /// are not replayed.
+    Fork,
+    /// The saved runs and the progress of all tabs have been read from browser storage.
+    SavedWorkLoaded(Vec<SavedRun>, LessonProgress),
+    /// A save has failed, or has deleted an older run.
+    SaveProblem(SaveProblem),
+    /// Opens the saved run with this name.
+    Reopen(String),
+    /// Switches to the branch with this index.
+    SwitchBranch(usize),
+    /// Opens the text in the script panel as a new run.
+    OpenScript,
+    /// Replaces the text in the script panel.
+    ScriptText(String),
+    /// Writes the current run into the script panel as a script.
+    CopyRunToScript,
+    /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
+    /// script panel, or imported if it is an exported progress file.
+    ScriptLoaded {
+        text: String,
+        open_now: bool,
+    },
+    /// A dropped or chosen file could not be opened.
+    FileUnreadable(FileError),
+    /// Fetches and opens the lesson, challenge or script at this URL.
+    OpenSource(String),
+    /// Nothing could be fetched from this URL.
+    SourceMissing(String),
+    /// The solver has found that Raft cannot produce the puzzle `logs`.
+    ImpossibleLogs {
+        logs: String,
+        reason: String,
+    },
+    /// Opens the comparison panel and replays the latest backoff under each probe strategy.
+    CompareStrategies,
+    /// Shows the branch with this index next to the current run. `None` ends the comparison.
+    CompareBranch(Option<usize>),
+}
+
+/// The reason why dropped or chosen files could not be opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FileError {
+    pub kind: FileErrorKind,
+    /// The name of the file. Empty for [`FileErrorKind::NoFile`].
+    pub name: String,
+}
+
+/// What is wrong with a dropped or chosen file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileErrorKind {
+    TooLarge,
+    /// The file is binary or could not be read.
+    NotText,
+    /// The file is text in an unsupported legacy encoding.
+    LegacyEncoding,
+    /// The file is part of an etcd data directory, which the logs page opens.
+    EtcdWal,
+    /// Only hidden or system files were dropped, or none at all.
+    NoFile,
+}
+
+/// Actions for lessons, challenges and paths.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Study {
+    /// Fetches and starts the built-in lesson or challenge with this ID.
+    Open(String),
+    /// Opens the step of a path with this index. With `None`, a built-in path continues where the
+    /// learner stopped, and any other path starts at its first step.
+    OpenPath { path: String, step: Option<usize> },
+    /// Starts a lesson or challenge whose files have been loaded.
+    Start(Box<LessonFiles>),
+    /// The files of the lesson with this ID could not be fetched.
+    Missing(String),
+    /// The Markdown `text` of lesson `id` has been fetched in the language `tag`.
+    Translated {
+        id: String,
+        tag: &'static str,
+        text: String,
+    },
+    /// Shows the next or the previous card.
+    TurnCard(Direction),
+    /// Replaces the text of the answer field.
+    TypeAnswer(String),
+    /// Answers the question on the current card.
+    Answer(String),
+    /// Shows one more hint.
+    Hint,
+    /// Reveals the right answer, or plays the worked solution.
+    ShowSolution,
+    /// Closes the lesson but keeps its run.
+    Leave,
+    /// Returns to the lesson that was closed last.
+    Return,
+    /// Restores the current card's position after the user has left it.
+    ReturnToCard,
+    /// Shows the first card.
+    FirstCard,
+    /// Deletes the lesson progress and the saved runs. The first time, it only asks the user to
+    /// confirm.
+    DeleteProgress,
+}
+
+/// Actions that change the appearance without affecting the run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum View {
+    Theme(Theme),
+    Locale(Locale),
+    Depth(Depth),
+    /// Sets how far a step goes.
+    StepSize(StopAt),
+    /// Opens a panel, or closes it if it is already open. In presentation mode no panel opens, and
+    /// [`Panel::Present`] opens the speaker window instead.
+    Open(Panel),
+    /// Closes the open panel.
+    Close,
+    /// Opens a tab of the side panel.
+    OpenTab(Tab),
+    /// Shows or hides the tabs in an embed.
+    ToggleEmbeddedTabs,
+    /// Sets the width of the side panel in CSS pixels. `None` restores the default.
+    ResizePanel(Option<u16>),
+    /// Fetches a table of the inspector's texts if necessary, and shows it.
+    LoadTexts(Table),
+    /// Shows or hides the earlier steps in the Calls tab.
+    ToggleEarlierCalls,
+    /// Dismisses the notice with this ID.
+    Dismiss(u32),
+    /// Closes or deselects one thing, as the Escape key does.
+    Escape,
+    /// Toggles presentation mode, which shows only the logs, the headline and the timeline.
+    TogglePresentation,
+    ToggleBlackScreen,
+    ToggleLargeText,
+    ToggleTallTimeline,
+    ZoomTimeline(Zoom),
+    /// Focuses the proposal field. If no such field is shown, proposes the draft instead.
+    FocusProposal,
+    /// Opens the speaker window, or brings it to the front.
+    OpenSpeakerWindow,
+    /// A measured pane has a new size.
+    Resized(MeasuredPane, Size),
+    /// Shows the informational notice with this locale key, to report the result of an effect.
+    Notify(Key),
+    /// Several files were dropped or chosen, but only the named one was opened.
+    OnlyOpened(String),
+    /// An asset that an action needed could not be fetched.
+    AssetFetchFailed,
+}
+
+/// A table of the inspector's texts, which is fetched on demand.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Table {
+    /// The source of each traced function, by `FILE:LINE`. The site's build writes it.
+    Source,
+    /// The explanation of each traced function, by its name in the catalogue.
+    Functions,
+    /// The explanation of each field in the Node tab.
+    Fields,
+}
+
+/// The direction in which to zoom by one level.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Zoom {
+    In,
+    Out,
+}
+
+/// Implements `From<Group> for Action` for each group of actions.
+macro_rules! groups {
+    ($($group:ident),*) => { $(
+        impl From<$group> for Action {
+            fn from(action: $group) -> Self {
+                Action::$group(action)
+            }
+        }
+    )* };
+}
+groups!(Time, Select, Client, Command, Run, Study, View, Export);
+
+impl From<Input> for Action {
+    fn from(input: Input) -> Self {
+        Action::Command(Command::Input(Box::new(input)))
+    }
+}
+
+/// The thing under the pointer. Every part of the app that shows it highlights it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hover {
+    Node(u64),
+    Message(u64),
+    Cell { node: u64, index: u64 },
+}
+
+/// Something to download, copy or open outside the app.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Export {
+    /// Downloads the diagrams as an SVG file.
+    Svg,
+    /// Downloads the diagrams as a PNG file.
+    Png,
+    /// Copies a text description of the current step.
+    Text,
+    /// Downloads the text in the script panel.
+    Script,
+    /// Copies the result link of a solved challenge.
+    ResultLink,
+    /// Downloads the lesson progress.
+    LessonProgress,
+    /// Opens the current step in the full app, in a new window.
+    OpenFullApp,
+    /// Downloads the run as a script.
+    Run,
+    /// Copies a link or an HTML snippet that shows the current step.
+    Share(ShareFormat),
+}
+
+/// The format in which the current step is shared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShareFormat {
+    Link,
+    /// An `<iframe>`.
+    Iframe,
+    /// A `<raft-glass>` element.
+    Element,
+}
+
+/// A keyboard shortcut that acts on the selected node or message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shortcut {
+    Crash,
+    Restart,
+    Campaign,
+    Isolate,
+    Deliver,
+    Drop,
+}
+
+/// A panel. It replaces the tabs of the side panel or, in the case of the library, the main area.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    /// Run options, appearance, and links to the less common panels.
+    Menu,
+    /// The list of keyboard shortcuts.
+    Keys,
+    /// The legend of the diagrams.
+    Legend,
+    /// Opens a script, a trace, a link or the logs of an etcd cluster.
+    Script,
+    /// The settings of the simulated cluster.
+    Settings,
+    /// The client panel and the list of requests.
+    Requests,
+    /// Options for presenting.
+    Present,
+    /// Compares probe strategies, or the current run with a branch.
+    Compare,
+    /// Links, partitions and network faults.
+    Network,
+    /// The less common commands for the selected node.
+    Node,
+    /// The event filter and the branches.
+    Playback,
+    /// The list of lessons, scenarios and saved runs.
+    Library,
+    Share,
+}

@@ -1,0 +1,64 @@
+//! Assets that are fetched on demand: translations, scenario scripts, and the inspector's texts.
+use crate::action::{Action, Run, View};
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::store::options::Options;
+use crate::store::saved_run::SavedText;
+use crate::store::scripts;
+use crate::store::setup::is_built_in_scenario;
+use crate::view_model::inspector_texts;
+
+/// Returns the path of an asset that the action needs and that has not been fetched yet.
+pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
+    match action {
+        Action::View(View::Locale(locale)) => unfetched_locale_file(*locale),
+        Action::SetOptions { options, .. } => for_options(options, None).pop(),
+        Action::View(View::LoadTexts(table)) => {
+            (!inspector_texts::is_loaded(*table, store.locale()))
+                .then(|| inspector_texts::file(*table, store.locale()))
+        }
+        Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
+        Action::Run(Run::Reopen(name)) => {
+            let run = store.saved_runs.iter().find(|run| run.name == *name)?;
+            for_saved_run(&run.text)
+        }
+        _ => None,
+    }
+}
+
+/// Returns the paths of the unfetched assets that the options need. `preferred` is the language to
+/// use if the options set none.
+pub fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> {
+    let texts = options.locale.or(preferred).and_then(unfetched_locale_file);
+    let script = options.scenario.as_deref().and_then(unfetched_script_file);
+    texts.into_iter().chain(script).collect()
+}
+
+/// Returns the path of the scenario script that a saved run needs, unless it has been fetched.
+pub fn for_saved_run(text: &str) -> Option<String> {
+    unfetched_script_file(SavedText::parse(text)?.value("source")?)
+}
+
+/// Caches a fetched asset. Returns `false` if its path is unknown, or if it is a translation or
+/// table of texts that cannot be parsed. Scenario scripts are not validated.
+pub fn add(name: &str, text: &str) -> bool {
+    let stem = |prefix: &str, suffix: &str| name.strip_prefix(prefix)?.strip_suffix(suffix);
+    if let Some(tag) = stem("locales/", ".json") {
+        return Locale::from_tag(tag).is_some_and(|locale| locale.load(text));
+    }
+    if inspector_texts::is_table(name) {
+        return inspector_texts::load(name, text);
+    }
+    let id = stem("scenarios/", ".raft").filter(|id| is_built_in_scenario(id));
+    id.map(|id| scripts::insert(id, text)).is_some()
+}
+
+/// Returns the path of the locale's texts, unless they are loaded.
+fn unfetched_locale_file(locale: Locale) -> Option<String> {
+    (!locale.is_loaded()).then(|| locale.file())
+}
+
+/// Returns the path of the scenario's script, unless it is loaded.
+fn unfetched_script_file(id: &str) -> Option<String> {
+    scripts::needs_fetch(id).then(|| format!("scenarios/{id}.raft"))
+}

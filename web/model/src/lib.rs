@@ -1,0 +1,22 @@
+//! The state of the web app and everything derived from it, without Yew or any browser API.
+//!
+//! ```text
+//! Action -> Store::reduce -> Timeline -> view_model -> plain data for the components
+//! ```
+//!
+//! This crate is internal. Its items are public only for the `web` crate, and change freely.
+#![doc(hidden)]
+#![forbid(unsafe_code)]
+
+pub mod action;
+pub mod assets;
+pub mod i18n;
+pub mod keyboard;
+pub mod store;
+pub mod tenths;
+pub mod view_model;
+
+#[cfg(test)]
+mod test_support;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,121 @@
+//! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
+mod plan;
+mod stops;
+#[cfg(test)]
+mod tests;
+
+use super::rehearsal::MAX_WAIT_STEPS;
+use super::rejection_notice;
+use crate::i18n::{Key, Sentence, keys};
+use crate::store::Store;
+use crate::store::notice::Args;
+use cluster::input::InputError;
+use plan::{Obstacle, Preparation};
+use raft_core::{NodeId, ProgressState};
+use std::ops::RangeInclusive;
+use story::StepDescription;
+use timeline::INPUT_LIMIT;
+
+/// What *Cause a rejection* did to the run.
+pub struct CausedRejection {
+    /// The locale keys of the sentences that say so.
+    pub sentences: Vec<Key>,
+    /// The values of the placeholders in those sentences.
+    pub args: Args,
+    /// The positions from the first rejected `MsgApp` to the one at which the logs match.
+    pub positions: RangeInclusive<usize>,
+}
+
+impl Store {
+    /// Returns what *Cause a rejection* did, if the current position is within its backoff.
+    pub fn caused_rejection(&self) -> Option<&CausedRejection> {
+        let caused = self.run.caused_rejection.as_ref();
+        caused.filter(|caused| caused.positions.contains(&self.position()))
+    }
+
+    /// Returns whether to offer the command. In a lesson it would do the learner's task.
+    pub fn can_cause_rejection(&self) -> bool {
+        self.accepts_input() && self.study.lesson.is_none()
+    }
+
+    /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
+    /// the narration should say what would. It does not while another follower's backoff is in
+    /// progress, because a hint may be at work there.
+    pub fn has_missed_hint(&self, step: &StepDescription) -> bool {
+        let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
+            Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),
+            Sentence::DropsWithoutBackoff => Some(0),
+            _ => None,
+        });
+        let is_free_play = self.run.has_user_input && self.can_cause_rejection();
+        own_backoffs.filter(|_| is_free_play).is_some_and(|own| {
+            let rows = self
+                .lab()
+                .nodes()
+                .into_iter()
+                .flat_map(|node| node.progress);
+            let backoffs =
+                rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
+            backoffs.count() <= own
+        })
+    }
+
+    /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
+    /// not possible, only shows a notice with the reason.
+    pub(super) fn cause_rejection(&mut self) -> bool {
+        if self.view.embed.readonly {
+            return self.notify(keys::REFUSAL_READONLY, Vec::new());
+        }
+        if let Some(position) = self.step_target() {
+            self.seek(position);
+        }
+        let plan = match plan::plan(self.lab()) {
+            Ok(plan) => plan,
+            Err(obstacle) => {
+                let key = match obstacle {
+                    Obstacle::NotSimulated => keys::REJECTION_NOT_SIMULATED,
+                    Obstacle::NoFollower => keys::REJECTION_NO_FOLLOWER,
+                    Obstacle::Faults => keys::REJECTION_FAILED,
+                };
+                return self.notify(key, Vec::new());
+            }
+        };
+        if self.position() + plan.inputs.len() + MAX_WAIT_STEPS > INPUT_LIMIT {
+            let error = InputError::RunIsFull { limit: INPUT_LIMIT };
+            return self.view.notices.show(rejection_notice(&error));
+        }
+        let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
+        let leadership = |store: &Store| plan::leader(store.lab()).map(|node| (node.id, node.term));
+        let (had_faults, old_leadership) = (plan::has_faults(self.lab()), leadership(self));
+        self.push_rehearsed(&plan.inputs);
+        self.after_input(before, branches);
+        self.view.notices.expire();
+        self.view.panel = None;
+        self.select_leader();
+        let has_new_leader = leadership(self) != old_leadership;
+        let (key, node): (Key, NodeId) = match plan.preparation {
+            Preparation::Repair if has_new_leader => {
+                (keys::REJECTION_REPAIRED_ELECTED, plan.follower)
+            }
+            Preparation::Repair => (keys::REJECTION_REPAIRED, plan.follower),
+            Preparation::StaleTail { old_leader } => (keys::REJECTION_STALE_TAIL, old_leader),
+            Preparation::Lag => (keys::REJECTION_LAGGING, plan.follower),
+        };
+        let mut sentences = vec![key];
+        if had_faults && plan.preparation != Preparation::Repair {
+            sentences.push(keys::REJECTION_FAULTS_ENDED);
+        }
+        let leader = leadership(self).map_or(0, |(id, _)| id);
+        let args = [
+            ("node", node),
+            ("follower", plan.follower),
+            ("leader", leader),
+        ];
+        self.run.caused_rejection = Some(CausedRejection {
+            sentences,
+            args: args.map(|(name, id)| (name, id.to_string())).into(),
+            positions: self.position()..=self.play_waypoints(&plan.stops),
+        });
+        true
+    }
+}

@@ -1,0 +1,239 @@
+//! Compares the three probe strategies on the same logs, and the current run with another branch.
+pub mod strategies;
+
+use super::Store;
+use crate::action::Panel;
+use crate::i18n::Sentence;
+use cluster::event::{Event, LogEvent, NetworkEvent};
+use raft_core::{MessageType, NodeId};
+use strategies::{BackoffComparison, Search};
+use timeline::{EventKinds, Timeline};
+
+/// For how many events after a rejection the narration still offers the comparison. That is enough
+/// for the follower to catch up.
+const OFFER_EVENTS: usize = 40;
+/// Maximum number of steps that are searched for that rejection, which happens on every redraw.
+const OFFER_STEPS: usize = 200;
+
+/// The results of comparisons. They are discarded when the run or the branch changes.
+#[derive(Clone, Default)]
+pub struct Comparison {
+    /// The backoff under each strategy, if the last comparison found one.
+    pub backoff: Option<BackoffComparison>,
+    /// How many times the strategies have been compared.
+    pub replay_count: u32,
+    /// The branch that is shown next to the current run.
+    pub branch: Option<ComparedBranch>,
+}
+
+/// A branch that is shown next to the current run.
+#[derive(Clone)]
+pub struct ComparedBranch {
+    /// The index among the branches of the current run.
+    pub index: usize,
+    /// The branch's own timeline, which follows the current position.
+    pub timeline: Box<Timeline>,
+}
+
+impl Store {
+    /// Pauses and shows the current or latest backoff under each probe strategy.
+    pub(super) fn compare_strategies(&mut self) -> bool {
+        self.pause();
+        self.view.show_panel(Panel::Compare);
+        self.refresh_comparison();
+        true
+    }
+
+    /// Replays the backoff under each probe strategy if the comparison panel is open. The current
+    /// run does not move.
+    pub(super) fn refresh_comparison(&mut self) {
+        if self.view.panel != Some(Panel::Compare) || !self.lab().is_interactive() {
+            return;
+        }
+        let selected = self
+            .selection
+            .node
+            .filter(|node| self.selection.is_user_selected && self.leader() != Some(*node));
+        let is_probing = self.is_probe_in_flight();
+        let searches = |follower| {
+            let (latest, upcoming) = (Search::Latest(follower), Search::Upcoming(follower));
+            if is_probing {
+                [upcoming, latest]
+            } else {
+                [latest, upcoming]
+            }
+        };
+        let compare = |search| strategies::compare(&self.run.timeline, search);
+        let compare_for = |follower| searches(follower).into_iter().find_map(compare);
+        self.run.comparison.backoff = selected
+            .and_then(|follower| compare_for(Some(follower)))
+            .or_else(|| compare_for(Some(self.rejecting_follower(is_probing)?)))
+            .or_else(|| compare_for(None));
+        self.run.comparison.replay_count += 1;
+    }
+
+    /// Returns the follower whose rejection the current step sends or handles. If `is_probing`,
+    /// that can also be the follower that is about to reject the step's `MsgApp`.
+    fn rejecting_follower(&self, is_probing: bool) -> Option<NodeId> {
+        let mut events = self.run.timeline.events().iter();
+        events.find_map(|event| match event {
+            Event::Log(
+                LogEvent::AppRejected { follower, .. } | LogEvent::RejectHandled { follower, .. },
+            ) => Some(*follower),
+            Event::Network(NetworkEvent::Sent { message })
+                if is_probing && message.kind == MessageType::MsgApp && message.index > 0 =>
+            {
+                let previous = self
+                    .lab()
+                    .entries(message.to, message.index..=message.index);
+                let has_previous = previous.iter().any(|entry| entry.term == message.log_term);
+                (!has_previous).then_some(message.to)
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns whether a rejection is in progress or has just happened, so that the narration
+    /// offers the comparison.
+    pub fn offers_comparison(&self) -> bool {
+        let (timeline, position) = (&self.run.timeline, self.position());
+        let ordinal = timeline.summary_at(position).ordinal;
+        let recent = timeline
+            .summaries()
+            .range(0..position + 1)
+            .rev()
+            .take(OFFER_STEPS);
+        let mut recent = recent.take_while(|step| ordinal - step.ordinal <= OFFER_EVENTS);
+        self.lab().is_interactive()
+            && (recent.any(|step| step.kinds.contains(EventKinds::REJECT))
+                || self.is_probe_in_flight())
+    }
+
+    /// Returns whether the current step sent a `MsgApp` that is about to be rejected.
+    fn is_probe_in_flight(&self) -> bool {
+        // Describing a step is too slow to do for every one.
+        let kinds = self.run.timeline.summary_at(self.position()).kinds;
+        kinds.contains(EventKinds::SENT)
+            && !kinds.contains(EventKinds::QUIET)
+            && self.describe_step().headline == Sentence::ProbeSent
+    }
+
+    /// Shows the branch with this index next to the current run. `None` ends the comparison.
+    pub(super) fn compare_branch(&mut self, branch: Option<usize>) -> bool {
+        self.run.comparison.branch = branch.and_then(|index| {
+            let timeline = Box::new(self.run.timeline.on_branch(index)?);
+            Some(ComparedBranch { index, timeline })
+        });
+        self.sync_comparison();
+        true
+    }
+
+    /// Moves the compared branch to the current position, simulating further if necessary.
+    pub(super) fn sync_comparison(&mut self) {
+        let position = self.position();
+        if let Some(ComparedBranch { timeline, .. }) = &mut self.run.comparison.branch {
+            while timeline.len() < position && timeline.step() {}
+            timeline.seek(position);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::{Client, Command, Run, Select, Time, View};
+    use cluster::input::{Input, NodeInput};
+
+    /// Compares the strategies and returns the number of rejections under each.
+    fn rejections(store: &mut Store) -> Vec<usize> {
+        store.reduce(Run::CompareStrategies);
+        let backoff = store.run.comparison.backoff.iter();
+        let replays = backoff.flat_map(|backoff| &backoff.replays);
+        replays.map(|replay| replay.rejections.len()).collect()
+    }
+
+    #[test]
+    fn better_reject_hints_repair_figure_7_with_fewer_rejections() {
+        let mut store = Store::with_scenario("figure-7");
+        assert_eq!(rejections(&mut store).len(), 3, "the opening looks ahead");
+        store.repeat(300, Time::Step);
+        store.reduce(Select::Node(Some(6)));
+        assert_eq!(rejections(&mut store), [5, 3, 1]);
+    }
+
+    fn compared_follower(store: &mut Store) -> NodeId {
+        store.reduce(Run::CompareStrategies);
+        let backoff = store.run.comparison.backoff.as_ref();
+        backoff.expect("the run has a backoff").follower
+    }
+
+    #[test]
+    fn the_narrated_follower_is_compared_unless_another_is_selected() {
+        let mut store = Store::with_options(&[("scenario", "figure-7"), ("call", "MaybeDecrTo")]);
+        assert_eq!(compared_follower(&mut store), 3);
+        store.reduce(Select::Node(Some(6)));
+        assert_eq!(compared_follower(&mut store), 6);
+    }
+
+    #[test]
+    fn every_probe_and_rejection_of_figure_7_compares_the_narrated_follower() {
+        let mut store = Store::with_scenario("figure-7");
+        let mut checked = 0;
+        for _ in 0..150 {
+            store.reduce(Time::Step);
+            let step = store.describe_step();
+            if let Sentence::ProbeSent | Sentence::TooShort | Sentence::Back = step.headline {
+                let headline = step.headline_text(store.locale());
+                let follower = format!("n{}", compared_follower(&mut store));
+                assert!(headline.contains(&follower), "{follower}: {headline}");
+                checked += 1;
+            }
+        }
+        assert!(checked > 5, "{checked}");
+    }
+
+    #[test]
+    fn every_moment_of_a_backoff_in_free_play_gives_the_same_comparison() {
+        for probe in ["decrement", "term-hint"] {
+            let mut store = Store::with_options(&[("probe", probe)]);
+            store.reduce(Command::CauseRejection);
+            let start = store.position();
+            store.watch_playback();
+            for position in start..=store.position() {
+                store.reduce(Time::Seek(position));
+                let lab = store.lab().clone();
+                assert_eq!(rejections(&mut store), [4, 3, 1], "{probe} at {position}");
+                assert!(*store.lab() == lab);
+            }
+        }
+    }
+
+    #[test]
+    fn opening_the_panel_compares_and_an_undo_updates_it() {
+        let mut store = Store::fresh();
+        store.reduce(Command::CauseRejection);
+        store.watch_playback();
+        store.reduce(View::Open(Panel::Compare));
+        assert!(store.run.comparison.backoff.is_some());
+        store.reduce(Run::Undo);
+        assert_eq!(store.run.comparison.backoff, None);
+    }
+
+    #[test]
+    fn a_compared_branch_follows_the_position() {
+        let mut store = Store::with_scenario("first-light");
+        let fork = store.position();
+        store.reduce(Client::ProposeDraft);
+        store.repeat(30, Time::Step);
+        store.reduce(Time::Seek(fork));
+        store.reduce(Input::Node(2, NodeInput::Crash));
+        store.reduce(Run::CompareBranch(Some(0)));
+        // Step past the recorded end of the compared branch.
+        for _ in 0..90 {
+            store.reduce(Time::Step);
+            let compared = store.run.comparison.branch.as_ref();
+            let branch = compared.expect("a branch is being compared");
+            assert_eq!(branch.timeline.position(), store.position());
+        }
+    }
+}

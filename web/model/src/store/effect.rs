@@ -1,0 +1,32 @@
+//! Side effects as values. `Store::reduce` returns them and the root component performs them.
+
+use super::catalogue::LessonLocation;
+use super::saved_run::RunToSave;
+use crate::action::Export;
+
+/// A side effect that needs the browser.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Effect {
+    /// Fetches and starts a built-in lesson or challenge.
+    FetchLesson(LessonLocation),
+    /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.
+    FetchTranslation {
+        id: &'static str,
+        file: String,
+        tag: &'static str,
+    },
+    /// Fetches and opens the lesson or script at this URL.
+    FetchSource(String),
+    /// Opens the speaker window, or brings it to the front.
+    OpenSpeakerWindow,
+    /// Saves the run that another run has just replaced.
+    SavePrevious(RunToSave),
+    /// Saves the current run, then reads the saved runs and the progress of all tabs.
+    LoadSavedWork,
+    /// Deletes the saved runs and the lesson progress from browser storage.
+    DeleteSavedWork,
+    /// Focuses the proposal field.
+    FocusProposal,
+    /// Downloads, copies or opens an export.
+    Export(Export),
+}

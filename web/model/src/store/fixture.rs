@@ -1,0 +1,66 @@
+//! Stores for tests. They step from event to event and have animations turned off.
+use super::Store;
+use super::lesson::LessonFiles;
+use super::options::Options;
+use super::prefs::{Motion, Prefs};
+use crate::action::{Action, Run};
+use crate::i18n::Key;
+use course::lesson::Kind;
+
+impl Store {
+    /// Creates a store with default options.
+    pub fn fresh() -> Self {
+        Store::with_options(&[])
+    }
+
+    /// Creates a store from option names and values.
+    pub fn with_options(options: &[(&str, &str)]) -> Self {
+        let entries = options
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+        Store::new(
+            Options::parse(entries),
+            Prefs::stepping_by_event(),
+            Motion::Reduced,
+        )
+    }
+
+    /// Creates a store that shows a built-in scenario.
+    pub fn with_scenario(scenario: &str) -> Self {
+        Store::with_options(&[("scenario", scenario)])
+    }
+
+    /// Types a script into the script panel and opens it.
+    pub fn open_script_text(&mut self, script: &str) {
+        self.reduce(Run::ScriptText(script.to_owned()));
+        self.reduce(Run::OpenScript);
+    }
+
+    /// Applies the same action several times.
+    pub fn repeat(&mut self, times: usize, action: impl Into<Action> + Clone) {
+        for _ in 0..times {
+            self.reduce(action.clone());
+        }
+    }
+
+    /// Returns the locale keys of the visible notices, oldest first.
+    pub fn notice_keys(&self) -> Vec<Key> {
+        let notices = self.view.notices.list().iter();
+        notices.map(|notice| notice.key).collect()
+    }
+}
+
+/// Reads the script and the English text of a built-in lesson from the repository.
+pub fn lesson_files(id: &str) -> LessonFiles {
+    let directory = format!("{}/../../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
+    let file = |name| {
+        std::fs::read_to_string(format!("{directory}/{name}")).expect("the lesson file exists")
+    };
+    LessonFiles {
+        is_built_in: true,
+        id: id.to_owned(),
+        kind: Kind::Lesson,
+        script: file(Kind::Lesson.script()),
+        texts: vec![("en".to_owned(), file("en.md"))],
+    }
+}

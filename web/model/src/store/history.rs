@@ -1,0 +1,258 @@
+//! Undo and redo, both of commands within a run and of replacing the run.
+#[cfg(test)]
+mod tests;
+
+use super::Store;
+use super::effect::Effect;
+use super::lesson::Lesson;
+use super::run::RunState;
+use crate::i18n::keys;
+use std::sync::Arc;
+
+/// Maximum number of replaced runs that are kept for undo.
+const MAX_RUNS: usize = 8;
+
+/// A position on a branch of the timeline.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cursor {
+    branch: Arc<str>,
+    position: usize,
+}
+
+/// One undoable command: the cursor before and after it.
+#[derive(Clone, Debug, PartialEq)]
+struct UndoEntry {
+    before: Cursor,
+    after: Cursor,
+    /// The number of accepted proposals before the command.
+    proposal_count: u64,
+}
+
+/// The undoable commands of one run, oldest first.
+#[derive(Clone, Debug, Default)]
+pub struct UndoStack {
+    done: Vec<UndoEntry>,
+    /// Undone commands. The last one is redone first.
+    undone: Vec<UndoEntry>,
+}
+
+/// A run and its lesson, kept while another run is shown.
+struct StashedRun {
+    run: RunState,
+    lesson: Option<Lesson>,
+}
+
+/// The runs that undo and redo can return to.
+#[derive(Default)]
+pub struct RunHistory {
+    before: Vec<StashedRun>,
+    after: Vec<StashedRun>,
+}
+
+impl RunHistory {
+    /// Returns whether undoing the current run would return to a lesson.
+    pub(super) fn previous_run_is_lesson(&self) -> bool {
+        self.before
+            .last()
+            .is_some_and(|stashed| stashed.lesson.is_some())
+    }
+}
+
+impl Store {
+    /// Returns the current branch and position.
+    pub fn cursor(&self) -> Cursor {
+        Cursor {
+            branch: self.run.timeline.branch_name().clone(),
+            position: self.position(),
+        }
+    }
+
+    /// Records an undoable command that began at `before`, and clears the redo history.
+    pub(super) fn record_undo(&mut self, before: Cursor) {
+        let entry = UndoEntry {
+            before,
+            after: self.cursor(),
+            proposal_count: self.run.proposal_count,
+        };
+        self.run.undo_stack.done.push(entry);
+        self.run.undo_stack.undone.clear();
+        self.history.after.clear();
+    }
+
+    /// Makes `run` the current run and clears the runs kept for redo. The old run and its lesson
+    /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
+    pub(super) fn switch_run(&mut self, run: RunState) {
+        let stashed = self.swap_run(StashedRun { run, lesson: None });
+        if stashed.run.has_user_moved {
+            self.history.before.push(stashed);
+        }
+        self.history.after.clear();
+        if self.history.before.len() > MAX_RUNS {
+            self.history.before.remove(0);
+        }
+    }
+
+    /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
+    /// shows a notice if there is none.
+    pub(super) fn undo(&mut self) -> bool {
+        self.pause();
+        let done = self.run.undo_stack.done.pop();
+        if let Some(entry) = done.or_else(|| self.last_recorded_command()) {
+            self.revert(&entry);
+            self.run.undo_stack.undone.push(entry);
+            return true;
+        }
+        match self.history.before.pop() {
+            Some(stashed) => {
+                let current = self.swap_run(stashed);
+                self.history.after.push(current);
+                true
+            }
+            None => self.notify(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
+        }
+    }
+
+    /// Undoes all commands on this run's undo stack and returns whether there were any.
+    pub(super) fn undo_all(&mut self) -> bool {
+        let count = self.run.undo_stack.done.len();
+        for _ in 0..count {
+            self.undo();
+        }
+        count > 0
+    }
+
+    /// Pauses and redoes the last undone command. If there is none, returns to the next run, or
+    /// shows a notice if there is none.
+    pub(super) fn redo(&mut self) -> bool {
+        self.pause();
+        if let Some(entry) = self.run.undo_stack.undone.pop() {
+            self.reapply(&entry);
+            self.run.undo_stack.done.push(entry);
+            return true;
+        }
+        match self.history.after.pop() {
+            Some(stashed) => {
+                let current = self.swap_run(stashed);
+                self.history.before.push(current);
+                true
+            }
+            None => self.notify(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
+        }
+    }
+
+    /// Pauses and starts a new branch at the current position, as an undoable command. The later
+    /// steps stay on the old branch. Shows a notice if there are no later steps.
+    pub(super) fn fork(&mut self) -> bool {
+        self.pause();
+        let before = self.cursor();
+        if !self.run.timeline.branch_off() {
+            return self.notify(keys::NOTICE_NO_FUTURE, Vec::new());
+        }
+        self.record_undo(before);
+        self.on_timeline_changed();
+        true
+    }
+
+    /// Returns the next recorded user input as a script command. Playback will replay that input.
+    pub fn next_recorded_input(&self) -> Option<String> {
+        let from = self.position().max(self.run.setup.notes_valid_until);
+        let mut inputs = self.run.timeline.inputs().interventions();
+        let (_, input) = inputs.find(|(at, _)| *at >= from)?;
+        Some(script::command_text(input))
+    }
+
+    /// Reconstructs the last undoable command from the timeline. This is needed after a reload,
+    /// when the undo stack is empty.
+    fn last_recorded_command(&self) -> Option<UndoEntry> {
+        let cursor = self.cursor();
+        let after_notes = self.run.setup.notes_valid_until..cursor.position;
+        let mut inputs = self.run.timeline.inputs().interventions().rev();
+        let (at, _) = inputs.find(|(at, _)| after_notes.contains(at))?;
+        let cursor_at = |position| Cursor {
+            branch: cursor.branch.clone(),
+            position,
+        };
+        Some(UndoEntry {
+            before: cursor_at(at),
+            after: cursor_at(at + 1),
+            proposal_count: self.run.proposal_count.saturating_sub(1),
+        })
+    }
+
+    /// Returns to the state before a command.
+    fn revert(&mut self, entry: &UndoEntry) {
+        self.move_to(&entry.before);
+        // A command at the end of a branch extended that branch, so cut it off. A command at an
+        // earlier position started a new branch, so switching back is enough.
+        if entry.before.branch == entry.after.branch
+            || *self.run.timeline.branch_name() != entry.before.branch
+        {
+            self.run.timeline.branch_off();
+        }
+        self.run.proposal_count = entry.proposal_count;
+        self.on_timeline_changed();
+    }
+
+    /// Returns to the state after a command that was undone.
+    fn reapply(&mut self, entry: &UndoEntry) {
+        self.move_to(&entry.after);
+        // Commands that came after this one must stay undone.
+        let next = self
+            .run
+            .undo_stack
+            .undone
+            .last()
+            .map(|next| next.before.clone());
+        let cursor = self.cursor();
+        if let Some(next) = next.filter(|next| next.branch == cursor.branch) {
+            self.run.timeline.seek(next.position.max(cursor.position));
+            self.run.timeline.branch_off();
+            self.run.timeline.seek(cursor.position);
+        }
+        self.on_timeline_changed();
+    }
+
+    /// Expires the notices, switches to the cursor's branch if it still exists, and seeks to the
+    /// cursor's position.
+    fn move_to(&mut self, cursor: &Cursor) {
+        self.view.notices.expire();
+        let timeline = &mut self.run.timeline;
+        let mut branches = timeline.branches().iter();
+        let branch = branches.position(|branch| branch.name == cursor.branch);
+        if let Some(branch) = branch.filter(|_| *timeline.branch_name() != cursor.branch) {
+            timeline.switch(branch);
+        }
+        timeline.seek(cursor.position);
+    }
+
+    /// Resets everything derived from the timeline after a switch to another branch or position.
+    pub(super) fn on_timeline_changed(&mut self) {
+        self.run.update_notes_validity();
+        self.run.recent = Default::default();
+        self.run.progress_changes = Default::default();
+        self.run.comparison = Default::default();
+        self.run.start_action = None;
+        self.run.caused_rejection = None;
+        self.show_position();
+        self.refresh_comparison();
+    }
+
+    /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
+    /// the old run for saving, pauses, expires the notices and selects the new run's leader.
+    fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
+        if let Some(run) = self.run_to_save() {
+            self.queue_effect(Effect::SavePrevious(run));
+        }
+        self.pause();
+        self.view.notices.remove_offers();
+        self.view.notices.expire();
+        let before = StashedRun {
+            run: std::mem::replace(&mut self.run, stashed.run),
+            lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),
+        };
+        self.select_leader();
+        self.show_position();
+        self.refresh_comparison();
+        before
+    }
+}

@@ -1,0 +1,202 @@
+//! Opens the tab, call and field that a link, an embed or a lesson card asks for, and describes the
+//! current ones for a link.
+#[cfg(test)]
+mod tests;
+
+use super::Store;
+use super::calls::call_name;
+use super::notice::{self, NoticeKind, NoticeText};
+use super::prefs::{Depth, Tab};
+use super::run_to::{Breakpoint, recorded_name};
+use crate::action::{Direction, Select};
+use crate::i18n::keys;
+use inspector::catalogue;
+use inspector::fields::{self, View};
+use raft_core::NodeId;
+use script::{CallSelector, InspectorCue};
+use std::fmt::Write as _;
+
+/// The options `tab`, `call` and `field`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Inspection {
+    pub tab: Option<Tab>,
+    pub call: Option<CallSelector>,
+    /// A field's path with an optional node in front, such as `n3.raftLog.committed`, or only a
+    /// node.
+    pub field: Option<String>,
+    /// Whether the other options name a position, which a search for the call must not leave.
+    pub has_position: bool,
+}
+
+impl Inspection {
+    /// Returns the tab to open: the named one, or else that of the call or the field.
+    pub fn open_tab(&self) -> Option<Tab> {
+        let implied = self.call.as_ref().map(|_| Tab::Calls);
+        let implied = implied.or(self.field.as_ref().map(|_| Tab::Node));
+        self.tab.or(implied)
+    }
+}
+
+/// Splits the value of the `field` option into its node, if it has one, and its path.
+fn split_field(value: &str) -> (Option<NodeId>, &str) {
+    let (first, path) = value.split_once('.').unwrap_or((value, ""));
+    match first.strip_prefix('n').and_then(|id| id.parse().ok()) {
+        Some(node) => (Some(node), path),
+        None => (None, value),
+    }
+}
+
+impl Store {
+    /// Returns whether the tabs are on screen.
+    pub fn shows_tabs(&self) -> bool {
+        let view = &self.view;
+        match &self.study.lesson {
+            Some(lesson) => lesson.shows_tabs && view.panel.is_none(),
+            None if view.presentation.presenting => false,
+            None if view.embed.is_embedded => view.shows_embedded_tabs,
+            None => view.panel.is_none() && !self.is_on_start_page(),
+        }
+    }
+
+    /// Opens the tab and selects the call and the field that the options ask for. Shows a warning
+    /// for a call or a field that does not exist.
+    pub(super) fn open_requested_inspection(&mut self) {
+        let inspection = self.view.requested_inspection.clone();
+        let Some(tab) = inspection.open_tab() else {
+            return;
+        };
+        let may_move = !inspection.has_position && self.study.lesson.is_none();
+        let call = inspection.call.map(|call| self.open_call(&call, may_move));
+        let field = inspection.field.map(|field| self.open_field(&field));
+        let warnings = [call, field].into_iter().filter_map(|result| result?.err());
+        for warning in warnings {
+            self.view.notices.show_combined(vec![warning]);
+        }
+        self.view.prefs.tab = tab;
+        // This dismisses the start page, which has no tabs.
+        self.run.has_user_moved |= self.is_on_start_page();
+        match &mut self.study.lesson {
+            Some(lesson) => lesson.shows_tabs = true,
+            None => self.view.shows_embedded_tabs = self.view.embed.is_embedded,
+        }
+    }
+
+    /// Selects a call of the current step. If there is none and `may_move` is set, first moves to
+    /// the next step in which the function runs, or else to the previous one. Also sets *Run
+    /// to* to the function, if its list has it.
+    fn open_call(&mut self, call: &CallSelector, may_move: bool) -> Result<(), NoticeText> {
+        let warning = |key| {
+            let args = vec![("value", notice::excerpt(&call.to_string()))];
+            NoticeText::new(NoticeKind::InvalidOption, key, args)
+        };
+        let known = catalogue::resolve(&call.function).ok_or_else(|| warning(keys::OPTION_CALL))?;
+        let (function, node) = (known.name, None);
+        if catalogue::FUNCTIONS.iter().any(|it| it.name == function) {
+            self.set_breakpoint(Breakpoint { function, node });
+        }
+        let recorded = recorded_name(function, self.lab());
+        let select = |store: &mut Self| {
+            store.select_named_call(function, None, call.occurrence)
+                || store.select_named_call(recorded, None, call.occurrence)
+        };
+        if select(self) {
+            return Ok(());
+        }
+        let timeline = &mut self.run.timeline;
+        let find = |direction| Breakpoint { function, node }.find(timeline, direction);
+        let mut found = [Direction::Next, Direction::Previous]
+            .into_iter()
+            .filter_map(find);
+        if may_move && found.next().is_some() {
+            self.show_position();
+            if select(self) {
+                return Ok(());
+            }
+        }
+        Err(warning(keys::OPTION_CALL_NOT_RUN))
+    }
+
+    /// Selects a node, a field or both. Outside a lesson, switches to the view that has the field.
+    fn open_field(&mut self, value: &str) -> Result<(), NoticeText> {
+        let args = vec![("value", notice::excerpt(value))];
+        let warning = NoticeText::new(NoticeKind::InvalidOption, keys::OPTION_FIELD, args);
+        let (named_node, path) = split_field(value);
+        let node = named_node.or_else(|| self.inspected_node());
+        let Some(node) = node.filter(|id| self.node(*id).is_some()) else {
+            return Err(warning);
+        };
+        if named_node.is_some() {
+            self.inspect_node(named_node);
+        }
+        if path.is_empty() {
+            return Ok(());
+        }
+        let has_field = |depth: &Depth| {
+            let view = match depth {
+                Depth::Etcd => View::Etcd,
+                Depth::Paper => View::Paper,
+            };
+            let paths = fields::paths(self.lab(), node, view);
+            paths.iter().any(|known| known == path)
+        };
+        if !has_field(&self.depth()) {
+            let other = Depth::ALL.into_iter().find(has_field);
+            self.view.prefs.depth = other
+                .filter(|_| self.study.lesson.is_none())
+                .ok_or(warning)?;
+        }
+        self.reduce_selection(Select::Field(Some(path.to_owned())));
+        Ok(())
+    }
+
+    /// Opens the tab and selects the call and the field of a lesson card. `raftglass check` has
+    /// validated them, so a missing one is ignored.
+    pub(super) fn follow_cue(&mut self, cue: &InspectorCue) {
+        let Some(tab) = cue.tab.and_then(Tab::from_name) else {
+            return;
+        };
+        if let Some(call) = cue
+            .call
+            .as_ref()
+            .filter(|_| cue.position == self.position())
+        {
+            self.select_named_call(&call.function, None, call.occurrence);
+        }
+        self.reduce_selection(Select::Field(cue.field.clone()));
+        self.view.prefs.tab = tab;
+    }
+
+    /// Returns the URL parameters that restore the open tab and its selection, each with a leading
+    /// `&`. The default tab without a chosen call needs none.
+    pub(super) fn inspection_query(&self) -> String {
+        let mut query = String::new();
+        let lesson = self.study.lesson.as_ref();
+        // A link to a lesson opens the card's step, so it cannot select a call of another step.
+        if lesson.is_some_and(|it| !it.shows_tabs || it.anchor().position != self.position()) {
+            return query;
+        }
+        let _ = match self.view.prefs.tab {
+            Tab::Calls => match self.chosen_call_selector() {
+                Some(call) => write!(query, "&call={call}"),
+                None => Ok(()),
+            },
+            Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
+                (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
+                (Some(node), None) => write!(query, "&field=n{node}"),
+                (None, _) => write!(query, "&tab={}", Tab::Node.as_str()),
+            },
+            tab => write!(query, "&tab={}", tab.as_str()),
+        };
+        query
+    }
+
+    fn chosen_call_selector(&self) -> Option<CallSelector> {
+        let selected = self.selected_call().filter(|call| call.is_chosen)?;
+        let function = call_name(selected.call());
+        let before = selected.step.calls[..selected.index].iter();
+        Some(CallSelector {
+            function: function.to_owned(),
+            occurrence: before.filter(|call| call_name(call) == function).count(),
+        })
+    }
+}

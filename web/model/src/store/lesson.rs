@@ -1,0 +1,303 @@
+//! The state of the open lesson: the current card, the answers, and whether the goal is reached.
+//!
+//! The lesson's run is its script up to the goal. Each card is anchored to a position in that run.
+mod answers;
+mod cards;
+mod study;
+#[cfg(test)]
+mod tests;
+pub use study::StudyState;
+
+use super::catalogue;
+use super::path::PathPosition;
+use super::prefs::Depth;
+use crate::i18n::{Locale, keys};
+use course::challenge::count_actions;
+use course::legacy_names;
+use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
+use litemap::LiteMap;
+use script::{self, AnswerKind, Goal, InspectorCue, Question};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
+use timeline::{Inputs, Timeline};
+
+/// The source files of a lesson or challenge.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonFiles {
+    /// The name of the lesson's directory.
+    pub id: String,
+    pub kind: Kind,
+    pub script: String,
+    /// The language tag and the Markdown source of each translation.
+    pub texts: Vec<(String, String)>,
+    /// Whether the lesson is built in, which means that other translations can be fetched.
+    pub is_built_in: bool,
+}
+
+/// An open lesson, exam or challenge.
+#[derive(Clone, Debug)]
+pub struct Lesson {
+    /// The name of the lesson's directory.
+    pub id: String,
+    pub kind: Kind,
+    /// The number of inputs in the worked solution, not counting the passing of time.
+    pub solution_inputs: usize,
+    /// The view that the front matter chooses.
+    view: Option<View>,
+    /// The parsed texts by language tag.
+    texts: LiteMap<String, Rc<Text>>,
+    /// The source files if the lesson is not built in. They are saved to survive a reload.
+    pub custom_files: Option<Rc<LessonFiles>>,
+    /// The language tag of the last translation that was requested. It is cleared once the current
+    /// language is available.
+    requested_tag: Option<&'static str>,
+    /// The name and position of each card, in order. Never empty.
+    pub anchors: Vec<CardAnchor>,
+    /// The path step that opened this lesson, if any.
+    pub path_position: Option<PathPosition>,
+    /// Whether the path step selects only some of the lesson's cards.
+    pub is_excerpt: bool,
+    /// The tabs, calls and fields that the script selects.
+    inspector_cues: Vec<InspectorCue>,
+    /// Whether the tabs are shown with the current card.
+    pub shows_tabs: bool,
+    questions: Vec<Question>,
+    goal: Option<Goal>,
+    /// The branch that the cards are anchored to.
+    branch: Arc<str>,
+    /// The inputs on that branch.
+    inputs: Inputs,
+    /// The complete script, including the worked solution.
+    solved_script: String,
+    /// The index of the current card.
+    pub card_index: usize,
+    /// The index of the card to show once playback reaches its position.
+    pub pending_card: Option<usize>,
+    /// The learner's answers by card name.
+    given_answers: BTreeMap<String, String>,
+    /// The nodes selected so far for a question that takes a set, in ascending order.
+    pub picked_nodes: Vec<u64>,
+    /// The text in the answer field, which has not been submitted yet.
+    pub typed_answer: String,
+    /// The names of the cards whose answer was revealed instead of given by the learner.
+    pub revealed_answers: BTreeSet<String>,
+    /// The number of hints that have been revealed.
+    pub hints_shown: usize,
+    /// Set once the goal has been reached.
+    pub goal_result: Option<GoalResult>,
+    /// Whether the solution was played before the goal was reached. If so, the result does not
+    /// count.
+    pub solution_shown: bool,
+    /// The first input that the challenge does not allow, as a script command.
+    pub forbidden_input: Option<String>,
+    /// The seed from the URL, if the challenge cannot use it because its solution fails.
+    pub unusable_seed: Option<u64>,
+}
+
+/// The learner's result on reaching the goal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GoalResult {
+    /// The number of inputs used, not counting the passing of time.
+    pub inputs: usize,
+    /// The URL fragment that records a solved challenge. It is `None` for a lesson, after the
+    /// solution was played, or if the run is too long for a link.
+    pub link: Option<String>,
+}
+
+/// A recorded answer to the question on a card.
+pub struct Answer<'a> {
+    /// The name of the card.
+    pub card: &'a str,
+    pub given: &'a str,
+    pub is_right: bool,
+}
+
+impl Lesson {
+    /// Returns whether a saved timeline has the branch that the cards refer to. It does unless the
+    /// lesson has changed since.
+    pub(super) fn has_cards_on(&self, saved: &Timeline) -> bool {
+        let mut branches = saved.branches().iter();
+        let switched = branches.position(|branch| branch.name == self.branch);
+        let switched = switched.and_then(|index| saved.on_branch(index));
+        let saved = switched.as_ref().unwrap_or(saved);
+        *saved.branch_name() == self.branch
+            && saved.inputs().common_prefix(&self.inputs) == self.inputs.len()
+    }
+
+    pub fn card_count(&self) -> usize {
+        self.anchors.len()
+    }
+
+    /// Returns the name and position of the current card.
+    pub fn anchor(&self) -> &CardAnchor {
+        &self.anchors[self.card_index.min(self.anchors.len() - 1)]
+    }
+
+    /// Returns the index of the card with this name or former name.
+    pub fn find_card(&self, name: &str) -> Option<usize> {
+        let named = |name| self.anchors.iter().position(|anchor| anchor.name == name);
+        named(name).or_else(|| named(legacy_names::card(&self.id, name)?))
+    }
+
+    /// Keeps only the cards in the given inclusive ranges, such as `start..committed`, and marks
+    /// the lesson as an excerpt. Keeps all cards if the ranges select none.
+    ///
+    /// # Errors
+    /// Returns the first name that does not match a card.
+    fn retain_cards(&mut self, ranges: &[String]) -> Result<(), String> {
+        let mut kept = BTreeSet::new();
+        for range in ranges {
+            let (first, last) = range.split_once("..").unwrap_or((range, range));
+            let find = |name: &str, end| match name {
+                "" => Ok(end),
+                _ => self.find_card(name).ok_or_else(|| name.to_owned()),
+            };
+            kept.extend(find(first, 0)?..=find(last, self.anchors.len() - 1)?);
+        }
+        self.is_excerpt = !kept.is_empty();
+        if self.is_excerpt {
+            let places = kept.into_iter().map(|at| self.anchors[at].clone());
+            self.anchors = places.collect();
+        }
+        Ok(())
+    }
+
+    /// Returns all answers so far, including revealed ones.
+    pub fn answers(&self) -> impl Iterator<Item = Answer<'_>> {
+        self.given_answers.iter().map(|(name, given)| {
+            let question = self
+                .questions
+                .iter()
+                .find(|question| *question.id == **name);
+            let is_right = question.is_some_and(|question| question.is_right(given));
+            Answer {
+                card: name,
+                given,
+                is_right,
+            }
+        })
+    }
+
+    /// Returns whether the learner answered the card's question correctly without revealing the
+    /// answer.
+    pub fn answered_right(&self, name: &str) -> bool {
+        let is_right = |answer: Answer| answer.card == name && answer.is_right;
+        !self.revealed_answers.contains(name) && self.answers().any(is_right)
+    }
+
+    /// Returns the lesson's text in `locale`. Falls back to English, then to any language.
+    pub fn text(&self, locale: Locale) -> Option<&Rc<Text>> {
+        let own = self.texts.get(locale.tag());
+        own.or_else(|| self.texts.get(Locale::EN.tag()))
+            .or_else(|| self.texts.values().next())
+    }
+
+    /// Returns the text of the current card.
+    pub fn card(&self, locale: Locale) -> Option<&Card> {
+        self.text(locale)?.card(&self.anchor().name)
+    }
+
+    /// Returns the question on the current card, if it has one.
+    pub fn question(&self) -> Option<&Question> {
+        let name = &self.anchor().name;
+        self.questions
+            .iter()
+            .find(|question| *question.id == **name)
+    }
+
+    /// Returns whether the answer to the current question was revealed instead of given.
+    pub fn is_answer_revealed(&self) -> bool {
+        self.revealed_answers.contains(&self.anchor().name)
+    }
+
+    /// Returns the titles of the cards after the current one.
+    pub fn upcoming_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
+        let text = self.text(locale).cloned();
+        let next = self.anchors[self.card_index + 1..].iter();
+        next.filter_map(move |anchor| Some(text.as_ref()?.card(&anchor.name)?.title.clone()))
+    }
+
+    /// Returns the answer that is recorded for the current question.
+    pub fn given_answer(&self) -> Option<&str> {
+        self.given_answers
+            .get(&self.anchor().name)
+            .map(String::as_str)
+    }
+
+    /// Counts the inputs between the current card's position and the current position, not counting
+    /// the passing of time.
+    pub fn inputs_used(&self, timeline: &Timeline) -> usize {
+        count_actions(timeline, self.anchor().position, timeline.position())
+    }
+
+    /// Returns whether the current card is the task that the learner must solve.
+    pub fn is_on_goal_card(&self) -> bool {
+        self.anchor().name == GOAL
+    }
+
+    /// Returns the latest inspector cue before a card.
+    fn inspector_cue(&self, anchor: &CardAnchor) -> Option<&InspectorCue> {
+        let mut cues = self.inspector_cues.iter();
+        cues.rfind(|cue| cue.line < anchor.line)
+    }
+
+    /// Returns the view that the lesson chooses for the current card. If it chooses none, that is
+    /// the etcd view only if a card focuses on a follower's Progress or the script opens a tab.
+    pub fn depth(&self) -> Depth {
+        let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
+        let cue = self.inspector_cue(self.anchor());
+        match self.view {
+            Some(View::Etcd) => Depth::Etcd,
+            Some(View::PerCard) if cue.is_some_and(|cue| cue.tab.is_some()) => Depth::Etcd,
+            None if !self.inspector_cues.is_empty() => Depth::Etcd,
+            None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
+            Some(View::Paper | View::PerCard) | None => Depth::Paper,
+        }
+    }
+
+    /// Returns whether the current question is unanswered and expects a click on a node.
+    pub fn asks_for_node(&self) -> bool {
+        self.has_open_question()
+            && self
+                .question()
+                .is_some_and(|question| question.kind == AnswerKind::Node || question.takes_set())
+    }
+
+    /// Returns whether the current card has an unanswered question.
+    pub fn has_open_question(&self) -> bool {
+        self.question().is_some() && self.given_answer().is_none()
+    }
+
+    pub fn is_on_last_card(&self) -> bool {
+        self.card_index + 1 == self.anchors.len()
+    }
+
+    /// Records an answer and returns whether it is right. Returns `None` if the named card has no
+    /// question.
+    pub fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
+        let question = self
+            .questions
+            .iter()
+            .find(|question| *question.id == *name)?;
+        let right = question.is_right(given);
+        self.given_answers.insert(name.to_owned(), given.to_owned());
+        Some(right)
+    }
+
+    /// Returns the ID of the next numbered lesson. Returns `None` if this lesson is a path step.
+    pub fn next_lesson_id(&self) -> Option<&'static str> {
+        catalogue::next(&self.id).filter(|_| self.path_position.is_none())
+    }
+
+    /// Describes what is still needed to reach the goal. Returns `None` unless the goal card is
+    /// shown.
+    pub fn describe_unmet_goal(&self, timeline: &Timeline, locale: Locale) -> Option<String> {
+        let goal = self.goal.as_ref().filter(|_| self.is_on_goal_card())?;
+        let card = self.card(locale)?;
+        if lesson::describes_absent_leader(goal, card, timeline) {
+            return Some(locale.get(keys::LESSON_NO_LEADER).into_owned());
+        }
+        lesson::unmet_condition_text(goal, card, timeline)
+    }
+}

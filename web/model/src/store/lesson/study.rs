@@ -1,0 +1,342 @@
+//! Dispatches the learner's actions, and opens, resumes and leaves lessons and exams.
+use super::{Lesson, LessonFiles};
+use crate::action::{Panel, Study, View};
+use crate::i18n::{args, keys};
+use crate::store::catalogue::{self, LessonLocation};
+use crate::store::effect::Effect;
+use crate::store::embedding::Start;
+use crate::store::lesson_progress::LessonProgress;
+use crate::store::notice::{NoticeKind, NoticeText, Offer};
+use crate::store::path::PathPosition;
+use crate::store::setup::{Setup, Source};
+use crate::store::{Store, replace};
+use course::challenge::count_actions;
+use course::legacy_names;
+use course::lesson::{self, Kind, LEAVES_OUT};
+use litemap::LiteMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Maximum number of errors that the notice about an invalid lesson lists.
+const MAX_LISTED_ERRORS: usize = 5;
+
+/// The open lesson and the learner's progress.
+#[derive(Default)]
+pub struct StudyState {
+    pub lesson: Option<Lesson>,
+    /// The lesson that was closed last, so that the learner can return to it.
+    left_lesson: Option<Lesson>,
+    pub lesson_progress: LessonProgress,
+    /// The current step and card on a path. A lesson opened on its own counts as a path with one
+    /// step.
+    pub path_position: Option<PathPosition>,
+    /// Whether deleting the progress has been requested but not yet confirmed.
+    pub is_confirming_delete: bool,
+}
+
+impl Store {
+    pub(in crate::store) fn reduce_study(&mut self, study: Study) -> bool {
+        if matches!(study, Study::TurnCard(_) | Study::ShowSolution) {
+            self.view.notices.expire();
+        }
+        match study {
+            Study::Open(id) => self.open_lesson(&id),
+            Study::OpenPath { path, step } => self.open_path(&path, step),
+            Study::Start(files) => self.on_lesson_loaded(*files),
+            Study::FirstCard => self.show_card(0),
+            Study::Missing(id) => {
+                self.finish_fetch();
+                self.notify_error(
+                    NoticeKind::MissingLesson,
+                    keys::NOTICE_NO_LESSON,
+                    vec![("id", id)],
+                )
+            }
+            Study::Translated { id, tag, text } => {
+                let lesson = self.study.lesson.as_mut();
+                let Some(lesson) = lesson.filter(|lesson| lesson.id == id) else {
+                    return false;
+                };
+                let text = lesson::read(&format!("{tag}.md"), &text);
+                text.map(|text| lesson.texts.insert(tag.to_owned(), Rc::new(text)))
+                    .is_ok()
+            }
+            Study::TurnCard(direction) => self.turn_card(direction),
+            Study::TypeAnswer(text) => (self.study.lesson.as_mut())
+                .is_some_and(|lesson| replace(&mut lesson.typed_answer, text)),
+            Study::Answer(given) => self.submit_answer(given),
+            Study::Hint => self.reveal_next_hint(),
+            Study::ShowSolution => self.show_solution(),
+            Study::Leave => self.leave_lesson(),
+            Study::ReturnToCard => self.return_to_card(),
+            Study::Return => {
+                self.study.lesson = self.study.left_lesson.take();
+                self.view.notices.remove_offers();
+                let at = self.study.lesson.as_ref().map(|lesson| lesson.card_index);
+                at.is_some_and(|at| self.show_card(at))
+            }
+            Study::DeleteProgress => self.delete_progress(),
+        }
+    }
+
+    /// Starts a lesson whose files have been loaded. Applies the seed from the URL to a challenge,
+    /// and resumes a lesson that was left unfinished unless a start was requested.
+    fn on_lesson_loaded(&mut self, mut files: LessonFiles) -> bool {
+        files.script = self.pin_to_saved_version(files.script);
+        let seed = self.pending.as_ref().and_then(|pending| pending.seed);
+        let mut unusable_seed = None;
+        if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
+            let seeded = lesson::with_seed(&files.script, seed);
+            if lesson::run(&seeded).is_ok() {
+                files.script = seeded;
+            } else {
+                unusable_seed = Some(seed);
+            }
+        }
+        let record = self.study.lesson_progress.get(&files.id);
+        let record = record.filter(|_| self.pending.is_none());
+        let progress = record.map(|record| (record.furthest_card, record.card_count));
+        self.start_lesson(&files, unusable_seed);
+        self.finish_fetch();
+        if let Some((card, count)) = progress.filter(|(card, count)| *card > 1 && card < count) {
+            self.resume_at_card(card, count);
+        }
+        true
+    }
+
+    /// Requests the files of a built-in lesson or challenge, given its ID, its number or a former
+    /// name. Shows a notice if there is no such lesson.
+    fn open_lesson(&mut self, id: &str) -> bool {
+        let current_id = self.resolve_legacy_lesson(id).unwrap_or(id);
+        let Some(mut location) = catalogue::locate(current_id) else {
+            return self.reduce_study(Study::Missing(id.to_owned()));
+        };
+        let tag = self.view.prefs.locale.tag();
+        if location.languages.contains(&tag) {
+            location.languages = vec![tag];
+        }
+        self.queue_effect(Effect::FetchLesson(location))
+    }
+
+    /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to
+    /// a card of that lesson. Shows a notice if the number now belongs to another lesson.
+    ///
+    /// Returns `None` if `id` is not a former name or number. A number combined with a card that
+    /// the former lesson did not have refers to the current numbering, so that also returns `None`.
+    fn resolve_legacy_lesson(&mut self, id: &str) -> Option<&'static str> {
+        let legacy = legacy_names::lesson(id)?;
+        let pending = self.pending.as_mut();
+        let start = pending.and_then(|pending| pending.start.as_mut());
+        let mut cards = legacy.cards();
+        let card = match &start {
+            None => cards.next(),
+            Some(Start::Mark(name)) => cards.find(|(_, card)| card == name),
+            Some(Start::Step(number)) => number.checked_sub(1).and_then(|at| cards.nth(at)),
+        };
+        let is_number = id != legacy.name;
+        let Some((lesson, card)) = card else {
+            return legacy.lessons().next().filter(|_| !is_number);
+        };
+        if let Some(start) = start {
+            *start = Start::Mark(card.to_owned());
+        }
+        if let Some(other) = catalogue::locate(id).filter(|_| is_number) {
+            let now = catalogue::number(lesson).unwrap_or(0).to_string();
+            let args = vec![
+                ("number", id.to_owned()),
+                ("now", now),
+                ("other", other.id.to_owned()),
+            ];
+            let notice = NoticeText::info(keys::NOTICE_EARLIER_LESSON, args);
+            self.view.notices.show_combined(vec![notice]);
+        }
+        Some(lesson)
+    }
+
+    /// Requests the open lesson's text in the current language, unless it is already loaded or
+    /// requested. Does nothing for a custom lesson or a language that the lesson lacks.
+    pub(in crate::store) fn request_translation(&mut self) {
+        let tag = self.view.prefs.locale.tag();
+        let lesson = self.study.lesson.as_mut();
+        let Some(lesson) = lesson.filter(|lesson| lesson.custom_files.is_none()) else {
+            return;
+        };
+        if lesson.texts.contains_key(tag) {
+            lesson.requested_tag = None;
+            return;
+        }
+        let is_requested = lesson.requested_tag.replace(tag) == Some(tag);
+        let Some(LessonLocation {
+            id,
+            directory,
+            languages,
+            ..
+        }) = catalogue::locate(&lesson.id)
+        else {
+            return;
+        };
+        if !is_requested && languages.contains(&tag) {
+            let file = format!("{directory}/{id}/{tag}.txt");
+            self.queue_effect(Effect::FetchTranslation { id, file, tag });
+        }
+    }
+
+    /// Asks the user to confirm on the first call. Deletes the progress and the saved runs on the
+    /// second.
+    fn delete_progress(&mut self) -> bool {
+        if std::mem::replace(&mut self.study.is_confirming_delete, true) {
+            self.study.is_confirming_delete = false;
+            self.study.lesson_progress = LessonProgress::default();
+            self.saved_runs.clear();
+            self.queue_effect(Effect::DeleteSavedWork);
+        }
+        true
+    }
+
+    /// Merges an exported progress file into the progress, and reports what it contained.
+    pub(in crate::store) fn import_progress(&mut self, text: &str) -> bool {
+        // Close the library, which would hide the notice.
+        self.view.panel = None;
+        let (imported, skipped) = LessonProgress::import(text);
+        if imported.is_empty() {
+            let kind = NoticeKind::UnreadableFile;
+            return self.notify_error(kind, keys::NOTICE_NO_PROGRESS, Vec::new());
+        }
+        self.study.lesson_progress.merge(&imported);
+        let key = match skipped {
+            0 => keys::NOTICE_IMPORTED,
+            _ => keys::NOTICE_IMPORTED_PARTLY,
+        };
+        let library = Offer::new(keys::NOTICE_OPEN_LIBRARY, View::Open(Panel::Library));
+        let args = args![skipped].to_vec();
+        self.view.notices.show_offer(key, args, library);
+        true
+    }
+
+    /// Resumes at the one-based `card` from an earlier visit, and shows a notice with a button that
+    /// goes to the first card. Does nothing if the number of cards has changed since.
+    fn resume_at_card(&mut self, card: usize, earlier_count: usize) {
+        let count = self.study.lesson.as_ref().map(Lesson::card_count);
+        if count == Some(earlier_count) {
+            self.show_card(card - 1);
+            let first = Offer::new(keys::NOTICE_FROM_START, Study::FirstCard);
+            let args = vec![("card", card.to_string())];
+            self.view
+                .notices
+                .show_offer(keys::NOTICE_GOES_ON, args, first);
+        }
+    }
+
+    /// Closes the lesson but keeps its run, and shows a notice with a button that returns to the
+    /// lesson.
+    fn leave_lesson(&mut self) -> bool {
+        self.study.left_lesson = self.study.lesson.take();
+        let back = Offer::new(keys::NOTICE_RETURN, Study::Return);
+        self.view
+            .notices
+            .show_offer(keys::NOTICE_LEFT_LESSON, Vec::new(), back);
+        self.study.left_lesson.is_some()
+    }
+
+    /// Closes the open panel and starts a lesson. If its files are invalid, shows a notice and
+    /// keeps the current run.
+    fn start_lesson(&mut self, files: &LessonFiles, unusable_seed: Option<u64>) {
+        // Close the library, which would hide an error notice.
+        self.view.panel = None;
+        if let Err(why) = self.try_start_lesson(files, unusable_seed) {
+            self.notify_error(
+                NoticeKind::InvalidLesson,
+                keys::NOTICE_LESSON,
+                vec![("id", files.id.clone()), ("why", why)],
+            );
+        }
+    }
+
+    /// Parses the files, replaces the run and shows the first card. Returns the first problems
+    /// with the files as an error, before anything has changed.
+    fn try_start_lesson(
+        &mut self,
+        files: &LessonFiles,
+        unusable_seed: Option<u64>,
+    ) -> Result<(), String> {
+        let mut texts = LiteMap::new_vec();
+        let mut errors = Vec::new();
+        for (tag, source) in &files.texts {
+            match lesson::read(&format!("{tag}.md"), source) {
+                Ok(text) => drop(texts.insert(tag.clone(), Rc::new(text))),
+                Err(problems) => errors.extend(problems.iter().map(ToString::to_string)),
+            }
+        }
+        let solution = match lesson::run(&files.script) {
+            Ok(solution) if errors.is_empty() => solution,
+            result => {
+                errors.extend(result.err().iter().flatten().map(ToString::to_string));
+                errors.truncate(MAX_LISTED_ERRORS);
+                return Err(errors.join("; "));
+            }
+        };
+        let mut anchors = lesson::card_anchors(&solution);
+        anchors.retain(|anchor| {
+            anchor.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
+        });
+        if anchors.is_empty() || texts.is_empty() {
+            return Err("the lesson has no cards".to_owned());
+        }
+        let mut setup = Setup {
+            source: Source::Custom(lesson::without_solution(&files.script, &solution)),
+            ..self.run.setup.clone()
+        };
+        setup.uses_script_seed = true;
+        let timeline = setup.start().map_err(|error| error.to_string())?;
+        let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
+        let inspector_cues = script::inspector_cues(&files.script, &solution);
+        let goal = solution.goals.into_iter().next();
+        let end = solution.timeline.len();
+        let solution_inputs = goal.as_ref().map_or(0, |goal| {
+            count_actions(&solution.timeline, goal.position, end)
+        });
+        self.replace_run(setup, timeline);
+        self.run.has_user_moved = true;
+        let (path_position, step) = self.path_step_for(&files.id).unzip();
+        let mut lesson = Lesson {
+            id: files.id.clone(),
+            kind: files.kind,
+            solution_inputs,
+            view: (files.texts.iter()).find_map(|(_, source)| lesson::chosen_view(source)),
+            texts,
+            custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
+            requested_tag: None,
+            anchors,
+            path_position,
+            is_excerpt: false,
+            inspector_cues,
+            shows_tabs: false,
+            questions: solution.asks,
+            goal,
+            branch,
+            inputs,
+            solved_script: files.script.clone(),
+            card_index: 0,
+            pending_card: None,
+            given_answers: BTreeMap::new(),
+            picked_nodes: Vec::new(),
+            typed_answer: String::new(),
+            revealed_answers: BTreeSet::new(),
+            hints_shown: 0,
+            goal_result: None,
+            solution_shown: false,
+            forbidden_input: None,
+            unusable_seed,
+        };
+        if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step.cards)) {
+            self.notify_error(
+                NoticeKind::InvalidOption,
+                keys::OPTION_START,
+                vec![("value", name)],
+            );
+        }
+        self.study.lesson = Some(lesson);
+        self.show_card(0);
+        Ok(())
+    }
+}

@@ -1,0 +1,52 @@
+//! Whether Raft can produce the logs that a run starts with.
+//!
+//! The solver is in the puzzle page's module, which is only loaded for a script with `disk` lines.
+//! A native test checks the built-in scenarios instead.
+use super::Store;
+use super::setup::Source;
+use crate::i18n::Locale;
+use script::InitialLogs;
+use timeline::lab::Lab;
+
+/// The initial logs of a run, and the solver's answer.
+pub struct LogCheck {
+    pub logs: InitialLogs,
+    /// The language in which the answer was last requested.
+    requested_in: Option<Locale>,
+    /// Why Raft cannot produce the logs, if the solver has found a reason.
+    pub reason: Option<String>,
+}
+
+impl LogCheck {
+    pub(super) fn new(source: &Source, lab: &Lab) -> Self {
+        let config = lab.config().filter(|_| matches!(source, Source::Custom(_)));
+        LogCheck {
+            logs: config.map_or(InitialLogs::Empty, InitialLogs::new),
+            requested_in: None,
+            reason: None,
+        }
+    }
+
+    /// Returns whether it is known that Raft cannot produce the logs.
+    pub fn has_failed(&self) -> bool {
+        self.reason.is_some() || matches!(self.logs, InitialLogs::DifferentCommands { .. })
+    }
+}
+
+impl Store {
+    /// Returns the puzzle that the solver must check, once per run and language.
+    pub fn take_unchecked_logs(&mut self) -> Option<String> {
+        let locale = self.locale();
+        let check = &mut self.run.log_check;
+        let InitialLogs::Puzzle(text) = &check.logs else {
+            return None;
+        };
+        (check.requested_in.replace(locale) != Some(locale)).then(|| text.clone())
+    }
+
+    /// Records why Raft cannot produce `logs`, unless another run has been opened meanwhile.
+    pub(super) fn on_impossible_logs(&mut self, logs: String, reason: String) -> bool {
+        let check = &mut self.run.log_check;
+        check.logs == InitialLogs::Puzzle(logs) && super::replace(&mut check.reason, Some(reason))
+    }
+}

@@ -1,0 +1,368 @@
+//! Parses the options passed to `mount`. An invalid value is ignored and produces a notice.
+#[cfg(test)]
+mod tests;
+
+use super::embedding::{self, Controls, EmbedOptions, Pane, Start};
+use super::inspection::Inspection;
+use super::notice::{self, Args, NoticeKind, NoticeText};
+use super::path;
+use super::playback::Speed;
+use super::prefs::{self, Depth, Prefs, Tab, Theme};
+use super::setup::{self, NODE_COUNTS};
+use crate::i18n::{Key, Locale, keys};
+use course::link::Link;
+use raft_core::ProbeStrategy;
+use script::CallSelector;
+use script::library::{DEFAULT_NODES, DEFAULT_SEED};
+
+/// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`
+/// and `field` are left out, because they resemble parameters that other sites add, such as `tag`.
+const NAMES: [&str; 19] = [
+    "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
+    "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
+];
+/// The documented options with which the page still opens on the start page.
+const START_PAGE_OPTIONS: [&str; 2] = ["locale", "theme"];
+/// The options that select the run. Changing any of them starts a new run.
+pub const RUN_OPTIONS: [&str; 10] = [
+    "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
+];
+
+/// The options of one app instance, from URL parameters or element attributes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Options {
+    pub nodes: u64,
+    pub seed: u64,
+    /// The seed, if one is given. Without it, a challenge keeps the seed of its script.
+    pub given_seed: Option<u64>,
+    /// The ID of a built-in scenario.
+    pub scenario: Option<String>,
+    pub probe: ProbeStrategy,
+    /// Overrides the stored preference.
+    pub theme: Option<Theme>,
+    /// Overrides the stored preference.
+    pub locale: Option<Locale>,
+    /// Overrides the stored preference.
+    pub depth: Option<Depth>,
+    pub speed: Option<Speed>,
+    /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
+    /// saves runs and preferences.
+    pub is_standalone: bool,
+    /// The ID or number of a built-in lesson or challenge.
+    pub lesson: Option<String>,
+    /// The learning path to open: either the name of a built-in path, such as `hour`, or
+    /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`path::steps`].
+    pub path: Option<String>,
+    /// The URL of a lesson directory or a script.
+    pub src: Option<String>,
+    /// A shared run.
+    pub link: Option<Link>,
+    pub start: Option<Start>,
+    pub inspection: Inspection,
+    pub embed: EmbedOptions,
+    pub autoplay: bool,
+    /// Whether the app opens in presentation mode.
+    pub presenting: bool,
+    /// The URL of the full app, without query and fragment.
+    pub app_url: String,
+    /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
+    pub base_url: String,
+    /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
+    /// previous run.
+    pub selects_run: bool,
+    /// Whether the app is the whole page and none of [`NAMES`] other than
+    /// [`START_PAGE_OPTIONS`] is set. Released URLs with other options keep the default scenario.
+    pub opens_start_page: bool,
+    /// One notice for each invalid option.
+    pub notices: Vec<NoticeText>,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Options {
+            nodes: DEFAULT_NODES,
+            seed: DEFAULT_SEED,
+            given_seed: None,
+            scenario: None,
+            probe: ProbeStrategy::default(),
+            theme: None,
+            locale: None,
+            depth: None,
+            speed: None,
+            is_standalone: false,
+            lesson: None,
+            path: None,
+            src: None,
+            link: None,
+            start: None,
+            inspection: Inspection::default(),
+            embed: EmbedOptions::default(),
+            autoplay: false,
+            presenting: false,
+            app_url: String::new(),
+            base_url: String::new(),
+            selects_run: false,
+            opens_start_page: false,
+            notices: Vec::new(),
+        }
+    }
+}
+
+impl Options {
+    /// Parses option names and values. An invalid value or a misspelled name is ignored and
+    /// reported in [`Options::notices`]. Other unknown names are ignored silently.
+    pub fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
+        let mut options = Options::default();
+        let mut has_other_option = false;
+        for (name, value) in entries {
+            has_other_option |= NAMES.contains(&&*name) && !START_PAGE_OPTIONS.contains(&&*name);
+            options.selects_run |= RUN_OPTIONS.contains(&name.as_str());
+            if let Err(notice) = options.set(&name, value.trim()) {
+                options.notices.push(notice);
+            }
+        }
+        options.inspection.has_position = options.start.is_some() || options.link.is_some();
+        options.opens_start_page =
+            options.is_standalone && !options.embed.is_embedded && !has_other_option;
+        options
+    }
+
+    /// Sets one option, or returns the notice that explains why its value is invalid or its name
+    /// looks misspelled. `home`, `panes` and `controls` can also switch to the embed layout.
+    fn set(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        let invalid = |key, fallback: &str| option_error(key, notice_args(name, value, fallback));
+        let invalid_choice =
+            |fallback: &str, known: &str| invalid_choice(name, value, fallback, known);
+        match name {
+            "nodes" => {
+                let nodes = value
+                    .parse()
+                    .ok()
+                    .filter(|nodes| NODE_COUNTS.contains(nodes));
+                let fallback = DEFAULT_NODES.to_string();
+                self.nodes = nodes.ok_or_else(|| invalid(keys::OPTION_NODES, &fallback))?;
+            }
+            "seed" => {
+                let fallback = DEFAULT_SEED.to_string();
+                self.seed = value
+                    .parse()
+                    .map_err(|_| invalid(keys::OPTION_SEED, &fallback))?;
+                self.given_seed = Some(self.seed);
+            }
+            "scenario" if setup::is_built_in_scenario(value) => {
+                self.scenario = Some(value.to_owned())
+            }
+            "scenario" => return Err(invalid(keys::OPTION_SCENARIO, setup::DEFAULT_SCENARIO)),
+            "probe" => {
+                let fallback = self.probe.to_string();
+                let known = "decrement, last-index, term-hint";
+                self.probe = value
+                    .parse()
+                    .map_err(|_| invalid_choice(&fallback, known))?;
+            }
+            "theme" => {
+                let theme = prefs::find_by_name(&Theme::ALL, Theme::as_str, value);
+                let known = "auto, light, dark, projector";
+                self.theme =
+                    Some(theme.ok_or_else(|| invalid_choice(Theme::Auto.as_str(), known))?);
+            }
+            "locale" => {
+                let locale = Locale::from_tag(value);
+                let invalid = || invalid_choice(Locale::EN.tag(), &locale_tags());
+                self.locale = Some(locale.ok_or_else(invalid)?);
+            }
+            "depth" => {
+                let depth = prefs::find_by_name(&Depth::ALL, Depth::as_str, value);
+                let invalid = || invalid_choice(Depth::default().as_str(), "paper, etcd");
+                self.depth = Some(depth.ok_or_else(invalid)?);
+            }
+            "speed" => {
+                let exponent = parse_fraction(value).and_then(speed_exponent);
+                let invalid = || invalid(keys::OPTION_SPEED, &Speed::default().label());
+                self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
+            }
+            "lesson" => self.lesson = Some(value.to_owned()),
+            "path" => self.path = Some(parse_path(value)?),
+            "present" => self.presenting = parse_bool(name, value)?,
+            "src" => self.src = Some(value.to_owned()),
+            "link" => self.link = Some(parse_link(value)?),
+            "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
+            "step" => {
+                let step = value.parse().map_err(|_| invalid(keys::OPTION_STEP, "0"))?;
+                self.start = Some(Start::Step(step));
+            }
+            "tab" | "call" | "field" => self.set_inspection(name, value)?,
+            "panes" => self.set_panes(value)?,
+            "controls" => self.set_controls(value)?,
+            "readonly" => self.embed.readonly = parse_bool(name, value)?,
+            "autoplay" => self.autoplay = parse_bool(name, value)?,
+            // These options are internal. The loader scripts set them.
+            "home" => {
+                self.embed.is_embedded |= !value.is_empty();
+                self.app_url = value.to_owned();
+            }
+            "base" => self.base_url = value.to_owned(),
+            "keys" => match value {
+                "page" => self.is_standalone = true,
+                "inside" => self.is_standalone = false,
+                _ => return Err(invalid_choice("inside", "inside, page")),
+            },
+            _ => return misspelling_notice(name).map_or(Ok(()), Err),
+        }
+        Ok(())
+    }
+
+    /// Sets `tab`, `call` or `field`. An empty value selects nothing. Whether a call or a field
+    /// exists is only known once the run is open.
+    fn set_inspection(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        let inspection = &mut self.inspection;
+        match name {
+            _ if value.is_empty() => {}
+            "tab" => {
+                let known = Tab::ALL.map(Tab::as_str).join(", ");
+                let invalid = || invalid_choice(name, value, "none", &known);
+                inspection.tab = Some(Tab::from_name(value).ok_or_else(invalid)?);
+            }
+            "call" => {
+                let invalid = || option_error(keys::OPTION_CALL, vec![("value", shorten(value))]);
+                inspection.call = Some(CallSelector::parse(value).ok_or_else(invalid)?);
+            }
+            _ => inspection.field = Some(value.to_owned()),
+        }
+        Ok(())
+    }
+
+    /// Sets the panes to the known names in `value`, and switches to the embed layout if there are
+    /// any. Returns a notice about the first unknown name, but still applies the known ones.
+    fn set_panes(&mut self, value: &str) -> Result<(), NoticeText> {
+        let (panes, unknown) = embedding::parse_panes(value);
+        self.embed.is_embedded |= !panes.is_empty();
+        self.embed.panes = panes;
+        if let Some(word) = unknown.first() {
+            let all = Pane::ALL.map(Pane::as_str).join(", ");
+            return Err(invalid_choice("panes", word, "the others", &all));
+        }
+        Ok(())
+    }
+
+    /// Sets the controls, and switches to the embed layout unless they are `full`. For an unknown
+    /// value, changes nothing and returns a notice.
+    fn set_controls(&mut self, value: &str) -> Result<(), NoticeText> {
+        let Some(controls) = prefs::find_by_name(&Controls::ALL, Controls::as_str, value) else {
+            let fallback = Controls::default().as_str();
+            let known = Controls::ALL.map(Controls::as_str).join(", ");
+            return Err(invalid_choice("controls", value, fallback, &known));
+        };
+        self.embed.is_embedded |= controls != Controls::Full;
+        self.embed.controls = controls;
+        Ok(())
+    }
+
+    /// Returns the stored preferences with these options applied on top.
+    pub fn override_prefs(&self, stored: Prefs) -> Prefs {
+        Prefs {
+            theme: self.theme.unwrap_or(stored.theme),
+            locale: self.locale.unwrap_or(stored.locale),
+            depth: self.depth.unwrap_or(stored.depth),
+            ..stored
+        }
+    }
+}
+
+/// Returns the value of the `path` option if every step of it names a lesson or a URL.
+fn parse_path(value: &str) -> Result<String, NoticeText> {
+    let known = path::names().collect::<Vec<_>>().join(", ");
+    path::steps(value).map_err(|part| invalid_choice("path", &part, "none", &known))?;
+    Ok(value.to_owned())
+}
+
+fn parse_link(value: &str) -> Result<Link, NoticeText> {
+    Link::parse(value).map_err(|error| {
+        let args = vec![("why", error.to_string())];
+        NoticeText::new(NoticeKind::InvalidLink, keys::NOTICE_LINK, args)
+    })
+}
+
+/// Parses a boolean. As in HTML, an empty value or the attribute's own name means true.
+fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
+    match value {
+        "" | "true" | "on" | "1" | "yes" => Ok(true),
+        "false" | "off" | "0" | "no" => Ok(false),
+        word if word == name => Ok(true),
+        _ => Err(invalid_choice(name, value, "off", "on, off")),
+    }
+}
+
+/// Returns a notice if `name` resembles a known option. Other unknown names are ignored, because
+/// LMSs and search engines add their own URL parameters.
+fn misspelling_notice(name: &str) -> Option<NoticeText> {
+    let has_similar_length = |known: &&str| known.len().abs_diff(name.len()) <= 1;
+    let meant = script::closest_match(name, NAMES.into_iter().filter(has_similar_length))?;
+    Some(option_error(
+        keys::OPTION_UNKNOWN,
+        vec![("name", name.to_owned()), ("meant", meant)],
+    ))
+}
+
+/// Parses a decimal such as `0.5` or `.5`. It avoids `str::parse`, which would add 20 kB of tables
+/// to the WebAssembly module.
+fn parse_number(value: &str) -> Option<f64> {
+    match value.strip_prefix('.') {
+        Some(decimals) => serde_json::from_str(&format!("0.{decimals}")).ok(),
+        None => serde_json::from_str(value).ok(),
+    }
+}
+
+/// Parses a number or a fraction such as `1/16`. The `×` that the app shows after a speed is
+/// optional.
+fn parse_fraction(value: &str) -> Option<f64> {
+    let value = value.trim_end_matches(['×', 'x']);
+    let (numerator, denominator) = value.split_once('/').unwrap_or((value, "1"));
+    Some(parse_number(numerator)? / parse_number(denominator)?)
+}
+
+/// Returns the exponent of the power of two nearest to `speed`, or `None` if that power is outside
+/// 1/64 to 8.
+fn speed_exponent(speed: f64) -> Option<i8> {
+    let exponent = speed.log2().round();
+    let bounds = f64::from(Speed::SLOWEST)..=f64::from(Speed::FASTEST);
+    (speed > 0.0 && bounds.contains(&exponent)).then_some(exponent as i8)
+}
+
+fn option_error(key: Key, args: Args) -> NoticeText {
+    NoticeText::new(NoticeKind::InvalidOption, key, args)
+}
+
+/// Returns the arguments of a notice which says that `value` is invalid for the option `name` and
+/// that `fallback` applies instead.
+fn notice_args(name: &str, value: &str, fallback: &str) -> Args {
+    vec![
+        ("name", name.to_owned()),
+        ("value", shorten(value)),
+        ("used", fallback.to_owned()),
+    ]
+}
+
+/// Returns the supported language tags, separated by commas.
+fn locale_tags() -> String {
+    let tags: Vec<&str> = Locale::all().map(Locale::tag).collect();
+    tags.join(", ")
+}
+
+/// Returns the notice which says that `value` is not one of the `known` choices and that `fallback`
+/// applies instead.
+fn invalid_choice(name: &str, value: &str, fallback: &str, known: &str) -> NoticeText {
+    let mut args = notice_args(name, value, fallback);
+    args.push(("known", known.to_owned()));
+    option_error(keys::OPTION_CHOICE, args)
+}
+
+/// Truncates a value for quoting, and adds an ellipsis if it was longer.
+fn shorten(text: &str) -> String {
+    let short = notice::excerpt(text);
+    if short.len() < text.len() {
+        format!("{short}…")
+    } else {
+        short
+    }
+}

@@ -1,0 +1,309 @@
+//! Paths: sequences of lessons, card ranges, custom lessons and scripts.
+//!
+//! A path is written as one line, so that it fits in a URL:
+//! `01:whose-log..committed,26:survive,my-lesson/`.
+#[cfg(test)]
+mod tests;
+
+use super::embedding::Start;
+use super::lesson_progress::{LessonProgress, LessonRecord};
+use super::run::PathSpan;
+use super::{PendingStart, Store, catalogue};
+use crate::action::{Run, Study};
+use timeline::Stop;
+
+/// The built-in paths. Each line holds a name followed by the steps.
+const PATHS: &str = include_str!("../../../../lessons/paths.txt");
+
+/// A script step continues past its last command if the cluster becomes quiet within this many
+/// events, as it does after the repair in Figure 7.
+const MAX_EVENTS_UNTIL_QUIET: usize = 300;
+
+/// One step of a path.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PathStep {
+    /// The ID of a built-in lesson, or the URL of a custom lesson or script.
+    pub target: String,
+    /// The cards or card ranges to show, such as `start` or `start..committed`. Empty means all
+    /// cards.
+    pub cards: Vec<String>,
+}
+
+/// A position on a path: a step and a card within it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PathPosition {
+    /// The name of a built-in path, or the list of steps.
+    pub path: String,
+    pub step_index: usize,
+    /// The name of the card that was shown last. `None` if the step has not shown a card.
+    pub card: Option<String>,
+}
+
+impl PathPosition {
+    /// Returns the step at this position, or `None` if the path has no such step.
+    fn step(&self) -> Option<PathStep> {
+        steps(&self.path).ok()?.into_iter().nth(self.step_index)
+    }
+}
+
+impl PathStep {
+    /// Returns the name that the first range starts with. It is empty for an open range.
+    fn first_card(&self) -> Option<&str> {
+        let range = self.cards.first()?;
+        Some(range.split_once("..").map_or(range, |(first, _)| first))
+    }
+
+    /// Returns the name that the last range ends with. It is empty for an open range.
+    fn last_card(&self) -> Option<&str> {
+        let range = self.cards.last()?;
+        Some(range.split_once("..").map_or(range, |(_, last)| last))
+    }
+}
+
+/// Returns the names of the built-in paths.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    PATHS.lines().filter_map(|line| line.split(' ').next())
+}
+
+/// Splits a URL into its path and the rest, which is its query and its fragment.
+pub fn split_query(url: &str) -> (&str, &str) {
+    let end = url.bytes().position(|byte| matches!(byte, b'?' | b'#'));
+    url.split_at(end.unwrap_or(url.len()))
+}
+
+fn is_script_url(url: &str) -> bool {
+    url.ends_with(".raft") || split_query(url).0.ends_with(".raft")
+}
+
+/// Returns the steps of a path, given its name or its list of steps.
+///
+/// # Errors
+/// Returns the first part that is neither a lesson nor a URL.
+pub fn steps(path: &str) -> Result<Vec<PathStep>, String> {
+    let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
+    let line = named
+        .find(|(name, _)| *name == path)
+        .map_or(path, |(_, line)| line);
+    let mut steps: Vec<PathStep> = Vec::new();
+    for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {
+        // Do not split at the colon of `https://`, which is followed by a slash.
+        let split = part
+            .rsplit_once(':')
+            .filter(|(_, cards)| !cards.contains('/'));
+        let (target, cards) = split.unwrap_or((part, ""));
+        let built_in_id = catalogue::locate(target).map(|location| location.id);
+        let url = (target.contains('/') || is_script_url(target)).then_some(target);
+        match (built_in_id.or(url), steps.last_mut()) {
+            (Some(target), _) => steps.push(PathStep {
+                target: target.to_owned(),
+                cards: Vec::from_iter((!cards.is_empty()).then(|| cards.to_owned())),
+            }),
+            (None, Some(step)) if !step.cards.is_empty() && split.is_none() => {
+                step.cards.push(part.to_owned());
+            }
+            _ => return Err(part.to_owned()),
+        }
+    }
+    if steps.is_empty() {
+        Err(path.to_owned())
+    } else {
+        Ok(steps)
+    }
+}
+
+/// Returns the index of the step at which a learner continues: the first unfinished one, starting
+/// at the furthest step opened. Returns `None` if all of those are finished.
+pub fn next_step(progress: &LessonProgress, path: &str, steps: &[PathStep]) -> Option<usize> {
+    let opened = progress.get(&record_name(path));
+    let from = opened.map_or(0, |record| record.furthest_card.saturating_sub(1));
+    let is_done = |step: &PathStep| {
+        progress
+            .get(&step.target)
+            .is_some_and(LessonRecord::is_finished)
+    };
+    (from..steps.len()).find(|at| !is_done(&steps[*at]))
+}
+
+/// Returns the ID under which a path is recorded in the lesson progress.
+pub fn record_name(path: &str) -> String {
+    format!("path-{path}")
+}
+
+impl Store {
+    /// Opens the step of a path with this index, and records it in the progress if the path is
+    /// built in. With `None`, a built-in path continues where the learner stopped. In any other
+    /// case without a valid index, the first step opens. Does nothing if the path is invalid.
+    pub(super) fn open_path(&mut self, path: &str, step_index: Option<usize>) -> bool {
+        let Ok(steps) = steps(path) else {
+            return false;
+        };
+        let progress = &mut self.study.lesson_progress;
+        let is_built_in = names().any(|name| name == path);
+        let next = match step_index {
+            None if is_built_in => next_step(progress, path, &steps),
+            _ => step_index,
+        };
+        let opened_index = next.filter(|at| *at < steps.len()).unwrap_or(0);
+        if is_built_in {
+            progress.record_card(&record_name(path), opened_index + 1, steps.len());
+            let cards = progress
+                .get(&steps[opened_index].target)
+                .map(|record| record.furthest_card);
+            let is_resuming = step_index.is_none() && steps[opened_index].cards.is_empty();
+            if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
+                pending.start = cards.map(Start::Step);
+            }
+        }
+        self.study.path_position = Some(PathPosition {
+            path: path.to_owned(),
+            step_index: opened_index,
+            card: None,
+        });
+        self.open_step(&steps[opened_index])
+    }
+
+    /// Requests the lesson or script of a step. For a URL, also makes the step's first card or mark
+    /// the pending start, unless there already is one.
+    fn open_step(&mut self, step: &PathStep) -> bool {
+        if let Some(location) = catalogue::locate(&step.target) {
+            return self.reduce_study(Study::Open(location.id.to_owned()));
+        }
+        let first = step.first_card().filter(|first| !first.is_empty());
+        let pending = self.pending.get_or_insert_default();
+        pending.is_path_script = is_script_url(&step.target);
+        pending.start = pending
+            .start
+            .take()
+            .or(first.map(|first| Start::Mark(first.to_owned())));
+        self.reduce_run(Run::OpenSource(step.target.clone()))
+    }
+
+    /// Returns the current path position and step if that step refers to this lesson.
+    pub(super) fn path_step_for(&self, lesson: &str) -> Option<(PathPosition, PathStep)> {
+        let current = self
+            .study
+            .path_position
+            .clone()
+            .filter(|current| current.path != lesson)?;
+        let step = current.step()?;
+        let is_lesson = |url: &str| url.trim_end_matches('/').rsplit('/').next() == Some(lesson);
+        (is_lesson(split_query(&step.target).0) || is_lesson(&step.target))
+            .then_some((current, step))
+    }
+
+    /// Returns the position and the step that follow the current step of the path.
+    pub fn next_path_step(&self) -> Option<(PathPosition, PathStep)> {
+        let current = match &self.study.lesson {
+            Some(lesson) => lesson.path_position.as_ref(),
+            None => self.study.path_position.as_ref(),
+        }?;
+        // Skip a step that failed to open. Such a step has not shown a card.
+        let failed = self.study.path_position.as_ref().filter(|tried| {
+            tried.path == current.path && tried.card.is_none() && self.pending.is_none()
+        });
+        let next = PathPosition {
+            step_index: current
+                .step_index
+                .max(failed.map_or(0, |tried| tried.step_index))
+                + 1,
+            card: None,
+            ..current.clone()
+        };
+        let step = next.step()?;
+        Some((next, step))
+    }
+
+    /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
+    pub(super) fn return_to_step(&mut self, path: &str, step_index: usize, offset: usize) {
+        self.pending = Some(PendingStart {
+            offset_in_step: Some(offset),
+            ..PendingStart::default()
+        });
+        self.open_path(path, Some(step_index));
+    }
+
+    /// Opens the previous step at its end. Returns `false` if there is none or a fetch is pending.
+    pub(super) fn open_previous_step(&mut self) -> bool {
+        let current = self.study.path_position.clone();
+        let Some(current) =
+            current.filter(|current| current.step_index > 0 && self.pending.is_none())
+        else {
+            return false;
+        };
+        self.return_to_step(&current.path, current.step_index - 1, usize::MAX);
+        true
+    }
+
+    /// Records which positions of the fetched script belong to the current step, and seeks to
+    /// `position` if given. They end at the step's last mark, or else where the cluster becomes
+    /// quiet. If the step names no first mark and the script opens at that end, a tour starts from
+    /// its beginning.
+    pub(super) fn begin_path_script(&mut self, position: Option<usize>) {
+        let Some(step) = self
+            .study
+            .path_position
+            .as_ref()
+            .and_then(PathPosition::step)
+        else {
+            return;
+        };
+        let timeline = &self.run.timeline;
+        let last = step.last_card().and_then(|last| timeline.named(last));
+        let end = last.unwrap_or_else(|| {
+            let mut ahead = timeline.clone();
+            ahead.seek(timeline.len());
+            let quiet_at = (0..MAX_EVENTS_UNTIL_QUIET).find_map(|_| {
+                let here = ahead.position();
+                let description = story::describe_step(ahead.lab(), ahead.events(), self.depth());
+                (description.is_quiet() || !ahead.step_until(Stop::Event)).then_some(here)
+            });
+            quiet_at.unwrap_or(timeline.len())
+        });
+        if step.first_card().is_none_or(str::is_empty) && self.position() >= end {
+            self.start_tour();
+        }
+        self.run.path_span = Some(PathSpan {
+            start: self.position(),
+            end,
+        });
+        if let Some(position) = position {
+            self.seek_to_start(&Start::Step(position.min(end)));
+        }
+    }
+
+    /// Handles the clicker's back button at the start of a script by opening the previous step.
+    /// Returns whether it did.
+    pub(super) fn rewind_path(&mut self) -> bool {
+        let span = self.run.path_span;
+        span.is_some_and(|span| self.position() <= span.start) && self.open_previous_step()
+    }
+
+    /// Handles the clicker's forward button outside a lesson, and returns whether the path used it.
+    ///
+    /// In a script step, it undoes the user's commands, or opens the next step at the script's end.
+    /// In any other run, it returns to the step that the user left.
+    pub(super) fn advance_path(&mut self) -> bool {
+        let current = self.study.path_position.clone();
+        let Some((step, current)) = current.as_ref().and_then(PathPosition::step).zip(current)
+        else {
+            return false;
+        };
+        if let Some(PathSpan { end, .. }) = self.run.path_span {
+            if self.pending.is_some() || self.undo_all() {
+                return true;
+            }
+            let next = self.next_path_step().filter(|_| self.position() >= end);
+            return next.is_some_and(|(next, _)| {
+                self.pending = Some(PendingStart::default());
+                self.open_path(&next.path, Some(next.step_index));
+                true
+            });
+        }
+        self.pending = Some(PendingStart {
+            start: current.card.map(Start::Mark),
+            ..PendingStart::default()
+        });
+        self.open_step(&step);
+        true
+    }
+}

@@ -1,0 +1,458 @@
+//! Playback and its speed. Real time enters only through the `Elapsed` action.
+mod guided;
+mod steps;
+mod tour;
+
+use super::options::Options;
+use super::prefs::Motion;
+use super::run_to::Breakpoint;
+use super::{Store, replace};
+use crate::action::Time;
+use cluster::event::{Event, LabEvent};
+use guided::Itinerary;
+pub(super) use guided::{Focus, Waypoint};
+use story::NotableHeadline;
+use timeline::{Direction, EventFilter, Stop};
+
+/// The ratio of virtual time to real time, stored as a power-of-two exponent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Speed(i8);
+
+impl Default for Speed {
+    /// Returns 1/16, at which a message delay of 40 ms takes about two thirds of a second.
+    fn default() -> Self {
+        Speed(-4)
+    }
+}
+
+impl Speed {
+    /// The smallest exponent.
+    pub const SLOWEST: i8 = -6;
+    /// The largest exponent.
+    pub const FASTEST: i8 = 3;
+
+    /// Returns the speed 2^`exponent`, clamped to the supported range.
+    pub fn new(exponent: i8) -> Self {
+        Speed(exponent.clamp(Self::SLOWEST, Self::FASTEST))
+    }
+
+    pub fn exponent(self) -> i8 {
+        self.0
+    }
+
+    /// Returns the virtual milliseconds that pass per real millisecond.
+    pub fn factor(self) -> f64 {
+        f64::from(self.0).exp2()
+    }
+
+    /// Formats the speed for display, such as `1/16×` or `2×`.
+    pub fn label(self) -> String {
+        match self.0 {
+            e if e < 0 => format!("1/{}×", 1u32 << -e),
+            e => format!("{}×", 1u32 << e),
+        }
+    }
+}
+
+/// Maximum real time that one animation frame counts for, so that a browser stall does not skip
+/// virtual time.
+const MAX_FRAME_MS: f64 = 100.0;
+/// Maximum number of inputs applied per animation frame. The rest wait for the next frame.
+const INPUTS_PER_FRAME: usize = 200;
+
+/// Returns whether the events include output from an etcd test script.
+fn has_output(events: &[Event]) -> bool {
+    let output = |event: &Event| matches!(event, Event::Lab(LabEvent::ScriptOutput { .. }));
+    events.iter().any(output)
+}
+
+/// Virtual time per step of an etcd test script, which has no clock of its own.
+const SCRIPT_STEP_MS: f64 = 40.0;
+/// While all nodes wait for an election timeout, each real millisecond skips `1 / FAST_FORWARD_MS`
+/// of the remaining wait.
+const FAST_FORWARD_MS: f64 = 700.0;
+
+/// The position at which an animated step or card change ends, and its pace.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct PlayTarget {
+    position: usize,
+    /// Virtual milliseconds per real millisecond.
+    factor: f64,
+    /// Maximum number of steps per animation frame that do not advance virtual time.
+    steps: usize,
+}
+
+/// Maximum real time for the animation from one card to the next.
+pub(super) const MAX_CARD_ANIMATION_MS: f64 = 2_500.0;
+/// Maximum real time for the animation from one headline to the next.
+const MAX_STEP_ANIMATION_MS: f64 = 900.0;
+/// Maximum number of events in one step if no new headline appears.
+const MAX_EVENTS_PER_STEP: usize = 100;
+/// The virtual time by which a step advances if no new headline appears: etcd's default heartbeat
+/// interval.
+const IDLE_STEP_MS: u64 = 100;
+/// How long playback holds a new headline, in virtual time at the selected speed.
+const HOLD_VIRTUAL_MS: f64 = 75.0;
+/// Maximum real time for which playback holds a new headline.
+const MAX_HOLD_MS: f64 = 2_000.0;
+/// The highest speed exponent at which playback holds new headlines.
+const MAX_HOLD_SPEED: i8 = -2;
+/// Maximum number of animation frames for playing up to a position in a run without a clock.
+const MAX_ANIMATION_FRAMES: usize = 150;
+
+/// The state of playback.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Playback {
+    pub playing: bool,
+    pub speed: Speed,
+    /// The virtual time on display. During playback it lies between two steps.
+    pub display_ms: f64,
+    pub motion: Motion,
+    /// The target of the last action if that was a seek. Messages are not animated on a seek.
+    pub seek_target: Option<usize>,
+    /// The kind of event that a search stops at. `None` means any notable event.
+    pub event_filter: Option<EventFilter>,
+    /// The function that *Run to* searches for.
+    pub breakpoint: Breakpoint,
+    /// Set while a step or card change is being animated.
+    target: Option<PlayTarget>,
+    /// The remaining stops if playback is guided. They survive toggling play, but not a step.
+    itinerary: Itinerary,
+    /// The narration of the last stop of guided playback, or from before an animated step.
+    last_stop: Option<story::StepDescription>,
+    /// Virtual time since the last step of an etcd test script.
+    script_ms: f64,
+    /// The last headline that playback held.
+    held_headline: Option<NotableHeadline>,
+    /// The real time for which playback still holds that headline.
+    hold_remaining_ms: f64,
+    /// The last fast-forward factor and the store revision that it is valid for. Most frames apply
+    /// no step, and computing the factor would be most of their work.
+    fast_forward: Option<(u64, f64)>,
+}
+
+impl Playback {
+    pub fn has_reduced_motion(&self) -> bool {
+        self.motion == Motion::Reduced
+    }
+
+    /// Returns whether playback is waiting so that the user can read a new headline.
+    pub fn is_holding(&self) -> bool {
+        self.target.is_none() && self.hold_remaining_ms > 0.0
+    }
+
+    /// Creates a playback state that is paused at the given virtual time.
+    pub fn paused_at(now_ms: u64, options: &Options, motion: Motion) -> Self {
+        Playback {
+            display_ms: now_ms as f64,
+            speed: options.speed.unwrap_or_default(),
+            motion,
+            ..Playback::default()
+        }
+    }
+}
+
+impl Store {
+    pub(super) fn reduce_time(&mut self, time: Time) -> bool {
+        let exponent = self.playback.speed.exponent();
+        self.view.notices.expire();
+        self.playback.seek_target = match time {
+            Time::Seek(position) => Some(position),
+            _ => None,
+        };
+        match time {
+            Time::Elapsed(ms) => self.advance_time(ms),
+            Time::TogglePlay => self.toggle_play(),
+            Time::Step => self.step_by_preference(),
+            Time::Back => self.back_by_preference(),
+            Time::Seek(position) => self.seek(position),
+            Time::Home => self.seek_home(),
+            Time::End => self.seek(usize::MAX),
+            Time::NextMatch => self.seek_match(Direction::Next),
+            Time::PrevMatch => self.seek_match(Direction::Previous),
+            Time::SetEventFilter(filter) => replace(&mut self.playback.event_filter, filter),
+            Time::Faster => self.set_speed(Speed::new(exponent + 1)),
+            Time::Slower => self.set_speed(Speed::new(exponent - 1)),
+            Time::SetSpeed(speed) => self.set_speed(speed),
+            Time::RunToStage { node, stage } => self.run_to_stage(node, stage),
+            Time::SetBreakpoint(breakpoint) => self.set_breakpoint(breakpoint),
+            Time::RunTo { direction, from } => self.run_to_breakpoint(direction, from),
+            Time::Clicker(direction) => self.handle_clicker(direction),
+        }
+    }
+
+    /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
+    pub fn playback_rate(&self) -> Option<f64> {
+        let target = self.playback.target.map(|target| target.factor);
+        let guided = self.playback.itinerary.rate(self.playback.speed);
+        let guided = guided.filter(|_| !self.playback.is_holding());
+        let rate = target.or(guided).unwrap_or(self.playback.speed.factor());
+        self.playback.playing.then_some(rate)
+    }
+
+    /// Returns whether the app needs animation frames.
+    pub fn is_playing(&self) -> bool {
+        self.playback.playing
+    }
+
+    /// Returns whether playback continues by itself, as opposed to animating a single step.
+    pub fn is_playing_on(&self) -> bool {
+        self.playback.playing && self.playback.target.is_none()
+    }
+
+    /// Returns whether a cluster plays by itself and is not guided from stop to stop.
+    pub fn is_playing_freely(&self) -> bool {
+        let playback = &self.playback;
+        self.is_playing_on()
+            && self.lab().is_interactive()
+            && playback.itinerary.rate(playback.speed).is_none()
+    }
+
+    /// Returns whether the user has just applied an input, and nothing follows until they play or
+    /// step.
+    pub fn is_paused_after_input(&self) -> bool {
+        let is_input = self
+            .run
+            .timeline
+            .last_input()
+            .is_some_and(|input| !input.is_passing_time());
+        is_input && !self.playback.playing && self.position() > self.run.setup.notes_valid_until
+    }
+
+    /// Returns the virtual time on display.
+    pub fn display_ms(&self) -> f64 {
+        self.playback.display_ms
+    }
+
+    /// Returns the virtual time at the current position.
+    pub fn now_ms(&self) -> f64 {
+        self.run.timeline.lab().now_ms() as f64
+    }
+
+    /// Advances playback by `ms` of real time, at most [`MAX_FRAME_MS`]. Returns `false` if
+    /// playback is paused, holds a headline, or waits for the next step of an etcd test script.
+    pub(super) fn advance_time(&mut self, ms: f64) -> bool {
+        let ms = if ms.is_finite() {
+            ms.clamp(0.0, MAX_FRAME_MS)
+        } else {
+            0.0
+        };
+        if self.playback.playing {
+            match self.playback.target {
+                Some(target) => self.play_toward(target, ms),
+                None if self.playback.is_holding() => {
+                    self.playback.hold_remaining_ms -= ms;
+                    false
+                }
+                None => match self.playback.itinerary.rate(self.playback.speed) {
+                    Some(rate) => self.play_to_guided_stop(ms * rate),
+                    None => {
+                        let factor = self.fast_forward_factor();
+                        self.play_for(ms * self.playback.speed.factor().max(factor))
+                    }
+                },
+            }
+        } else {
+            false
+        }
+    }
+
+    /// Returns the speed for skipping the idle time before an election timeout, in virtual
+    /// milliseconds per real millisecond. It falls to zero as the timeout approaches, so the
+    /// election itself plays at the selected speed.
+    fn fast_forward_factor(&mut self) -> f64 {
+        if let Some((revision, factor)) = self.playback.fast_forward
+            && revision == self.revision
+        {
+            return factor;
+        }
+        let wait = story::ms_until_election(self.run.timeline.lab());
+        let factor = wait.map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS);
+        self.playback.fast_forward = Some((self.revision, factor));
+        factor
+    }
+
+    /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
+    /// advances the displayed time. Stops early to hold a new headline, and pauses if no step is
+    /// left.
+    fn play_for(&mut self, virtual_ms: f64) -> bool {
+        if self.run.timeline.lab().is_script() {
+            return self.play_etcd_script(virtual_ms);
+        }
+        let target_ms = self.playback.display_ms + virtual_ms;
+        for _ in 0..INPUTS_PER_FRAME {
+            match self.next_step_ms() {
+                None => {
+                    self.pause_and_redraw();
+                    return true;
+                }
+                Some(at) if at > target_ms => break,
+                Some(_) => {
+                    if !self.run.timeline.step() {
+                        self.notify_nothing_found();
+                        self.pause_and_redraw();
+                        return true;
+                    }
+                    self.record_step();
+                    if self.hold_new_headline() {
+                        self.playback.display_ms = self.now_ms();
+                        return true;
+                    }
+                }
+            }
+        }
+        self.playback.display_ms = target_ms.max(self.now_ms());
+        true
+    }
+
+    /// Returns the narration of the current step, with the reasons that are slow to verify.
+    pub fn explain_step(&self) -> story::StepDescription {
+        self.run.recent.explain(&self.run.timeline, self.depth())
+    }
+
+    /// Returns the narration of the current step, without the reasons that are slow to verify.
+    pub fn describe_step(&self) -> story::StepDescription {
+        let timeline = &self.run.timeline;
+        story::describe_step(timeline.lab(), timeline.events(), self.depth())
+    }
+
+    /// Returns the current step's headline if it is worth stopping for.
+    pub fn notable_headline(&self) -> Option<NotableHeadline> {
+        self.describe_step().notable_headline()
+    }
+
+    /// Holds playback briefly if the headline is new, so that the user can read it, and returns
+    /// whether it did. It never holds at speeds above [`MAX_HOLD_SPEED`].
+    fn hold_new_headline(&mut self) -> bool {
+        if self.playback.speed.exponent() > MAX_HOLD_SPEED {
+            return false;
+        }
+        let headline = self.notable_headline();
+        let is_new = headline.is_some() && headline != self.playback.held_headline;
+        if is_new {
+            let hold_ms = HOLD_VIRTUAL_MS / self.playback.speed.factor();
+            self.playback.held_headline = headline;
+            self.playback.hold_remaining_ms = hold_ms.min(MAX_HOLD_MS);
+        }
+        is_new
+    }
+
+    /// Starts playing the recorded steps up to `position`, fast enough to arrive within `limit_ms`
+    /// of real time.
+    pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
+        let start = self.run.timeline.position();
+        let span = self.run.timeline.summary_at(position).at_ms as f64 - self.now_ms();
+        self.playback.target = Some(PlayTarget {
+            position,
+            factor: self.playback.speed.factor().max(span / limit_ms),
+            steps: position.saturating_sub(start) / MAX_ANIMATION_FRAMES + 1,
+        });
+        self.playback.last_stop = None;
+        self.playback.playing = true;
+        self.playback.display_ms = self.now_ms();
+    }
+
+    /// Advances an animated step or card change by `ms` of real time. At the target, pauses and
+    /// shows the pending card, if any.
+    fn play_toward(&mut self, target: PlayTarget, ms: f64) -> bool {
+        let target_ms = self.playback.display_ms + ms * target.factor;
+        let mut instant_steps = 0;
+        while self.run.timeline.position() < target.position {
+            let before = self.run.timeline.lab().now_ms();
+            match self.next_step_ms() {
+                Some(at) if at <= target_ms && instant_steps < target.steps => {
+                    self.run.timeline.step()
+                }
+                _ => break,
+            };
+            instant_steps += usize::from(self.run.timeline.lab().now_ms() == before);
+            self.record_step();
+        }
+        self.playback.display_ms = target_ms.max(self.now_ms());
+        if self.run.timeline.position() >= target.position {
+            self.pause_and_redraw();
+            self.show_pending_card();
+        }
+        true
+    }
+
+    /// Advances an etcd test script by one event every [`SCRIPT_STEP_MS`], and pauses at its end.
+    fn play_etcd_script(&mut self, virtual_ms: f64) -> bool {
+        self.playback.script_ms += virtual_ms;
+        if self.playback.script_ms < SCRIPT_STEP_MS {
+            return false;
+        }
+        self.playback.script_ms = 0.0;
+        if self.run.timeline.step_until(Stop::Event) {
+            self.record_step();
+            self.playback.display_ms = self.now_ms();
+        } else {
+            self.pause_and_redraw();
+        }
+        true
+    }
+
+    /// Returns the virtual time of the next recorded or scheduled step.
+    fn next_step_ms(&self) -> Option<f64> {
+        let position = self.run.timeline.position();
+        let at = if position < self.run.timeline.len() {
+            Some(self.run.timeline.summary_at(position + 1).at_ms)
+        } else {
+            self.run.timeline.lab().peek()
+        };
+        at.map(|ms| ms as f64)
+    }
+
+    /// Pauses at the current position and forces a redraw.
+    fn pause_and_redraw(&mut self) {
+        self.pause();
+        self.playback.display_ms = self.now_ms();
+        self.revision += 1;
+    }
+
+    /// Sets the displayed time to the current position's and calls [`Store::record_step`]. Call
+    /// this after the position changed by any means other than playback.
+    pub(super) fn show_position(&mut self) {
+        self.playback.display_ms = self.now_ms();
+        self.record_step();
+    }
+
+    /// Plays or pauses, cancels any step animation, and can turn the virtual clock on. At the end
+    /// of a scenario that has just opened, it first starts the tour.
+    pub(super) fn toggle_play(&mut self) -> bool {
+        if self.can_start_tour() {
+            self.start_tour();
+        }
+        self.start_clock();
+        self.playback.playing = !self.playback.playing;
+        self.playback.target = None;
+        self.playback.display_ms = self.now_ms();
+        self.playback.script_ms = 0.0;
+        self.run.has_user_moved = true;
+        true
+    }
+
+    /// Stops playback, and cancels guided playback and the animation of a step or card change.
+    pub fn pause(&mut self) {
+        if !std::mem::take(&mut self.playback.itinerary).is_empty() {
+            self.playback.hold_remaining_ms = 0.0;
+        }
+        self.playback.playing = false;
+        self.playback.target = None;
+    }
+
+    /// Returns the position at which the step being animated ends. Returns `None` if nothing is
+    /// animated or the animation leads to a lesson card.
+    pub(super) fn step_target(&self) -> Option<usize> {
+        let target = self.playback.target?;
+        let lesson = self.study.lesson.as_ref();
+        let turns_card = lesson.is_some_and(|lesson| lesson.pending_card.is_some());
+        (!turns_card).then_some(target.position)
+    }
+
+    pub(super) fn set_speed(&mut self, speed: Speed) -> bool {
+        let changed = self.playback.speed != speed;
+        self.playback.speed = speed;
+        changed
+    }
+}

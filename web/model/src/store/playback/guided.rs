@@ -1,0 +1,268 @@
+//! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
+
+use super::{INPUTS_PER_FRAME, Speed};
+use crate::i18n::Sentence;
+use crate::store::Store;
+use cluster::event::{Event, LogEvent};
+use cluster::input::Input;
+use std::collections::VecDeque;
+use std::slice;
+use story::StepDescription;
+use story::rich_text::plain;
+use timeline::lab::Lab;
+
+/// Maximum number of steps that guided playback runs if it does not reach its goal.
+const MAX_STEPS: usize = 4_000;
+/// Maximum real time between two stops at the default speed. Longer waits are compressed.
+const MAX_TRAVEL_MS: f64 = 1_000.0;
+/// Real time for reading one byte of narration at the default speed. Counting bytes gives a Chinese
+/// character the time of three letters.
+const READING_MS_PER_BYTE: f64 = 18.0;
+/// Minimum real time at a stop, at the default speed.
+const MIN_READING_MS: f64 = 1_500.0;
+/// Maximum real time at a stop, at the default speed.
+const MAX_READING_MS: f64 = 4_500.0;
+/// Real time for which the diagram rests before playback heads for a rejection.
+const GLANCE_MS: f64 = 500.0;
+/// Additional real time at the first waypoint, at the default speed.
+const INTRO_MS: f64 = 2_500.0;
+
+/// The headlines that guided playback waits at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::store) enum Focus {
+    Everything,
+    /// Those from the first rejected `MsgApp` on.
+    Rejection,
+}
+
+/// A step at which a caller wants guided playback to wait.
+#[derive(Clone, Debug)]
+pub(in crate::store) struct Waypoint {
+    /// The number of steps from the start of the playback.
+    pub steps: usize,
+    pub at_ms: u64,
+    /// The event to narrate, even if another event of the step would win the headline.
+    pub subject: Option<Event>,
+}
+
+/// A step at which guided playback waits.
+#[derive(Clone, Debug, PartialEq)]
+struct GuidedStop {
+    position: usize,
+    /// The virtual time since the previous stop.
+    travel_ms: f64,
+    /// See [`Waypoint::subject`].
+    subject: Option<Event>,
+}
+
+/// The stops that guided playback has yet to reach. It is empty during ordinary playback.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Itinerary(VecDeque<GuidedStop>);
+
+impl Itinerary {
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the virtual milliseconds per real millisecond on the way to the next stop, or `None`
+    /// if no stop is left.
+    pub(super) fn rate(&self, speed: Speed) -> Option<f64> {
+        let limit_ms = MAX_TRAVEL_MS * slowdown(speed);
+        Some(speed.factor().max(self.0.front()?.travel_ms / limit_ms))
+    }
+}
+
+/// Returns how many times longer everything takes at `speed` than at the default speed.
+fn slowdown(speed: Speed) -> f64 {
+    Speed::default().factor() / speed.factor()
+}
+
+/// Returns whether a step applies a single entry. The default step skips that, but someone who
+/// follows a proposal should see its last stage.
+fn applies_one_entry(events: &[Event]) -> bool {
+    let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
+    events.iter().filter(is_applied).count() == 1
+}
+
+impl Store {
+    /// Starts guided playback until `is_done` holds, and returns the position at which it will
+    /// stop. No user input may be recorded after the current position.
+    pub(in crate::store) fn play_guided(
+        &mut self,
+        focus: Focus,
+        is_done: &dyn Fn(&Lab) -> bool,
+    ) -> usize {
+        let description = self.explain_step();
+        let hold_ms = match focus {
+            Focus::Everything => self.reading_ms(&description),
+            Focus::Rejection => GLANCE_MS * slowdown(self.playback.speed),
+        };
+        self.start_itinerary(self.find_itinerary(focus, is_done), description, hold_ms)
+    }
+
+    /// Starts guided playback that waits only at `waypoints`, the first of which is the current
+    /// step. Returns the position at which it will stop.
+    pub(in crate::store) fn play_waypoints(&mut self, waypoints: &[Waypoint]) -> usize {
+        let stops = waypoints.windows(2).map(|pair| GuidedStop {
+            position: self.position() + pair[1].steps,
+            travel_ms: (pair[1].at_ms - pair[0].at_ms) as f64,
+            subject: pair[1].subject.clone(),
+        });
+        let subject = waypoints.first().and_then(|first| first.subject.as_ref());
+        let description = self.describe_subject(subject);
+        // The user also needs time to read how the run got here.
+        let hold_ms = self.reading_ms(&description) + INTRO_MS * slowdown(self.playback.speed);
+        self.start_itinerary(Itinerary(stops.collect()), description, hold_ms)
+    }
+
+    /// Shows `description` for `hold_ms` and then follows the itinerary. Returns its last position.
+    fn start_itinerary(
+        &mut self,
+        itinerary: Itinerary,
+        description: StepDescription,
+        hold_ms: f64,
+    ) -> usize {
+        self.pause();
+        let end = itinerary.0.back().map(|stop| stop.position);
+        self.playback.itinerary = itinerary;
+        self.playback.playing = end.is_some();
+        self.playback.seek_target = None;
+        self.playback.last_stop = Some(description);
+        self.playback.hold_remaining_ms = hold_ms;
+        self.run.has_user_moved = true;
+        self.show_position();
+        end.unwrap_or(self.position())
+    }
+
+    /// Describes the current step with a headline about `subject`, if there is one.
+    fn describe_subject(&self, subject: Option<&Event>) -> StepDescription {
+        let whole = self.explain_step();
+        let headline = |description: &StepDescription| description.headline_text(self.locale());
+        // The whole step gives more reasons, so prefer it if it has the same headline.
+        subject
+            .map(|event| story::describe_step(self.lab(), slice::from_ref(event), self.depth()))
+            .filter(|alone| headline(alone) != headline(&whole))
+            .unwrap_or(whole)
+    }
+
+    /// Returns the description to show. During an animated step and between two stops of guided
+    /// playback it is that of the last stop, because the steps in between pass too quickly to read.
+    /// For the same reason, steps that playback does not hold get no forecasts.
+    pub fn narrated_step(&self) -> StepDescription {
+        let playback = &self.playback;
+        let is_in_transit = playback.target.is_some() || !playback.itinerary.is_empty();
+        match &playback.last_stop {
+            Some(last_stop) if playback.playing && is_in_transit => last_stop.clone(),
+            _ if !playback.playing || playback.is_holding() => self.explain_step(),
+            _ => (self.run.recent)
+                .cached_explanation(&self.run.timeline, self.depth())
+                .unwrap_or_else(|| self.describe_step()),
+        }
+    }
+
+    /// Pauses if playback is guided, because its stops no longer apply after a user's input.
+    pub(in crate::store) fn cancel_guided_playback(&mut self) {
+        if !self.playback.itinerary.is_empty() {
+            self.pause();
+        }
+    }
+
+    /// Finds the stops on a copy of the simulator. Recording the steps instead would turn an input
+    /// during playback into a new branch.
+    fn find_itinerary(&self, focus: Focus, is_done: &dyn Fn(&Lab) -> bool) -> Itinerary {
+        let (mut lab, mut stops) = (self.lab().clone(), VecDeque::new());
+        let (mut previous, mut previous_ms) = (self.notable_headline(), lab.now_ms());
+        let mut is_in_focus = focus == Focus::Everything;
+        for steps in 1..=MAX_STEPS {
+            if lab.peek().is_none() {
+                break;
+            }
+            let events = lab.apply(&Input::Next);
+            let description = story::describe_step(&lab, &events, self.depth());
+            let headline = description.notable_headline();
+            let is_new = headline.is_some() && headline != previous;
+            let is_last = is_done(&lab) || steps == MAX_STEPS;
+            let is_apply = description.headline == Sentence::Applies && applies_one_entry(&events);
+            is_in_focus |= matches!(
+                description.headline,
+                Sentence::ProbeSent | Sentence::TooShort | Sentence::RefusesAppend
+            );
+            if is_last || is_in_focus && (is_new || is_apply) {
+                stops.push_back(GuidedStop {
+                    position: self.position() + steps,
+                    travel_ms: (lab.now_ms() - previous_ms) as f64,
+                    subject: None,
+                });
+                (previous, previous_ms) = (headline.or(previous), lab.now_ms());
+            }
+            if is_last {
+                break;
+            }
+        }
+        Itinerary(stops)
+    }
+
+    /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
+    /// is the last stop.
+    pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) -> bool {
+        let Some(stop) = self.playback.itinerary.0.front().cloned() else {
+            return false;
+        };
+        let target_ms = self.playback.display_ms + virtual_ms;
+        for _ in 0..INPUTS_PER_FRAME {
+            let is_early = self.next_step_ms().is_some_and(|at| at > target_ms);
+            if is_early || self.position() >= stop.position {
+                break;
+            }
+            if !self.run.timeline.step() {
+                self.notify_nothing_found();
+                self.pause_and_redraw();
+                return true;
+            }
+            self.record_step();
+        }
+        if self.position() < stop.position {
+            self.playback.display_ms = target_ms.max(self.now_ms());
+            return true;
+        }
+        self.playback.itinerary.0.pop_front();
+        self.playback.display_ms = self.now_ms();
+        if self.playback.itinerary.is_empty() {
+            self.pause_and_redraw();
+        } else {
+            let description = self.describe_subject(stop.subject.as_ref());
+            self.playback.hold_remaining_ms = self.reading_ms(&description);
+            self.playback.last_stop = Some(description);
+        }
+        true
+    }
+
+    /// Returns the real time for reading a step's headline and its reasons.
+    fn reading_ms(&self, description: &StepDescription) -> f64 {
+        let reasons = plain(&description.render_reasons(self.locale()));
+        let bytes = description.headline_text(self.locale()).len() + reasons.len();
+        let ms = (bytes as f64 * READING_MS_PER_BYTE).clamp(MIN_READING_MS, MAX_READING_MS);
+        ms * slowdown(self.playback.speed)
+    }
+}
+
+#[cfg(any(test, feature = "fixtures"))]
+impl Store {
+    /// Lets real time pass until playback pauses by itself. Returns the headlines that it held, and
+    /// the last one.
+    pub fn watch_playback(&mut self) -> Vec<String> {
+        let mut seen: Vec<(usize, String)> = Vec::new();
+        for _ in 0..20_000 {
+            let is_resting = self.playback.is_holding() || !self.is_playing();
+            if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
+                let headline = self.narrated_step().headline_text(self.locale());
+                seen.push((self.position(), headline));
+            }
+            if !self.is_playing() {
+                return seen.into_iter().map(|(_, headline)| headline).collect();
+            }
+            self.reduce(crate::action::Time::Elapsed(100.0));
+        }
+        panic!("playback does not stop: {seen:#?}");
+    }
+}

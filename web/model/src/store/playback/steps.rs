@@ -1,0 +1,302 @@
+//! Stepping forward and back by each step size, seeking, and the presentation clicker.
+use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::commands::rejection_notice;
+use crate::store::prefs::StopAt;
+use cluster::event::{Event, NodeEvent};
+use cluster::input::{Input, InputError};
+use cluster::view::HostStage;
+use timeline::{Direction, INPUT_LIMIT, Stop};
+use trace::recording::Recording;
+
+impl Store {
+    /// Animates forward to the next new headline, or to the next stop during a tour. If an
+    /// animation is in progress, jumps to its end. Shows a notice if no step is left.
+    pub(super) fn step_to_headline(&mut self) -> bool {
+        if let Some(target) = self.playback.target {
+            return self.seek(target.position);
+        }
+        if let Some(changed) = self.play_to_next_tour_stop() {
+            return changed;
+        }
+        self.pause();
+        self.run.has_user_moved = true;
+        let (start, end) = (self.position(), self.next_headline_position());
+        let narration = self.explain_step();
+        while self.position() < end && self.run.timeline.step() {}
+        if end == start {
+            self.notify_nothing_found();
+        }
+        if self.playback.has_reduced_motion() {
+            self.show_position();
+        } else {
+            self.run.timeline.seek(start);
+            self.play_until(end, MAX_STEP_ANIMATION_MS);
+            self.playback.last_stop = Some(narration);
+        }
+        true
+    }
+
+    /// Returns the position of the next new headline. If none comes soon, returns that of the first
+    /// event after [`IDLE_STEP_MS`], so that a cluster that only waits does not run far ahead.
+    /// Searches a copy of the timeline, because the steps after that position must not be recorded.
+    fn next_headline_position(&self) -> usize {
+        let before = self.notable_headline();
+        let idle_end_ms = self.lab().now_ms() + IDLE_STEP_MS;
+        let (mut ahead, mut idle_stop) = (self.run.timeline.clone(), None);
+        for _ in 0..MAX_EVENTS_PER_STEP {
+            if !ahead.step_until(Stop::Event) {
+                return ahead.position();
+            }
+            let description = story::describe_step(ahead.lab(), ahead.events(), self.depth());
+            let headline = description.notable_headline();
+            if headline.is_some() && headline != before {
+                return ahead.position();
+            }
+            if ahead.lab().now_ms() >= idle_end_ms {
+                idle_stop = idle_stop.or(Some(ahead.position()));
+            }
+        }
+        idle_stop.unwrap_or(ahead.position())
+    }
+
+    /// Steps back to the position at which the previous headline first appeared, or to the previous
+    /// stop during a tour. Right after a user's input, steps back over only that input.
+    pub(super) fn back_to_headline(&mut self) -> bool {
+        if let Some(changed) = self.seek_previous_tour_stop() {
+            return changed;
+        }
+        self.pause();
+        self.run.has_user_moved = true;
+        // Step back over a user's input on its own.
+        let is_user_input =
+            (self.run.timeline.last_input()).is_some_and(|input| !input.is_passing_time());
+        if is_user_input {
+            return self.step_back(Stop::Input);
+        }
+        let current = self.notable_headline();
+        let (mut found, mut target) = (None, 0);
+        while self.run.timeline.back_until(Stop::Event) {
+            let headline = self
+                .notable_headline()
+                .filter(|headline| Some(headline) != current.as_ref());
+            match (&found, headline) {
+                (None, Some(headline)) => found = Some(headline),
+                (Some(found), Some(headline)) if *found != headline => break,
+                (_, None) => continue,
+                _ => {}
+            }
+            target = self.run.timeline.position();
+        }
+        self.run.timeline.seek(target);
+        self.show_position();
+        true
+    }
+
+    /// Returns whether the virtual clock is off at the end of a run to which the user has applied
+    /// an input. Without the clock, nothing would happen in response to that input.
+    pub(in crate::store) fn waits_for_clock(&self) -> bool {
+        let timeline = &self.run.timeline;
+        let is_at_end = timeline.position() == timeline.len();
+        let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
+        self.run.has_user_input && is_at_end && is_off
+    }
+
+    /// Turns the virtual clock on, as an undoable command, if the run waits for it.
+    pub(in crate::store) fn start_clock(&mut self) {
+        if self.waits_for_clock() {
+            self.apply_input(Input::SetClock { on: true });
+        }
+    }
+
+    /// Steps forward by the preferred step size, and can turn the virtual clock on. At the end of a
+    /// scenario that has just opened, starts the tour instead.
+    pub(in crate::store) fn step_by_preference(&mut self) -> bool {
+        if self.can_start_tour() {
+            return self.start_tour();
+        }
+        self.start_clock();
+        if self.view.prefs.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
+            return self.step_to_headline();
+        }
+        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
+            let here = self.run.timeline.position();
+            if self.run.timeline.lab().is_script() {
+                return self.step_to_output();
+            }
+            let next = (here < self.run.setup.notes_valid_until).then(|| {
+                let command = self.run.setup.notes.next_command(here);
+                command.unwrap_or(self.run.setup.notes_valid_until)
+            });
+            if let Some(command) = next {
+                return self.seek(command.min(self.run.setup.notes_valid_until));
+            }
+        }
+        self.step_forward(self.view.prefs.stop.to_stop())
+    }
+
+    /// Steps back by the preferred step size.
+    pub(in crate::store) fn back_by_preference(&mut self) -> bool {
+        if self.view.prefs.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
+            return self.back_to_headline();
+        }
+        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
+            let here = self.run.timeline.position();
+            if self.run.timeline.lab().is_script() {
+                return self.back_to_output();
+            }
+            if here <= self.run.setup.notes_valid_until {
+                let before = self.run.setup.notes.previous_command(here);
+                return self.seek(before.unwrap_or(0));
+            }
+        }
+        self.step_back(self.view.prefs.stop.to_stop())
+    }
+
+    /// Pauses and steps through an etcd test script until a command prints output. Shows a notice
+    /// if none does.
+    pub(super) fn step_to_output(&mut self) -> bool {
+        self.pause();
+        self.run.has_user_moved = true;
+        let mut found = false;
+        while !found && self.run.timeline.step() {
+            found = has_output(self.run.timeline.events());
+            self.record_step();
+        }
+        if !found {
+            self.notify_nothing_found();
+        }
+        self.show_position();
+        true
+    }
+
+    /// Rewinds an etcd test script to the previous command's output.
+    pub(super) fn back_to_output(&mut self) -> bool {
+        self.pause();
+        self.run.has_user_moved = true;
+        while self.run.timeline.back() && !has_output(self.run.timeline.events()) {}
+        self.show_position();
+        true
+    }
+
+    /// Pauses and steps forward to the next `stop`. Shows a notice if there is none.
+    pub fn step_forward(&mut self, stop: Stop) -> bool {
+        self.pause();
+        self.run.has_user_moved = true;
+        let found = self.run.timeline.step_until(stop);
+        if !found {
+            self.notify_nothing_found();
+        }
+        self.show_position();
+        true
+    }
+
+    /// Pauses and runs until the node's host has completed the stage. If user inputs are recorded
+    /// ahead, starts a new branch so that they are not replayed. If the host never completes the
+    /// stage, keeps the position and shows a notice.
+    pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) -> bool {
+        self.pause();
+        self.run.has_user_moved = true;
+        let forked = self.next_recorded_input().is_some() && self.fork();
+        let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { node: at, stage: completed, .. }) if *at == node && *completed == stage);
+        let is_done = |events: &[Event]| events.iter().any(done);
+        let start = self.run.timeline.position();
+        let mut found = false;
+        while !found && self.run.timeline.position() < self.run.timeline.len() {
+            self.run.timeline.step();
+            found = is_done(self.run.timeline.events());
+        }
+        if found || self.run.timeline.search(is_done) {
+            self.show_position();
+            return true;
+        }
+        self.run.timeline.seek(start);
+        if forked {
+            self.undo();
+        }
+        self.show_position();
+        let args = vec![("node", node.to_string())];
+        self.notify(keys::NOTICE_STAGE_FAR, args)
+    }
+
+    /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
+    /// path or steps. If a panel is open, it only closes the panel. If the user has moved away from
+    /// the current card, it only returns there.
+    pub(super) fn handle_clicker(&mut self, direction: Direction) -> bool {
+        // Close an open panel first, because it would hide the result.
+        if self.view.panel.take().is_some() {
+            return true;
+        }
+        if self.return_to_card() {
+            return true;
+        }
+        match (&self.study.lesson, direction) {
+            (Some(_), Direction::Next) => self.advance_lesson(),
+            (Some(_), Direction::Previous) => {
+                self.hide_revealed_answer() || self.turn_card(Direction::Previous)
+            }
+            (None, Direction::Next) => self.advance_path() || self.step_by_preference(),
+            (None, Direction::Previous) => self.rewind_path() || self.back_by_preference(),
+        }
+    }
+
+    /// Shows a notice that explains why a step forward found nothing to stop at.
+    pub(super) fn notify_nothing_found(&mut self) {
+        if self.run.timeline.position() >= INPUT_LIMIT {
+            self.view
+                .notices
+                .show(rejection_notice(&InputError::RunIsFull {
+                    limit: INPUT_LIMIT,
+                }));
+            return;
+        }
+        let lab = self.run.timeline.lab();
+        let key = if lab.is_script() {
+            keys::NOTICE_SCRIPT_ENDED
+        } else if lab.recording().is_some() {
+            keys::NOTICE_TRACE_ENDED
+        } else if lab.peek().is_none() {
+            keys::REFUSAL_NOTHING_SCHEDULED
+        } else {
+            keys::NOTICE_NOTHING_FOUND
+        };
+        self.notify(key, Vec::new());
+    }
+
+    /// Pauses and steps back to the previous `stop`.
+    pub fn step_back(&mut self, stop: Stop) -> bool {
+        self.pause();
+        self.run.has_user_moved = true;
+        self.run.timeline.back_until(stop);
+        self.show_position();
+        true
+    }
+
+    /// Pauses and jumps to `position`, clamped to the end of the run. A trace is played beyond its
+    /// recorded steps if necessary.
+    pub(in crate::store) fn seek(&mut self, position: usize) -> bool {
+        self.pause();
+        self.run.has_user_moved = true;
+        let timeline = &mut self.run.timeline;
+        // Only the first part of a long trace is played when it is opened.
+        let steps = timeline.lab().recording().map(Recording::steps);
+        match steps {
+            Some(steps) if position > timeline.len() => timeline.play_to(position.min(steps)),
+            _ => timeline.seek(position),
+        }
+        self.show_position();
+        true
+    }
+
+    /// Jumps back to the position at which the run opened, or from there to position 0.
+    pub(in crate::store) fn seek_home(&mut self) -> bool {
+        let opening = self.run.setup.start_position;
+        let target = if self.run.timeline.position() > opening {
+            opening
+        } else {
+            0
+        };
+        self.seek(target)
+    }
+}

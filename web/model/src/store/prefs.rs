@@ -1,0 +1,175 @@
+//! User preferences. They persist between visits and are not part of a run.
+use crate::i18n::Locale;
+pub use story::format::Depth;
+use timeline::Stop;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Theme {
+    /// Follows the system's light or dark setting.
+    #[default]
+    Auto,
+    Light,
+    Dark,
+    /// High contrast and larger text.
+    Projector,
+}
+
+impl Theme {
+    pub const ALL: [Theme; 4] = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Projector];
+
+    /// Returns the name used in options, browser storage and the `data-theme` attribute.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Theme::Auto => "auto",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
+            Theme::Projector => "projector",
+        }
+    }
+}
+
+/// The step size: where a step forward or back stops.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum StopAt {
+    /// At the next new headline.
+    #[default]
+    Headline,
+    /// At the next relevant event. Heartbeats and ticks that change nothing are skipped.
+    Event,
+    /// When a message is delivered or lost.
+    Message,
+    /// After each stage that a host completes.
+    Stage,
+    /// After every input, including heartbeats.
+    Input,
+    /// After each command of the script or scenario.
+    Command,
+}
+
+impl StopAt {
+    pub const ALL: [StopAt; 6] = [
+        StopAt::Headline,
+        StopAt::Event,
+        StopAt::Message,
+        StopAt::Stage,
+        StopAt::Input,
+        StopAt::Command,
+    ];
+
+    /// Returns the name used in browser storage.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            StopAt::Headline => "news",
+            StopAt::Event => "event",
+            StopAt::Message => "message",
+            StopAt::Stage => "stage",
+            StopAt::Input => "input",
+            StopAt::Command => "command",
+        }
+    }
+
+    /// Converts to the timeline's [`Stop`]. The timeline knows nothing of headlines or commands, so
+    /// those become the next event.
+    pub fn to_stop(self) -> Stop {
+        match self {
+            StopAt::Headline | StopAt::Event | StopAt::Command => Stop::Event,
+            StopAt::Message => Stop::Message,
+            StopAt::Stage => Stop::Stage,
+            StopAt::Input => Stop::Input,
+        }
+    }
+}
+
+/// Whether steps are animated, as the system's `prefers-reduced-motion` setting decides.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Motion {
+    #[default]
+    Full,
+    /// Steps jump instead of being animated.
+    Reduced,
+}
+
+/// A tab of the side panel.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    /// The functions that ran in the step with their source, and the step's events. Stored
+    /// preferences with its former name, `details`, also get it because it is the default.
+    #[default]
+    Calls,
+    /// The fields of one message, and the messages in flight.
+    Message,
+    /// The leader's Progress for each follower.
+    Progress,
+    /// The state, host, disk and state machine of the selected node.
+    Node,
+    /// The quorums for elections and commits.
+    Quorum,
+    /// The client requests.
+    Clients,
+    /// The safety checks.
+    Safety,
+}
+
+impl Tab {
+    pub const ALL: [Tab; 7] = [
+        Tab::Calls,
+        Tab::Message,
+        Tab::Progress,
+        Tab::Node,
+        Tab::Quorum,
+        Tab::Clients,
+        Tab::Safety,
+    ];
+
+    /// Returns the tab with this name. `details` is the former name of the Calls tab.
+    pub fn from_name(name: &str) -> Option<Tab> {
+        match name {
+            "details" => Some(Tab::Calls),
+            _ => find_by_name(&Tab::ALL, Tab::as_str, name),
+        }
+    }
+
+    /// Returns the name used in browser storage and in the `data-name` attribute.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Tab::Calls => "calls",
+            Tab::Message => "message",
+            Tab::Progress => "progress",
+            Tab::Node => "node",
+            Tab::Quorum => "quorum",
+            Tab::Clients => "clients",
+            Tab::Safety => "safety",
+        }
+    }
+}
+
+/// The user's preferences.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Prefs {
+    pub theme: Theme,
+    pub locale: Locale,
+    /// Whether the app uses the paper's vocabulary or shows etcd's details.
+    pub depth: Depth,
+    pub stop: StopAt,
+    pub large_text: bool,
+    /// The open tab of the side panel.
+    pub tab: Tab,
+    /// The width of the side panel in CSS pixels; `None` if it follows the window.
+    pub panel_width: Option<u16>,
+}
+
+impl Prefs {
+    /// Returns preferences that step from event to event, which is how most tests count steps.
+    #[cfg(any(test, feature = "fixtures"))]
+    pub fn stepping_by_event() -> Self {
+        Prefs {
+            stop: StopAt::Event,
+            ..Self::default()
+        }
+    }
+}
+
+/// Returns the value in `all` whose name, according to `as_str`, is `name`.
+pub fn find_by_name<T: Copy>(all: &[T], as_str: fn(T) -> &'static str, name: &str) -> Option<T> {
+    all.iter().copied().find(|value| as_str(*value) == name)
+}

@@ -1,0 +1,106 @@
+//! The current run: its timeline, how it was started, and what the user has done in it.
+
+use super::calls::CallsState;
+use super::commands::CausedRejection;
+use super::compare::Comparison;
+use super::history::UndoStack;
+use super::log_check::LogCheck;
+use super::options::Options;
+use super::progress_changes::ProgressChanges;
+use super::recent::RecentSteps;
+use super::saved_run::SaveState;
+use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_scenario};
+use crate::action::StartAction;
+use script::library::DEFAULT_NODES;
+use std::rc::Rc;
+use timeline::Timeline;
+
+/// A run and everything derived from it.
+pub struct RunState {
+    pub timeline: Timeline,
+    pub setup: Setup,
+    pub log_check: LogCheck,
+    pub undo_stack: UndoStack,
+    pub recent: RecentSteps,
+    pub calls: CallsState,
+    /// Why each follower's Progress changed state.
+    pub progress_changes: ProgressChanges,
+    pub comparison: Comparison,
+    /// Where the run starts and ends if it is a script step of a path.
+    pub path_span: Option<PathSpan>,
+    /// The positions at which the tour stops, in order. Empty until the tour starts.
+    pub tour_stops: Vec<usize>,
+    /// The start page's action that was played last, and the position at which it ends. Cleared by
+    /// any other input.
+    pub start_action: Option<(StartAction, usize)>,
+    /// What *Cause a rejection* did last. Cleared by any other input.
+    pub caused_rejection: Option<CausedRejection>,
+    /// The number of accepted proposals, used to number the next suggested value.
+    pub proposal_count: u64,
+    /// Whether the user has stepped, played or applied a command in this run.
+    pub has_user_moved: bool,
+    /// Whether the user supplied the script, so that the URL alone cannot restore it.
+    pub is_user_script: bool,
+    /// Whether the user has applied an input. Only such runs are added to the saved runs.
+    pub has_user_input: bool,
+    pub save_state: Rc<SaveState>,
+}
+
+/// The part of a script's run that a path step shows.
+#[derive(Clone, Copy)]
+pub struct PathSpan {
+    /// The first position.
+    pub start: usize,
+    /// The last position.
+    pub end: usize,
+}
+
+impl RunState {
+    pub fn new(setup: Setup, timeline: Timeline) -> Self {
+        RunState {
+            log_check: LogCheck::new(&setup.source, timeline.lab()),
+            timeline,
+            setup,
+            undo_stack: UndoStack::default(),
+            recent: RecentSteps::default(),
+            calls: CallsState::default(),
+            progress_changes: ProgressChanges::default(),
+            comparison: Comparison::default(),
+            tour_stops: Vec::new(),
+            path_span: None,
+            start_action: None,
+            caused_rejection: None,
+            proposal_count: 0,
+            has_user_moved: false,
+            is_user_script: false,
+            has_user_input: false,
+            save_state: Rc::default(),
+        }
+    }
+
+    /// Recomputes how far the scenario's captions and commands apply, which is as far as the run's
+    /// inputs match the scenario's.
+    pub fn update_notes_validity(&mut self) {
+        let inputs = &self.setup.notes.inputs;
+        self.setup.notes_valid_until = inputs.common_prefix(self.timeline.inputs());
+    }
+
+    /// Starts the scenario that the options name or imply. Falls back to the default scenario if
+    /// that one is unknown or fails.
+    pub fn open(options: &Options) -> Self {
+        let id = options
+            .scenario
+            .as_deref()
+            .filter(|id| is_built_in_scenario(id));
+        let id = id.or(options.opens_start_page.then_some(START_SCENARIO));
+        let source = Source::BuiltIn(id.unwrap_or(DEFAULT_SCENARIO).to_owned());
+        let mut setup = Setup::new(source, options.nodes, options.seed, options.probe);
+        let timeline = setup.start().unwrap_or_else(|_| {
+            setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+            setup.nodes = DEFAULT_NODES;
+            script::fresh_cluster(DEFAULT_NODES, setup.seed, setup.probe)
+                .expect("the default scenario runs with 3 nodes and any seed")
+        });
+        Self::new(setup, timeline)
+    }
+}

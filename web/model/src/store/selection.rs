@@ -1,0 +1,162 @@
+//! The selected node, message and follower, and the thing under the pointer.
+use super::fields::FieldSelection;
+use super::partition::Sides;
+use super::prefs::Tab;
+use super::{Store, replace};
+use crate::action::{Hover, Select};
+use crate::i18n::keys;
+use cluster::view::NodeView;
+use raft_core::StateType;
+
+/// What the user has selected or is pointing at.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Selection {
+    pub node: Option<u64>,
+    /// Whether the user selected the node, as opposed to the app selecting the leader.
+    pub is_user_selected: bool,
+    /// The ID of the selected message, which may no longer be in flight.
+    pub message: Option<u64>,
+    pub hovered: Option<Hover>,
+    /// The follower whose Progress is shown in detail.
+    pub follower: Option<u64>,
+    /// The selected field and the expanded branches of the Node tab.
+    pub fields: FieldSelection,
+    /// The sides assigned in the partition editor.
+    pub sides: Sides,
+}
+
+impl Store {
+    pub(super) fn reduce_selection(&mut self, select: Select) -> bool {
+        match select {
+            Select::Node(Some(node)) if self.asks_for_node() => self.pick_node(node),
+            Select::Node(node) => {
+                let existing = node.filter(|id| self.node(*id).is_some());
+                if existing.is_some() {
+                    self.view.notices.expire();
+                }
+                // The first click on the leader highlights it, even though the app had already
+                // selected it.
+                let is_highlighted = replace(&mut self.selection.is_user_selected, true);
+                replace(&mut self.selection.node, existing) || is_highlighted
+            }
+            // Without a toolbar, a click shows the node's commands and a second click hides them.
+            Select::ClickNode(node) => {
+                let is_open = !self.has_node_toolbar() && self.highlighted_node() == Some(node);
+                let should_hide = is_open && !self.asks_for_node();
+                self.reduce_selection(Select::Node((!should_hide).then_some(node)))
+            }
+            // In presentation mode a digit always selects a node, because the clicker reveals the
+            // answers.
+            Select::Digit(number) => {
+                let is_answer = !self.view.presentation.presenting;
+                let answered = is_answer.then(|| self.answer_by_digit(number)).flatten();
+                answered.unwrap_or_else(|| self.reduce_selection(Select::Node(Some(number))))
+            }
+            Select::Message(None) => replace(&mut self.selection.message, None),
+            Select::Message(Some(id)) => self.open_message(id),
+            Select::SentMessage { id, sent } => {
+                let messages = self.lab().messages();
+                if messages.iter().all(|message| message.id.0 != id) {
+                    self.seek(sent);
+                }
+                self.open_message(id)
+            }
+            Select::NextMessage => self.select_next_message(),
+            Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
+            Select::Follower(follower) => replace(&mut self.selection.follower, follower),
+            Select::Call(choice) => self.choose_call(choice),
+            Select::Inspect(node) => self.inspect_node(node),
+            Select::Field(path) => self.selection.fields.reveal(path),
+            Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
+            Select::CycleSide(node) => self.cycle_side(node),
+        }
+    }
+
+    /// Returns the node that the diagrams highlight as selected. A node that the app selected is
+    /// highlighted only while the toolbar shows its commands.
+    pub fn highlighted_node(&self) -> Option<u64> {
+        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar();
+        self.selection.node.filter(|_| is_highlighted)
+    }
+
+    /// Returns whether the lesson is waiting for a click on a node as an answer.
+    fn asks_for_node(&self) -> bool {
+        let lesson = self.study.lesson.as_ref();
+        lesson.is_some_and(|lesson| lesson.asks_for_node())
+    }
+
+    /// Returns the state of the node with this ID at the current position.
+    pub fn node(&self, id: u64) -> Option<NodeView> {
+        self.lab().nodes().into_iter().find(|node| node.id == id)
+    }
+
+    /// Returns the ID of the running leader with the highest term.
+    pub fn leader(&self) -> Option<u64> {
+        current_leader(&self.lab().nodes()).map(|node| node.id)
+    }
+
+    /// Selects the leader, or no node if there is none, and marks the selection as not made by the
+    /// user. Clears the selected message and the hover.
+    pub(super) fn select_leader(&mut self) {
+        self.selection.node = self.leader();
+        self.selection.is_user_selected = false;
+        self.selection.message = None;
+        self.selection.hovered = None;
+    }
+
+    /// Selects the message in flight with the next higher ID, wrapping around. Shows a notice if no
+    /// message is in flight.
+    fn select_next_message(&mut self) -> bool {
+        let messages = self.lab().messages();
+        let ids = messages.iter().map(|message| message.id.0);
+        let after = self.selection.message.unwrap_or(0);
+        let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
+        match next {
+            Some(id) => self.open_message(id),
+            None => self.notify(keys::NOTICE_NO_MESSAGE, Vec::new()),
+        }
+    }
+
+    /// Selects a message and brings its fields into view. Always returns `true`.
+    fn open_message(&mut self, id: u64) -> bool {
+        self.selection.message = Some(id);
+        self.view.panel = None;
+        self.view.prefs.tab = Tab::Message;
+        true
+    }
+}
+
+/// Returns the running leader with the highest term.
+pub fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
+    let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
+    nodes.iter().filter(leads).max_by_key(|node| node.term)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::View;
+
+    /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
+    fn click(store: &mut Store, node: u64) -> (Option<u64>, bool) {
+        let before = store.revision;
+        store.reduce(Select::ClickNode(node));
+        (store.highlighted_node(), store.revision != before)
+    }
+
+    #[test]
+    fn a_click_highlights_the_leader_and_a_second_clears_it_only_in_presentation_mode() {
+        for is_presenting in [false, true] {
+            let mut store = Store::fresh();
+            if is_presenting {
+                store.reduce(View::TogglePresentation);
+            }
+            let leader = store.leader().expect("the default scenario has a leader");
+            assert_eq!(store.highlighted_node(), (!is_presenting).then_some(leader));
+            assert_eq!(click(&mut store, leader), (Some(leader), true));
+            // Presentation mode has no toolbar, so a second click hides them.
+            let kept = (!is_presenting).then_some(leader);
+            assert_eq!(click(&mut store, leader).0, kept);
+        }
+    }
+}

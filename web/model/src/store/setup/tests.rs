@@ -1,0 +1,136 @@
+//! Tests starting a run with different nodes, seeds and strategies, and from valid and invalid
+//! scripts.
+use super::*;
+use crate::action::{Time, View};
+use crate::i18n::keys;
+
+#[test]
+fn the_number_of_nodes_is_clamped() {
+    let mut store = Store::fresh();
+    store.reduce(Run::SetNodes(300));
+    assert_eq!(store.lab().nodes().len(), 9);
+    store.reduce(Run::SetNodes(0));
+    assert_eq!(store.lab().nodes().len(), 1);
+    assert_eq!(store.leader(), Some(1));
+}
+
+#[test]
+fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
+    let sizes = |store: &Store| crate::view_model::menu::menu(store).nodes;
+    let mut store = Store::with_scenario(START_SCENARIO);
+    store.reduce(Time::Step);
+    let before = store.run_text();
+    // The browser reports no change for a selected option, so the current size must not be one.
+    assert!(sizes(&store).iter().all(|size| !size.selected));
+    store.reduce(sizes(&store).swap_remove(6).action);
+    assert_eq!(store.lab().nodes().len(), 7);
+    assert!(sizes(&store)[6].selected);
+    assert_eq!(store.notice_keys(), [keys::NOTICE_NEW_RUN]);
+    store.reduce(Run::Undo);
+    assert_eq!(store.run_text(), before);
+}
+
+#[test]
+fn the_seed_determines_the_run() {
+    let leaders = |seed| {
+        let mut store = Store::fresh();
+        store.reduce(Run::SetSeed(seed));
+        (store.leader(), store.now_ms())
+    };
+    assert_eq!(leaders(4), leaders(4));
+    assert!((1..12).any(|seed| leaders(seed) != leaders(0)));
+}
+
+#[test]
+fn a_non_numeric_seed_is_rejected() {
+    let mut store = Store::fresh();
+    store.reduce(Run::SeedText("five".to_owned()));
+    assert_eq!(store.notice_keys(), [keys::OPTION_SEED]);
+}
+
+#[test]
+fn switching_the_probe_strategy_keeps_the_scenario() {
+    let mut store = Store::with_scenario("figure-7");
+    let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
+    let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
+    store.reduce(decrement.expect("the strategy is on the menu").action);
+    assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
+    assert_eq!(
+        store.run.setup.source,
+        Source::BuiltIn("figure-7".to_owned())
+    );
+}
+
+#[test]
+fn an_invalid_script_shows_its_line_and_keeps_the_run() {
+    let mut store = Store::fresh();
+    let position = store.position();
+    store.reduce(View::Open(Panel::Script));
+    store.open_script_text("cluster nodes=3\n\nfly to the moon\n");
+    let error = store.view.script.error.as_ref();
+    assert_eq!(error.map(|error| error.line()), Some(3));
+    assert_eq!(store.view.panel, Some(Panel::Script));
+    assert_eq!(store.position(), position);
+}
+
+#[test]
+fn scenarios_and_etcd_test_scripts_open() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
+    assert_eq!(store.lab().nodes().len(), 5);
+    store.open_script_text("add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n");
+    assert!(store.lab().is_script());
+    assert!(store.view.script.error.is_none());
+}
+
+#[test]
+fn empty_and_malformed_scripts_do_not_panic() {
+    for text in [
+        "",
+        "\n\n",
+        "----",
+        "cluster",
+        "cluster nodes=300",
+        "add-nodes",
+        "add-nodes x",
+        "\u{0}",
+        "🐢 🐢",
+    ] {
+        let mut store = Store::fresh();
+        store.open_script_text(text);
+        store.reduce(Time::Step);
+        assert!(
+            !store.lab().nodes().is_empty() || store.lab().is_script(),
+            "{text:?}"
+        );
+    }
+}
+
+#[test]
+fn scenarios_with_a_disabled_rule_violate_safety_after_the_seed_and_strategy_change() {
+    for rule in cluster::rule::Rule::ALL {
+        let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/../../sim/scenarios/modified");
+        let script = std::fs::read_to_string(format!("{directory}/{rule}.raft"))
+            .expect("each rule has a scenario");
+        let mut store = Store::fresh();
+        store.reduce(Run::SetSeed(77));
+        store.reduce(Run::SetProbe(ProbeStrategy::Decrement));
+        store.reduce(Run::ScriptLoaded {
+            text: script,
+            open_now: true,
+        });
+        assert_eq!(store.view.script.error, None, "{rule}");
+        assert!(!store.lab().violations().is_empty(), "{rule}");
+    }
+}
+
+#[test]
+fn an_oversized_script_is_rejected_with_a_notice() {
+    let mut store = Store::fresh();
+    store.reduce(Run::ScriptLoaded {
+        text: "#".repeat(3_000_000),
+        open_now: false,
+    });
+    assert_eq!(store.notice_keys(), [keys::NOTICE_TOO_BIG]);
+    assert_eq!((store.view.panel, &*store.view.script.text), (None, ""));
+}

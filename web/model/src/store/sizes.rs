@@ -1,0 +1,106 @@
+//! The measured sizes of the panes whose drawing depends on their size.
+
+/// The minimum width of the side panel in CSS pixels, at which all tabs fit in one row.
+const MIN_PANEL_WIDTH: u16 = 384;
+/// The maximum width of the side panel, unless the user widens it.
+const MAX_DEFAULT_PANEL_WIDTH: u16 = 460;
+/// The share of the page that the side panel takes by default.
+const DEFAULT_PANEL_SHARE: f64 = 0.31;
+/// The width that widening the side panel leaves for the diagram and the page margins.
+const MIN_DIAGRAM_WIDTH: f64 = 560.0;
+
+/// The width of the side panel and its limits, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PanelWidth {
+    pub now: u16,
+    pub min: u16,
+    pub max: u16,
+}
+
+impl PanelWidth {
+    /// Returns the width that is closest to `preferred` and fits in a page of this width.
+    pub fn new(page_width: f64, type_scale: f64, preferred: Option<u16>) -> Self {
+        let min = (f64::from(MIN_PANEL_WIDTH) * type_scale).min(page_width / 2.0) as u16;
+        let max = min.max((page_width - MIN_DIAGRAM_WIDTH) as u16);
+        let default = MAX_DEFAULT_PANEL_WIDTH.min((page_width * DEFAULT_PANEL_SHARE) as u16);
+        PanelWidth {
+            now: preferred.unwrap_or(default).clamp(min, max),
+            min,
+            max,
+        }
+    }
+}
+
+/// A pane that reports its size to the store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MeasuredPane {
+    Page,
+    Logs,
+    NetworkDiagram,
+    Timeline,
+}
+
+/// Width and height in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Size {
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Size {
+    pub const fn new(width: f64, height: f64) -> Self {
+        Size { width, height }
+    }
+}
+
+/// The last measured size of each [`MeasuredPane`].
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Sizes {
+    pub page: Size,
+    pub logs: Size,
+    pub network_diagram: Size,
+    pub timeline: Size,
+}
+
+impl Default for Sizes {
+    /// Returns the sizes in a 1440×900 window, so that the first render is close before anything
+    /// has been measured.
+    fn default() -> Self {
+        Sizes {
+            page: Size::new(1440.0, 900.0),
+            logs: Size::new(780.0, 620.0),
+            network_diagram: Size::new(276.0, 260.0),
+            timeline: Size::new(820.0, 92.0),
+        }
+    }
+}
+
+impl Sizes {
+    /// Stores a size, rounded down to whole pixels, and returns whether it changed. Ignores empty
+    /// sizes, so a hidden pane keeps its last size.
+    pub fn set(&mut self, pane: MeasuredPane, size: Size) -> bool {
+        let slot = match pane {
+            MeasuredPane::Page => &mut self.page,
+            MeasuredPane::Logs => &mut self.logs,
+            MeasuredPane::NetworkDiagram => &mut self.network_diagram,
+            MeasuredPane::Timeline => &mut self.timeline,
+        };
+        let size = Size::new(size.width.floor(), size.height.floor());
+        size.width >= 1.0 && size.height >= 1.0 && super::replace(slot, size)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_side_panel_leaves_room_for_the_diagram_and_for_its_tabs() {
+        let width = |page, preferred| PanelWidth::new(page, 1.0, preferred).now;
+        assert_eq!(width(1440.0, None), 446);
+        assert_eq!(width(1440.0, Some(700)), 700);
+        assert_eq!(width(1440.0, Some(u16::MAX)), 880);
+        assert_eq!(width(1440.0, Some(0)), MIN_PANEL_WIDTH);
+        assert_eq!(width(700.0, Some(700)), 350);
+    }
+}

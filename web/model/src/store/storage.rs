@@ -1,0 +1,139 @@
+//! Keeps the user's work in browser storage, and reports when it cannot.
+//!
+//! Runs with user input and the lesson progress are in `localStorage`, which all tabs share. What a
+//! tab shows is in its `sessionStorage`, so that a reload or the Back button restores it.
+#[cfg(test)]
+mod fake;
+mod problem;
+pub mod progress;
+pub mod saved_runs;
+pub mod tab;
+#[cfg(test)]
+mod tests;
+
+pub use problem::SaveProblem;
+
+use super::Store;
+use super::lesson_progress::LessonProgress;
+use super::saved_run::RunToSave;
+use saved_runs::Saved;
+use std::cell::Cell;
+
+/// The part of the Web Storage API that the app uses.
+pub trait Storage {
+    fn keys(&self) -> Vec<String>;
+    fn get(&self, key: &str) -> Option<String>;
+    /// Stores a value. If that fails, the key keeps its previous value.
+    fn set(&self, key: &str, value: &str) -> Result<(), NotSaved>;
+    fn remove(&self, key: &str);
+}
+
+/// The storage is full or blocked, or the text is too long for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NotSaved;
+
+/// Identifies a text without keeping a copy of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Digest(pub u64);
+
+impl Digest {
+    /// Computes FNV-1a, because the standard library's hash can change between releases.
+    pub fn new(text: &str) -> Self {
+        Digest(text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+        }))
+    }
+}
+
+/// Writes the changes of one app instance to storage.
+///
+/// Runs are saved through a shared reference, because the handler of `pagehide` has no other.
+pub struct Saver<S> {
+    pub local: S,
+    session: S,
+    /// The full URL at startup. It has already changed when the user navigates away.
+    url: String,
+    /// The text that a reload would restore. It is only written when it changes, so a lesson that
+    /// is still loading, or has failed to load, does not erase its own saved state.
+    tab_text: Cell<Option<Digest>>,
+    /// The progress that was last saved, or that last failed to be saved.
+    progress: LessonProgress,
+    has_reported_progress: bool,
+}
+
+impl<S: Storage> Saver<S> {
+    /// Creates a saver for a store that has just been opened or restored.
+    pub fn new(local: S, session: S, url: String, store: &Store) -> Self {
+        let text = store.text_for_reload().ok().flatten();
+        Saver {
+            local,
+            session,
+            url,
+            tab_text: Cell::new(text.as_deref().map(Digest::new)),
+            progress: store.study.lesson_progress.clone(),
+            has_reported_progress: false,
+        }
+    }
+
+    /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if
+    /// the user has not been told about it yet.
+    pub fn save_current(&self, store: &Store, now_ms: u64) -> Option<SaveProblem> {
+        let saved = match store.run_to_save() {
+            Some(run) => saved_runs::save(&self.local, &run, now_ms),
+            None => Ok(Saved::AsUsual),
+        };
+        // This comes second, because the text records which saved run it continues.
+        let for_reload = self.save_tab(store);
+        let failure = match saved {
+            Err(NotSaved) => Some(SaveProblem::RunNotSaved),
+            Ok(_) if for_reload.is_err() && store.has_work() => Some(SaveProblem::NoReload),
+            Ok(_) => None,
+        };
+        if saved == Ok(Saved::InPlaceOfAnother) {
+            store.run.save_state.reported.set(None);
+            return Some(SaveProblem::RunDeleted);
+        }
+        let is_reported = store.run.save_state.reported.replace(failure) == failure;
+        failure.filter(|_| !is_reported)
+    }
+
+    /// Saves a run that another run has replaced.
+    pub fn save_previous(&self, run: &RunToSave, now_ms: u64) -> Option<SaveProblem> {
+        match saved_runs::save(&self.local, run, now_ms) {
+            Ok(Saved::AsUsual) => None,
+            Ok(Saved::InPlaceOfAnother) => Some(SaveProblem::RunDeleted),
+            Err(NotSaved) => Some(SaveProblem::PreviousRunNotSaved),
+        }
+    }
+
+    /// Saves the lesson progress if it has changed. A failure is reported once, and not before the
+    /// learner has something to lose.
+    pub fn save_progress(&mut self, current: &LessonProgress) -> Option<SaveProblem> {
+        if self.progress == *current {
+            return None;
+        }
+        self.progress = current.clone();
+        let is_lost = progress::save(&self.local, current).is_err() && current.has_work();
+        let is_reported = std::mem::replace(&mut self.has_reported_progress, is_lost);
+        (is_lost && !is_reported).then_some(SaveProblem::ProgressNotSaved)
+    }
+
+    /// Deletes the saved runs and the lesson progress of all tabs.
+    pub fn delete_all(&self) {
+        saved_runs::delete_all(&self.local);
+        progress::delete(&self.local);
+    }
+
+    fn save_tab(&self, store: &Store) -> Result<(), NotSaved> {
+        let text = store.text_for_reload()?;
+        let digest = text.as_deref().map(Digest::new);
+        if digest != self.tab_text.get() {
+            match text {
+                Some(text) => tab::save(&self.session, &self.url, &text)?,
+                None => tab::delete(&self.session, &self.url),
+            }
+            self.tab_text.set(digest);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,41 @@
+//! The notices about work that could not be saved.
+use crate::action::{Export, Run};
+use crate::i18n::keys;
+use crate::store::notice::{Notices, Offer};
+
+/// Something that the user must know about a save.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SaveProblem {
+    /// The current run is missing from the saved runs, or only an earlier version is there.
+    RunNotSaved,
+    /// The same is true of the run that the user has just left.
+    PreviousRunNotSaved,
+    /// A reload would not restore what the tab shows.
+    NoReload,
+    ProgressNotSaved,
+    /// An older saved run was deleted, because the storage was full.
+    RunDeleted,
+}
+
+impl SaveProblem {
+    /// Shows the notice, with a button that keeps the work in another way. Saving happens in the
+    /// background, so the notice must outlast the keys that the user is pressing meanwhile.
+    pub(in crate::store) fn show(self, notices: &mut Notices) {
+        let save_script = || Some(Offer::new(keys::SHARE_SCRIPT, Export::Run));
+        let (key, offer) = match self {
+            Self::RunNotSaved => (keys::NOTICE_RUN_NOT_SAVED, save_script()),
+            Self::NoReload => (keys::NOTICE_TOO_LONG_TO_KEEP, save_script()),
+            Self::ProgressNotSaved => {
+                let export = Offer::new(keys::LIBRARY_EXPORT, Export::LessonProgress);
+                (keys::NOTICE_PROGRESS_NOT_SAVED, Some(export))
+            }
+            Self::RunDeleted => (keys::NOTICE_RUN_DELETED, None),
+            // This button only works until the next command, so the notice expires as usual.
+            Self::PreviousRunNotSaved => {
+                let undo = Offer::new(keys::NOTICE_UNDO, Run::Undo);
+                return notices.show_offer(keys::NOTICE_PREVIOUS_NOT_SAVED, Vec::new(), undo);
+            }
+        };
+        notices.show_until_dismissed(key, offer);
+    }
+}

@@ -1,0 +1,24 @@
+//! The lesson progress in `localStorage`.
+use super::{NotSaved, Storage};
+use crate::store::lesson_progress::LessonProgress;
+
+const KEY: &str = "raftglass.learned.1";
+
+/// Loads the progress of earlier visits and other tabs.
+pub fn load(storage: &impl Storage) -> LessonProgress {
+    LessonProgress::parse(&storage.get(KEY).unwrap_or_default())
+}
+
+/// Merges the progress into the stored one, which another tab may have updated.
+pub(super) fn save(storage: &impl Storage, progress: &LessonProgress) -> Result<(), NotSaved> {
+    if progress.is_empty() {
+        return Ok(());
+    }
+    let mut all = load(storage);
+    all.merge(progress);
+    storage.set(KEY, &all.serialize())
+}
+
+pub(super) fn delete(storage: &impl Storage) {
+    storage.remove(KEY);
+}

@@ -1,0 +1,141 @@
+//! The list of saved runs in `localStorage`.
+//!
+//! A run overwrites the entry that still has the text which it last saved or was restored from. If
+//! another tab has continued that entry meanwhile, the run gets a new entry, so both are kept.
+use super::{Digest, NotSaved, Storage};
+use crate::store::saved_run::{RunToSave, SavedRun};
+use std::cmp::Reverse;
+
+/// The key prefix of saved runs. It is followed by a name that starts with a time.
+const KEY_PREFIX: &str = "raftglass.work.";
+/// The name of the single run that the first release saved. It is not a time.
+const LEGACY_NAME: &str = "1";
+/// Starts the second line of an entry, which has the time of its last change.
+const TIME_PREFIX: &str = "saved ";
+/// Maximum number of saved runs. A new run takes the place of the oldest one.
+pub const MAX_RUNS: usize = 12;
+const MS_PER_MINUTE: u64 = 60_000;
+
+/// A saved run as it is stored.
+struct Entry {
+    name: String,
+    /// The stored value without its time.
+    text: String,
+    saved_ms: Option<u64>,
+}
+
+impl Entry {
+    fn load(storage: &impl Storage, key: &str) -> Option<Self> {
+        let name = key.strip_prefix(KEY_PREFIX)?;
+        let value = storage.get(key)?;
+        let (text, saved_ms) = match split_time(&value) {
+            Some((text, saved_ms)) => (text, Some(saved_ms)),
+            // Earlier releases recorded only when the page was opened, in the name.
+            None => {
+                let opened = name.split('-').next().filter(|_| name != LEGACY_NAME);
+                (value, opened.and_then(|ms| ms.parse().ok()))
+            }
+        };
+        Some(Entry {
+            name: name.to_owned(),
+            text,
+            saved_ms,
+        })
+    }
+}
+
+fn key(name: &str) -> String {
+    format!("{KEY_PREFIX}{name}")
+}
+
+fn with_time(text: &str, ms: u64) -> String {
+    text.replacen('\n', &format!("\n{TIME_PREFIX}{ms}\n"), 1)
+}
+
+fn split_time(value: &str) -> Option<(String, u64)> {
+    let (first, rest) = value.split_once('\n')?;
+    let (ms, rest) = rest.strip_prefix(TIME_PREFIX)?.split_once('\n')?;
+    Some((format!("{first}\n{rest}"), ms.parse().ok()?))
+}
+
+/// Returns the entries, newest first.
+fn entries(storage: &impl Storage) -> Vec<Entry> {
+    let keys = storage.keys().into_iter();
+    let mut entries: Vec<_> = keys.filter_map(|key| Entry::load(storage, &key)).collect();
+    cluster::insertion_sort_by_key(&mut entries, |entry| {
+        Reverse((entry.saved_ms, entry.name.len(), entry.name.clone()))
+    });
+    entries
+}
+
+/// Loads all saved runs, newest first.
+pub fn load_all(storage: &impl Storage, now_ms: u64) -> Vec<SavedRun> {
+    let run = |entry: Entry| SavedRun {
+        age_minutes: (entry.saved_ms).map(|ms| now_ms.saturating_sub(ms) / MS_PER_MINUTE),
+        name: entry.name,
+        text: entry.text,
+    };
+    entries(storage).into_iter().map(run).collect()
+}
+
+/// What a successful save has cost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Saved {
+    /// At most the oldest of [`MAX_RUNS`] runs.
+    AsUsual,
+    /// The storage was full, so the run has overwritten another one.
+    InPlaceOfAnother,
+}
+
+/// Saves a run unless it is unchanged. Nothing is removed before the run is stored, because storage
+/// that rejects one write might also reject putting a removed run back.
+///
+/// # Errors
+/// Fails if the run does not fit even in place of another one. The storage is then unchanged.
+pub(super) fn save(
+    storage: &impl Storage,
+    run: &RunToSave,
+    now_ms: u64,
+) -> Result<Saved, NotSaved> {
+    let text = run.text.as_deref().ok_or(NotSaved)?;
+    let (previous, digest) = (run.state.saved_as.get(), Digest::new(text));
+    if previous == Some(digest) {
+        return Ok(Saved::AsUsual);
+    }
+    let mut others = entries(storage);
+    let is_previous = |entry: &Entry| Some(Digest::new(&entry.text)) == previous;
+    let own = others.iter().position(is_previous);
+    let own = own.or_else(|| others.iter().position(|entry| entry.text == text));
+    let name = match own {
+        Some(at) => others.remove(at).name,
+        None => unused_name(&others, now_ms),
+    };
+    let value = with_time(text, now_ms);
+    let try_write = |name: &str| storage.set(&key(name), &value).is_ok();
+    let saved = if try_write(&name) {
+        Saved::AsUsual
+    } else {
+        let overwritten = others.iter().rposition(|entry| try_write(&entry.name));
+        others.remove(overwritten.ok_or(NotSaved)?);
+        storage.remove(&key(&name));
+        Saved::InPlaceOfAnother
+    };
+    for oldest in others.iter().skip(MAX_RUNS - 1) {
+        storage.remove(&key(&oldest.name));
+    }
+    run.state.saved_as.set(Some(digest));
+    Ok(saved)
+}
+
+/// Returns a name in the form that earlier releases can list too.
+fn unused_name(entries: &[Entry], now_ms: u64) -> String {
+    let mut names = (0..=entries.len()).map(|number| format!("{now_ms}-{number}"));
+    let unused = names.find(|name| entries.iter().all(|entry| entry.name != *name));
+    unused.unwrap_or_default()
+}
+
+pub(super) fn delete_all(storage: &impl Storage) {
+    for entry in entries(storage) {
+        storage.remove(&key(&entry.name));
+    }
+}

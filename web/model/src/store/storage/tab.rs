@@ -1,0 +1,62 @@
+//! What a tab shows, in its `sessionStorage`. There is one text per URL, so that the Back button
+//! finds the work on each page that the tab has visited.
+use super::{NotSaved, Storage};
+
+/// The key of the text that was saved last, whose first line is its URL. `boot.js` reads it too.
+const LATEST_KEY: &str = "raftglass.here.1";
+/// The key prefix of the texts of other URLs.
+const EARLIER_PREFIX: &str = "raftglass.at.";
+
+/// How the browser came to the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrival {
+    /// By a reload, or the Back or Forward button.
+    Return,
+    /// By a URL that does not select a run.
+    Visit,
+    /// By a URL that selects a run. Such a link always opens what it names.
+    Link,
+}
+
+/// Loads the text to restore at `url`. If there is none, deletes any older text for that URL, which
+/// a reload would otherwise bring back in place of what the page shows.
+pub fn open(storage: &impl Storage, url: &str, arrival: Arrival) -> Option<String> {
+    let latest = || latest(storage).and_then(|(at, text)| (at == url).then_some(text));
+    let text = match arrival {
+        Arrival::Return => latest().or_else(|| storage.get(&earlier_key(url))),
+        Arrival::Visit => latest(),
+        Arrival::Link => None,
+    };
+    if text.is_none() {
+        delete(storage, url);
+    }
+    text
+}
+
+/// Stores the text for `url`, and keeps the texts of all other URLs.
+pub(super) fn save(storage: &impl Storage, url: &str, text: &str) -> Result<(), NotSaved> {
+    if let Some((other_url, other_text)) = latest(storage).filter(|(other, _)| other != url) {
+        storage.set(&earlier_key(&other_url), &other_text)?;
+    }
+    storage.set(LATEST_KEY, &format!("{url}\n{text}"))?;
+    storage.remove(&earlier_key(url));
+    Ok(())
+}
+
+pub(super) fn delete(storage: &impl Storage, url: &str) {
+    if latest(storage).is_some_and(|(other, _)| other == url) {
+        storage.remove(LATEST_KEY);
+    }
+    storage.remove(&earlier_key(url));
+}
+
+/// Returns the URL and the text that were saved last.
+fn latest(storage: &impl Storage) -> Option<(String, String)> {
+    let value = storage.get(LATEST_KEY)?;
+    let (url, text) = value.split_once('\n')?;
+    Some((url.to_owned(), text.to_owned()))
+}
+
+fn earlier_key(url: &str) -> String {
+    format!("{EARLIER_PREFIX}{url}")
+}

@@ -1,0 +1,286 @@
+//! The appearance of the app and its open panels. None of this is part of a run.
+
+use super::embedding::{EmbedOptions, Pane};
+use super::inspection::Inspection;
+use super::notice::{NoticeKind, Notices};
+use super::options::Options;
+use super::prefs::{Depth, Prefs, Theme};
+use super::presentation::Presentation;
+use super::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
+use super::sizes::{PanelWidth, Sizes};
+use super::{Store, replace, toggle};
+use crate::action::{Panel, View};
+use crate::i18n::keys;
+use crate::store::effect::Effect;
+
+/// Below this width in CSS pixels, the app uses a single column.
+const NARROW_WIDTH: f64 = 700.0;
+/// Below this width in CSS pixels, an embed uses a single column.
+const NARROW_EMBED_WIDTH: f64 = 560.0;
+/// Below this height in CSS pixels, the app uses the short layout, for example on a phone in
+/// landscape or a laptop with large text.
+const SHORT_HEIGHT: f64 = 560.0;
+/// The minimum width for the short layout, which puts the logs and the text side by side.
+const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
+/// The minimum width at which an embed shows the network next to the logs.
+const MIN_NETWORK_WIDTH: f64 = 740.0;
+
+/// How much wider text is in large type.
+const LARGE_TYPE_SCALE: f64 = 1.18;
+
+/// The part of the state that affects only the appearance.
+pub struct ViewState {
+    pub prefs: Prefs,
+    /// Whether the `depth` option is set.
+    has_depth_option: bool,
+    pub presentation: Presentation,
+    pub embed: EmbedOptions,
+    /// The open panel, if any.
+    pub panel: Option<Panel>,
+    /// Whether an embed shows the tabs, which the full app always does.
+    pub shows_embedded_tabs: bool,
+    /// Whether the Calls tab lists the steps before the current one.
+    pub shows_earlier_calls: bool,
+    /// The tab, call and field that the options ask for.
+    pub requested_inspection: Inspection,
+    pub script: ScriptDraft,
+    pub notices: Notices,
+    pub sizes: Sizes,
+    /// The URL of the full app, without query and fragment.
+    pub app_url: String,
+    /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
+    pub base_url: String,
+    /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
+    /// saves runs and preferences.
+    pub is_standalone: bool,
+}
+
+impl ViewState {
+    /// Creates the view state from the options, with `prefs` as the defaults.
+    pub fn new(options: &Options, prefs: Prefs) -> Self {
+        let mut notices = Notices::default();
+        notices.show_combined(options.notices.clone());
+        ViewState {
+            prefs: options.override_prefs(prefs),
+            has_depth_option: options.depth.is_some(),
+            presentation: Presentation {
+                presenting: options.presenting,
+                ..Presentation::default()
+            },
+            embed: options.embed.clone(),
+            panel: None,
+            shows_embedded_tabs: false,
+            shows_earlier_calls: false,
+            requested_inspection: options.inspection.clone(),
+            script: ScriptDraft::default(),
+            notices,
+            sizes: Sizes::default(),
+            app_url: options.app_url.clone(),
+            base_url: options.base_url.clone(),
+            is_standalone: options.is_standalone,
+        }
+    }
+
+    /// Returns the preferences on top of which changed options apply. An embed stores none, but it
+    /// keeps its view unless that came from the `depth` option, which may have been removed.
+    pub fn prefs_without_options(&self) -> Prefs {
+        if self.is_standalone {
+            return self.prefs;
+        }
+        let depth = if self.has_depth_option {
+            Depth::Paper
+        } else {
+            self.prefs.depth
+        };
+        Prefs {
+            depth,
+            ..Prefs::default()
+        }
+    }
+
+    /// Applies the options that do not select a run: the overrides of the `stored` preferences, the
+    /// embed options and the base URL. Shows a notice if any option is invalid.
+    pub fn set_appearance(&mut self, options: &Options, stored: Prefs) {
+        // A host page that changes the theme must not close the tab that the reader has opened.
+        let tab = self.prefs.tab;
+        self.prefs = Prefs {
+            tab,
+            ..options.override_prefs(stored)
+        };
+        self.has_depth_option = options.depth.is_some();
+        self.embed = options.embed.clone();
+        self.base_url.clone_from(&options.base_url);
+        self.notices.show_combined(options.notices.clone());
+    }
+
+    /// Returns whether the app uses the single-column layout.
+    pub fn is_narrow(&self) -> bool {
+        let min_width = if self.embed.is_embedded {
+            NARROW_EMBED_WIDTH
+        } else {
+            NARROW_WIDTH
+        };
+        self.sizes.page.width < min_width && !self.is_short()
+    }
+
+    /// Returns whether the window is too short for anything above or below the logs and the text.
+    pub fn is_short(&self) -> bool {
+        let page = self.sizes.page;
+        !self.embed.is_embedded
+            && page.height < SHORT_HEIGHT
+            && page.width >= MIN_SHORT_LAYOUT_WIDTH
+    }
+
+    /// Returns whether the window has room for only the most important parts.
+    pub fn is_small(&self) -> bool {
+        self.is_narrow() || self.is_short()
+    }
+
+    /// Opens a panel. This ends presentation mode, which has no room for panels.
+    pub fn show_panel(&mut self, panel: Panel) -> bool {
+        self.presentation.presenting = false;
+        replace(&mut self.panel, Some(panel))
+    }
+
+    /// Returns the width of text relative to the normal type size.
+    pub fn type_scale(&self) -> f64 {
+        if self.prefs.large_text || self.prefs.theme == Theme::Projector {
+            LARGE_TYPE_SCALE
+        } else {
+            1.0
+        }
+    }
+
+    /// Returns the width of the side panel.
+    pub fn panel_width(&self) -> PanelWidth {
+        PanelWidth::new(
+            self.sizes.page.width,
+            self.type_scale(),
+            self.prefs.panel_width,
+        )
+    }
+}
+
+impl Store {
+    /// Returns whether the full app shows the default scenario, accepts input, and the user has not
+    /// moved in the run yet.
+    pub fn is_first_visit(&self) -> bool {
+        let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+        opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
+    }
+
+    /// Returns whether the start page takes the place of the narration and the tabs.
+    pub fn is_on_start_page(&self) -> bool {
+        let has_start_page =
+            (self.has_start_actions() && !self.run.has_user_moved) || self.is_first_visit();
+        has_start_page && self.selection.message.is_none()
+    }
+
+    /// Returns the level of detail: the one that the open lesson needs, else the etcd view if the
+    /// `panes` option selects the Progress pane, else the preferred one.
+    pub fn depth(&self) -> Depth {
+        match &self.study.lesson {
+            Some(lesson) => lesson.depth(),
+            // The Paper view has nothing to show in the Progress pane.
+            None if self.view.embed.panes.contains(&Pane::Progress) => Depth::Etcd,
+            None => self.view.prefs.depth,
+        }
+    }
+
+    /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
+    /// there is room, or if the network panel is open.
+    pub fn shows_network(&self) -> bool {
+        let view = &self.view;
+        let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.embed.shows(Pane::Logs);
+        let is_wanted = view.embed.panes.contains(&Pane::Network) && !view.presentation.presenting;
+        (is_wanted && has_room) || view.panel == Some(Panel::Network)
+    }
+
+    /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
+    /// appear only when the user selects a node.
+    pub fn has_node_toolbar(&self) -> bool {
+        let lesson = self.study.lesson.as_ref();
+        let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
+        is_exploring && !self.view.embed.is_embedded && !self.view.presentation.presenting
+    }
+
+    pub(super) fn reduce_view(&mut self, view: View) -> bool {
+        let state = &mut self.view;
+        match view {
+            View::Theme(theme) => replace(&mut state.prefs.theme, theme),
+            View::Locale(locale) => replace(&mut state.prefs.locale, locale),
+            View::Depth(depth) => replace(&mut state.prefs.depth, depth),
+            View::StepSize(stop) => replace(&mut state.prefs.stop, stop),
+            // Panels are hidden in presentation mode. The only part of the presentation panel that
+            // is needed then is the speaker window.
+            View::Open(Panel::Present) if state.presentation.presenting => {
+                self.reduce_view(View::OpenSpeakerWindow)
+            }
+            View::Open(_) if state.presentation.presenting => false,
+            View::Open(panel) => {
+                let same = state.panel == Some(panel);
+                let changed = replace(&mut state.panel, (!same).then_some(panel));
+                if panel == Panel::Network {
+                    self.preselect_sides();
+                }
+                self.refresh_comparison();
+                if panel == Panel::Library {
+                    self.study.is_confirming_delete = false;
+                    self.queue_effect(Effect::LoadSavedWork);
+                }
+                changed
+            }
+            View::Close => replace(&mut state.panel, None),
+            View::OpenTab(tab) => replace(&mut state.prefs.tab, tab),
+            View::ToggleEmbeddedTabs => toggle(&mut state.shows_embedded_tabs),
+            View::ResizePanel(width) => {
+                let PanelWidth { min, max, .. } = state.panel_width();
+                replace(
+                    &mut state.prefs.panel_width,
+                    width.map(|width| width.clamp(min, max)),
+                )
+            }
+            // The texts have been fetched by now, so they only need to be drawn.
+            View::LoadTexts(_) => true,
+            View::ToggleEarlierCalls => toggle(&mut state.shows_earlier_calls),
+            View::Dismiss(id) => state.notices.dismiss(id),
+            View::Escape => self.escape(),
+            View::TogglePresentation => {
+                state.panel = None;
+                self.selection.is_user_selected = false;
+                toggle(&mut state.presentation.presenting)
+            }
+            View::ToggleBlackScreen => toggle(&mut state.presentation.black_screen),
+            View::ToggleLargeText => toggle(&mut state.prefs.large_text),
+            View::ToggleTallTimeline => toggle(&mut state.presentation.tall_timeline),
+            View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),
+            View::FocusProposal => self.queue_effect(Effect::FocusProposal),
+            View::OpenSpeakerWindow => {
+                self.queue_effect(Effect::OpenSpeakerWindow);
+                replace(&mut self.view.panel, None)
+            }
+            View::Resized(pane, size) => state.sizes.set(pane, size),
+            View::Notify(key) => self.notify(key, Vec::new()),
+            View::AssetFetchFailed => self.notify_error(
+                NoticeKind::AssetFetchFailed,
+                keys::NOTICE_NOT_FETCHED,
+                Vec::new(),
+            ),
+            View::OnlyOpened(name) => self.notify(keys::NOTICE_ONLY_OPENED, vec![("name", name)]),
+        }
+    }
+
+    /// Closes or deselects the first of these that applies: the black screen, the panel, the tall
+    /// timeline, presentation mode, the message, an embed's tabs, the newest notice, the node.
+    fn escape(&mut self) -> bool {
+        let presentation = &mut self.view.presentation;
+        std::mem::take(&mut presentation.black_screen)
+            || self.view.panel.take().is_some()
+            || std::mem::take(&mut presentation.tall_timeline)
+            || std::mem::take(&mut presentation.presenting)
+            || self.selection.message.take().is_some()
+            || std::mem::take(&mut self.view.shows_embedded_tabs)
+            || self.view.notices.dismiss_last()
+            || self.selection.node.take().is_some()
+    }
+}

@@ -1,0 +1,8 @@
+//! Tests that span the whole crate or check files outside it.
+
+mod etcd_map;
+mod first_path;
+mod interface_page;
+mod layers;
+mod mechanisms;
+mod released;

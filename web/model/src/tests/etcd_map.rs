@@ -1,0 +1,251 @@
+//! Checks `docs/etcd-map.md`: its links open the right steps, its Rust names exist, and it lists
+//! every function and field of the inspector.
+use crate::action::{Table, Time};
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::store::calls::call_name;
+use crate::store::prefs::Tab;
+use crate::test_support::for_each_method;
+use crate::view_model::inspector_texts;
+use crate::view_model::node_tree::node_tree;
+use inspector::catalogue::{self, PARTS};
+use inspector::fields::{self, Change, Field};
+use std::collections::BTreeSet;
+
+const APP_URL: &str = "http://127.0.0.1:8080/?";
+
+/// The functions that the simulator never calls. Their rows have no link.
+const NEVER_CALLED: [&str; 2] = ["Bootstrap", "MemoryStorage.CreateSnapshot"];
+
+/// The fields that hold settings. Their links only have to show them.
+const SETTINGS: [&str; 7] = [
+    "raft.electionTimeout",
+    "raft.heartbeatTimeout",
+    "raft.checkQuorum",
+    "raft.preVote",
+    "Inflights.size",
+    "Inflights.maxBytes",
+    "readOnly.option",
+];
+
+/// The explanation of the row that ends a shortened list, which is not a field.
+const OMITTED_ELEMENTS: &str = "more";
+
+/// A table cell: its text without backticks, and the target of its link.
+struct Cell {
+    text: String,
+    target: Option<String>,
+}
+
+/// The first two cells of a table row, and the heading above the table.
+struct Row {
+    heading: String,
+    etcd: Cell,
+    rust: Cell,
+}
+
+/// Reads a file by its path relative to `docs/`.
+fn read(path: &str) -> String {
+    let path = format!("{}/../../docs/{path}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// Parses `[text](target)`, `[text][reference]` or plain text. Words after a link are ignored.
+fn parse_cell(page: &str, cell: &str) -> Cell {
+    let link = cell.strip_prefix('[').unwrap_or_default();
+    let (text, target) = if let Some((text, rest)) = link.split_once("](") {
+        (text, rest.split(')').next())
+    } else if let Some((text, rest)) = link.rsplit_once("][") {
+        let start = format!("[{}]: ", rest.split(']').next().unwrap_or_default());
+        let mut lines = page.lines();
+        (text, lines.find_map(|line| line.strip_prefix(&start)))
+    } else {
+        (cell, None)
+    };
+    Cell {
+        text: text.replace('`', ""),
+        target: target.map(str::to_owned),
+    }
+}
+
+/// Returns the table rows under a second-level heading.
+fn rows(section: &str) -> Vec<Row> {
+    let page = read("etcd-map.md");
+    let lines = page.lines().skip_while(|line| *line != section).skip(1);
+    let (mut rows, mut heading, mut is_table_body) = (Vec::new(), "", false);
+    for line in lines.take_while(|line| !line.starts_with("## ")) {
+        heading = line.strip_prefix("### ").unwrap_or(heading);
+        is_table_body &= line.starts_with('|');
+        if is_table_body {
+            let cells = Vec::from_iter(line.split('|').map(str::trim));
+            rows.push(Row {
+                heading: heading.to_owned(),
+                etcd: parse_cell(&page, cells[1]),
+                rust: parse_cell(&page, cells[2]),
+            });
+        }
+        is_table_body |= line.starts_with("|---");
+    }
+    rows
+}
+
+fn ensure(holds: bool, problem: &str) -> Result<(), String> {
+    holds.then_some(()).ok_or_else(|| problem.to_owned())
+}
+
+/// Opens the row's link. Also returns the value of its `option`.
+fn open(row: &Row, option: &str) -> Result<(Store, String), String> {
+    let url = row.etcd.target.as_deref().ok_or("it has no link")?;
+    let url = url
+        .strip_prefix(APP_URL)
+        .ok_or("it does not open the app")?;
+    let (query, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+    let mut options = Vec::from_iter(query.split('&').filter_map(|pair| pair.split_once('=')));
+    options.extend((!fragment.is_empty()).then_some(("link", fragment)));
+    let value = options.iter().find(|(name, _)| *name == option);
+    let (_, value) = value.ok_or_else(|| format!("its link has no `{option}`"))?;
+    Ok((Store::with_options(&options), (*value).to_owned()))
+}
+
+/// Lists the steps of the run that satisfy a condition, as a hint for repairing a link.
+fn steps_where(store: &mut Store, holds: impl Fn(&Store) -> bool) -> Vec<usize> {
+    let steps = (1..=store.run.timeline.len()).filter(|step| {
+        store.reduce(Time::Seek(*step));
+        holds(store)
+    });
+    steps.collect()
+}
+
+/// Returns whether `source` defines `name`, which is a type, a free function, or a method, field or
+/// variant in the form `Type::member`.
+fn defines(source: &str, name: &str) -> bool {
+    let (owner, member) = name.split_once("::").unwrap_or((name, ""));
+    let starts_item = |line: &str| {
+        let words = Vec::from_iter(line.split([' ', '<', '(']));
+        let is_item = |pair: &[&str]| matches!(pair[0], "struct" | "enum" | "trait" | "fn");
+        let mut items = words.windows(2).filter(|pair| is_item(pair));
+        !line.starts_with([' ', '/']) && items.any(|pair| pair[1] == owner)
+    };
+    let declarations = [
+        format!(" {member}:"),
+        format!(" {member},"),
+        format!("fn {member}("),
+    ];
+    let is_member =
+        |line: &str| !line.contains("//") && declarations.iter().any(|text| line.contains(text));
+    let item = source.lines().skip_while(|line| !starts_item(line));
+    let mut body = item.take_while(|line| *line != "}");
+    let mut found = body.any(|line| member.is_empty() || is_member(line));
+    for_each_method(source, |method| found |= method == name);
+    found
+}
+
+/// Checks that the file in the Rust cell defines its name, and returns the text of that file.
+fn check_rust_name(row: &Row) -> Result<String, String> {
+    let path = row.rust.target.as_deref();
+    let source = read(path.ok_or("its Rust name has no link")?);
+    let is_defined = defines(&source, &row.rust.text);
+    ensure(is_defined, "the linked file does not define its Rust name")?;
+    Ok(source)
+}
+
+/// Checks the row of a function, and returns the function's name in the inspector.
+fn check_function(row: &Row) -> Result<String, String> {
+    let source = check_rust_name(row)?;
+    let rust_name = row.rust.text.rsplit(':').next().unwrap_or_default();
+    let name = if NEVER_CALLED.contains(&&*row.etcd.text) {
+        let attribute = format!("etcd = \"{}\"", row.etcd.text);
+        let mut lines = source.lines().skip_while(|line| !line.contains(&attribute));
+        let signature = lines.nth(1).unwrap_or_default();
+        let is_traced = signature.contains(&format!("fn {rust_name}("));
+        ensure(is_traced, "its Rust name belongs to another function")?;
+        row.etcd.text.clone()
+    } else {
+        let (mut store, selector) = open(row, "call")?;
+        let Some(selected) = store.selected_call().filter(|call| call.is_chosen) else {
+            let name = selector.split(':').next();
+            let steps = steps_where(&mut store, |store| {
+                let step = store.step_calls();
+                step.calls.iter().any(|call| Some(call_name(call)) == name)
+            });
+            return Err(format!("it does not run in this step, but in {steps:?}"));
+        };
+        ensure(store.notice_keys().is_empty(), "its link shows a notice")?;
+        ensure(store.shows_calls(), "its link does not open the Calls tab")?;
+        let function = selected.call().function;
+        let is_same =
+            function.name == rust_name && row.rust.target == Some(format!("../{}", function.file));
+        ensure(is_same, "its Rust name belongs to another function")?;
+        call_name(selected.call()).to_owned()
+    };
+    let function = catalogue::find(&name).ok_or("it is not in the catalogue")?;
+    // A part has no name in etcd, so its row describes it.
+    let is_named = name == row.etcd.text || PARTS.contains(function);
+    ensure(is_named, "its link selects another function")?;
+    let is_grouped = row.heading.contains(&format!("`{}`", function.file));
+    ensure(is_grouped, "it is listed under another Go file")?;
+    Ok(name)
+}
+
+/// Returns the selected field of the Node tab, with the change that the last step made to it.
+fn selected_field(store: &Store) -> Option<Field> {
+    let (node, timeline) = (store.inspected_node()?, &store.run.timeline);
+    let mut tree = store.fields_of(store.lab(), node);
+    let before = store.fields_of(&timeline.previous_lab()?, node);
+    fields::mark_changes(&mut tree, &before, node, timeline.events());
+    let path = store.selection.fields.selected.as_ref()?;
+    tree.into_iter().find(|field| field.path == *path)
+}
+
+/// Checks the row of a field, and returns the key of the field's explanation.
+fn check_field(row: &Row) -> Result<String, String> {
+    if row.rust.text != "–" {
+        check_rust_name(row)?;
+    }
+    let (mut store, option) = open(row, "field")?;
+    let is_expected = |field: &Field| {
+        field.change != Change::None || SETTINGS.contains(&field.explanation.as_str())
+    };
+    let Some(field) = selected_field(&store).filter(is_expected) else {
+        store.selection.fields.selected = option.split_once('.').map(|(_, path)| path.to_owned());
+        let steps = steps_where(&mut store, |store| {
+            selected_field(store).is_some_and(|field| is_expected(&field))
+        });
+        return Err(format!("it does not change in this step, but in {steps:?}"));
+    };
+    ensure(store.notice_keys().is_empty(), "its link shows a notice")?;
+    let is_open = store.shows_tabs() && store.view.prefs.tab == Tab::Node;
+    let tab = node_tree(&store).filter(|_| is_open);
+    let is_visible = tab.is_some_and(|tab| tab.rows.iter().any(|row| row.is_selected));
+    ensure(is_visible, "its link does not show it in the Node tab")?;
+    // The elements of a list are listed under the name of their type.
+    let is_named = row.etcd.text.ends_with(&field.name) || row.etcd.text == field.explanation;
+    ensure(is_named, "its link selects another field")?;
+    Ok(field.explanation)
+}
+
+/// Checks each row of a section, and that the rows cover the inspector's `table` of explanations.
+fn check_section(section: &str, table: Table, check: fn(&Row) -> Result<String, String>) {
+    let texts = inspector_texts::texts(table, Locale::EN).expect("the table exists");
+    let mut missing = BTreeSet::from_iter(texts.keys().map(String::as_str));
+    missing.remove(OMITTED_ELEMENTS);
+    let mut problems = Vec::new();
+    for row in rows(section) {
+        let result = check(&row).and_then(|key| ensure(missing.remove(&*key), "it is a duplicate"));
+        if let Err(problem) = result {
+            problems.push(format!("{}, {}: {problem}", row.heading, row.etcd.text));
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    assert!(missing.is_empty(), "the page lacks {missing:?}");
+}
+
+#[test]
+fn every_function_has_a_link_to_a_step_that_calls_it() {
+    check_section("## Functions", Table::Functions, check_function);
+}
+
+#[test]
+fn every_field_has_a_link_to_a_step_that_changes_it() {
+    check_section("## Fields", Table::Fields, check_field);
+}

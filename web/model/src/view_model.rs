@@ -1,0 +1,46 @@
+//! View models: plain values, derived from the store, that describe everything the page shows. They
+//! contain no markup, and components render from them.
+pub mod calls;
+pub mod checks;
+pub mod client;
+pub mod compare;
+pub mod details;
+pub mod diagram_context;
+pub mod header;
+pub mod highlights;
+pub mod inspected;
+pub mod inspector_texts;
+pub mod labels;
+pub mod legend;
+pub mod lesson;
+pub mod library;
+pub mod logs;
+pub mod menu;
+pub mod message;
+pub mod narration;
+pub mod network;
+pub mod network_diagram;
+pub mod node;
+pub mod node_tree;
+pub mod notices;
+pub mod playback_controls;
+pub mod progress;
+pub mod puzzle;
+pub mod quorum;
+pub mod requests;
+pub mod run_to;
+pub mod script;
+pub mod settings;
+pub mod share;
+pub mod speaker;
+pub mod start;
+pub mod style;
+pub mod tabs;
+pub mod text;
+pub mod timeline_pane;
+pub mod trace;
+
+#[cfg(any(test, feature = "fixtures"))]
+pub mod fixture;
+
+pub use ::story::rich_text;

@@ -1,0 +1,114 @@
+//! The details in the Calls tab: the events of the step, and earlier headlines.
+
+use super::labels::{self, Field, time};
+use super::message;
+use crate::action::{Action, Time};
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use crate::store::prefs::Depth;
+use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
+
+/// Number of earlier steps that are listed.
+const MAX_PAST: usize = 3;
+/// Events up to this weight are never listed among the other events of a step.
+const MAX_TRIVIAL_WEIGHT: u8 = 5;
+
+/// The details behind a headline.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct DetailsVm {
+    /// A sentence for each notable event of the step, with causes before their effects.
+    pub events: Vec<String>,
+    /// The fields of the step's most important event.
+    pub fields: Vec<Field>,
+    /// The section of the Raft paper that explains the event.
+    pub section: Option<String>,
+    /// Earlier steps, newest first.
+    pub past: Vec<RecentStepVm>,
+}
+
+/// An earlier step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RecentStepVm {
+    /// The virtual time in seconds.
+    pub time: String,
+    pub text: String,
+    /// Seeks to the step.
+    pub action: Action,
+}
+
+/// Builds the details. Only the etcd view has the minor events.
+pub fn details(store: &Store) -> DetailsVm {
+    let locale = store.locale();
+    let is_etcd_view = store.depth() == Depth::Etcd;
+    let past = recent_steps(store);
+    let timeline = &store.run.timeline;
+    // The events that separate two runs in a trace file did not happen in either run.
+    let boundary = timeline.lab().recording().and_then(|it| it.run_boundary());
+    let recorded = timeline
+        .events()
+        .get(boundary.map_or(0, |it| it.reset_events)..);
+    let events = describe_events_in_order(locale, recorded.unwrap_or_default());
+    let Some(main) = main_event(&events) else {
+        return DetailsVm {
+            past,
+            ..DetailsVm::default()
+        };
+    };
+    let main_description = events[main].clone();
+    let is_relevant =
+        |weight| weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || weight >= DETAIL_THRESHOLD);
+    let listed = events.iter().enumerate();
+    let listed = listed.filter(|(at, event)| *at == main || is_relevant(event.weight));
+    let section = main_description.source.map_or("", |source| source.section);
+    DetailsVm {
+        events: listed
+            .map(|(_, event)| labels::event_text(locale, store.depth(), &event.text))
+            .collect(),
+        fields: if is_etcd_view {
+            main_description.fields
+        } else {
+            with_paper_names(store, main_description.fields)
+        },
+        section: (!section.is_empty())
+            .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),
+        past,
+    }
+}
+
+/// Gives the fields of an event the names that the paper's Figure 2 has for them.
+fn with_paper_names(store: &Store, fields: Vec<Field>) -> Vec<Field> {
+    let rename = |field: Field| match field.name.as_str() {
+        "Match" => Field::new("matchIndex", field.value),
+        "Next" => Field::new("nextIndex", field.value),
+        "Commit" => Field::new("commitIndex", field.value),
+        "MsgApp.LogTerm" => Field::new("prevLogTerm", field.value),
+        // Figure 2 has no hint.
+        "MsgAppResp.LogTerm" => Field::new(store.text(keys::FIELD_HINT_TERM), field.value),
+        _ => field,
+    };
+    // In a message, the paper's name for a field depends on the message type.
+    message::renamed_fields(store, &fields)
+        .unwrap_or_else(|| fields.into_iter().map(rename).collect())
+}
+
+/// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
+/// last is kept.
+pub fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
+    let mut later_headline = None;
+    let steps = store.run.recent.headlines.iter().rev();
+    steps
+        .filter(|(position, _)| *position < store.position())
+        .filter(|(_, description)| {
+            later_headline.replace(description.headline) != Some(description.headline)
+        })
+        .take(MAX_PAST)
+        .map(|(position, description)| {
+            let at = time(store.run.timeline.summary_at(*position).at_ms);
+            RecentStepVm {
+                time: at.trim_end_matches(" s").to_owned(),
+                text: description.headline_text(store.locale()),
+                action: Action::Time(Time::Seek(*position)),
+            }
+        })
+        .collect()
+}

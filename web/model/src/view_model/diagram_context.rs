@@ -1,0 +1,256 @@
+//! The input of the diagrams: the state of the simulator at one position, and the UI state.
+use crate::action::Hover;
+use crate::i18n::{Key, Locale};
+use crate::store::Store;
+use crate::store::prefs::{Depth, Theme};
+use crate::view_model::highlights::LessonHighlights;
+use crate::view_model::inspected::Inspected;
+use ::story::running_nodes_by_term;
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{
+    EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, StorageView,
+};
+use raft_core::{Index, Message, NodeId, ProbeStrategy, StateType, Term};
+use std::ops::RangeInclusive;
+use timeline::lab::Lab;
+use timeline::{Backoff, Timeline};
+
+/// A source of log entries. The diagrams read only the few entries that they show.
+pub trait EntrySource {
+    /// Returns the entries of a node's log within `range`, in order.
+    fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView>;
+
+    /// Returns the highest index that is committed anywhere in the cluster, or 0 if that is
+    /// unknown.
+    fn committed(&self) -> Index {
+        0
+    }
+
+    /// Returns the contents of a node's `Storage`, if they are known.
+    fn storage(&self, _: NodeId) -> Option<StorageView> {
+        None
+    }
+
+    /// Returns the messages that a node has queued for its next Ready, if they are known.
+    fn outgoing(&self, _: NodeId) -> &[Message] {
+        &[]
+    }
+
+    /// Returns the term of the entry that was committed at an index.
+    fn committed_term(&self, _: Index) -> Option<Term> {
+        None
+    }
+}
+
+impl EntrySource for Lab {
+    fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
+        Lab::entries(self, node, range)
+    }
+
+    fn committed(&self) -> Index {
+        Lab::committed(self).unwrap_or(0)
+    }
+
+    fn storage(&self, node: NodeId) -> Option<StorageView> {
+        Lab::storage(self, node)
+    }
+
+    fn outgoing(&self, node: NodeId) -> &[Message] {
+        Lab::outgoing(self, node)
+    }
+
+    fn committed_term(&self, index: Index) -> Option<Term> {
+        self.committed_entry(index).map(|(term, _)| term)
+    }
+}
+
+/// Everything that the logs pane and the network diagram are drawn from.
+pub struct DiagramContext<'a> {
+    /// The nodes, ordered by id.
+    pub nodes: Vec<NodeView>,
+    /// The messages in flight, in the order in which they were sent.
+    pub messages: Vec<MessageView>,
+    /// The sender and receiver of each cut link.
+    pub cuts: Vec<(NodeId, NodeId)>,
+    /// The events of the last step.
+    pub events: &'a [Event],
+    /// The bounds of each log before the last step, if that step changed them without an event.
+    pub logs_before: Vec<(NodeId, LogView)>,
+    /// The backoffs so far, oldest first.
+    pub backoffs: &'a [Backoff],
+    pub probe: ProbeStrategy,
+    pub entries: &'a dyn EntrySource,
+    /// The virtual time to display. During playback it can be between two steps.
+    pub display_ms: f64,
+    /// Whether the run accepts no input, for example because an etcd test script controls it.
+    pub read_only: bool,
+    /// The selected node.
+    pub selected: Option<NodeId>,
+    /// The id of the selected message.
+    pub selected_message: Option<u64>,
+    pub hovered: Option<Hover>,
+    pub locale: Locale,
+    pub depth: Depth,
+    /// Whether to use large type, as on a projector.
+    pub large_type: bool,
+    pub presenting: bool,
+    pub in_lesson: bool,
+    pub is_embedded: bool,
+    /// The highlights of a lesson.
+    pub highlights: LessonHighlights,
+    /// The entries and markers that the selection in the open tab refers to.
+    pub inspected: Inspected,
+}
+
+impl<'a> DiagramContext<'a> {
+    /// Returns the context for the store's current position.
+    pub fn from_store(store: &'a Store) -> Self {
+        let lab = store.lab();
+        // A first-time visitor sees a still diagram, without messages or highlights.
+        let (messages, events) = if store.is_first_visit() {
+            Default::default()
+        } else {
+            (lab.messages(), store.run.timeline.events())
+        };
+        DiagramContext {
+            nodes: lab.nodes(),
+            messages,
+            cuts: lab.cuts(),
+            events,
+            // Playback cannot afford to replay steps in every frame.
+            logs_before: if store.is_playing() || events.is_empty() {
+                Vec::new()
+            } else {
+                logs_before_advance(&store.run.timeline)
+            },
+            backoffs: store
+                .run
+                .timeline
+                .chronicle()
+                .backoffs_until(store.position()),
+            probe: lab.probe(),
+            entries: lab,
+            display_ms: store.display_ms(),
+            read_only: !store.accepts_input(),
+            selected: store.highlighted_node(),
+            selected_message: store.selection.message,
+            hovered: store.selection.hovered,
+            locale: store.locale(),
+            depth: store.depth(),
+            large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
+            presenting: store.view.presentation.presenting,
+            in_lesson: store.study.lesson.is_some(),
+            is_embedded: store.view.embed.is_embedded,
+            highlights: LessonHighlights::from_store(store),
+            inspected: Inspected::from_store(store),
+        }
+    }
+
+    /// Returns the translation of `key`.
+    pub fn text(&self, key: Key) -> String {
+        self.locale.get(key).into_owned()
+    }
+
+    /// Returns the translation of `key` with its placeholders filled in.
+    pub fn fill(&self, key: Key, args: &[(&str, String)]) -> String {
+        self.locale.format(key, args)
+    }
+
+    /// Returns whether the etcd view is selected rather than the Paper view.
+    pub fn is_etcd_view(&self) -> bool {
+        self.depth == Depth::Etcd
+    }
+
+    /// Returns whether to mark the `RejectHint` of a rejection. The paper has no hint, and a leader
+    /// that goes back by one index does not use it.
+    pub fn shows_hints(&self) -> bool {
+        self.is_etcd_view() && self.probe != ProbeStrategy::Decrement
+    }
+
+    /// Lists the nodes at these positions in `self.nodes`, for example `n1, n3`.
+    pub fn node_names(&self, positions: &[usize]) -> String {
+        let ids: Vec<NodeId> = positions.iter().map(|at| self.nodes[*at].id).collect();
+        super::labels::nodes(self.locale, &ids)
+    }
+
+    /// Returns the log events of the last step.
+    pub fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
+        self.events.iter().filter_map(|event| match event {
+            Event::Log(event) => Some(event),
+            _ => None,
+        })
+    }
+
+    /// Returns the running leaders, highest term first. This includes stale leaders.
+    pub fn leaders(&self) -> Vec<&NodeView> {
+        running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
+    }
+
+    /// Returns a leader's `Progress` for a follower.
+    pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
+        leader
+            .progress
+            .iter()
+            .find(|progress| progress.follower == follower)
+    }
+
+    /// Returns the elapsed part of a node's election timeout in percent, interpolated between
+    /// ticks. Returns `None` if the node has no running election timer.
+    pub fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
+        let timers = node.timers;
+        if !node.up || node.role == StateType::Leader || timers.randomized_election_timeout == 0 {
+            return None;
+        }
+        let tick = timers.tick_ms.max(1) as f64;
+        let part_of_tick = timers.last_tick_ms.map_or(0.0, |last| {
+            ((self.display_ms - last as f64) / tick).clamp(0.0, 1.0)
+        });
+        let elapsed = timers.election_elapsed as f64 + part_of_tick;
+        let fraction = elapsed / timers.randomized_election_timeout as f64;
+        Some((fraction.min(1.0) * 100.0).round() as i32)
+    }
+
+    /// Returns the highest index at which a node has a committed entry without knowing that it is
+    /// committed. Returns 0 if there is no such entry above the node's commit index.
+    pub fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
+        let last = node.log.last.min(self.entries.committed());
+        let is_committed = |index: &Index| {
+            let term = self.term_at(node.id, *index);
+            term.is_some() && term == self.entries.committed_term(*index)
+        };
+        (node.log.committed + 1..=last)
+            .rev()
+            .find(is_committed)
+            .unwrap_or(0)
+    }
+
+    /// Returns the contents of a node's `Storage`. If they are unknown, as for a crashed node,
+    /// these are the entries of its log that are not unstable.
+    pub fn storage(&self, node: &NodeView) -> StorageView {
+        self.entries
+            .storage(node.id)
+            .unwrap_or_else(|| StorageView {
+                first: node.log.first,
+                last: node
+                    .log
+                    .last
+                    .min(node.log.unstable_offset.saturating_sub(1)),
+                stale: Vec::new(),
+            })
+    }
+
+    /// Returns the term of a node's entry at `index`, if it has one.
+    pub fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
+        Some(self.entries.in_range(node, index..=index).first()?.term)
+    }
+}
+
+/// Returns the bounds of each log before the last step if a host reported its finished work to raft
+/// in that step, and otherwise nothing. No event says how that moves `unstable` and `applied`.
+pub(super) fn logs_before_advance(timeline: &Timeline) -> Vec<(NodeId, LogView)> {
+    let is_advance = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage: HostStage::Advance | HostStage::Respond, work, .. }) if !work.heartbeats_only);
+    let has_advanced = timeline.events().iter().any(is_advance);
+    let before = has_advanced.then(|| timeline.previous_lab()).flatten();
+    let nodes = before.map(|lab| lab.nodes()).unwrap_or_default();
+    nodes.iter().map(|node| (node.id, node.log)).collect()
+}

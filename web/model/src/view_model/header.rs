@@ -1,0 +1,113 @@
+//! The page header, which names the open lesson or scenario.
+
+use super::labels::Choice;
+use crate::action::Panel;
+use crate::i18n::{self, Key, Locale, args, keys};
+use crate::store::Store;
+use crate::store::setup::{DEFAULT_SCENARIO, Source};
+use crate::store::{catalogue, path};
+use course::lesson::Kind;
+
+/// The content of the header.
+#[derive(Clone, Debug, PartialEq)]
+pub struct HeaderVm {
+    pub title: String,
+    /// For example `Lesson 7`, or `Raft in an hour 2/8` on a path. Empty outside the course.
+    pub subtitle: String,
+    /// A warning that lists the disabled Raft rules; `None` if Raft is unmodified.
+    pub disabled_rules_warning: Option<String>,
+    /// The label of the button that leaves the open lesson or challenge, if there is one. The
+    /// header then has fewer links.
+    pub leave: Option<Key>,
+    pub open_panel: Option<Panel>,
+    /// The language that the language button switches to.
+    pub other_locale: Locale,
+    /// The Paper and etcd views. Empty in a lesson, and if the switch fits under the logs.
+    pub view_choices: Vec<Choice>,
+}
+
+/// Builds the header.
+pub fn header(store: &Store) -> HeaderVm {
+    let lesson = store.study.lesson.as_ref();
+    let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
+    let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
+    let position = position.map(|position| path_progress(store.locale(), position));
+    HeaderVm {
+        title: title(store),
+        subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
+            _ if position.is_some() => position.unwrap_or_default(),
+            (Some(number), Some(Kind::Lesson)) => store.fill(keys::HEADER_LESSON, args![number]),
+            (Some(_), Some(_)) => store.text(keys::HEADER_CHALLENGE),
+            _ => String::new(),
+        },
+        disabled_rules_warning: super::settings::disabled_rules_warning(store),
+        leave: lesson.map(|lesson| match lesson.kind {
+            Kind::Challenge => keys::LESSON_LEAVE_CHALLENGE,
+            Kind::Lesson => keys::LESSON_LEAVE,
+        }),
+        open_panel: store.view.panel,
+        other_locale: Locale::all()
+            .find(|locale| *locale != store.locale())
+            .unwrap_or_default(),
+        view_choices: if store.view.is_small() && lesson.is_none() {
+            super::menu::view_choices(store)
+        } else {
+            Vec::new()
+        },
+    }
+}
+
+/// Returns the name of a learning path and the current step, such as `Raft in an hour 2/8`.
+fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
+    let named = path::names().find(|name| *name == position.path);
+    let name = named.map(|name| i18n::path_title(locale, name));
+    let count = path::steps(&position.path).map_or(0, |steps| steps.len());
+    format!(
+        "{} {}/{count}",
+        name.unwrap_or_default(),
+        position.step_index + 1
+    )
+}
+
+/// Returns the title of the open lesson or scenario, or the size of the default cluster.
+pub fn title(store: &Store) -> String {
+    let locale = store.locale();
+    let lesson = store.study.lesson.as_ref();
+    if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
+        return text.title.clone();
+    }
+    match &store.run.setup.source {
+        Source::Custom(_) if store.lab().recording().is_some() => store.text(keys::SCENARIO_TRACE),
+        source => run_name(locale, source, store.lab().nodes().len()),
+    }
+}
+
+/// Returns the name of a run. The default scenario is named after its number of nodes.
+pub fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
+    match source {
+        Source::BuiltIn(id) if id == DEFAULT_SCENARIO => {
+            let names = locale.get(keys::HEADER_CLUSTERS);
+            let name = names.split('|').nth(nodes.saturating_sub(1));
+            name.unwrap_or_default().to_owned()
+        }
+        Source::BuiltIn(id) => i18n::scenario_title(locale, id),
+        Source::Custom(_) => locale.get(keys::SCENARIO_OWN).into_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::Study;
+    use crate::store::fixture::lesson_files;
+
+    #[test]
+    fn the_leave_button_names_a_lesson_or_a_challenge() {
+        let mut store = Store::fresh();
+        assert_eq!(header(&store).leave, None);
+        store.reduce(Study::Start(Box::new(lesson_files("02-an-election"))));
+        assert_eq!(header(&store).leave, Some(keys::LESSON_LEAVE));
+        store.study.lesson.as_mut().expect("it is open").kind = Kind::Challenge;
+        assert_eq!(header(&store).leave, Some(keys::LESSON_LEAVE_CHALLENGE));
+    }
+}

@@ -1,0 +1,209 @@
+//! The entries and markers that the diagram highlights because the selected call read or changed
+//! them, or because they show the selected field.
+
+use super::calls::source::FunctionText;
+use super::calls::syntax::{self, TokenKind};
+use super::{labels, node_tree};
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::store::calls::{SelectedCall, call_name};
+use crate::store::prefs::{Depth, Tab};
+use inspector::fields;
+use raft_core::calls::{Call, Value};
+use raft_core::{Index, NONE, NodeId};
+
+/// Something in a node's lane that can be highlighted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// An inclusive range of entries.
+    Entries(Index, Index),
+    Storage,
+    Unstable,
+    Committed,
+    Applied,
+    /// The leader's `Match` for the lane's node.
+    Match,
+    /// The leader's `Next` for the lane's node.
+    Next,
+    /// The leader's `Inflights` for the lane's node.
+    Inflights,
+}
+
+/// The markers, each with its label and with the Rust field that holds it.
+const MARKERS: [(Target, &str, &str); 7] = [
+    (Target::Storage, "Storage", "storage"),
+    (Target::Unstable, "unstable", "unstable"),
+    (Target::Committed, "committed", "committed"),
+    (Target::Applied, "applied", "applied"),
+    (Target::Match, "Match", "matched"),
+    (Target::Next, "Next", "next"),
+    (Target::Inflights, "Inflights", "inflights"),
+];
+
+/// The files whose functions are methods of a marker, so that they never name it.
+const MARKER_FILES: [(Target, &str); 3] = [
+    (Target::Storage, "memory.rs"),
+    (Target::Unstable, "unstable.rs"),
+    (Target::Inflights, "inflights.rs"),
+];
+
+/// The highlighted things, each with the node in whose lane it is drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Inspected(Vec<(NodeId, Target)>);
+
+impl Inspected {
+    /// Returns the highlights of the open tab. To stay simple, the Paper view has none for a call
+    /// that nobody chose.
+    pub fn from_store(store: &Store) -> Self {
+        if store.view.prefs.tab == Tab::Node && store.shows_tabs() {
+            return Self::for_field(store).unwrap_or_default();
+        }
+        let is_shown =
+            store.shows_calls() && !store.is_between_stops() && !store.is_playing_freely();
+        let selected = is_shown.then(|| store.selected_call()).flatten();
+        let selected = selected.filter(|call| call.is_chosen || store.depth() == Depth::Etcd);
+        selected
+            .map(|call| Self::for_call(store, &call))
+            .unwrap_or_default()
+    }
+
+    /// Returns the marker or the entries that show the field selected in the Node tab, if any do.
+    fn for_field(store: &Store) -> Option<Self> {
+        let (node, target) = node_tree::selected_target(store)?;
+        Some(Self(vec![match target {
+            fields::Target::Committed => (node, Target::Committed),
+            fields::Target::Applied => (node, Target::Applied),
+            fields::Target::Unstable => (node, Target::Unstable),
+            fields::Target::Storage => (node, Target::Storage),
+            fields::Target::Entries(first, last) => (node, Target::Entries(first, last)),
+            fields::Target::Match(follower) => (follower, Target::Match),
+            fields::Target::Next(follower) => (follower, Target::Next),
+            fields::Target::Inflights(follower) => (follower, Target::Inflights),
+        }]))
+    }
+
+    /// Returns the entries in a call's arguments and result, and the markers that its lines use.
+    pub fn for_call(store: &Store, selected: &SelectedCall) -> Self {
+        let (call, mut inspected) = (selected.call(), Self::default());
+        let peer = std::iter::once(call)
+            .chain(selected.callers())
+            .find_map(peer);
+        // The indexes that a `Progress` works with refer to the follower's log.
+        let is_progress = call.function.file.ends_with("progress.rs");
+        let log = peer.filter(|_| is_progress).unwrap_or(call.node);
+        let last_index = store.node(log).map_or(0, |node| node.log.last);
+        for value in call.arguments().chain(call.result()) {
+            inspected.add_entries(log, last_index, value);
+        }
+        for target in markers(call) {
+            match (target, peer) {
+                (Target::Match | Target::Next | Target::Inflights, peer) => {
+                    // A leader's own `Progress` is not drawn.
+                    let follower = peer.filter(|peer| *peer != call.node);
+                    inspected.add(follower.unwrap_or(NONE), target);
+                }
+                _ => inspected.add(call.node, target),
+            }
+        }
+        inspected
+    }
+
+    /// Highlights `target` in the lane of `node`.
+    pub fn add(&mut self, node: NodeId, target: Target) {
+        if node != NONE && !self.has(node, target) {
+            self.0.push((node, target));
+        }
+    }
+
+    /// Returns whether `target` is highlighted in the lane of `node`.
+    pub fn has(&self, node: NodeId, target: Target) -> bool {
+        self.0.contains(&(node, target))
+    }
+
+    /// Returns the highlighted ranges of entries in the lane of `node`.
+    pub fn entries(&self, node: NodeId) -> impl Iterator<Item = (Index, Index)> {
+        self.0.iter().filter_map(move |item| match *item {
+            (id, Target::Entries(first, last)) if id == node => Some((first, last)),
+            _ => None,
+        })
+    }
+
+    /// Lists the highlights, for example `n3 entry 5, Match, Next`.
+    pub fn describe(&self, locale: Locale) -> String {
+        let mut lane = None;
+        let names = self.0.iter().map(|&(node, target)| {
+            let marker = MARKERS.iter().find(|(marker, ..)| *marker == target);
+            let name = match target {
+                Target::Entries(first, last) => labels::entries(locale, first, last),
+                _ => marker.map_or("", |(_, label, _)| label).to_owned(),
+            };
+            if lane.replace(node) == Some(node) {
+                name
+            } else {
+                format!("{} {name}", labels::node(node))
+            }
+        });
+        Vec::from_iter(names).join(", ")
+    }
+
+    /// Highlights the entries that a value refers to. Those after `last_index` are left out,
+    /// because an outline around an empty slot would look like an entry.
+    fn add_entries(&mut self, node: NodeId, last_index: Index, value: &Value) {
+        let (first, last) = match value {
+            Value::Index(index) => (*index, *index),
+            Value::EntryId(id) | Value::Snapshot(id) => (id.index, id.index),
+            Value::Entries(range) => (*range.start(), *range.end()),
+            Value::Message(message) => {
+                (message.index, message.index + message.entries.len() as u64)
+            }
+            Value::Tuple(values) | Value::List(values) => {
+                return values
+                    .iter()
+                    .for_each(|it| self.add_entries(node, last_index, it));
+            }
+            Value::Struct(fields) => {
+                let ranges = fields
+                    .iter()
+                    .filter(|(_, it)| matches!(it, Value::Entries(_)));
+                return ranges.for_each(|(_, it)| self.add_entries(node, last_index, it));
+            }
+            _ => return,
+        };
+        let last = last.min(last_index);
+        let covers = |(from, to): (Index, Index)| from <= first && last <= to;
+        // Index 0 is not an entry. It also starts the range of proposed entries, which have none.
+        if (1..=last).contains(&first) && !self.entries(node).any(covers) {
+            self.add(node, Target::Entries(first, last));
+        }
+    }
+}
+
+/// Returns the other node that a call's arguments name.
+fn peer(call: &Call) -> Option<NodeId> {
+    call.arguments().find_map(|value| match value {
+        Value::Node(node) => Some(*node),
+        Value::Message(message) if call_name(call) != "send" => Some(message.from),
+        _ => None,
+    })
+}
+
+/// Returns the markers whose fields appear in the lines that ran, or that the call is a method of.
+fn markers(call: &Call) -> Vec<Target> {
+    let mut fields = Vec::new();
+    let lines = FunctionText::for_call(call)
+        .into_iter()
+        .flat_map(FunctionText::lines);
+    for (_, line) in lines.filter(|(number, _)| call.ran(*number)) {
+        let tokens = syntax::tokens(line);
+        let is_field =
+            |pair: &&[(TokenKind, &str)]| pair[0].1.ends_with('.') && pair[1].0 == TokenKind::Plain;
+        fields.extend(tokens.windows(2).filter(is_field).map(|pair| pair[1].1));
+    }
+    let is_in_file = |(_, file): &&(Target, &str)| call.function.file.ends_with(file);
+    let own = MARKER_FILES
+        .iter()
+        .filter(is_in_file)
+        .map(|(target, _)| *target);
+    let named = MARKERS.iter().filter(|(.., field)| fields.contains(field));
+    own.chain(named.map(|(target, ..)| *target)).collect()
+}

@@ -1,0 +1,80 @@
+//! The texts of the inspector that are fetched only when a tab shows them.
+
+use crate::action::Table;
+use crate::i18n::Locale;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+/// The directory of the tables, relative to the app's assets.
+const DIRECTORY: &str = "inspector/";
+
+type Texts = BTreeMap<String, String>;
+
+thread_local! {
+    /// The fetched tables with their paths. They are kept for as long as the page is open.
+    static TABLES: RefCell<Vec<(String, &'static Texts)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Returns the path of a table, relative to the app's assets.
+pub fn file(table: Table, locale: Locale) -> String {
+    let language = if locale == Locale::ZH { "zh" } else { "en" };
+    match table {
+        Table::Source => format!("{DIRECTORY}source.json"),
+        Table::Functions => format!("{DIRECTORY}functions.{language}.json"),
+        Table::Fields => format!("{DIRECTORY}fields.{language}.json"),
+    }
+}
+
+/// Returns whether a path belongs to a table.
+pub fn is_table(file: &str) -> bool {
+    file.starts_with(DIRECTORY)
+}
+
+/// Parses and stores a fetched table. Returns `false` if the content is invalid.
+pub fn load(file: &str, json: &str) -> bool {
+    let texts = serde_json::from_str::<Texts>(json);
+    texts.map(|texts| insert(file, texts)).is_ok()
+}
+
+fn insert(file: &str, texts: Texts) -> &'static Texts {
+    let texts = Box::leak(Box::new(texts));
+    TABLES.with_borrow_mut(|tables| tables.push((file.to_owned(), texts)));
+    texts
+}
+
+/// Returns a table, or `None` if it has not been fetched yet.
+pub fn texts(table: Table, locale: Locale) -> Option<&'static Texts> {
+    let file = file(table, locale);
+    let found = TABLES.with_borrow(|tables| {
+        let mut tables = tables.iter();
+        tables.find_map(|(name, texts)| (*name == file).then_some(*texts))
+    });
+    #[cfg(any(test, feature = "fixtures"))]
+    let found = found.or_else(|| Some(insert(&file, read_from_repository(table, &file))));
+    found
+}
+
+/// Returns whether a table has been fetched.
+pub fn is_loaded(table: Table, locale: Locale) -> bool {
+    texts(table, locale).is_some()
+}
+
+/// Returns a text, or `None` if the key is unknown or the table has not been fetched yet.
+pub fn get(table: Table, locale: Locale, key: &str) -> Option<&'static str> {
+    texts(table, locale)?.get(key).map(String::as_str)
+}
+
+#[cfg(any(test, feature = "fixtures"))]
+#[path = "../../../../xtask/src/traced_sources.rs"]
+mod traced_sources;
+
+/// Returns a table as the site's build would write it.
+#[cfg(any(test, feature = "fixtures"))]
+fn read_from_repository(table: Table, file: &str) -> Texts {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    if table == Table::Source {
+        return traced_sources::collect(&root).expect("the source is readable");
+    }
+    let json = std::fs::read_to_string(root.join("static").join(file)).expect("the table exists");
+    serde_json::from_str(&json).expect("the table maps strings to strings")
+}

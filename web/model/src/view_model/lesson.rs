@@ -1,0 +1,402 @@
+//! The current card of a lesson, and the result of an exam.
+mod question;
+
+use super::labels;
+use crate::i18n::{self, Locale, args, keys};
+use crate::store::embedding::{Controls, Pane};
+use crate::store::lesson::Lesson;
+use crate::store::setup::is_built_in_scenario;
+use crate::store::{Store, catalogue};
+use course::lesson::Kind;
+pub use course::lesson::{Block, Inline};
+use course::lesson::{Card, Text};
+pub use question::{OptionVm, QuestionVm, right_answer};
+use question::{datum_text, question_vm};
+use script::{AnswerKind, Datum};
+
+/// The current card of a lesson or challenge.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CardVm {
+    /// The title of the lesson.
+    pub lesson: String,
+    /// The number of this card, counted from 1.
+    pub number: usize,
+    /// The number of cards in the lesson.
+    pub card_count: usize,
+    /// For example `5 of 12 · 7 min left`.
+    pub progress_text: String,
+    pub title: String,
+    /// In a challenge, a warning that the seed from the URL is not used.
+    pub seed_warning: Option<String>,
+    pub body: Vec<Block>,
+    pub question: Option<QuestionVm>,
+    /// The task to solve, if the card has one.
+    pub goal: Option<GoalVm>,
+    /// Whether the answer or the worked solution can be shown.
+    pub can_show_solution: bool,
+    pub can_go_back: bool,
+    /// The label of the button to the next card or lesson. `None` while a question is unanswered,
+    /// and at the end of a presentation.
+    pub next: Option<String>,
+    /// Whether the diagram is still playing towards the next card.
+    pub is_turning: bool,
+    /// The lane that the card is about, counted from 0.
+    pub lane: Option<u32>,
+    /// On the last card, the sections of the paper and the functions that the lesson covers.
+    pub sources: Option<String>,
+    /// On the last card, the topics that the lesson omits.
+    pub left_out: Vec<Block>,
+    /// On the last card of an exam, the result.
+    pub exam: Option<ExamVm>,
+}
+
+/// The result of an exam.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ExamVm {
+    /// The score, such as `10 of 12 right`.
+    pub count: String,
+    /// The title of each wrongly answered question, with a link to the card that teaches it.
+    pub wrong: Vec<(String, Inline)>,
+}
+
+/// The task on a card and the learner's progress on it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GoalVm {
+    /// In a challenge, the number of inputs used and the par.
+    pub count: Option<String>,
+    /// In a challenge, a warning that a forbidden command was used.
+    pub forbidden: Option<String>,
+    /// After a challenge, the URL fragment of the result.
+    pub link: Option<String>,
+    /// A prompt to act, or the conditions of the goal that are not met yet.
+    pub status: Option<String>,
+    /// `None` until the goal is reached.
+    pub done: Option<GoalDoneVm>,
+    /// The hints shown so far.
+    pub hints: Vec<Vec<Block>>,
+    /// The label of the button for the next hint; `None` if there are no more hints.
+    pub hint_label: Option<String>,
+    /// The label of the button that proposes a value. Only an embed has it on the card, because
+    /// the other layouts have their own.
+    pub propose_label: Option<String>,
+}
+
+/// What a card shows once its goal is reached.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GoalDoneVm {
+    pub heading: String,
+    pub text: Vec<Block>,
+}
+
+/// Builds the current card. Returns `None` if no lesson is open.
+pub fn card(store: &Store) -> Option<CardVm> {
+    let lesson = store.study.lesson.as_ref()?;
+    let locale = store.view.prefs.locale;
+    let text = lesson.text(locale)?;
+    let card = lesson.card(locale)?;
+    let (at, count) = (lesson.card_index + 1, lesson.card_count());
+    let is_open = lesson.has_open_question();
+    // A lesson without a summary can end with a question, whose answer comes before the score.
+    let is_last = at == count && !is_open;
+    // A presentation does not end with a button to the library.
+    let is_last_slide = store.view.presentation.presenting
+        && lesson.is_on_last_card()
+        && store.next_path_step().is_none()
+        && lesson.next_lesson_id().is_none();
+    Some(CardVm {
+        lesson: text.title.clone(),
+        number: at,
+        card_count: count,
+        progress_text: progress_text(store, lesson, text),
+        title: card_title(store, lesson, card),
+        can_show_solution: is_open || lesson.is_on_goal_card() && lesson.goal_result.is_none(),
+        seed_warning: (lesson.unusable_seed)
+            .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
+        body: card.body.clone(),
+        question: lesson
+            .question()
+            .map(|question| question_vm(store, lesson, question, card)),
+        lane: focused_lane(store, lesson),
+        goal: lesson.is_on_goal_card().then(|| GoalVm {
+            status: goal_status(store, lesson),
+            done: lesson.goal_result.as_ref().map(|_| {
+                let key = if lesson.solution_shown {
+                    keys::LESSON_SHOWN
+                } else {
+                    keys::LESSON_REACHED
+                };
+                GoalDoneVm {
+                    heading: locale.get(key).into_owned(),
+                    text: card.done.clone(),
+                }
+            }),
+            count: input_count_text(store, lesson),
+            forbidden: lesson
+                .forbidden_input
+                .as_ref()
+                .map(|command| locale.format(keys::LESSON_FORBIDDEN, args![command])),
+            link: lesson
+                .goal_result
+                .as_ref()
+                .and_then(|reached| reached.link.clone()),
+            hints: card
+                .hints
+                .iter()
+                .take(lesson.hints_shown)
+                .cloned()
+                .collect(),
+            hint_label: (lesson.hints_shown < card.hints.len()).then(|| {
+                let key = if lesson.hints_shown == 0 {
+                    keys::LESSON_HINT
+                } else {
+                    keys::LESSON_MORE_HINTS
+                };
+                locale.get(key).into_owned()
+            }),
+            propose_label: embedded_propose_label(store),
+        }),
+        can_go_back: lesson.card_index > 0,
+        next: (!is_open && !is_last_slide).then(|| next_label(store, lesson)),
+        is_turning: lesson.pending_card.is_some(),
+        left_out: card.left_out.clone(),
+        exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
+        sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),
+    })
+}
+
+/// Returns the text that a screen reader announces: the explanation of an answer, the closing text
+/// of a solved task, or `headline` followed by the status of an unsolved task.
+///
+/// The text is empty in all other cases, and during and just after a card change, because the new
+/// card takes the focus and is read anyway.
+pub fn announcement(store: &Store, card: &CardVm, headline: String) -> String {
+    let explanation = card
+        .question
+        .as_ref()
+        .and_then(|question| question.explanation.as_ref());
+    let anchor = store.study.lesson.as_ref().map(Lesson::anchor);
+    let is_at_card_start =
+        anchor.is_some_and(|anchor| anchor.position == store.run.timeline.position());
+    match (&card.goal, explanation) {
+        _ if card.is_turning => String::new(),
+        (_, Some(explanation)) => format!("{}. {}", card.title, plain_text(explanation)),
+        (
+            Some(GoalVm {
+                done:
+                    Some(GoalDoneVm {
+                        heading: title,
+                        text,
+                    }),
+                ..
+            }),
+            _,
+        ) => format!("{title} {}", plain_text(text)),
+        (Some(goal), _) if !is_at_card_start => {
+            let detail = goal.forbidden.as_ref().or(goal.status.as_ref());
+            format!("{headline} {}", detail.map_or("", String::as_str))
+        }
+        _ => String::new(),
+    }
+}
+
+/// Returns the label of an embed's Propose button, or `None` if the app does not show that button.
+pub fn embedded_propose_label(store: &Store) -> Option<String> {
+    let embed = &store.view.embed;
+    let is_embed_layout = embed.is_embedded && !store.view.presentation.presenting;
+    let has_button = match embed.controls {
+        Controls::Full => true,
+        // Without a keyboard, a goal that needs a proposal could not be reached otherwise.
+        Controls::Mini => store.study.lesson.is_some(),
+        Controls::None => false,
+    };
+    let is_enabled = has_button && embed.shows(Pane::Client);
+    (is_embed_layout && is_enabled && store.accepts_input()).then(|| {
+        let value = store.suggested_proposal();
+        store.fill(keys::WELCOME_PROPOSE, args![value])
+    })
+}
+
+fn plain_text(blocks: &[Block]) -> String {
+    blocks.iter().map(Block::text).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the sections of the paper and the functions that a lesson covers, if it names any.
+fn sources(locale: Locale, text: &Text) -> Option<String> {
+    let paper = format_citations(locale, &text.meta.paper);
+    let functions = &text.meta.functions;
+    match (paper.is_empty(), functions.is_empty()) {
+        (true, true) => None,
+        (false, false) => Some(locale.format(keys::LESSON_SOURCES, args![paper, functions])),
+        _ => Some(paper + functions),
+    }
+}
+
+/// Expands a citation such as `5.3, Figure 2, diss. 6.3` to `Raft paper § 5.3, Figure 2;
+/// dissertation § 6.3`.
+fn format_citations(locale: Locale, sources: &str) -> String {
+    let (paper, dissertation) = sources.split_once("diss. ").unwrap_or((sources, ""));
+    let parts = [
+        (keys::LESSON_PAPER, paper.trim_end_matches(", ")),
+        (keys::LESSON_DISSERTATION, dissertation),
+    ];
+    let parts = parts.into_iter().filter(|(_, at)| !at.is_empty());
+    let parts: Vec<String> = parts
+        .map(|(key, at)| {
+            let at = at.replace("Figure", &locale.get(keys::LESSON_FIGURE));
+            locale.format(key, args![at])
+        })
+        .collect();
+    parts.join(&locale.get(keys::LESSON_AND))
+}
+
+/// Returns the result of an exam, or `None` for any other lesson. An exam is a lesson whose
+/// explanations link to the cards that teach the answers.
+fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
+    let questions = lesson.anchors.iter().filter_map(|anchor| {
+        let card = text.card(&anchor.name)?;
+        let link = card
+            .answers
+            .iter()
+            .find_map(|answer| answer.text.iter().find_map(Block::link))?;
+        Some((anchor, card, link))
+    });
+    let questions: Vec<_> = questions.collect();
+    let is_wrong = |name: &str| !lesson.answered_right(name);
+    let wrong = questions
+        .iter()
+        .filter(|(anchor, ..)| is_wrong(&anchor.name));
+    let wrong: Vec<_> = wrong
+        .map(|(_, card, link)| (card.title.clone(), (*link).clone()))
+        .collect();
+    let (right, all) = (questions.len() - wrong.len(), questions.len());
+    (all > 0).then(|| ExamVm {
+        count: if wrong.is_empty() {
+            locale.format(keys::LESSON_EXAM_ALL, args![all])
+        } else {
+            locale.format(keys::LESSON_EXAM, args![right, all])
+        },
+        wrong,
+    })
+}
+
+/// Returns the label of the button that leads to the next card, the next lesson or the library.
+fn next_label(store: &Store, lesson: &Lesson) -> String {
+    let locale = store.view.prefs.locale;
+    let title = |what: &str| {
+        let file = what
+            .trim_end_matches('/')
+            .rsplit('/')
+            .next()
+            .unwrap_or(what);
+        match file.trim_end_matches(".raft") {
+            id if is_built_in_scenario(id) => i18n::scenario_title(locale, id),
+            name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
+        }
+    };
+    let after = match store.next_path_step() {
+        _ if !lesson.is_on_last_card() => None,
+        Some((_, step)) => Some(title(&step.target)),
+        None => lesson.next_lesson_id().map(title),
+    };
+    match after {
+        Some(title) => locale.format(keys::LESSON_NEXT_LESSON, args![title]),
+        None if lesson.is_on_last_card() => locale.get(keys::LESSON_TO_LIBRARY).into_owned(),
+        None => locale.get(keys::LESSON_NEXT).into_owned(),
+    }
+}
+
+/// Returns the status of an unreached goal. Before the learner's first input this is a prompt to
+/// act, which is only shown while playback is paused. Afterwards it lists the unmet conditions, and
+/// mentions if playback is paused.
+fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
+    let locale = store.view.prefs.locale;
+    let timeline = &store.run.timeline;
+    let is_paused = !store.playback.playing;
+    // No status is shown once the goal is reached or while the solution is playing.
+    if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {
+        return None;
+    }
+    // The audience of a presentation might not see the play button, so name the key instead.
+    let play = if store.view.presentation.presenting {
+        "Space"
+    } else {
+        "▶"
+    };
+    if lesson.inputs_used(timeline) == 0 {
+        return is_paused.then(|| locale.format(keys::LESSON_YOUR_TURN, args![play]));
+    }
+    let missing = lesson.describe_unmet_goal(timeline, locale)?;
+    Some(if is_paused {
+        locale.format(keys::LESSON_MISSING_PAUSED, args![missing, play])
+    } else {
+        let speed = store.playback.speed.label();
+        locale.format(keys::LESSON_MISSING, args![speed, missing])
+    })
+}
+
+/// Returns the number of the card and the estimated time left in the lesson or excerpt. The
+/// estimate is for a learner who reads alone, so a presentation does not show it.
+fn progress_text(store: &Store, lesson: &Lesson, text: &Text) -> String {
+    let locale = store.view.prefs.locale;
+    let (at, count) = (lesson.card_index + 1, lesson.card_count());
+    let minutes = catalogue::minutes(&lesson.id).unwrap_or(0) as usize;
+    // The minutes are those of the whole lesson, which has more cards than an excerpt.
+    let left = minutes * (count - at) / text.cards.len().max(count);
+    if left == 0 || store.view.presentation.presenting {
+        locale.format(keys::LESSON_STEP, args![at, all = count])
+    } else {
+        locale.format(keys::LESSON_STEP_LEFT, args![at, all = count, left])
+    }
+}
+
+/// Returns the title of the card or, once the learner has answered its question, a text that says
+/// whether the answer is correct. A revealed answer keeps the title.
+fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
+    let locale = store.view.prefs.locale;
+    let Some((question, given)) = lesson.question().zip(lesson.given_answer()) else {
+        return card.title.clone();
+    };
+    let given_node = given
+        .parse()
+        .ok()
+        .filter(|_| question.kind == AnswerKind::Node);
+    let given_shown = given_node.map_or_else(|| given.to_owned(), labels::node);
+    match (question.is_right(given), &question.kind, &question.right) {
+        (true, ..) if lesson.is_answer_revealed() => card.title.clone(),
+        (true, ..) => locale.get(keys::LESSON_RIGHT).into_owned(),
+        (_, AnswerKind::Choice(_), _) | (.., None | Some(Datum::Nodes(_))) => {
+            locale.get(keys::LESSON_NOT_SO).into_owned()
+        }
+        (.., Some(right)) => locale.format(
+            keys::LESSON_WRONG,
+            args![right = datum_text(locale, right), given = given_shown],
+        ),
+    }
+}
+
+/// Returns a text that compares the number of inputs used in a challenge with the par; `None` in a
+/// lesson.
+fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
+    let locale = store.view.prefs.locale;
+    let par = lesson.solution_inputs;
+    match (&lesson.goal_result, lesson.kind) {
+        (_, Kind::Lesson) => None,
+        (Some(reached), _) => {
+            Some(locale.format(keys::LESSON_TOOK, args![inputs = reached.inputs, par]))
+        }
+        (None, _) => Some(locale.format(
+            keys::LESSON_SO_FAR,
+            args![inputs = lesson.inputs_used(&store.run.timeline), par],
+        )),
+    }
+}
+
+/// Returns the lane that the card is about: that of its follower if it names one, or else that of
+/// its node.
+fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
+    let look = lesson.anchor().look?;
+    let id = look.follower.unwrap_or(look.node);
+    let nodes = store.run.timeline.lab().nodes();
+    let position = nodes.iter().position(|node| node.id == id)?;
+    u32::try_from(position).ok()
+}

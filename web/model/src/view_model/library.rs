@@ -1,0 +1,452 @@
+//! The library: lessons, challenges, scenarios by topic, and saved runs.
+pub mod thumbnail;
+
+use crate::i18n::{self, Key, Locale, args, keys};
+use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
+use crate::store::lesson_progress::LessonRecord;
+use crate::store::saved_run::{SavedRun, SavedText};
+use crate::store::setup::{Source, is_built_in_scenario};
+use crate::store::storage::saved_runs::MAX_RUNS;
+use crate::store::{Store, path};
+use crate::view_model::header;
+
+/// The title of each topic, with the ids of its scenarios.
+const TOPICS: [(Key, &[&str]); 9] = [
+    (
+        keys::LIBRARY_ELECTIONS,
+        &["first-light", "election", "split-vote"],
+    ),
+    (
+        keys::LIBRARY_REPLICATION,
+        &[
+            "life-of-an-entry",
+            "inflights",
+            "stale-tail",
+            "figure-7",
+            "figure-8",
+        ],
+    ),
+    (
+        keys::LIBRARY_STORAGE,
+        &[
+            "lost-tail",
+            "crash-at",
+            "torn-tail",
+            "restart",
+            "lost-disk",
+            "stalled-disk",
+            "async-writes",
+        ],
+    ),
+    (
+        keys::LIBRARY_SNAPSHOTS,
+        &["compaction", "follower-into-snapshot"],
+    ),
+    (
+        keys::LIBRARY_FAULTS,
+        &[
+            "two-leaders",
+            "partition",
+            "prevote",
+            "check-quorum",
+            "flaky-network",
+            "pause",
+        ],
+    ),
+    (
+        keys::LIBRARY_CLIENTS,
+        &[
+            "stale-leader",
+            "stale-read",
+            "lease-read",
+            "unknown-answer",
+            "retry-once",
+        ],
+    ),
+    (
+        keys::LIBRARY_MEMBERS,
+        &["membership", "joint-auto-leave", "demotion"],
+    ),
+    (
+        keys::LIBRARY_HANDOVER,
+        &["transfer", "transfer-lagging", "forget-leader"],
+    ),
+    (
+        keys::LIBRARY_INCIDENTS,
+        &[
+            "half-a-switch",
+            "three-of-four",
+            "eager-laggard",
+            "unreported-snapshot",
+            "removed-member",
+            "empty-folder",
+            "deaf-candidate",
+        ],
+    ),
+];
+
+/// A lesson, challenge or scenario in a list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ItemVm {
+    /// The directory name of a lesson or challenge, or the id of a scenario.
+    pub id: String,
+    pub title: String,
+    /// The duration, the learner's progress, or what to watch for.
+    pub note: String,
+    /// Whether a lesson is finished, or whether a scenario is currently open.
+    pub done: bool,
+}
+
+/// A learning path, which is a sequence of lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PathVm {
+    pub name: &'static str,
+    pub title: String,
+    /// The audience and the duration.
+    pub description: String,
+    pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
+    pub steps: Vec<ItemVm>,
+}
+
+/// The thumbnail above each path, in the format that [`thumbnail::parse`] reads.
+const PATH_THUMBNAILS: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122b o1122 o11"];
+
+/// A saved run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunVm {
+    /// The run's key in browser storage.
+    pub name: String,
+    /// The name of the run's scenario, such as `Three nodes`.
+    pub title: String,
+    /// How long ago the run was saved.
+    pub note: String,
+    pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
+}
+
+/// A group of related scenarios.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TopicVm {
+    pub title: String,
+    pub scenarios: Vec<ItemVm>,
+}
+
+/// The content of the library.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LibraryVm {
+    /// The progress in the course, and the next lesson.
+    pub headline: String,
+    /// What to watch for in the next lesson.
+    pub watch: String,
+    /// The name of the path that the main button starts or continues.
+    pub start_path: &'static str,
+    /// The label of the main button.
+    pub start_label: String,
+    pub paths: Vec<PathVm>,
+    /// The lessons that are on no path.
+    pub lessons: Vec<ItemVm>,
+    pub runs: Vec<RunVm>,
+    /// Says how many runs are kept.
+    pub runs_note: String,
+    pub challenges: Vec<ItemVm>,
+    pub topics: Vec<TopicVm>,
+    /// Whether there is progress that could be exported or deleted.
+    pub has_saved_data: bool,
+    pub delete_label: String,
+}
+
+/// Minutes in an hour.
+const MINUTES_PER_HOUR: u64 = 60;
+/// Minutes in a day.
+const MINUTES_PER_DAY: u64 = 24 * MINUTES_PER_HOUR;
+/// Ages from this many minutes on are shown in days.
+const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
+
+/// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
+/// prefers the one being followed, then one that was started, then the first. If all are finished,
+/// it returns the first path and the first lesson of the course.
+pub fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
+    let progress = &store.study.lesson_progress;
+    let unfinished = path::names().filter_map(|name| {
+        let steps = path::steps(name).ok()?;
+        let step = &steps[path::next_step(progress, name, &steps)?];
+        Some((name, LESSONS.iter().find(|entry| entry.id == step.target)))
+    });
+    let unfinished: Vec<_> = unfinished.collect();
+    let position = store.study.path_position.as_ref();
+    let is_current = |name| position.is_some_and(|position| position.path == name);
+    let is_started = |name| progress.get(&path::record_name(name)).is_some();
+    let found = unfinished.iter().find(|(name, _)| is_current(*name));
+    let found = found.or_else(|| unfinished.iter().find(|(name, _)| is_started(name)));
+    let first = || (path::names().next().unwrap_or(""), LESSONS.first());
+    found.or(unfinished.first()).copied().unwrap_or_else(first)
+}
+
+/// Builds the list item for a saved run.
+pub fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
+    let saved = SavedText::parse(&run.text);
+    let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
+    let source = match value("source") {
+        Some(id) if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
+        _ => Source::Custom(String::new()),
+    };
+    let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
+    let age = run.age_minutes.map(|minutes| match minutes {
+        ..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
+        MINUTES_PER_HOUR..DAYS_FROM_MINUTES => {
+            (keys::LIBRARY_HOURS_AGO, minutes / MINUTES_PER_HOUR)
+        }
+        _ => (keys::LIBRARY_DAYS_AGO, minutes / MINUTES_PER_DAY),
+    });
+    RunVm {
+        name: run.name.clone(),
+        title: header::run_name(store.locale(), &source, nodes.unwrap_or(0)),
+        note: age.map_or_else(String::new, |(key, count)| store.fill(key, args![count])),
+        // Runs saved by the first release have no thumbnail.
+        thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
+    }
+}
+
+/// Builds the library.
+pub fn library(store: &Store) -> LibraryVm {
+    let done = |entry: &&CatalogueEntry| is_done(store, entry.id);
+    let (path, next) = next_lesson(store);
+    let count = LESSONS.iter().filter(done).count();
+    let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(store.locale(), entry));
+    let minutes = next.map_or(0, |entry| entry.minutes);
+    let topic = |(key, ids): &(Key, &[&str])| TopicVm {
+        title: store.text(*key),
+        scenarios: ids.iter().map(|id| scenario_item(store, id)).collect(),
+    };
+    let headline = match count {
+        0 => store.fill(keys::LIBRARY_FIRST, args![title]),
+        1 => store.fill(keys::LIBRARY_ONE_DONE, args![title]),
+        _ if count == LESSONS.len() => store.text(keys::LIBRARY_ALL_DONE),
+        _ => store.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
+    };
+    let delete_key = if store.study.is_confirming_delete {
+        keys::LIBRARY_FORGET_SURE
+    } else {
+        keys::LIBRARY_FORGET
+    };
+    let paths: Vec<PathVm> = path::names()
+        .zip(PATH_THUMBNAILS)
+        .map(|(name, thumbnail)| self::path(store, name, thumbnail))
+        .collect();
+    let is_on_path = |entry: &CatalogueEntry| {
+        let mut steps = paths.iter().flat_map(|path| &path.steps);
+        steps.any(|step| step.id == entry.id)
+    };
+    let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
+    LibraryVm {
+        headline,
+        watch: watch.to_owned(),
+        start_path: path,
+        start_label: if store.study.lesson_progress.is_empty() {
+            store.fill(keys::LIBRARY_START, args![minutes])
+        } else {
+            store.fill(keys::LIBRARY_CONTINUE, args![minutes])
+        },
+        lessons: others.map(|entry| lesson_item(store, entry)).collect(),
+        paths,
+        runs: store
+            .saved_runs
+            .iter()
+            .map(|saved| saved_run(store, saved))
+            .collect(),
+        runs_note: store.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
+        challenges: CHALLENGES
+            .iter()
+            .map(|entry| lesson_item(store, entry))
+            .collect(),
+        topics: TOPICS.iter().map(topic).collect(),
+        has_saved_data: !store.study.lesson_progress.is_empty() || !store.saved_runs.is_empty(),
+        delete_label: store.text(delete_key),
+    }
+}
+
+/// Builds a learning path. A step is done if its lesson is finished, or if the step is an excerpt
+/// and the learner has opened a later step.
+fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
+    let steps = path::steps(name).unwrap_or_default();
+    let record = store.study.lesson_progress.get(&path::record_name(name));
+    let opened = record.map_or(0, |record| record.furthest_card);
+    let steps = steps.iter().enumerate().filter_map(|(at, step)| {
+        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.id == step.target)?);
+        let done = item.done || !step.cards.is_empty() && at + 1 < opened;
+        let note = if done { String::new() } else { item.note };
+        Some(ItemVm { done, note, ..item })
+    });
+    PathVm {
+        name,
+        title: i18n::path_title(store.locale(), name),
+        description: i18n::path_description(store.locale(), name),
+        thumbnail: thumbnail::parse(thumbnail),
+        steps: steps.collect(),
+    }
+}
+
+/// Returns the title of a lesson and what to watch for, in `locale` or else in the first available
+/// language.
+fn title_and_watch(locale: Locale, entry: &CatalogueEntry) -> (&'static str, &'static str) {
+    let summary = entry.summary(locale);
+    summary.map_or(("", ""), |summary| (summary.title, summary.watch))
+}
+
+fn is_done(store: &Store, id: &str) -> bool {
+    let record = store.study.lesson_progress.get(id);
+    record.is_some_and(LessonRecord::is_finished)
+}
+
+fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
+    let CatalogueEntry { id, minutes, .. } = entry;
+    let (title, watch) = title_and_watch(store.locale(), entry);
+    let record = store.study.lesson_progress.get(id);
+    let done = is_done(store, id);
+    let is_challenge =
+        id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.id == *id);
+    let note = match record {
+        Some(LessonRecord {
+            fewest_inputs: Some(inputs),
+            ..
+        }) if is_challenge => store.fill(keys::LIBRARY_REACHED, args![inputs]),
+        _ if done => watch.to_owned(),
+        Some(LessonRecord {
+            furthest_card: at @ 1..,
+            card_count: all,
+            ..
+        }) => store.fill(keys::LESSON_STEP, args![at, all]),
+        _ => store.fill(keys::LESSON_MINUTES, args![minutes]),
+    };
+    ItemVm {
+        id: (*id).to_owned(),
+        title: title.to_owned(),
+        note,
+        done,
+    }
+}
+
+fn scenario_item(store: &Store, id: &str) -> ItemVm {
+    ItemVm {
+        id: id.to_owned(),
+        title: i18n::scenario_title(store.locale(), id),
+        note: i18n::scenario_hint(store.locale(), id),
+        done: store.run.setup.source == Source::BuiltIn(id.to_owned()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::catalogue::{LessonLocation, locate};
+    use crate::test_support::{for_each_method, sources};
+    use std::collections::{BTreeMap, BTreeSet};
+    use std::path::Path;
+
+    fn directories(name: &str) -> Vec<String> {
+        let directory = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../..")
+            .join(name);
+        let entries = std::fs::read_dir(directory)
+            .expect("the directory exists")
+            .flatten();
+        let directories = entries.filter(|entry| entry.path().is_dir());
+        let mut names: Vec<String> = directories
+            .map(|entry| entry.file_name().to_string_lossy().into_owned())
+            .collect();
+        names.sort();
+        names
+    }
+
+    #[test]
+    fn every_lesson_and_challenge_is_listed_in_every_language() {
+        let store = Store::fresh();
+        let library = library(&store);
+        for (name, listed) in [
+            ("lessons", {
+                let on_paths = library.paths.into_iter().flat_map(|path| path.steps);
+                let all = on_paths.chain(library.lessons);
+                let all: BTreeMap<_, _> = all.map(|entry| (entry.id.clone(), entry)).collect();
+                all.into_values().collect()
+            }),
+            ("challenges", library.challenges),
+        ] {
+            let listed: Vec<ItemVm> = listed;
+            let ids: Vec<String> = listed.iter().map(|item| item.id.clone()).collect();
+            assert_eq!(ids, directories(name));
+            for item in &listed {
+                let LessonLocation {
+                    directory,
+                    languages: tags,
+                    ..
+                } = locate(&item.id).expect("the lesson is in the catalogue");
+                assert_eq!(directory, name);
+                assert!(
+                    Locale::all().all(|locale| tags.contains(&locale.tag())),
+                    "{item:?}"
+                );
+                assert!(!item.note.is_empty());
+            }
+        }
+    }
+
+    #[test]
+    fn every_scenario_has_one_topic_and_a_text() {
+        let listed = TOPICS.map(|(_, ids)| ids).concat();
+        let all: BTreeSet<&str> = script::library::ALL.iter().copied().collect();
+        assert_eq!(listed.iter().copied().collect::<BTreeSet<_>>(), all);
+        assert_eq!(listed.len(), all.len());
+        for id in listed {
+            for locale in Locale::all() {
+                for key in [format!("scenario.{id}"), format!("watch.{id}")] {
+                    assert!(
+                        locale.lookup(&key).is_some(),
+                        "{} lacks {key}",
+                        locale.tag()
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_path_has_a_title_and_a_description_in_every_language() {
+        for name in path::names() {
+            for locale in Locale::all() {
+                for key in [format!("path.{name}"), format!("path.{name}_about")] {
+                    assert!(
+                        locale.lookup(&key).is_some(),
+                        "{} lacks {key}",
+                        locale.tag()
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_function_that_a_lesson_names_exists_in_raft_core() {
+        let mut known = BTreeSet::new();
+        let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../raft-core/src");
+        for (_, text) in sources(&core) {
+            for_each_method(&text, |name| {
+                known.insert(name);
+            });
+        }
+        for name in ["lessons", "challenges"] {
+            for directory in directories(name) {
+                let path = format!(
+                    "{}/../../{name}/{directory}/en.md",
+                    env!("CARGO_MANIFEST_DIR")
+                );
+                let text = std::fs::read_to_string(path).expect("the lesson has an English text");
+                let line = text
+                    .lines()
+                    .find_map(|line| line.strip_prefix("functions:"))
+                    .expect("the text has a `functions:` line");
+                for function in line.split(',').map(str::trim) {
+                    assert!(known.contains(function), "{directory} names {function}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,370 @@
+//! The dimensions of the logs pane. They depend only on its size, the number of nodes and the view,
+//! so nothing moves between steps. Each kind of label has its own band in a lane, so labels of
+//! different kinds cannot overlap.
+
+use super::Point;
+use super::bands::{
+    Band, Bands, MIN_LABELLED_CARET_BAND, MIN_PROGRESS_LINE_LANE, MarkerLayout, ProgressLayout,
+    choose_layouts,
+};
+use super::cell_size::CellText;
+use crate::store::prefs::Depth;
+use crate::store::sizes::Size;
+
+/// The dimensions of the logs pane, in pixels before zooming.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Geometry {
+    /// The zoom, in percent.
+    pub zoom: i32,
+    pub markers: MarkerLayout,
+    pub progress: ProgressLayout,
+    /// The font size of the labels. `pictures.css` has a `font-…` class for each size.
+    pub font: i32,
+    /// The width of a lane's head, which shows the node and its `Progress`.
+    pub head_width: i32,
+    /// The centre of the node's disc, relative to its lane.
+    pub disc: Point,
+    /// The radius of the node's disc.
+    pub radius: i32,
+    /// Whether there is room for the election timer around the disc.
+    pub has_timer: bool,
+    /// The left edge of the role and the term.
+    pub name_x: i32,
+    /// The width that the role and the term may take.
+    pub name_width: i32,
+    /// The width of a lane to the right of its head.
+    pub width: i32,
+    /// The part of `width` that holds the entries. The markers take the rest.
+    pub log_width: i32,
+    pub ruler_height: i32,
+    pub lane_height: i32,
+    pub bands: Bands,
+    /// The distance from the top of a lane to its cells.
+    pub cell_top: i32,
+    pub cell_height: i32,
+    pub text: CellText,
+}
+
+/// How the pane chooses its zoom, in percent. `pictures.css` has a `zoom-…` class for each step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ZoomRange {
+    /// The zoom that is used even if labels have to be shortened for it, unless the lanes would no
+    /// longer fit.
+    pub wanted: i32,
+    pub max: i32,
+}
+
+impl ZoomRange {
+    pub const NORMAL: Self = Self {
+        wanted: NO_ZOOM,
+        max: 140,
+    };
+    /// Enlarges 12 px labels to more than 16 px.
+    pub const PRESENTING: Self = Self {
+        wanted: 140,
+        max: 200,
+    };
+    pub const LARGE_TYPE: Self = Self {
+        wanted: 120,
+        max: 200,
+    };
+}
+
+/// The vertical layout of the commit bar and the applied bar under the cells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BarMetrics {
+    /// The distance from the top of the lane to the commit bar.
+    pub top: i32,
+    /// The distance from the top of the commit bar to the top of the applied bar.
+    pub spacing: i32,
+    pub thickness: i32,
+}
+
+/// The horizontal space between two cells.
+pub const CELL_GAP: i32 = 5;
+/// The space between the rightmost label and the edge of the pane.
+pub(super) const EDGE_MARGIN: i32 = 6;
+/// The widths of the `Match`, `Next` and `Inflights` columns.
+pub(super) const PROGRESS_COLUMNS: [i32; 3] = [44, 44, 54];
+/// The widths of the `Storage`, `unstable`, `committed` and `applied` columns.
+const ETCD_MARKER_COLUMNS: [i32; 4] = [56, 56, 66, 52];
+/// The widths of the `commitIndex` and `lastApplied` columns.
+const PAPER_MARKER_COLUMNS: [i32; 2] = [82, 74];
+/// The space after the last column for a label at the end of a bar.
+const INLINE_LABEL_RESERVE: i32 = 56;
+
+const NO_ZOOM: i32 = 100;
+/// The zooms that are tried before a pane scrolls. Seeing every node matters more than large text.
+const REDUCED_ZOOMS: [i32; 3] = [90, 80, 75];
+/// A pane scrolls to make room for `Match` and `Next` only if this many lanes stay visible.
+const MIN_VISIBLE_LANES: usize = 5;
+/// The difference between two zoom levels, in percent.
+const ZOOM_STEP: i32 = 20;
+/// The pane zooms in further than wanted only as long as the lanes keep this height.
+const MIN_ZOOMED_LANE: i32 = 130;
+/// The same for the Paper view, which has fewer labels.
+const MIN_ZOOMED_PAPER_LANE: i32 = 99;
+/// The pane zooms in further than wanted only as long as the log keeps this width.
+const MIN_ZOOMED_LOG_WIDTH: i32 = 500;
+/// The pane does not zoom in to less than this width.
+const MIN_ZOOMED_WIDTH: i32 = 350;
+
+/// The height of a ruler with one line.
+pub(super) const RULER_HEIGHT: i32 = 24;
+/// The height of a ruler that also has a heading above the `Progress` columns.
+const TALL_RULER_HEIGHT: i32 = 38;
+/// The maximum height of a lane.
+const MAX_LANE: i32 = 260;
+/// A narrower pane has a slim margin, a slim head and small labels.
+const SLIM_PANE_WIDTH: i32 = 440;
+/// From this width on, tall lanes have a large disc, large labels and a wide head.
+const ROOMY_PANE_WIDTH: i32 = 760;
+/// The minimum height of a lane with a large disc and large labels.
+const ROOMY_LANE: i32 = 150;
+/// The space around a disc for the election timer.
+const TIMER_RIM: i32 = 7;
+/// The space around a disc that has no election timer.
+const PLAIN_RIM: i32 = 2;
+const MIN_RADIUS: i32 = 13;
+/// The space between the disc and the role.
+const NAME_GAP: i32 = 5;
+/// The minimum height of the `Progress` block under the role and the term.
+pub(super) const MIN_BLOCK_HEIGHT: i32 = 72;
+const MAX_BLOCK_HEIGHT: i32 = 92;
+/// The height that the disc keeps in a head with a `Progress` block before the block grows.
+const BLOCK_DISC_HEIGHT: i32 = 64;
+/// The minimum width of the log next to the head.
+const MIN_LOG_WIDTH: i32 = 120;
+
+/// The minimum distance between two bars that have labels at their ends.
+const MIN_LABELLED_BAR_SPACING: i32 = 16;
+/// The maximum height of a caret.
+const CARET_HEIGHT: i32 = 9;
+
+/// The measures that vary with the width of the pane.
+struct Scale {
+    font: i32,
+    /// The space to the left of the disc, where connectors run.
+    margin: i32,
+    max_radius: i32,
+    name_width: i32,
+}
+
+impl Scale {
+    fn new(width: i32, lane_height: i32, markers: MarkerLayout, progress: ProgressLayout) -> Self {
+        let is_inline = markers == MarkerLayout::Inline;
+        let (font, margin, max_radius, name_width) = match width {
+            ..SLIM_PANE_WIDTH => (11, 8, MIN_RADIUS, 72),
+            ROOMY_PANE_WIDTH.. if is_inline && lane_height >= ROOMY_LANE => (13, 16, 24, 112),
+            _ if is_inline => (12, 12, 17, 100),
+            _ => (12, 12, 17, 76),
+        };
+        // The widest line of the block is like `Match 10 Next 11 → 4`.
+        let block_width = 13 * font;
+        let name_width = match progress {
+            ProgressLayout::Block => block_width,
+            _ => name_width,
+        };
+        Scale {
+            font,
+            margin,
+            max_radius,
+            name_width,
+        }
+    }
+}
+
+impl Geometry {
+    /// Returns the dimensions for a pane of this size, at the largest zoom that suits it.
+    pub fn new(size: Size, lanes: usize, depth: Depth, zooms: ZoomRange) -> Self {
+        let min_lane = match depth {
+            Depth::Etcd => MIN_ZOOMED_LANE,
+            Depth::Paper => MIN_ZOOMED_PAPER_LANE,
+        };
+        let mut zoom = zooms.max;
+        loop {
+            let geometry = Self::at_zoom(zoom, size, lanes, depth);
+            let suits = if zoom > zooms.wanted {
+                geometry.lane_height >= min_lane && geometry.log_width >= MIN_ZOOMED_LOG_WIDTH
+            } else {
+                !geometry.scrolls(size, lanes) && geometry.lane_width() >= MIN_ZOOMED_WIDTH
+            };
+            if suits {
+                return geometry;
+            }
+            if zoom <= NO_ZOOM {
+                let zooms = [NO_ZOOM].into_iter().chain(REDUCED_ZOOMS);
+                let mut smaller = zooms.map(|zoom| Self::at_zoom(zoom, size, lanes, depth));
+                return smaller
+                    .find(|it| !it.scrolls(size, lanes))
+                    .unwrap_or(geometry);
+            }
+            zoom -= ZOOM_STEP;
+        }
+    }
+
+    /// Makes room for the `Progress` numbers if this geometry shows only the state, by zooming out
+    /// slightly or else by scrolling.
+    pub(super) fn with_progress_numbers(self, size: Size, lanes: usize) -> Self {
+        if self.progress != ProgressLayout::StateOnly {
+            return self;
+        }
+        let smaller = Self::at_zoom(REDUCED_ZOOMS[0], size, lanes, Depth::Etcd);
+        if smaller.progress != ProgressLayout::StateOnly && !smaller.scrolls(size, lanes) {
+            return smaller;
+        }
+        let height = RULER_HEIGHT + MIN_PROGRESS_LINE_LANE * lanes as i32;
+        let tall = Size::new(size.width, height.into());
+        let scrolling = Self::at_zoom(NO_ZOOM, tall, lanes, Depth::Etcd);
+        if scrolling.scrolls(size, MIN_VISIBLE_LANES) {
+            self
+        } else {
+            scrolling
+        }
+    }
+
+    fn at_zoom(zoom: i32, size: Size, lanes: usize, depth: Depth) -> Self {
+        let width = size.width as i32 * 100 / zoom;
+        let height = size.height as i32 * 100 / zoom;
+        let share = |ruler: i32| ((height - ruler) / lanes.max(1) as i32).min(MAX_LANE);
+        let (markers, progress) = choose_layouts(depth, width, share(RULER_HEIGHT));
+        let ruler_height = match progress {
+            ProgressLayout::Columns => TALL_RULER_HEIGHT,
+            _ => RULER_HEIGHT,
+        };
+        let scale = Scale::new(width, share(ruler_height), markers, progress);
+        let (bands, lane_height) = Bands::new(markers, progress, scale.font, share(ruler_height));
+        // The disc, the role and the term are centred in this part of the head.
+        let zone = match (progress, markers) {
+            (ProgressLayout::Block, _) => {
+                let height = (lane_height - block_height(lane_height))
+                    .min(2 * (scale.max_radius + TIMER_RIM));
+                let top = (lane_height - block_height(lane_height) - height) / 2;
+                Band { top, height }
+            }
+            (_, MarkerLayout::Line) => Band {
+                top: 0,
+                height: bands.numbers.top,
+            },
+            _ => Band {
+                top: 0,
+                height: lane_height,
+            },
+        };
+        let radius = (zone.height / 2 - TIMER_RIM).clamp(MIN_RADIUS, scale.max_radius);
+        let has_timer = zone.height >= 2 * (radius + TIMER_RIM);
+        let rim = radius + if has_timer { TIMER_RIM } else { PLAIN_RIM };
+        let name_x = scale.margin + 2 * rim + NAME_GAP;
+        let progress_width = match progress {
+            ProgressLayout::Columns => PROGRESS_COLUMNS.iter().sum(),
+            _ => 0,
+        };
+        let head_width = name_x + scale.name_width + progress_width;
+        let markers_width = match markers {
+            MarkerLayout::Inline => INLINE_LABEL_RESERVE,
+            MarkerLayout::Columns => marker_columns(depth).iter().sum::<i32>() + EDGE_MARGIN,
+            MarkerLayout::Line | MarkerLayout::BarsOnly => 0,
+        };
+        let width = (width - head_width).max(MIN_LOG_WIDTH);
+        Geometry {
+            zoom,
+            markers,
+            progress,
+            font: scale.font,
+            head_width,
+            disc: Point {
+                x: scale.margin + rim,
+                y: zone.centre() + 1,
+            },
+            radius,
+            has_timer,
+            name_x,
+            name_width: scale.name_width,
+            width,
+            log_width: width - markers_width,
+            ruler_height,
+            lane_height,
+            bands,
+            cell_top: bands.cells.top,
+            cell_height: bands.cells.height,
+            text: CellText::Stacked,
+        }
+    }
+
+    /// Returns the width of a lane including its head.
+    pub fn lane_width(&self) -> i32 {
+        self.head_width + self.width
+    }
+
+    /// Returns whether the ruler and the lanes are taller than a pane of this size.
+    pub(super) fn scrolls(&self, size: Size, lanes: usize) -> bool {
+        self.ruler_height + self.lane_height * lanes as i32 > size.height as i32 * 100 / self.zoom
+    }
+
+    /// Returns the radius of a disc including its election timer.
+    pub(super) fn disc_rim(&self) -> i32 {
+        self.radius + if self.has_timer { TIMER_RIM } else { PLAIN_RIM }
+    }
+
+    /// Returns whether the lines of numbers start at the left edge, under the disc.
+    pub(super) fn is_slim(&self) -> bool {
+        self.lane_width() < SLIM_PANE_WIDTH
+    }
+
+    /// Returns the left edge of the lines under a log, relative to the lane.
+    pub(super) fn line_x(&self) -> i32 {
+        if self.is_slim() {
+            self.disc.x - self.disc_rim()
+        } else {
+            self.name_x
+        }
+    }
+
+    /// Returns the vertical extent of the carets. The arcs use the space above it.
+    pub fn caret(&self) -> Band {
+        let band = self.bands.carets;
+        let height = CARET_HEIGHT.min(band.height - 2);
+        let gap = if self.labels_carets() { 3 } else { 1 };
+        Band {
+            top: band.bottom() - gap - height,
+            height,
+        }
+    }
+
+    /// Returns whether there is room for text next to the carets.
+    pub(super) fn labels_carets(&self) -> bool {
+        self.bands.carets.height >= MIN_LABELLED_CARET_BAND
+    }
+
+    /// Returns the layout of the bars under the cells.
+    pub fn bar_metrics(&self) -> BarMetrics {
+        let Band { top, height } = self.bands.bars;
+        let thickness = (height / 4).clamp(2, 4);
+        let (gap, spacing) = match self.markers {
+            // Each bar is in the middle of the line that holds its label.
+            MarkerLayout::Inline => (
+                height / 4 - 1,
+                (height * 4 / 9).max(MIN_LABELLED_BAR_SPACING),
+            ),
+            _ => (height / 4, thickness + (height / 6).min(2)),
+        };
+        BarMetrics {
+            top: top + gap,
+            spacing,
+            thickness,
+        }
+    }
+}
+
+/// Returns the widths of the columns that hold the markers to the right of the log.
+pub(super) fn marker_columns(depth: Depth) -> &'static [i32] {
+    match depth {
+        Depth::Etcd => &ETCD_MARKER_COLUMNS,
+        Depth::Paper => &PAPER_MARKER_COLUMNS,
+    }
+}
+
+/// Returns the height of the `Progress` block in a lane of this height.
+pub(super) fn block_height(lane_height: i32) -> i32 {
+    (lane_height - BLOCK_DISC_HEIGHT).clamp(MIN_BLOCK_HEIGHT, MAX_BLOCK_HEIGHT)
+}

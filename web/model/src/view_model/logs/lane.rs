@@ -1,0 +1,340 @@
+//! Builds the lanes of the logs pane. A lane shows one node's entries and everything around them.
+
+use super::bands::ProgressLayout;
+use super::bars::{UnderLog, prefix_bars};
+use super::cell_size::CellText;
+use super::columns::{Columns, GUTTER, Span};
+use super::geometry::CELL_GAP;
+use super::head::{head, outbox_texts, shows_ready};
+use super::label::{Align, Draft, LabelStyle};
+use super::markers::Markers;
+use super::message_band::{self, Note};
+use super::messages::LaneMessage;
+use super::progress::ShownProgress;
+use super::rejection::{self, RejectionMarks};
+use super::ruler::highlighted_column;
+use super::{
+    CellVm, Extent, FoldVm, Geometry, HighlightVm, LaneVm, Layout, MessageMarkerVm, RemovedEntryVm,
+    SnapshotVm, TermRunVm,
+};
+use super::{dots, screen_reader, step_effects};
+use crate::i18n::{args, keys};
+use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::highlights::LessonHighlight;
+use crate::view_model::style::{hue, text_width};
+use cluster::view::{Durability, EntryView, NodeView, StorageView};
+use inspector::fields::entry_label;
+use raft_core::Index;
+
+/// The largest font size of the label of a snapshot or a fold.
+const FONT_SIZE: i32 = 13;
+/// The value of a no-op entry in a cell of the etcd view that is wide enough for it.
+pub const NO_OP: &str = "no-op";
+/// The width of [`NO_OP`], which is set in a small font.
+const NO_OP_WIDTH: i32 = 36;
+/// The total horizontal padding of a snapshot's label.
+const SNAPSHOT_PADDING: i32 = 4;
+
+/// Builds the lane in `row`, and returns it with the markers of `messages`, which are drawn in it.
+pub(super) fn lane(
+    layout: &Layout,
+    row: usize,
+    messages: &[&LaneMessage],
+) -> (LaneVm, Vec<MessageMarkerVm>) {
+    let (context, columns, geometry) = (layout.context, layout.columns, layout.geometry);
+    let node = layout.rows.nodes[row];
+    let progress = ShownProgress::new(layout, node);
+    let storage = context.storage(node);
+    let markers = Markers::new(context, node, &storage);
+    let bars = prefix_bars(layout, node);
+    let dots = dots::quorum_dots(context, node, columns);
+    let RejectionMarks {
+        outlines,
+        mut notes,
+    } = rejection::marks(layout, node, progress.as_ref());
+    let stale = stale_entries(layout, &storage);
+    notes.extend(stale_note(context, &stale, columns));
+    let remarks = remarks(layout, row, progress.is_some());
+    let band = message_band::pack(layout, &stale, notes, messages, remarks);
+    let mut labels = markers.labels(
+        layout,
+        &UnderLog {
+            bars: &bars,
+            dots: &dots,
+            pointers: &band.pointers,
+        },
+    );
+    labels.extend(band.labels);
+    let entries = columns
+        .expanded()
+        .flat_map(|span| context.entries.in_range(node.id, span.first..=span.last));
+    let entries: Vec<EntryView> = entries.collect();
+    let lane = LaneVm {
+        id: node.id,
+        head: head(layout, node, progress.as_ref()),
+        is_cut_off: layout.rows.is_cut_off(row),
+        selected: context.selected == Some(node.id),
+        highlighted_column: highlighted_column(context, columns),
+        highlights: context
+            .highlights
+            .in_log(node.id)
+            .filter(|(index, _)| columns.shows(*index))
+            // An outline around an empty slot would look like an entry, so answers skip those.
+            .filter(|(index, highlight)| {
+                *highlight == LessonHighlight::Focus || *index <= node.log.last
+            })
+            .map(|(index, kind)| HighlightVm {
+                x: columns.left(index),
+                kind,
+            })
+            .collect(),
+        inspected: inspected_entries(context, node, columns),
+        asks_index: context.highlights.asks_index,
+        column_width: columns.column_width,
+        snapshot: snapshot(context, node, columns),
+        folds: columns
+            .folded()
+            .filter_map(|span| fold(context, node, span, columns))
+            .collect(),
+        cells: entries
+            .iter()
+            .map(|entry| cell_vm(context, node, entry, columns, geometry))
+            .collect(),
+        prefix_bars: bars,
+        dots,
+        brackets: markers.brackets(layout),
+        labels,
+        outlines,
+        pointers: band.pointers,
+        stale,
+        carets: progress.and_then(|progress| progress.carets(layout)),
+        removed: step_effects::removed_entries(context, node, columns, geometry),
+        summary: screen_reader::summary(context, node),
+        table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &entries)),
+    };
+    (lane, band.markers)
+}
+
+/// Returns the columns of the entries that the open tab refers to, as far as the pane has columns.
+fn inspected_entries(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Vec<Extent> {
+    let ranges = context.inspected.entries(node.id);
+    ranges
+        .map(|(first, last)| (first, last.min(columns.last_covered_index())))
+        .filter(|(first, last)| first <= last)
+        .map(|(first, last)| columns.extent(first, last))
+        .collect()
+}
+
+/// Returns the entries that `Storage` still holds although the log has replaced them.
+fn stale_entries(layout: &Layout, storage: &StorageView) -> Vec<RemovedEntryVm> {
+    let columns = layout.columns;
+    // These cells are low, so they never stack their term and their value.
+    let text = match layout.geometry.text {
+        CellText::Stacked => CellText::SideBySide,
+        text => text,
+    };
+    let geometry = Geometry {
+        text,
+        ..*layout.geometry
+    };
+    let is_shown = |entry: &&EntryView| layout.context.is_etcd_view() && columns.shows(entry.index);
+    let cell = |entry: &EntryView| RemovedEntryVm {
+        x: columns.left(entry.index),
+        term: entry.term.to_string(),
+        hue: hue(entry.term),
+        text: truncated_value(entry, columns, &geometry),
+    };
+    storage.stale.iter().filter(is_shown).map(cell).collect()
+}
+
+fn stale_note(
+    context: &DiagramContext,
+    stale: &[RemovedEntryVm],
+    columns: &Columns,
+) -> Option<Note> {
+    let x = stale.last()?.x + columns.column_width;
+    let texts =
+        [keys::PICTURE_MARKER_STALE_LONG, keys::PICTURE_MARKER_STALE].map(|key| context.text(key));
+    let draft = Draft::new(LabelStyle::Caption, texts).at(Align::Start, x);
+    Some(Note {
+        draft,
+        points_at: None,
+    })
+}
+
+/// Returns the remarks that a lane shows if its messages leave room: the messages that wait to
+/// be sent, and the side of a partition.
+fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
+    let (context, node) = (layout.context, layout.rows.nodes[row]);
+    let mut remarks = Vec::new();
+    if context.is_etcd_view()
+        && (has_progress || !shows_ready(layout, node))
+        && let Some(texts) = outbox_texts(context, node)
+    {
+        let draft = Draft::new(
+            LabelStyle::Caption,
+            texts.map(|text| format!("Ready: {text}")),
+        );
+        remarks.push(draft.at(Align::End, layout.geometry.width - 1));
+    }
+    // A wide head already says that an isolated node is partitioned.
+    let head_says_it = node.isolated && layout.geometry.progress == ProgressLayout::Block;
+    if !head_says_it && let Some(texts) = layout.rows.partition_texts(context, row) {
+        remarks.push(Draft::new(LabelStyle::Caption, texts).at(Align::End, layout.geometry.width));
+    }
+    remarks
+}
+
+/// Returns the block that replaces a node's compacted entries, with the longest label that fits.
+fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Option<SnapshotVm> {
+    let (index, term) = node.log.snapshot;
+    if index == 0 {
+        return None;
+    }
+    let (x, width) = (GUTTER, columns.right(index) - GUTTER);
+    let args = args![index, term];
+    let title = context.fill(keys::PICTURE_LOGS_SNAPSHOT, args);
+    let short = context.fill(keys::PICTURE_LOGS_SNAPSHOT_SHORT, args);
+    let room = width - CELL_GAP - SNAPSHOT_PADDING;
+    let text = [title.clone(), short]
+        .into_iter()
+        .find(|text| text_width(text, FONT_SIZE) <= room);
+    Some(SnapshotVm {
+        x,
+        width,
+        text: text.unwrap_or_default(),
+        title,
+    })
+}
+
+/// Maximum number of terms that are distinguished within a fold.
+const MAX_RUNS_PER_FOLD: usize = 8;
+
+/// Returns the part of a node's log within a folded span, or `None` if it has no entries there.
+fn fold(
+    context: &DiagramContext,
+    node: &NodeView,
+    span: &Span,
+    columns: &Columns,
+) -> Option<FoldVm> {
+    let (first, last) = (span.first.max(node.log.first), span.last.min(node.log.last));
+    if first > last {
+        return None;
+    }
+    let mut runs = Vec::new();
+    let mut at = first;
+    while at <= last && runs.len() < MAX_RUNS_PER_FOLD {
+        let term = context.term_at(node.id, at)?;
+        let to = if runs.len() + 1 == MAX_RUNS_PER_FOLD {
+            last
+        } else {
+            last_index_of_term(context, node.id, at, last, term)
+        };
+        runs.push(TermRunVm {
+            extent: columns.extent(at, to),
+            hue: hue(term),
+        });
+        at = to + 1;
+    }
+    let Extent { x, width } = columns.extent(first, last);
+    Some(FoldVm {
+        x,
+        width,
+        runs,
+        text: fold_label(last - first + 1, width),
+        title: context.fill(keys::PICTURE_LOGS_FOLD_TITLE, args![first, last]),
+    })
+}
+
+/// Returns the number of folded entries between ellipses, or one ellipsis if that does not fit.
+pub(super) fn fold_label(count: Index, width: i32) -> String {
+    let text = format!("…{count}…");
+    if text_width(&text, FONT_SIZE) <= width {
+        text
+    } else {
+        "…".to_owned()
+    }
+}
+
+/// Returns the last index in `first..=last` that has `term`, the term at `first`. A binary search
+/// works because terms never decrease along a log.
+fn last_index_of_term(
+    context: &DiagramContext,
+    node: u64,
+    first: Index,
+    last: Index,
+    term: u64,
+) -> Index {
+    let (mut low, mut high) = (first, last);
+    while low < high {
+        let middle = high - (high - low) / 2;
+        if context.term_at(node, middle) == Some(term) {
+            low = middle;
+        } else {
+            high = middle - 1;
+        }
+    }
+    low
+}
+
+/// Returns as much of the first line of an entry's value as fits in a cell. A value that is too
+/// long is shortened with an ellipsis in a stacked cell, and omitted in any other.
+pub(super) fn truncated_value(cell: &EntryView, columns: &Columns, geometry: &Geometry) -> String {
+    let value = entry_label(cell).lines().next().unwrap_or_default();
+    let room = (geometry.value_width(columns.column_width) / geometry.char_width()).max(0) as usize;
+    match value.chars().count() {
+        _ if geometry.text == CellText::TermOnly || room == 0 => String::new(),
+        count if count <= room => value.to_owned(),
+        _ if geometry.text == CellText::SideBySide => String::new(),
+        _ => value.chars().take(room - 1).chain(['…']).collect(),
+    }
+}
+
+fn cell_vm(
+    context: &DiagramContext,
+    node: &NodeView,
+    cell: &EntryView,
+    columns: &Columns,
+    geometry: &Geometry,
+) -> CellVm {
+    let value = match (cell.text.is_empty(), cell.conf_change) {
+        (_, true) => context.fill(keys::PICTURE_CELL_CONF, args![text = cell.text]),
+        (true, false) => context.text(keys::PICTURE_CELL_EMPTY),
+        (false, false) => cell.text.to_string(),
+    };
+    let spells_no_op = context.is_etcd_view()
+        && entry_label(cell) == "∅"
+        && NO_OP_WIDTH <= geometry.value_width(columns.column_width);
+    let is_still_unstable = context.is_etcd_view()
+        && cell.durability == Durability::Stored
+        && cell.index >= node.log.unstable_offset;
+    let state = if is_still_unstable {
+        keys::PICTURE_CELL_STILL_UNSTABLE
+    } else {
+        screen_reader::durability_key(cell.durability)
+    };
+    CellVm {
+        index: cell.index,
+        x: columns.left(cell.index),
+        term: cell.term.to_string(),
+        hue: hue(cell.term),
+        text: if spells_no_op {
+            NO_OP.to_owned()
+        } else {
+            truncated_value(cell, columns, geometry)
+        },
+        durability: cell.durability,
+        is_still_unstable,
+        highlighted: step_effects::cell_changed(context, node.id, cell.index),
+        title: context.fill(
+            keys::PICTURE_CELL_TITLE,
+            args![
+                node = node.id,
+                index = cell.index,
+                term = cell.term,
+                value = value,
+                state = context.text(state)
+            ],
+        ),
+    }
+}

@@ -1,0 +1,202 @@
+//! The Message tab: the fields of one message, and the list of messages in flight.
+mod fields;
+#[cfg(test)]
+mod tests;
+
+pub use fields::FieldVm;
+
+use super::labels::{self, Field, node, time};
+use super::node::ActionVm;
+use crate::action::Action;
+use crate::i18n::{Key, keys};
+use crate::store::Store;
+use ::story::narration::message_fields;
+use cluster::event::{Event, NetworkEvent};
+use cluster::input::{Input, MessageInput};
+use cluster::view::MessageView;
+
+/// Maximum number of messages in the list.
+const MAX_LISTED: usize = 40;
+
+/// How long the delay action postpones a message, in virtual milliseconds.
+const DELAY_MS: u64 = 100;
+
+/// The content of the Message tab.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessagesVm {
+    /// The selected message, or else the one that this step delivered or sent.
+    pub shown: Option<InspectorVm>,
+    /// The messages in flight, in the order in which they were sent.
+    pub list: Vec<MessageVm>,
+    /// Number of messages beyond the listed ones.
+    pub more: usize,
+}
+
+/// A message in the list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessageVm {
+    pub id: u64,
+    /// The type, sender and receiver, such as `MsgApp n1 → n2`.
+    pub label: String,
+    pub selected: bool,
+    pub held: bool,
+}
+
+/// The details of one message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct InspectorVm {
+    /// The type, sender and receiver, such as `MsgApp n1 → n2`.
+    pub label: String,
+    /// Where the message is, such as `in flight`.
+    pub status: String,
+    pub fields: Vec<FieldVm>,
+    pub sent: String,
+    /// The arrival time; `None` unless the message is on its way.
+    pub due: Option<String>,
+    /// The message as etcd prints it.
+    pub text: String,
+    /// Empty unless the message is in flight and the run accepts input.
+    pub actions: Vec<ActionVm>,
+}
+
+/// Where a message is at the current position. If a step concerns several messages, the tab shows
+/// the one whose status comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Status {
+    Delivered,
+    Lost,
+    Queued,
+    InFlight,
+}
+
+/// Builds the Message tab.
+pub fn messages(store: &Store) -> MessagesVm {
+    let mut in_flight = store.lab().messages();
+    cluster::insertion_sort_by_key(&mut in_flight, |message| message.id);
+    let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
+        id: message.id.0,
+        label: label(store.depth(), message),
+        selected: store.selection.message == Some(message.id.0),
+        held: message.held,
+    });
+    let shown = find_selected(store, &in_flight)
+        .or_else(|| step_messages(store).min_by_key(|(_, status)| *status));
+    MessagesVm {
+        shown: shown.map(|(message, status)| inspector(store, message, status)),
+        more: in_flight.len().saturating_sub(MAX_LISTED),
+        list: listed.collect(),
+    }
+}
+
+/// Returns the details of the selected message, while it is in flight or part of this step.
+pub fn selected(store: &Store) -> Option<InspectorVm> {
+    store.selection.message?;
+    let in_flight = store.lab().messages();
+    find_selected(store, &in_flight).map(|(message, status)| inspector(store, message, status))
+}
+
+/// If `event_fields` describe a message of this step, returns that message's fields with the names
+/// of the current view.
+pub(super) fn renamed_fields(store: &Store, event_fields: &[Field]) -> Option<Vec<Field>> {
+    let (message, _) =
+        step_messages(store).find(|(message, _)| message_fields(message) == event_fields)?;
+    let fields = fields::fields(store.locale(), store.depth(), message).into_iter();
+    Some(
+        fields
+            .map(|field| Field::new(field.name, field.value))
+            .collect(),
+    )
+}
+
+fn find_selected<'a>(
+    store: &'a Store,
+    in_flight: &'a [MessageView],
+) -> Option<(&'a MessageView, Status)> {
+    let id = store.selection.message?;
+    let in_flight = in_flight.iter().map(|message| (message, Status::InFlight));
+    let all = in_flight.chain(step_messages(store));
+    all.filter(|(message, _)| message.id.0 == id)
+        .min_by_key(|(_, status)| *status)
+}
+
+/// Returns the messages that the current step sent, delivered or otherwise affected.
+fn step_messages(store: &Store) -> impl Iterator<Item = (&MessageView, Status)> {
+    store.run.timeline.events().iter().filter_map(|event| {
+        let Event::Network(event) = event else {
+            return None;
+        };
+        match event {
+            NetworkEvent::Delivered { message } => Some((message, Status::Delivered)),
+            NetworkEvent::Lost { message, .. } => Some((message, Status::Lost)),
+            NetworkEvent::Queued { message } => Some((message, Status::Queued)),
+            NetworkEvent::Sent { message }
+            | NetworkEvent::Held { message }
+            | NetworkEvent::Released { message }
+            | NetworkEvent::Delayed { message, .. }
+            | NetworkEvent::Duplicated { message, .. } => Some((message, Status::InFlight)),
+            _ => None,
+        }
+    })
+}
+
+fn inspector(store: &Store, message: &MessageView, status: Status) -> InspectorVm {
+    let is_in_flight = status == Status::InFlight;
+    InspectorVm {
+        label: label(store.depth(), message),
+        status: store.text(match status {
+            Status::Delivered => keys::MESSAGES_DELIVERED,
+            Status::Lost => keys::MESSAGES_LOST,
+            Status::Queued => keys::MESSAGES_QUEUED,
+            Status::InFlight if message.held => keys::MESSAGES_HELD,
+            Status::InFlight => keys::MESSAGES_IN_FLIGHT,
+        }),
+        fields: fields::fields(store.locale(), store.depth(), message),
+        sent: time(message.sent_ms),
+        due: (is_in_flight && !message.held).then(|| time(message.due_ms)),
+        text: message.text.to_string(),
+        actions: if is_in_flight && store.accepts_input() {
+            actions(store, message)
+        } else {
+            Vec::new()
+        },
+    }
+}
+
+/// Returns the actions that can be applied to a message in flight.
+fn actions(store: &Store, view: &MessageView) -> Vec<ActionVm> {
+    use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
+    // The keyboard shortcuts only act on the selected message.
+    let is_selected = store.selection.message == Some(view.id.0);
+    let action = |name, label: Key, shortcut, input| ActionVm {
+        name,
+        label: store.text(label),
+        title: None,
+        shortcut: if is_selected { shortcut } else { "" },
+        action: Action::from(Input::Message(view.id, input)),
+    };
+    let mut actions = vec![
+        action("deliver", keys::MESSAGES_DELIVER, "D", Deliver),
+        if view.held {
+            action("release", keys::MESSAGES_RELEASE, "", Release)
+        } else {
+            action("hold", keys::MESSAGES_HOLD, "", Hold)
+        },
+        action("drop", keys::MESSAGES_DROP, "⌫", Drop),
+        action("duplicate", keys::MESSAGES_DUPLICATE, "", Duplicate),
+    ];
+    if !view.held {
+        actions.push(action(
+            "delay",
+            keys::MESSAGES_DELAY,
+            "",
+            Delay { ms: DELAY_MS },
+        ));
+    }
+    actions
+}
+
+/// Returns a label such as `MsgApp n1 → n2`, with the message name of the current view.
+pub(super) fn label(depth: labels::Depth, message: &MessageView) -> String {
+    let kind = labels::message(depth, message.kind);
+    format!("{kind} {} → {}", node(message.from), node(message.to))
+}

@@ -1,0 +1,109 @@
+//! The narration column: a headline for the last step, an explanation, and a suggestion for what to
+//! try next. The `story` crate chooses the sentences.
+
+#[cfg(test)]
+mod tests;
+
+use crate::i18n::{Sentence, args, keys};
+use crate::store::Store;
+use ::story::StepDescription;
+use ::story::rich_text::{RichText, Segment};
+
+/// The narration of the last step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NarrationVm {
+    pub headline: RichText,
+    pub explanation: RichText,
+    /// The step's other reports, each with its reasons, in the order of their events.
+    pub also: Vec<RichText>,
+    /// The headlines of those reports, for places that have no room for reasons.
+    pub other_headlines: Option<String>,
+    /// A suggestion for what to try next.
+    pub next: RichText,
+    /// Whether the suggestion is to step forward.
+    pub suggests_step: bool,
+    /// A note about the next recorded input, which playback will repeat.
+    pub next_input_note: Option<String>,
+    /// Whether an invariant is violated.
+    pub is_violation: bool,
+}
+
+/// Builds the narration for the current position.
+pub fn narration(store: &Store) -> NarrationVm {
+    let (mut description, locale) = (store.narrated_step(), store.view.prefs.locale);
+    let is_at_end = store.run.timeline.position() == store.run.timeline.len();
+    if store.can_start_tour() {
+        (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
+    } else if store.next_tour_stop().is_some() {
+        (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
+    } else if description.suggests_step
+        && is_at_end
+        && !store.run.has_user_input
+        && store.run.timeline.lab().peek().is_none()
+    {
+        (description.suggests_step, description.suggestion) = (false, None);
+    }
+    let render = |sentence| description.render(locale, sentence);
+    let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
+    let is_running = store.playback.playing;
+    let next = description
+        .suggestion
+        .filter(|sentence| !is_running || !starts_time(*sentence))
+        .filter(|_| !(description.suggests_step && store.is_playing_on()));
+    let mut next = next.map(render).unwrap_or_default();
+    if let Some(note) = selection_note(store, &description, &next) {
+        next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
+    }
+    if description.suggests_step && store.is_paused_after_input() {
+        next.extend([
+            ::story::rich_text::space(locale),
+            Segment::Plain(store.text(keys::STORY_PAUSED)),
+        ]);
+    }
+    // A scenario's caption replaces the generated explanation, unless an invariant is violated.
+    let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
+        Some(caption) => vec![Segment::Plain(caption)],
+        None if store.has_missed_hint(&description) => {
+            let tip = Segment::Plain(store.text(keys::REJECTION_TIP));
+            let tip = vec![::story::rich_text::space(locale), tip];
+            [description.render_reasons(locale), tip].concat()
+        }
+        None => description.render_reasons(locale),
+    };
+    let also = description.also().iter();
+    let other_headlines = also.clone().map(|report| report.headline_text(locale));
+    NarrationVm {
+        headline: render(description.headline),
+        other_headlines: other_headlines.reduce(|all, next| format!("{all} {next}")),
+        also: also.map(|report| report.render_report(locale)).collect(),
+        explanation,
+        next,
+        suggests_step: description.suggests_step,
+        next_input_note: store
+            .next_recorded_input()
+            .map(|input| locale.format(keys::STORY_REPEATS, args![input])),
+        is_violation: description.is_violation,
+    }
+}
+
+/// Returns an instruction to select a node, if `suggestion` names a shortcut that would otherwise
+/// act on a different node than the one in the sentence.
+fn selection_note(
+    store: &Store,
+    description: &StepDescription,
+    suggestion: &RichText,
+) -> Option<String> {
+    let (key, target) = suggestion.iter().find_map(|segment| match segment {
+        Segment::Key(key) if key == "C" => Some((key, store.selection.node)),
+        Segment::Key(key) if key == "R" => Some((key, store.node_to_restart())),
+        _ => None,
+    })?;
+    let named = description.suggested_node(store.locale())?;
+    let args = args![node = super::labels::node(named), key];
+    (target != Some(named)).then(|| store.locale().format(keys::STORY_SELECT_FIRST, args))
+}
+
+/// Returns the headline as plain text, for the speaker window and for exports.
+pub fn headline(store: &Store) -> String {
+    store.describe_step().headline_text(store.view.prefs.locale)
+}

@@ -1,0 +1,339 @@
+//! The network panel: a partition editor, every directed link, and all network faults.
+use super::diagram_context::DiagramContext;
+use super::labels;
+use super::network_diagram::partition_sides;
+use super::settings::SettingRowVm;
+use crate::action::{Action, Select};
+use crate::i18n::{Locale, args, keys};
+use crate::store::Store;
+use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
+use cluster::view::{LinkView, NetworkFault};
+
+/// The names of the settings that this panel repeats.
+const LINK_SETTINGS: [&str; 4] = ["delay", "loss", "duplication", "reorder"];
+
+/// The content of the network panel.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NetworkVm {
+    /// Whether the user can change the network. False for an etcd test script, a trace or a
+    /// read-only embed.
+    pub accepts_input: bool,
+    pub sides: Vec<SideVm>,
+    /// The partition that the user has composed, such as `n1, n2 | n3`.
+    pub partition_text: String,
+    /// The directed links, with a row for each sender.
+    pub rows: Vec<LinkRowVm>,
+    pub faults: Vec<FaultVm>,
+    /// The settings for delay, loss, duplication and reordering on all links.
+    pub settings: Vec<SettingRowVm>,
+}
+
+/// The side of the partition to which a node is assigned.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideVm {
+    pub node: String,
+    /// The letter of the side: `A`, `B` or `C`.
+    pub side: char,
+    /// Moves the node to the next side.
+    pub action: Action,
+    pub title: String,
+}
+
+/// The links from one sender.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkRowVm {
+    pub from: String,
+    /// The links in order of receiver, with `None` for the sender itself.
+    pub links: Vec<Option<LinkVm>>,
+}
+
+/// A directed link.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkVm {
+    /// A stable name, such as `1-3`.
+    pub name: String,
+    /// `→` if the link is up, `✕` if it is cut, `‖` if it is held, and `%` if it is lossy.
+    pub symbol: &'static str,
+    /// The tooltip, which gives the link's state and the effect of a click.
+    pub title: String,
+    /// Cuts or restores the link.
+    pub cut: Action,
+    /// Holds or releases the link's messages.
+    pub hold: Action,
+    pub held: bool,
+    pub is_cut: bool,
+}
+
+/// A fault in the network.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FaultVm {
+    pub text: String,
+    /// Repairs this fault; `None` if only healing the whole network does.
+    pub repair: Option<Action>,
+}
+
+/// Builds the network panel.
+pub fn network(store: &Store) -> NetworkVm {
+    let locale = store.locale();
+    let lab = store.lab();
+    let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
+    let side = |id: &u64| {
+        let (node, side) = (
+            labels::node(*id),
+            side_letter(store.selection.sides.side_of(*id)),
+        );
+        SideVm {
+            title: store.fill(keys::NETWORK_SIDE, args![node, side]),
+            node,
+            side,
+            action: Action::Select(Select::CycleSide(*id)),
+        }
+    };
+    let groups = store.selection.sides.groups(ids.iter().copied());
+    let names: Vec<String> = groups
+        .iter()
+        .map(|group| labels::nodes(locale, group))
+        .collect();
+    let settings = super::settings::settings(store).into_iter();
+    NetworkVm {
+        accepts_input: store.accepts_input(),
+        sides: ids.iter().map(side).collect(),
+        partition_text: names.join(" | "),
+        rows: link_rows(locale, &ids, &lab.links()),
+        faults: faults(store),
+        settings: settings
+            .flat_map(|group| group.rows)
+            .filter(|row| LINK_SETTINGS.contains(&row.name))
+            .collect(),
+    }
+}
+
+fn side_letter(side: u8) -> char {
+    char::from(b'A' + side)
+}
+
+fn link_rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {
+    let link = |from: u64, to: u64| {
+        links
+            .iter()
+            .find(|link| link.from == from && link.to == to)
+            .map(|link| link_vm(locale, link))
+    };
+    ids.iter()
+        .map(|from| LinkRowVm {
+            from: labels::node(*from),
+            links: ids.iter().map(|to| link(*from, *to)).collect(),
+        })
+        .collect()
+}
+
+fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
+    let (from, to) = (link.from, link.to);
+    let (symbol, key) = match link {
+        LinkView { cut: true, .. } => ("✕", keys::NETWORK_LINK_CUT),
+        LinkView { held: true, .. } => ("‖", keys::NETWORK_LINK_HELD),
+        LinkView { loss: 1.., .. } => ("%", keys::NETWORK_LINK_LOSSY),
+        _ => ("→", keys::NETWORK_LINK_WHOLE),
+    };
+    let ((low, high), loss) = (link.delay_ms, link.loss);
+    let mut args = args![low, high, loss].to_vec();
+    args.extend(link_args(from, to));
+    LinkVm {
+        name: format!("{from}-{to}"),
+        symbol,
+        title: locale.format(key, &args),
+        cut: toggle_cut(from, to, link.cut),
+        hold: Input::Network(NetworkInput::HoldLink {
+            from,
+            to,
+            on: !link.held,
+        })
+        .into(),
+        held: link.held,
+        is_cut: link.cut,
+    }
+}
+
+/// Returns the action that restores a link if it `is_cut`, and otherwise cuts it.
+pub fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
+    if is_cut {
+        Input::Network(NetworkInput::Uncut { from, to }).into()
+    } else {
+        Input::Network(NetworkInput::Cut { from, to }).into()
+    }
+}
+
+fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
+    match *fault {
+        NetworkFault::Cut { from, to } => FaultVm {
+            text: locale.format(keys::NETWORK_FAULT_CUT, &link_args(from, to)),
+            repair: Some(Input::Network(NetworkInput::Uncut { from, to }).into()),
+        },
+        NetworkFault::LinkHeld { from, to } => FaultVm {
+            text: locale.format(keys::NETWORK_FAULT_HELD, &link_args(from, to)),
+            repair: Some(
+                Input::Network(NetworkInput::HoldLink {
+                    from,
+                    to,
+                    on: false,
+                })
+                .into(),
+            ),
+        },
+        NetworkFault::MessageHeld { message } => FaultVm {
+            text: locale.format(keys::NETWORK_FAULT_MESSAGE, args![message = message.0]),
+            repair: Some(Input::Message(message, MessageInput::Release).into()),
+        },
+        NetworkFault::Rules { link, settings } => FaultVm {
+            text: describe_link_settings(locale, link, &settings),
+            repair: None,
+        },
+    }
+}
+
+fn link_args(from: u64, to: u64) -> [(&'static str, String); 2] {
+    [("from", labels::node(from)), ("to", labels::node(to))]
+}
+
+/// Describes the delay, loss, duplication and reordering of one link, or of all if `link` is
+/// `None`.
+fn describe_link_settings(
+    locale: Locale,
+    link: Option<(u64, u64)>,
+    settings: &LinkSettings,
+) -> String {
+    let name = match link {
+        Some((from, to)) => locale.format(keys::NETWORK_ONE_LINK, &link_args(from, to)),
+        None => locale.get(keys::NETWORK_ALL_LINKS).into_owned(),
+    };
+    let (low, high) = settings.delay_ms.unwrap_or_default();
+    let delay = if low == high {
+        locale.format(keys::NETWORK_RULE_FIXED_DELAY, args![ms = low])
+    } else {
+        locale.format(keys::NETWORK_RULE_DELAY, args![low, high])
+    };
+    let mut parts = vec![delay];
+    let mut add = |key, count: Option<u16>| {
+        if let Some(count) = count.filter(|count| *count > 0) {
+            parts.push(locale.format(key, args![count]));
+        }
+    };
+    add(keys::NETWORK_RULE_LOSS, settings.loss);
+    add(keys::NETWORK_RULE_DUPLICATION, settings.duplication);
+    if settings.reorder == Some(true) {
+        parts.push(locale.get(keys::NETWORK_RULE_REORDER).into_owned());
+    }
+    format!("{name}: {}", parts.join(&locale.get(keys::WORD_LIST)))
+}
+
+/// Returns the faults in the network. All cut links are combined into one fault.
+fn faults(store: &Store) -> Vec<FaultVm> {
+    let locale = store.locale();
+    let faults = store.lab().network_faults();
+    let (links, others): (Vec<_>, Vec<_>) = faults
+        .iter()
+        .partition(|fault| matches!(fault, NetworkFault::Cut { .. }));
+    let cuts = match links[..] {
+        [link] => Some(fault_vm(locale, link)),
+        _ => describe_cuts(store).map(|text| FaultVm { text, repair: None }),
+    };
+    let others = others.into_iter().map(|fault| fault_vm(locale, fault));
+    cuts.into_iter().chain(others).collect()
+}
+
+/// Returns all faults as one line of text, or `None` if the network is healthy.
+pub fn fault_summary(store: &Store) -> Option<String> {
+    let texts: Vec<String> = faults(store).into_iter().map(|fault| fault.text).collect();
+    (!texts.is_empty()).then(|| texts.join(" · "))
+}
+
+/// Names the sides of a partition, such as `Partitioned: n1, n3 | n2`, followed by the cut links
+/// within a side. Returns `None` if no link is cut.
+fn describe_cuts(store: &Store) -> Option<String> {
+    if store.lab().cuts().is_empty() {
+        return None;
+    }
+    let context = DiagramContext::from_store(store);
+    let groups = partition_sides(&context);
+    let side = |id| {
+        let has_node = |group: &Vec<usize>| group.iter().any(|at| context.nodes[*at].id == id);
+        groups.iter().position(has_node)
+    };
+    let mut parts = Vec::new();
+    if groups.len() > 1 {
+        let sides: Vec<String> = groups
+            .iter()
+            .map(|group| context.node_names(group))
+            .collect();
+        parts.push(store.fill(keys::CUTS_SPLIT, args![sides = sides.join(" | ")]));
+    }
+    // No-break spaces keep each pair on one line.
+    let links: Vec<String> = (context.cuts.iter())
+        .filter(|(from, to)| side(*from) == side(*to))
+        .map(|(from, to)| format!("{}\u{a0}↛\u{a0}{}", labels::node(*from), labels::node(*to)))
+        .collect();
+    if !links.is_empty() {
+        let links = links.join(&store.text(keys::WORD_LIST));
+        parts.push(store.fill(keys::CUTS_LINKS, args![links]));
+    }
+    Some(parts.join(" · "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_direction_can_be_cut_held_and_repaired_separately() {
+        let mut store = Store::fresh();
+        let link = |store: &Store| network(store).rows[0].links[2].clone().expect("n1 to n3");
+        assert_eq!(link(&store).symbol, "→");
+        store.reduce(link(&store).cut);
+        assert_eq!(link(&store).symbol, "✕");
+        assert_eq!(
+            network(&store).rows[2].links[0].as_ref().map(|l| l.symbol),
+            Some("→")
+        );
+        store.reduce(link(&store).cut);
+        store.reduce(link(&store).hold);
+        assert_eq!(link(&store).symbol, "‖");
+        let fault = network(&store).faults[0].clone();
+        store.reduce(fault.repair.expect("a held link can be released"));
+        assert!(network(&store).faults.is_empty());
+        assert_eq!(link(&store).symbol, "→");
+    }
+
+    #[test]
+    fn a_partition_is_named_by_its_sides_and_only_other_cuts_are_listed() {
+        let mut store = Store::fresh();
+        store.reduce(crate::action::Run::SetNodes(5));
+        for node in [2, 5] {
+            store.reduce(Input::Network(NetworkInput::Isolate { node }));
+        }
+        let sides = "Partitioned: n1, n3, n4 | n2 | n5";
+        assert_eq!(fault_summary(&store).as_deref(), Some(sides));
+        store.reduce(Input::Network(NetworkInput::Cut { from: 1, to: 3 }));
+        assert_eq!(
+            fault_summary(&store),
+            Some(format!("{sides} · Cut: n1\u{a0}↛\u{a0}n3"))
+        );
+    }
+
+    #[test]
+    fn all_faults_are_listed_and_one_heal_repairs_them() {
+        let mut store = Store::fresh();
+        let settings = LinkSettings {
+            loss: Some(250),
+            ..LinkSettings::default()
+        };
+        let link = Some((1, 2));
+        store.reduce(Input::Set(cluster::input::Setting::Link { link, settings }));
+        store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
+        let shown = network(&store);
+        assert_eq!(shown.faults.len(), 2, "{:?}", shown.faults);
+        assert!(fault_summary(&store).is_some_and(|text| text.contains("250")));
+        store.reduce(Input::Network(NetworkInput::Heal));
+        assert!(network(&store).faults.is_empty());
+        assert_eq!(fault_summary(&store), None);
+    }
+}

@@ -1,0 +1,82 @@
+//! The selected node: its state and the possible actions.
+mod actions;
+mod buttons;
+
+pub use actions::ActionVm;
+
+use super::labels;
+use crate::i18n::{Locale, args, keys};
+use crate::store::Store;
+use cluster::view::NodeView;
+
+/// The bar that names the selected node and offers its most common actions.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeVm {
+    /// The name of the selection and, for an inactive node, the reason. `None` if nothing is
+    /// selected.
+    pub title: Option<(String, String)>,
+    pub actions: Vec<ActionVm>,
+    /// Whether the node panel offers more actions.
+    pub has_more: bool,
+    /// The hint that is shown if nothing is selected.
+    pub help: String,
+}
+
+/// The node panel, which has the less common actions.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodePanelVm {
+    pub name: String,
+    /// Actions on the node's machine and on its Raft instance.
+    pub machine: Vec<ActionVm>,
+    /// A sentence about the node's role in the configuration.
+    pub membership: String,
+    /// The possible membership changes.
+    pub members: Vec<ActionVm>,
+}
+
+/// Builds the action bar for the highlighted node.
+pub fn node(store: &Store) -> NodeVm {
+    let no_selection = NodeVm {
+        title: None,
+        actions: Vec::new(),
+        has_more: false,
+        help: store.text(if store.accepts_input() {
+            keys::NODE_NONE
+        } else {
+            keys::NODE_NONE_READ_ONLY
+        }),
+    };
+    match store.highlighted_node().and_then(|id| store.node(id)) {
+        None => no_selection,
+        Some(view) => NodeVm {
+            title: Some((
+                labels::node(view.id),
+                inactivity_reason(store.locale(), &view),
+            )),
+            actions: actions::primary(store, &view),
+            has_more: store.accepts_input() && store.has_node_toolbar(),
+            ..no_selection
+        },
+    }
+}
+
+/// Explains that a node has panicked, is down or is paused. The text is empty if it is running.
+fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
+    match &view.host.panic {
+        Some(reason) => locale.format(keys::NODE_PANICKED, args![reason]),
+        None if !view.up => locale.get(keys::NODE_IS_DOWN).into_owned(),
+        None if view.paused => locale.get(keys::NODE_IS_PAUSED).into_owned(),
+        None => String::new(),
+    }
+}
+
+/// Builds the node panel. Returns `None` if no node is selected.
+pub fn node_panel(store: &Store) -> Option<NodePanelVm> {
+    let view = store.selection.node.and_then(|id| store.node(id))?;
+    Some(NodePanelVm {
+        name: labels::node(view.id),
+        machine: actions::secondary(store, &view),
+        membership: actions::describe_membership(store, &view),
+        members: actions::membership_changes(store, &view),
+    })
+}

@@ -1,0 +1,204 @@
+//! The actions on a node: common faults, less common operations, and membership changes.
+use super::buttons::{self, ButtonInfo};
+use crate::action::{Action, Client, Command, Shortcut};
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use crate::view_model::labels;
+use cluster::input::{Input, NodeInput};
+use cluster::view::NodeView;
+use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
+
+/// A button that applies an action to a node or a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ActionVm {
+    /// The `data-name` of the button, which tests and styles use.
+    pub name: &'static str,
+    pub label: String,
+    /// A tooltip if the label needs an explanation.
+    pub title: Option<String>,
+    /// The keyboard shortcut, or empty.
+    pub shortcut: &'static str,
+    pub action: Action,
+}
+
+/// Builds the buttons for one node.
+struct ActionBuilder<'a> {
+    store: &'a Store,
+    node: u64,
+}
+
+impl ActionBuilder<'_> {
+    /// Returns a button that dispatches `action`.
+    fn action(&self, button: &ButtonInfo, action: Action) -> ActionVm {
+        let tooltip = button.tooltip.map(|key| self.store.text(key));
+        ActionVm {
+            name: button.name,
+            label: self.store.text(button.label),
+            title: tooltip.filter(|tooltip| !tooltip.is_empty()),
+            shortcut: button.shortcut,
+            action,
+        }
+    }
+
+    /// Returns a button that applies `input` to the node.
+    fn input(&self, button: &ButtonInfo, input: NodeInput) -> ActionVm {
+        self.action(button, Input::Node(self.node, input).into())
+    }
+
+    /// Returns a button that proposes a membership change through the leader, or through a running
+    /// node if there is no leader. An empty list of `changes` leaves the joint configuration.
+    fn membership_change(&self, button: &ButtonInfo, changes: Vec<ConfChangeSingle>) -> ActionVm {
+        let change = ConfChangeV2 {
+            changes,
+            ..ConfChangeV2::default()
+        };
+        let node = self.store.default_via().unwrap_or(self.node);
+        let input = Input::Node(node, NodeInput::ProposeConfChange { change });
+        self.action(button, input.into())
+    }
+
+    /// Returns a button that proposes one change to this node's membership.
+    fn single_change(&self, button: &ButtonInfo, change_type: ConfChangeType) -> ActionVm {
+        let change = ConfChangeSingle {
+            change_type,
+            node_id: self.node,
+        };
+        self.membership_change(button, vec![change])
+    }
+}
+
+/// Returns the common actions that the node's state allows.
+pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+    let node = view.id;
+    let builder = ActionBuilder { store, node };
+    if !store.accepts_input() {
+        return Vec::new();
+    }
+    if !view.up {
+        return vec![builder.input(&buttons::RESTART, NodeInput::Restart)];
+    }
+    let crash = match store.lab().config() {
+        Some(config) if config.torn_tail => &buttons::CRASH_TORN,
+        _ => &buttons::CRASH,
+    };
+    let mut actions = vec![builder.input(crash, NodeInput::Crash)];
+    if view.paused {
+        actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
+    }
+    let has_peers = store.lab().nodes().len() > 1;
+    if has_peers {
+        let button = if view.isolated {
+            &buttons::RECONNECT
+        } else {
+            &buttons::ISOLATE
+        };
+        actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
+    }
+    if view.role != StateType::Leader {
+        actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
+    }
+    actions
+}
+
+/// Returns the less common actions on the node's machine and on its Raft instance.
+pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+    let node = view.id;
+    let builder = ActionBuilder { store, node };
+    let propose = Client::Propose {
+        via: Some(node),
+        text: store.proposal(),
+    };
+    let mut actions = Vec::new();
+    if view.up {
+        actions.push(builder.action(&buttons::PROPOSE_HERE, Action::Client(propose)));
+        if !view.paused {
+            actions.push(builder.input(&buttons::PAUSE, NodeInput::Pause));
+        }
+        let on = !view.host.disk_stalled;
+        let button = if on {
+            &buttons::STALL_DISK
+        } else {
+            &buttons::RESUME_DISK
+        };
+        actions.push(builder.input(button, NodeInput::StallDisk { on }));
+        actions.push(builder.input(&buttons::TAKE_SNAPSHOT, NodeInput::TakeSnapshot));
+        actions.push(builder.input(&buttons::TICK, NodeInput::Tick));
+        if view.role == StateType::Follower && view.lead != 0 {
+            actions.push(builder.input(&buttons::FORGET_LEADER, NodeInput::ForgetLeader));
+        }
+        let leader = store.leader().filter(|leader| *leader != node);
+        if let Some(leader) = leader {
+            let input = Input::Node(leader, NodeInput::TransferLeader { to: node });
+            actions.push(builder.action(&buttons::TRANSFER_HERE, input.into()));
+        }
+    } else {
+        actions.push(builder.input(&buttons::LOSE_DISK, NodeInput::LoseDisk));
+    }
+    actions
+}
+
+/// Returns the possible membership changes for the node, and the action that adds a machine.
+pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+    let builder = ActionBuilder {
+        store,
+        node: view.id,
+    };
+    let leader = store.leader().and_then(|id| store.node(id));
+    let config = &leader.as_ref().unwrap_or(view).config;
+    let is_voter = config.voters.contains(&view.id);
+    let is_learner = config.learners.contains(&view.id);
+    let mut actions = Vec::new();
+    if !is_voter {
+        actions
+            .push(builder.single_change(&buttons::MAKE_VOTER, ConfChangeType::ConfChangeAddNode));
+    }
+    if !is_learner {
+        actions.push(builder.single_change(
+            &buttons::MAKE_LEARNER,
+            ConfChangeType::ConfChangeAddLearnerNode,
+        ));
+    }
+    if is_voter || is_learner {
+        actions.push(builder.single_change(
+            &buttons::REMOVE_MEMBER,
+            ConfChangeType::ConfChangeRemoveNode,
+        ));
+    }
+    if !config.voters_outgoing.is_empty() {
+        actions.push(builder.membership_change(&buttons::LEAVE_JOINT, Vec::new()));
+    }
+    actions.push(builder.action(&buttons::ADD_MACHINE, Input::AddNode.into()));
+    actions
+}
+
+/// Describes the node's role in the leader's configuration, or in its own if there is no leader.
+pub(super) fn describe_membership(store: &Store, view: &NodeView) -> String {
+    let leader = store.leader().and_then(|id| store.node(id));
+    let config = &leader.as_ref().unwrap_or(view).config;
+    let key = if config.voters.contains(&view.id) {
+        keys::NODE_IS_VOTER
+    } else if config.learners.contains(&view.id) {
+        keys::NODE_IS_LEARNER
+    } else if config.voters_outgoing.contains(&view.id) {
+        keys::NODE_IS_OUTGOING
+    } else {
+        keys::NODE_IS_NO_MEMBER
+    };
+    store.fill(key, args![node = labels::node(view.id)])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_tooltip_of_crash_says_whether_unsynced_writes_can_survive() {
+        for (torn_tail, expected) in [(false, "loses all data"), (true, "can survive")] {
+            let mut store = Store::fresh();
+            store.open_script_text(&format!("cluster nodes=3 torn-tail={torn_tail}"));
+            let crash = primary(&store, &store.node(1).expect("n1 exists")).remove(0);
+            let tooltip = crash.title.expect("Crash has a tooltip");
+            assert!(tooltip.contains(expected), "{tooltip}");
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! The playback controls, and the panel for finding events and branches.
+use super::labels::{Choice, time};
+use crate::action::{Action, Time, View};
+use crate::i18n::{Key, args, keys};
+use crate::store::Store;
+use crate::store::event_filter::EVENT_FILTERS;
+use crate::store::playback::Speed;
+use crate::store::prefs::StopAt;
+use timeline::EventFilter;
+
+/// The state of the playback controls.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlaybackControlsVm {
+    pub playing: bool,
+    pub can_go_back: bool,
+    /// Whether the step button is the primary one.
+    pub step_is_primary: bool,
+    /// Whether to show the clock, which opens the playback panel.
+    pub shows_clock: bool,
+    /// The position, such as `event 12`, or `step 30` when stepping by input.
+    pub position: String,
+    /// The clock's tooltip, which gives the step number that URLs and the CLI use.
+    pub title: String,
+    /// Virtual time; empty in a run without a clock.
+    pub time: String,
+}
+
+/// The controls for speed, step size and the sequence diagram.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PaceVm {
+    pub speeds: Vec<Choice>,
+    /// The choices for where a step stops.
+    pub step_sizes: Vec<Choice>,
+    pub shows_sequence_diagram: bool,
+}
+
+/// The playback panel, which the clock opens.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlaybackPanelVm {
+    /// The kinds of event that the jump buttons look for and that the timeline shows.
+    pub event_filter: Vec<Choice>,
+    /// The branches to switch to; empty if the run has none.
+    pub branches: Vec<Choice>,
+}
+
+/// The parts of the playback controls that depend on the layout around them.
+#[derive(Clone, Copy, Debug)]
+pub struct ControlOptions {
+    /// Whether to show the clock, which opens the playback panel.
+    pub shows_clock: bool,
+    /// Whether the step button is the primary one.
+    pub step_is_primary: bool,
+}
+
+/// Builds the playback controls.
+pub fn playback_controls(store: &Store, options: ControlOptions) -> PlaybackControlsVm {
+    let timeline = &store.run.timeline;
+    let position = timeline.position();
+    let (key, shown) = match store.view.prefs.stop {
+        StopAt::Input => (keys::TIME_STEP_NUMBER, position),
+        _ => (keys::TIME_EVENT, timeline.summary_at(position).ordinal),
+    };
+    PlaybackControlsVm {
+        playing: store.playback.playing,
+        can_go_back: position > 0,
+        step_is_primary: options.step_is_primary,
+        shows_clock: options.shows_clock,
+        position: store.fill(key, args![position = shown]),
+        title: store.fill(keys::TIME_STEP_TITLE, args![position]),
+        time: match timeline.lab().now_ms() {
+            0 if position > 0 => String::new(),
+            now => time(now),
+        },
+    }
+}
+
+/// Builds the controls for speed, step size and the sequence diagram.
+pub fn pace(store: &Store) -> PaceVm {
+    let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
+    PaceVm {
+        speeds: speeds
+            .map(|speed| Choice {
+                label: speed.label(),
+                selected: speed == store.playback.speed,
+                action: Action::Time(Time::SetSpeed(speed)),
+            })
+            .collect(),
+        step_sizes: StopAt::ALL
+            .map(|stop| Choice {
+                label: store.fill(keys::STOP_CHOICE, args![size = store.text(stop_key(stop))]),
+                selected: stop == store.view.prefs.stop,
+                action: Action::View(View::StepSize(stop)),
+            })
+            .to_vec(),
+        shows_sequence_diagram: store.view.presentation.tall_timeline,
+    }
+}
+
+/// Builds the playback panel.
+pub fn playback_panel(store: &Store) -> PlaybackPanelVm {
+    PlaybackPanelVm {
+        event_filter: event_filter_choices(store),
+        branches: super::menu::branch_choices(store),
+    }
+}
+
+fn event_filter_choices(store: &Store) -> Vec<Choice> {
+    let choice = |filter: Option<EventFilter>, key: Key| Choice {
+        label: store.text(key),
+        selected: store.playback.event_filter == filter,
+        action: Action::Time(Time::SetEventFilter(filter)),
+    };
+    let all = std::iter::once(choice(None, keys::SOUGHT_ALL));
+    let filters = EVENT_FILTERS
+        .iter()
+        .map(|(filter, key)| choice(Some(*filter), *key));
+    all.chain(filters).collect()
+}
+
+fn stop_key(stop: StopAt) -> Key {
+    match stop {
+        StopAt::Headline => keys::STOP_NEWS,
+        StopAt::Event => keys::STOP_EVENT,
+        StopAt::Message => keys::STOP_MESSAGE,
+        StopAt::Stage => keys::STOP_STAGE,
+        StopAt::Input => keys::STOP_INPUT,
+        StopAt::Command => keys::STOP_COMMAND,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_position_text_changes_with_every_step_when_stepping_by_input() {
+        let mut store = Store::fresh();
+        store.reduce(View::StepSize(StopAt::Input));
+        for _ in 0..14 {
+            let options = ControlOptions {
+                shows_clock: true,
+                step_is_primary: false,
+            };
+            let before = playback_controls(&store, options).position;
+            store.reduce(Time::Step);
+            assert_ne!(playback_controls(&store, options).position, before);
+        }
+    }
+
+    #[test]
+    fn the_clock_gives_the_step_number_of_the_url() {
+        let options = ControlOptions {
+            shows_clock: true,
+            step_is_primary: false,
+        };
+        let url = [("scenario", "follower-into-snapshot"), ("step", "119")];
+        let mut store = Store::with_options(&url);
+        let shown = playback_controls(&store, options);
+        assert_eq!(shown.position, "event 118");
+        assert!(shown.title.contains("step 119"), "{}", shown.title);
+        store.reduce(View::StepSize(StopAt::Input));
+        assert_eq!(playback_controls(&store, options).position, "step 119");
+    }
+}

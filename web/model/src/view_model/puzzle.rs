@@ -1,0 +1,125 @@
+//! Links to the puzzle page, and the warning about initial logs that Raft cannot produce.
+#[cfg(test)]
+mod tests;
+
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use ::script::InitialLogs;
+use raft_core::Index;
+use std::fmt::Write;
+
+/// The longest log that the solver accepts.
+const MAX_ENTRIES: Index = 64;
+/// The longest text that the puzzle page accepts.
+const MAX_BYTES: usize = 1 << 16;
+
+/// The warning about initial logs that Raft cannot produce.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WarningVm {
+    /// The reason and, after a violation, a note that Raft is not at fault.
+    pub text: String,
+    /// The URL of the initial logs on the puzzle page.
+    pub url: Option<String>,
+}
+
+/// Returns the warning, if it is known that Raft cannot produce the initial logs.
+pub fn warning(store: &Store) -> Option<WarningVm> {
+    let check = &store.run.log_check;
+    let has_violation = !store.lab().violations().is_empty();
+    // A lesson can ask whether its logs are possible, and the warning would give the answer away.
+    if store.study.lesson.is_some() && !has_violation {
+        return None;
+    }
+    let (mut text, url) = match &check.logs {
+        InitialLogs::Empty | InitialLogs::Unsupported => return None,
+        InitialLogs::Puzzle(logs) => (check.reason.clone()?, url(store, logs)),
+        InitialLogs::DifferentCommands { nodes, index, term } => {
+            let args = args![a = nodes[0], b = nodes[1], index, term];
+            (store.fill(keys::PUZZLE_DIFFERENT_COMMANDS, args), None)
+        }
+    };
+    if has_violation {
+        text = store.fill(keys::PUZZLE_NOT_RAFT, args![reason = text]);
+    }
+    Some(WarningVm { text, url })
+}
+
+/// Returns the URL that opens the current logs in the editor. Lessons and embeds have none.
+pub fn edit_url(store: &Store) -> Option<String> {
+    if store.study.lesson.is_some() {
+        return None;
+    }
+    url(store, &current_logs(store))
+}
+
+/// Returns the URL that opens the text of the script panel as a puzzle, if it looks like logs.
+pub fn draft_url(store: &Store) -> Option<String> {
+    let text = &store.view.script.text;
+    url(store, looks_like_logs(text).then_some(text)?)
+}
+
+/// Formats the voters' logs as a puzzle. It states no terms or commit indexes, because most edits
+/// would contradict them. If a log is compacted or too long, all logs start at a later index.
+fn current_logs(store: &Store) -> String {
+    let lab = store.lab();
+    let mut nodes = lab.nodes();
+    let voters = Vec::from_iter(nodes.iter().flat_map(|it| &it.config.voters).copied());
+    // A trace need not record the membership.
+    nodes.retain(|node| voters.is_empty() || voters.contains(&node.id));
+    let starts = nodes.iter().map(|node| {
+        let newest = node.log.last.saturating_sub(MAX_ENTRIES - 1);
+        node.log.first.max(newest)
+    });
+    let first = starts.fold(1, Index::max);
+    let mut text = String::new();
+    if first > 1 {
+        text = store.fill(keys::PUZZLE_SHORTENED, args![index = first]) + "\n";
+    }
+    for node in &nodes {
+        let entries = lab.entries(node.id, first..=node.log.last);
+        let terms = Vec::from_iter(entries.iter().map(|entry| entry.term));
+        text += &::script::puzzle_row(node.id, &terms);
+        text.push('\n');
+    }
+    text
+}
+
+/// Returns whether a text is neither a script nor a trace, and at least half of its words contain
+/// a digit. The puzzle page does the parsing, and reports any error.
+fn looks_like_logs(text: &str) -> bool {
+    let is_etcd_syntax = |line: &str| line.trim() == "----" || line.starts_with("add-nodes");
+    if text.len() > MAX_BYTES
+        || ::script::is_scenario(text)
+        || ::trace::is_trace(text)
+        || text.lines().any(is_etcd_syntax)
+    {
+        return false;
+    }
+    let (mut words, mut numbers) = (0, 0);
+    for line in text.lines() {
+        let content = line.split('#').next().unwrap_or_default();
+        let is_digit = |c: char| matches!(c, '0'..='9' | '０'..='９');
+        for word in content.split(|c: char| !c.is_ascii_alphabetic() && !is_digit(c)) {
+            words += usize::from(!word.is_empty());
+            numbers += usize::from(word.contains(is_digit));
+        }
+    }
+    numbers >= 2 && 2 * numbers >= words
+}
+
+/// Returns the relative URL of a puzzle, or `None` if the app is part of another page.
+fn url(store: &Store, logs: &str) -> Option<String> {
+    if !store.view.is_standalone || store.view.embed.is_embedded {
+        return None;
+    }
+    let (locale, theme) = (store.locale().tag(), store.view.prefs.theme.as_str());
+    let mut url = format!("puzzle.html?locale={locale}&theme={theme}#logs=");
+    for byte in logs.trim_end().bytes() {
+        if byte.is_ascii_alphanumeric() || matches!(byte, b':' | b'-') {
+            url.push(char::from(byte));
+        } else {
+            let _ = write!(url, "%{byte:02X}");
+        }
+    }
+    Some(url)
+}

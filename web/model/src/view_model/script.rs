@@ -1,0 +1,234 @@
+//! The output of the running script next to etcd's expected output, and the panel that opens a
+//! script.
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use crate::store::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
+use ::script::{Caption, ScriptError};
+use cluster::event::{Event, LabEvent};
+use cluster::input::Input;
+use timeline::Timeline;
+use timeline::lab::Lab;
+
+/// Number of lines shown around an error.
+const CONTEXT_LINES: usize = 2;
+/// Maximum length of a shown line.
+const MAX_CHARS: usize = 160;
+
+/// The most recent command of a script or scenario, with its output.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct OutputVm {
+    /// The line of the command, such as `line 12`.
+    pub location: String,
+    pub command: String,
+    /// The comment above the command.
+    pub caption: String,
+    /// The simulator's output; `None` while the command is running.
+    pub actual: Option<String>,
+    /// The output that etcd recorded, if it differs.
+    pub expected: Option<String>,
+}
+
+/// The panel in which the user edits and opens a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptPanelVm {
+    pub text: String,
+    /// Why the script cannot be opened.
+    pub problem: Option<String>,
+    /// The lines around the error.
+    pub lines: Vec<SourceLineVm>,
+    /// The URL that opens the text as a puzzle, if it looks like logs rather than a script.
+    pub puzzle_url: Option<String>,
+}
+
+/// A line of a script near an error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SourceLineVm {
+    /// The line number, counted from 1.
+    pub number: usize,
+    pub text: String,
+    pub has_error: bool,
+}
+
+/// Returns the most recent command of the script or scenario that is playing, with its caption and
+/// output. Returns `None` for a trace, for the default scenario and past the end of a scenario.
+pub fn output(store: &Store) -> Option<OutputVm> {
+    if store.lab().is_interactive() {
+        return scenario_output(store);
+    }
+    etcd_output(store, &store.run.timeline)
+}
+
+/// Returns the command of an etcd test script to which the current step belongs, and its output if
+/// the step finished it.
+fn etcd_output(store: &Store, timeline: &Timeline) -> Option<OutputVm> {
+    let Lab::Interaction(interaction) = timeline.lab() else {
+        return None;
+    };
+    let mut output = OutputVm::default();
+    match timeline.last_input() {
+        None => return Some(output),
+        Some(Input::Next) => {}
+        // A change of the probe strategy belongs to no command.
+        Some(_) => {
+            let mut earlier = timeline.clone();
+            while earlier.last_input().is_some_and(|it| it != Input::Next) && earlier.back() {}
+            return etcd_output(store, &earlier);
+        }
+    }
+    let mut command = interaction.current();
+    for event in timeline.events() {
+        if let Event::Lab(LabEvent::ScriptOutput {
+            line,
+            actual,
+            expected,
+            matches,
+        }) = event
+        {
+            command = interaction
+                .script()
+                .directives()
+                .find(|it| it.line == *line);
+            output.actual = Some(actual.to_string());
+            output.expected = (!matches).then(|| expected.to_string());
+        }
+    }
+    let command = command?;
+    output.location = store.fill(keys::SCRIPT_LINE, args![line = command.line]);
+    output.command = command.text.to_string();
+    output.caption = command.caption.to_string();
+    Some(output)
+}
+
+/// Returns the author's caption for the current position. A caption is shown only until the first
+/// stop after it begins. Before the tour of a scenario starts, this is the opening caption.
+pub fn caption(store: &Store) -> Option<String> {
+    let caption = output(store)?.caption;
+    let notes = &store.run.setup.notes;
+    if store.can_start_tour() {
+        return notes
+            .caption_at(0)
+            .map(|caption| caption_text(store, caption));
+    }
+    let position = store.position();
+    let begin = notes.caption_at(position);
+    let begin = begin.map_or(position, |caption| caption.position);
+    let mut stops = store.run.tour_stops.iter();
+    let is_new = !stops.any(|stop| begin < *stop && *stop < position);
+    (is_new && !caption.is_empty()).then_some(caption)
+}
+
+/// Returns the command and caption of a scenario at the current position. Returns `None` past the
+/// end of the scenario and for the default scenario, which has no captions.
+fn scenario_output(store: &Store) -> Option<OutputVm> {
+    let (setup, position) = (&store.run.setup, store.position());
+    if position > setup.notes_valid_until
+        || setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned())
+    {
+        return None;
+    }
+    let (line, command) = setup.notes.command_at(position).unwrap_or((0, ""));
+    let caption = setup.notes.caption_at(position);
+    Some(OutputVm {
+        location: if line > 0 {
+            store.fill(keys::SCRIPT_LINE, args![line = line])
+        } else {
+            String::new()
+        },
+        command: command.to_owned(),
+        caption: caption.map_or_else(String::new, |caption| caption_text(store, caption)),
+        ..OutputVm::default()
+    })
+}
+
+fn caption_text(store: &Store, caption: &Caption) -> String {
+    let text = caption.text_in(store.locale().tag());
+    text.replace('\n', " ")
+}
+
+/// Builds the script panel.
+pub fn panel(store: &Store) -> ScriptPanelVm {
+    let ScriptDraft { text, error, .. } = &store.view.script;
+    let error = error.as_ref();
+    ScriptPanelVm {
+        text: text.clone(),
+        puzzle_url: super::puzzle::draft_url(store),
+        lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
+        problem: error.map(|error| describe_error(store, error)),
+    }
+}
+
+fn describe_error(store: &Store, error: &ScriptError) -> String {
+    let (line, column) = (error.line(), error.column().unwrap_or(0));
+    let key = match (line, column) {
+        (0, _) => keys::SCRIPT_PROBLEM,
+        (_, 0) => keys::SCRIPT_PROBLEM_LINE,
+        _ => keys::SCRIPT_PROBLEM_COLUMN,
+    };
+    let args = args![line, column, message = error.reason()];
+    store.fill(key, args)
+}
+
+/// Returns the lines near `error_line`, or none if the error has no line (0).
+fn lines_around(text: &str, error_line: usize) -> Vec<SourceLineVm> {
+    let truncated = |line: &str| line.chars().take(MAX_CHARS).collect();
+    (1..)
+        .zip(text.lines())
+        .filter(|(number, _)| error_line.abs_diff(*number) <= CONTEXT_LINES && error_line > 0)
+        .map(|(number, line)| SourceLineVm {
+            number,
+            text: truncated(line),
+            has_error: number == error_line,
+        })
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::Time;
+    use cluster::input::Setting;
+    use raft_core::ProbeStrategy;
+
+    fn opened() -> Store {
+        let mut store = Store::fresh();
+        store.open_script_text(include_str!("../../../../sim/tests/testdata/election.txt"));
+        store
+    }
+
+    #[test]
+    fn a_jump_in_an_etcd_script_shows_the_command_of_that_step() {
+        let mut store = opened();
+        let (mut expected, mut command) = (Vec::new(), String::new());
+        while store.run.timeline.step() {
+            let mut result = None;
+            for event in store.run.timeline.events() {
+                match event {
+                    Event::Lab(LabEvent::ScriptCommand { text, .. }) => command = text.to_string(),
+                    Event::Lab(LabEvent::ScriptOutput { actual, .. }) => {
+                        result = Some(actual.to_string());
+                    }
+                    _ => {}
+                }
+            }
+            expected.push((store.position(), command.clone(), result));
+        }
+        assert!(expected.iter().any(|(.., result)| result.is_none()));
+        for (position, command, result) in expected {
+            store.reduce(Time::Seek(0));
+            assert_eq!(output(&store), Some(OutputVm::default()));
+            store.reduce(Time::Seek(position));
+            let shown = output(&store).expect("a script is played");
+            assert_eq!((shown.command, shown.actual), (command, result));
+        }
+    }
+
+    #[test]
+    fn changing_the_probe_strategy_keeps_the_command() {
+        let mut store = opened();
+        store.reduce(Time::Step);
+        let before = output(&store);
+        let change = Input::Set(Setting::Probe(ProbeStrategy::ALL[0]));
+        assert_eq!(store.run.timeline.push(change), Ok(()));
+        assert_eq!(output(&store), before);
+    }
+}

@@ -1,0 +1,207 @@
+//! The settings panel, and the warning that Raft rules are disabled.
+use super::labels::Choice;
+use super::menu::probe_choices;
+use crate::action::{Action, Run};
+use crate::i18n::{Key, args, keys};
+use crate::store::Store;
+use crate::store::settings::{ControlKind, SettingControl, SettingInfo};
+use cluster::input::{Input, Setting};
+use cluster::rule::Rule;
+
+/// A collapsible group of settings.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GroupVm {
+    pub title: String,
+    /// A note that applies to the whole group.
+    pub note: Option<String>,
+    pub rows: Vec<SettingRowVm>,
+}
+
+/// One setting or Raft rule.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SettingRowVm {
+    /// A stable name for tests and actions.
+    pub name: &'static str,
+    /// The label, which is etcd's name for the setting if there is one.
+    pub label: String,
+    pub help: String,
+    pub control: Control,
+    /// For a rule, the label and action of a button that opens a run in which disabling the rule
+    /// violates an invariant.
+    pub example: Option<(String, Action)>,
+}
+
+/// The input control of a setting.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Control {
+    Switch {
+        on: bool,
+        action: Action,
+    },
+    Choice(Vec<Choice>),
+    Text {
+        value: String,
+        unit: String,
+        placeholder: String,
+    },
+}
+
+/// Builds the groups of settings, followed by the group of Raft rules. There are none for an etcd
+/// test script or a trace.
+pub fn settings(store: &Store) -> Vec<GroupVm> {
+    let group = |title: Key, note: Option<Key>, rows| GroupVm {
+        title: store.text(title),
+        note: note.map(|note| store.text(note)),
+        rows,
+    };
+    let mut groups: Vec<GroupVm> = (store.settings().into_iter().flatten())
+        .map(|settings_group| {
+            let rows = settings_group
+                .controls
+                .into_iter()
+                .map(|setting| row(store, setting));
+            group(settings_group.title, settings_group.note, rows.collect())
+        })
+        .collect();
+    if !groups.is_empty() {
+        let rules = store.lab().rules();
+        let rows = Rule::ALL.map(|rule| rule_row(store, rule, rules.holds(rule)));
+        let note = Some(keys::SETTINGS_RULES_NOTE);
+        groups.push(group(keys::SETTINGS_RULES, note, rows.to_vec()));
+    }
+    groups
+}
+
+/// Returns a warning that lists the disabled rules, or `None` if Raft is unmodified.
+pub fn disabled_rules_warning(store: &Store) -> Option<String> {
+    let disabled: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
+    let rules = disabled.join(&store.text(keys::WORD_LIST));
+    (!disabled.is_empty()).then(|| store.fill(keys::SETTINGS_MODIFIED, args![rules]))
+}
+
+fn row(store: &Store, setting: SettingControl) -> SettingRowVm {
+    let info = setting.info;
+    let control = match setting.kind {
+        ControlKind::Switch { on, toggle } => Control::Switch {
+            on,
+            action: Action::from(Input::Set(toggle)),
+        },
+        ControlKind::Probe => Control::Choice(probe_choices(store, |to| {
+            Input::Set(Setting::Probe(to)).into()
+        })),
+        ControlKind::Field(field) => Control::Text {
+            value: field.text,
+            unit: store.text(field.unit),
+            placeholder: match info {
+                SettingInfo::MAX_SIZE_PER_MSG => store.text(keys::SETTINGS_NO_LIMIT),
+                SettingInfo::DELAY | SettingInfo::LOSS | SettingInfo::DUPLICATION => {
+                    store.text(keys::SETTINGS_DIFFER)
+                }
+                _ => String::new(),
+            },
+        },
+    };
+    SettingRowVm {
+        name: info.name,
+        label: store.text(info.label),
+        help: store.text(info.help),
+        control,
+        example: None,
+    }
+}
+
+fn rule_row(store: &Store, rule: Rule, on: bool) -> SettingRowVm {
+    let (name, locale) = (rule.name(), store.locale());
+    let script = format!("{}scenarios/modified/{name}.raft", store.view.base_url);
+    SettingRowVm {
+        name,
+        label: name.to_owned(),
+        help: ::story::rule_key(rule).map_or_else(String::new, |key| store.text(key)),
+        control: Control::Switch {
+            on,
+            action: Action::from(Input::Set(Setting::Rule { rule, on: !on })),
+        },
+        example: Some((
+            locale.get(keys::SETTINGS_SHOWN).into_owned(),
+            Run::OpenSource(script).into(),
+        )),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::Locale;
+    use ::story::setting_text;
+
+    fn rows(store: &Store) -> Vec<SettingRowVm> {
+        let groups = settings(store);
+        groups.into_iter().flat_map(|group| group.rows).collect()
+    }
+
+    #[test]
+    fn every_setting_has_a_label_and_a_help_text_in_every_language() {
+        for locale in Locale::all() {
+            let mut store = Store::fresh();
+            store.view.prefs.locale = locale;
+            for row in rows(&store) {
+                for text in [&row.label, &row.help] {
+                    assert!(!text.is_empty(), "{} lacks a text", row.name);
+                    // A language that lacks a text shows its key instead.
+                    assert!(
+                        !Locale::EN.texts().contains_key(text),
+                        "{} lacks {text}",
+                        locale.tag()
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn each_switch_changes_its_setting() {
+        let mut store = Store::fresh();
+        let names: Vec<&str> = rows(&store).iter().map(|row| row.name).collect();
+        let control = |store: &Store, name: &str| {
+            let row = rows(store).into_iter().find(|row| row.name == name);
+            match row.map(|row| row.control) {
+                Some(Control::Switch { on, action }) => Some((on, action)),
+                _ => None,
+            }
+        };
+        for name in names {
+            // Lease reads require CheckQuorum, which an earlier iteration has switched on.
+            let Some((on, action)) = control(&store, name) else {
+                continue;
+            };
+            store.reduce(action);
+            assert_eq!(control(&store, name).map(|(on, _)| on), Some(!on), "{name}");
+        }
+        assert!(disabled_rules_warning(&store).is_some());
+    }
+
+    #[test]
+    fn names_the_rules_that_are_off() {
+        let mut store = Store::fresh();
+        assert_eq!(disabled_rules_warning(&store), None);
+        let set = |store: &mut Store, on| {
+            let rule = Rule::PersistVote;
+            store.reduce(Input::Set(Setting::Rule { rule, on }));
+        };
+        set(&mut store, false);
+        assert!(disabled_rules_warning(&store).is_some_and(|text| text.contains("persist-vote")));
+        set(&mut store, true);
+        assert_eq!(disabled_rules_warning(&store), None);
+    }
+
+    #[test]
+    fn a_changed_setting_is_described_as_text() {
+        let tick = Setting::Tick { node: None, ms: 50 };
+        for (setting, text) in [
+            (Setting::PreVote(true), "PreVote: on"),
+            (tick, "Tick interval: 50 ms"),
+        ] {
+            assert_eq!(setting_text(Locale::EN, &setting), text);
+        }
+    }
+}

@@ -1,0 +1,263 @@
+//! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
+//! element and a QR code.
+use crate::action::{Export, ShareFormat};
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use crate::store::setup::Source;
+use qrcodegen::{QrCode, QrCodeEcc};
+use std::fmt::Write as _;
+use timeline::lab::Lab;
+
+/// Maximum length of a URL whose QR code a camera can still read from a projection.
+const MAX_QR_CHARS: usize = 1_200;
+/// The quiet zone that the standard requires around a QR code.
+const QUIET_ZONE: i32 = 4;
+
+/// The content of the share panel.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ShareVm {
+    /// Empty if the run does not fit into a link.
+    pub rows: Vec<SnippetVm>,
+    /// What the link contains, or why there is none.
+    pub note: String,
+    /// A warning that the link points to this computer.
+    pub local_note: Option<String>,
+    /// The QR code of the link; `None` if the URL is too long.
+    pub code: Option<QrCodeVm>,
+}
+
+/// A text that the user can copy.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SnippetVm {
+    /// The suffix of the row's `data-name` attributes.
+    pub name: &'static str,
+    pub label: String,
+    pub text: String,
+    pub export: Export,
+}
+
+/// A QR code.
+#[derive(Clone, Debug, PartialEq)]
+pub struct QrCodeVm {
+    /// Modules per side, including the quiet zone.
+    pub size: i32,
+    /// The dark modules as an SVG path.
+    pub path: String,
+}
+
+/// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
+/// `None` if the run does not fit in a link.
+pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
+    let relative_url = store.share_query().ok()?;
+    let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
+    let title = match &store.study.lesson {
+        Some(lesson) => lesson
+            .text(store.locale())
+            .map_or_else(|| lesson.id.clone(), |text| text.title.clone()),
+        None => "Raft".to_owned(),
+    };
+    let iframe = format!(
+        "<iframe title=\"Raftglass: {}\" src=\"{base}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
+         width=\"100%\" height=\"480\"></iframe>",
+        escape_html(&title),
+        escape_html(&relative_url)
+    );
+    let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
+    let mut attributes = String::new();
+    for pair in query.trim_start_matches('?').split('&') {
+        let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+        let _ = write!(attributes, " {name}=\"{}\"", escape_html(value));
+    }
+    if !link.is_empty() {
+        let _ = write!(attributes, " link=\"#{}\"", escape_html(link));
+    }
+    // The inner link is the fallback for feed readers and other places that run no scripts.
+    let element = format!(
+        "<script type=\"module\" src=\"{base}/raft-glass.js\"></script>\n<raft-glass{attributes}><a href=\"{}{}\">Raftglass: {}</a></raft-glass>",
+        store.view.app_url,
+        escape_html(&relative_url),
+        escape_html(&title)
+    );
+    Some([
+        (
+            ShareFormat::Link,
+            format!("{}{relative_url}", store.view.app_url),
+        ),
+        (ShareFormat::Iframe, iframe),
+        (ShareFormat::Element, element),
+    ])
+}
+
+/// Escapes text for use in HTML content or in a double-quoted attribute.
+fn escape_html(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('"', "&quot;")
+        .replace('<', "&lt;")
+}
+
+/// Builds the share panel.
+pub fn share(store: &Store) -> ShareVm {
+    let Some(texts) = snippets(store) else {
+        return ShareVm {
+            rows: Vec::new(),
+            note: store.text(keys::NOTICE_TOO_LONG),
+            local_note: None,
+            code: None,
+        };
+    };
+    let url = texts[0].1.clone();
+    let has_disks =
+        |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
+    let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
+    let key = match store.study.lesson {
+        Some(_) => keys::SHARE_HOLDS_LESSON,
+        None if !is_built_in && has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
+        None => keys::SHARE_HOLDS_RUN,
+    };
+    let label = |shared: ShareFormat| match shared {
+        ShareFormat::Link => ("link", keys::SHARE_LINK),
+        ShareFormat::Iframe => ("frame", keys::SHARE_FRAME),
+        ShareFormat::Element => ("tag", keys::SHARE_TAG),
+    };
+    ShareVm {
+        note: store.fill(key, args![count = url.chars().count()]),
+        local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
+        code: qr_code(&url),
+        rows: texts
+            .into_iter()
+            .map(|(shared, text)| SnippetVm {
+                name: label(shared).0,
+                label: store.text(label(shared).1),
+                text,
+                export: Export::Share(shared),
+            })
+            .collect(),
+    }
+}
+
+/// Returns whether a URL points to a file or to the computer that opens it.
+fn is_local(url: &str) -> bool {
+    let (scheme, rest) = url.split_once("://").unwrap_or_default();
+    let is_host = |host| {
+        rest.strip_prefix(host)
+            .is_some_and(|rest: &str| rest.starts_with([':', '/']))
+    };
+    scheme == "file" || ["127.0.0.1", "localhost", "[::1]"].into_iter().any(is_host)
+}
+
+/// Encodes a URL as a QR code. Returns `None` if it is too long.
+fn qr_code(url: &str) -> Option<QrCodeVm> {
+    if url.len() > MAX_QR_CHARS {
+        return None;
+    }
+    let code = QrCode::encode_text(url, QrCodeEcc::Low).ok()?;
+    let mut path = String::new();
+    for y in 0..code.size() {
+        for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
+            let _ = write!(path, "M{} {}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE);
+        }
+    }
+    Some(QrCodeVm {
+        size: code.size() + 2 * QUIET_ZONE,
+        path,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::{Client, Time};
+    use cluster::input::{Input, NetworkInput, NodeInput};
+    use course::link::Link;
+
+    fn store() -> Store {
+        let mut store = Store::fresh();
+        store.view.app_url = "https://example.org/raft/".to_owned();
+        store
+    }
+
+    #[test]
+    fn a_position_is_shared_as_a_link_an_iframe_and_an_element() {
+        let mut store = store();
+        store.reduce(Time::Back);
+        let vm = share(&store);
+        let link = &vm.rows[0].text;
+        assert!(
+            link.starts_with("https://example.org/raft/?locale=en&depth=etcd#r1."),
+            "{link}"
+        );
+        let read = Link::parse(link).expect("it is a link");
+        assert_eq!(read.position, Some(store.position()));
+        let (iframe, element) = (&vm.rows[1].text, &vm.rows[2].text);
+        assert!(
+            iframe
+                .contains("src=\"https://example.org/raft/embed.html?locale=en&amp;depth=etcd#r1.")
+        );
+        assert!(element.contains("<raft-glass locale=\"en\" depth=\"etcd\" link=\"#r1."));
+        assert!(element.contains("src=\"https://example.org/raft/raft-glass.js\""));
+        let fallback = format!("<a href=\"{}\">", escape_html(link));
+        assert!(
+            element.contains(&fallback),
+            "the element has a fallback link"
+        );
+    }
+
+    #[test]
+    fn only_logs_that_are_not_built_in_get_a_warning() {
+        let warns = |store: &Store| share(store).note.contains("real cluster");
+        let mut store = Store::with_scenario("stale-tail");
+        assert!(!warns(&store));
+        store.open_script_text(&store.run_text());
+        assert!(warns(&store));
+    }
+
+    #[test]
+    fn only_a_link_to_this_computer_gets_the_local_note() {
+        for (url, is_local) in [
+            ("http://127.0.0.1:8080/", true),
+            ("http://localhost/raft/", true),
+            ("http://[::1]:8080/", true),
+            ("file:///raftglass.html", true),
+            ("https://localhost.example.org/", false),
+            ("https://example.org/localhost/", false),
+        ] {
+            let mut store = store();
+            store.view.app_url = url.to_owned();
+            assert_eq!(share(&store).local_note.is_some(), is_local, "{url}");
+        }
+    }
+
+    /// Simulates an hour in class: a few dozen inputs and their consequences.
+    #[test]
+    fn a_classroom_run_fits_into_two_thousand_characters() {
+        let mut store = store();
+        for turn in 0..40 {
+            store.reduce(Client::Propose {
+                via: None,
+                text: format!("x={turn}"),
+            });
+            store.repeat(25, Time::Step);
+            match turn % 10 {
+                3 => store.reduce(Input::Node(3, NodeInput::Crash)),
+                6 => store.reduce(Input::Node(3, NodeInput::Restart)),
+                8 => store.reduce(Input::Network(NetworkInput::Isolate { node: 2 })),
+                9 => store.reduce(Input::Network(NetworkInput::Heal)),
+                _ => Vec::new(),
+            };
+        }
+        let steps = store.run.timeline.len();
+        let length = share(&store).rows[0].text.len();
+        assert!(
+            steps > 1_000 && length < 2_000,
+            "{steps} steps, {length} characters"
+        );
+    }
+
+    #[test]
+    fn only_a_short_url_has_a_qr_code() {
+        let code = qr_code("https://example.org").expect("it is short");
+        assert_eq!(code.size, 25 + 2 * QUIET_ZONE);
+        assert!(code.path.starts_with("M4 4h1v1h-1z"));
+        assert_eq!(super::qr_code(&"x".repeat(MAX_QR_CHARS + 1)), None);
+    }
+}

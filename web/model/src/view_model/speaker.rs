@@ -1,0 +1,183 @@
+//! The content of the speaker window: what just happened, the notes, and what comes next.
+use super::labels::time;
+use super::script;
+use crate::i18n::{Key, args, keys};
+use crate::store::Store;
+use course::lesson::Block;
+use timeline::Stop;
+
+/// Maximum number of steps to look ahead.
+const MAX_STEPS: usize = 30;
+/// Maximum number of upcoming events or cards to list.
+const MAX_EVENTS: usize = 4;
+
+/// The message that `static/speaker.js` receives, so the field names are part of that interface.
+#[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
+pub struct SpeakerVm {
+    /// The title of the window.
+    pub title: String,
+    /// The value for the `lang` attribute.
+    pub lang: String,
+    /// The position and the virtual time, such as `event 12 of 40 · 1.2 s`.
+    pub place: String,
+    /// The current headline.
+    pub now: String,
+    pub notes_title: String,
+    /// The notes of the scenario or card.
+    pub notes: String,
+    pub next_title: String,
+    /// The virtual time and the headline of each upcoming event.
+    pub next: Vec<(String, String)>,
+    pub clock_title: String,
+    /// The name and the label of each button.
+    pub buttons: Vec<(&'static str, String)>,
+    /// The text that is shown after the main page is closed.
+    pub lost: String,
+    /// The diagram that the audience sees, as SVG.
+    pub picture: String,
+}
+
+/// The name of each button, with the locale key of its label.
+const BUTTONS: [(&str, Key); 6] = [
+    ("back", keys::TIME_BACK),
+    ("play", keys::TIME_PLAY),
+    ("step", keys::TIME_STEP),
+    ("next", keys::TIME_NEXT),
+    ("home", keys::TIME_HOME),
+    ("black", keys::PRESENT_BLACK),
+];
+/// The buttons during a lesson, where the card controls come first.
+const LESSON_BUTTONS: [(&str, Key); 6] = [
+    ("remote-back", keys::PRESENT_CARD_BACK),
+    ("remote", keys::PRESENT_CARD_NEXT),
+    ("back", keys::TIME_BACK),
+    ("play", keys::TIME_PLAY),
+    ("step", keys::TIME_STEP),
+    ("black", keys::PRESENT_BLACK),
+];
+
+/// Builds the content of the speaker window, except for the diagram.
+pub fn speaker(store: &Store) -> SpeakerVm {
+    let notes = lesson_notes(store).or_else(|| {
+        let output = script::output(store)?;
+        let mut parts = vec![output.caption, output.command];
+        parts.retain(|part| !part.is_empty());
+        Some(parts.join("\n"))
+    });
+    let notes = notes.filter(|notes| !notes.is_empty());
+    SpeakerVm {
+        title: store.text(keys::PRESENT_SPEAKER_TITLE),
+        lang: store.locale().lang(),
+        place: super::text::position_text(store),
+        now: super::narration::headline(store),
+        notes_title: store.text(keys::PRESENT_NOTES),
+        notes: notes.unwrap_or_else(|| store.text(keys::PRESENT_NO_NOTES)),
+        next_title: store.text(keys::PRESENT_NEXT),
+        next: upcoming(store),
+        clock_title: store.text(keys::PRESENT_CLOCK),
+        buttons: match store.study.lesson {
+            Some(_) => LESSON_BUTTONS,
+            None => BUTTONS,
+        }
+        .map(|(name, key)| (name, store.text(key)))
+        .to_vec(),
+        lost: store.text(keys::PRESENT_LOST),
+        picture: String::new(),
+    }
+}
+
+/// Returns the title of the current card, the answer to its question, and its speaker notes.
+fn lesson_notes(store: &Store) -> Option<String> {
+    let (lesson, locale) = (store.study.lesson.as_ref()?, store.locale());
+    let card = lesson.card(locale)?;
+    let answer = super::lesson::right_answer(locale, lesson, card);
+    let answer = answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer]));
+    let notes = card.notes.iter().map(Block::text);
+    let lines = std::iter::once(card.title.clone())
+        .chain(answer)
+        .chain(notes);
+    Some(lines.collect::<Vec<_>>().join("\n"))
+}
+
+/// Returns the virtual time and the text of the next headlines. They are found by stepping a copy
+/// of the run, first through its recorded inputs and then without input. In a lesson it returns the
+/// titles of the next cards instead, with empty times.
+fn upcoming(store: &Store) -> Vec<(String, String)> {
+    let locale = store.locale();
+    if let Some(lesson) = &store.study.lesson {
+        let titles = lesson.upcoming_titles(locale).take(MAX_EVENTS);
+        return titles.map(|title| (String::new(), title)).collect();
+    }
+    let mut ahead = store.run.timeline.clone();
+    let (mut events, mut last) = (Vec::new(), store.notable_headline());
+    for _ in 0..MAX_STEPS {
+        if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
+            break;
+        }
+        let description = story::describe_step(ahead.lab(), ahead.events(), store.depth());
+        if description.notable_headline().is_some() && description.notable_headline() != last {
+            events.push((
+                time(ahead.lab().now_ms()),
+                description.headline_text(locale),
+            ));
+            last = description.notable_headline();
+        }
+    }
+    events
+}
+
+/// Returns the action of the button with this name.
+pub fn action(name: &str) -> Option<crate::action::Action> {
+    use crate::action::{Action, Direction, Time, View};
+    Some(match name {
+        "home" => Action::Time(Time::Home),
+        "back" => Action::Time(Time::Back),
+        "play" => Action::Time(Time::TogglePlay),
+        "step" => Action::Time(Time::Step),
+        "next" => Action::Time(Time::NextMatch),
+        "remote" => Action::Time(Time::Clicker(Direction::Next)),
+        "remote-back" => Action::Time(Time::Clicker(Direction::Previous)),
+        "black" => Action::View(View::ToggleBlackScreen),
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::{Client, Run, Time};
+
+    #[test]
+    fn upcoming_events_come_true_and_looking_ahead_changes_nothing() {
+        let mut store = Store::fresh();
+        store.reduce(Client::ProposeDraft);
+        let before = store.lab().clone();
+        let shown = speaker(&store);
+        assert_eq!(shown.next.len(), MAX_EVENTS);
+        assert!(store.lab() == &before, "looking ahead changes nothing");
+        store.view.prefs.stop = crate::store::prefs::StopAt::Headline;
+        for (_, sentence) in shown.next {
+            store.reduce(Time::Step);
+            assert_eq!(
+                store.describe_step().headline_text(store.locale()),
+                sentence
+            );
+        }
+    }
+
+    #[test]
+    fn the_notes_of_a_scenario_are_not_empty() {
+        let mut store = Store::fresh();
+        store.reduce(Run::LoadScenario("split-vote".to_owned()));
+        let notes = speaker(&store).notes;
+        assert!(notes.len() > 20, "{notes}");
+    }
+
+    #[test]
+    fn every_button_has_an_action() {
+        for (name, _) in BUTTONS.into_iter().chain(LESSON_BUTTONS) {
+            assert!(action(name).is_some(), "{name}");
+        }
+        assert!(action("format-the-disk").is_none());
+    }
+}

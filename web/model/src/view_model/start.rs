@@ -1,0 +1,285 @@
+//! The start page, which replaces the narration until the user does something, and the actions that
+//! stay below the narration afterwards.
+
+use super::library;
+use crate::action::{Action, Client, Command, Panel, Run, StartAction, Study, View};
+use crate::i18n::{Key, args, keys};
+use crate::store::prefs::Depth;
+use crate::store::{Store, catalogue};
+use ::script::library::DEFAULT_NODES;
+
+/// The content of the start page.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StartVm {
+    pub title: String,
+    pub text: String,
+    /// The large buttons. The first one is the primary button.
+    pub actions: Vec<StartActionVm>,
+    /// The links within the app. The link to the logs page follows them.
+    pub links: Vec<StartLinkVm>,
+}
+
+/// A button that starts something.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StartActionVm {
+    /// The `data-name` attribute.
+    pub name: &'static str,
+    pub title: String,
+    /// What the user will see.
+    pub details: String,
+    /// The keyboard shortcut, or empty.
+    pub shortcut: &'static str,
+    pub action: Action,
+}
+
+/// A line with a link to another part of the app.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StartLinkVm {
+    /// The `data-name` attribute.
+    pub name: &'static str,
+    /// The question before the link, which says who it is for.
+    pub question: Option<String>,
+    pub label: String,
+    /// A remark after the link, such as the learner's progress.
+    pub details: Option<String>,
+    pub action: Action,
+}
+
+/// The actions below the narration.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NextActionsVm {
+    /// Whether to offer the comparison of probe strategies.
+    pub offers_comparison: bool,
+    /// The start page's actions, in its run only.
+    pub start_actions: Vec<StartActionVm>,
+}
+
+/// The note above the narration that says what *Cause a rejection* did.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PreparationVm {
+    pub text: String,
+    /// Whether this is the backoff's first stop, the only one at which a small page shows the note.
+    pub is_first_stop: bool,
+}
+
+/// Builds the start page. Returns `None` once the user has done anything, in an embed, and in any
+/// scenario other than the start scenario and the default one.
+pub fn start(store: &Store) -> Option<StartVm> {
+    let (title, text, actions) = if store.has_start_actions() && !store.run.has_user_moved {
+        (keys::START_TITLE, keys::START_TEXT, start_actions(store))
+    } else if store.is_first_visit() {
+        let title = match store.run.setup.nodes {
+            DEFAULT_NODES => keys::WELCOME_TITLE,
+            _ => keys::WELCOME_TITLE_ANY,
+        };
+        (title, keys::WELCOME_TEXT, vec![propose_action(store)])
+    } else {
+        return None;
+    };
+    Some(StartVm {
+        title: store.text(title),
+        text: store.text(text),
+        actions,
+        links: links(store),
+    })
+}
+
+/// Builds the actions below the narration. Returns `None` if there are none.
+pub fn next_actions(store: &Store) -> Option<NextActionsVm> {
+    let (has_actions, offers_comparison) = (store.has_start_actions(), store.offers_comparison());
+    (has_actions || offers_comparison).then(|| NextActionsVm {
+        offers_comparison,
+        start_actions: if has_actions {
+            start_actions(store)
+        } else {
+            Vec::new()
+        },
+    })
+}
+
+/// Builds the note about *Cause a rejection*. Returns `None` outside the backoff that it caused.
+pub fn preparation(store: &Store) -> Option<PreparationVm> {
+    let caused = store.caused_rejection()?;
+    let sentences = caused.sentences.iter();
+    let sentences: Vec<String> = sentences
+        .map(|key| store.fill(*key, &caused.args))
+        .collect();
+    Some(PreparationVm {
+        text: sentences.join(" "),
+        is_first_stop: store.position() == *caused.positions.start(),
+    })
+}
+
+/// Returns the result of the start action or the caused rejection that has just finished.
+pub fn outcome(store: &Store) -> Option<String> {
+    if let Some(caused) = store.caused_rejection() {
+        let is_done = store.position() == *caused.positions.end();
+        return is_done.then(|| store.fill(keys::REJECTION_DONE, &caused.args));
+    }
+    Some(store.text(match store.finished_start_action()? {
+        StartAction::FollowProposal => keys::START_FOLLOW_DONE,
+        StartAction::Reconnect => keys::START_REJECT_DONE,
+        StartAction::CrashLeader => keys::START_CRASH_DONE,
+    }))
+}
+
+/// Returns the three actions of the start scenario, described in the vocabulary of the view.
+fn start_actions(store: &Store) -> Vec<StartActionVm> {
+    let button = |name, action, title: Key, [etcd, paper]: [Key; 2]| StartActionVm {
+        name,
+        title: store.text(title),
+        details: store.text(match store.depth() {
+            Depth::Etcd => etcd,
+            Depth::Paper => paper,
+        }),
+        shortcut: "",
+        action: Command::Start(action).into(),
+    };
+    vec![
+        button(
+            "start-follow",
+            StartAction::FollowProposal,
+            keys::START_FOLLOW,
+            [keys::START_FOLLOW_MORE, keys::START_FOLLOW_MORE_PAPER],
+        ),
+        button(
+            "start-reject",
+            StartAction::Reconnect,
+            keys::START_REJECT,
+            [keys::START_REJECT_MORE, keys::START_REJECT_MORE_PAPER],
+        ),
+        button(
+            "start-crash",
+            StartAction::CrashLeader,
+            keys::START_CRASH,
+            [keys::START_CRASH_MORE, keys::START_CRASH_MORE_PAPER],
+        ),
+    ]
+}
+
+/// Returns the only action of the default scenario, whose logs are still empty.
+fn propose_action(store: &Store) -> StartActionVm {
+    StartActionVm {
+        name: "begin-propose",
+        title: store.fill(
+            keys::WELCOME_PROPOSE,
+            args![value = store.suggested_proposal()],
+        ),
+        details: store.text(keys::WELCOME_PROPOSE_MORE),
+        shortcut: "P",
+        action: Client::ProposeDraft.into(),
+    }
+}
+
+/// Returns the links to the last saved run, to a lesson, and to the panel that opens traces.
+fn links(store: &Store) -> Vec<StartLinkVm> {
+    let run = store.saved_runs.first().map(|run| StartLinkVm {
+        name: "begin-run",
+        question: None,
+        label: store.text(keys::WELCOME_RUN),
+        details: Some(library::saved_run(store, run).title),
+        action: Run::Reopen(run.name.clone()).into(),
+    });
+    let trace = StartLinkVm {
+        name: "begin-trace",
+        question: Some(store.text(keys::START_ASK_TRACE)),
+        label: store.text(keys::START_TRACE),
+        details: None,
+        action: View::Open(Panel::Script).into(),
+    };
+    run.into_iter().chain([lesson_link(store), trace]).collect()
+}
+
+/// Returns the link to the first lesson or to the one that the learner should continue with.
+fn lesson_link(store: &Store) -> StartLinkVm {
+    let (path, next) = library::next_lesson(store);
+    let (id, minutes) = next.map_or(("", 0), |entry| (entry.id, entry.minutes));
+    let title = catalogue::title(id, store.locale()).unwrap_or_default();
+    let progress = &store.study.lesson_progress;
+    let (label, details) = match progress.get(id) {
+        Some(record) if record.furthest_card < record.card_count => (
+            store.fill(keys::WELCOME_GO_ON, args![title]),
+            Some(store.fill(
+                keys::LESSON_STEP,
+                args![at = record.furthest_card, all = record.card_count],
+            )),
+        ),
+        _ if progress.is_empty() => (store.text(keys::WELCOME_LEARN), None),
+        _ => (
+            store.fill(keys::WELCOME_NEXT, args![title]),
+            Some(store.fill(keys::LESSON_MINUTES, args![minutes])),
+        ),
+    };
+    let path = path.to_owned();
+    StartLinkVm {
+        name: "begin-learn",
+        question: progress
+            .is_empty()
+            .then(|| store.text(keys::START_ASK_LEARN)),
+        label,
+        details,
+        action: Study::OpenPath { path, step: None }.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::Time;
+
+    fn names(actions: &[StartActionVm]) -> Vec<&'static str> {
+        actions.iter().map(|action| action.name).collect()
+    }
+
+    #[test]
+    fn the_three_actions_stay_available_after_one_has_finished() {
+        let mut store = Store::with_options(&[("keys", "page")]);
+        let actions = start(&store).expect("the start page is shown").actions;
+        assert_eq!(
+            names(&actions),
+            ["start-follow", "start-reject", "start-crash"]
+        );
+        store.reduce(actions[1].action.clone());
+        assert_eq!(start(&store), None);
+        let playing = next_actions(&store).expect("the actions are shown");
+        assert!(outcome(&store).is_none() && !playing.offers_comparison);
+        store.watch_playback();
+        let finished = next_actions(&store).expect("the actions are shown");
+        assert!(outcome(&store).is_some() && finished.offers_comparison);
+        assert_eq!(finished.start_actions, actions);
+    }
+
+    #[test]
+    fn a_caused_rejection_is_explained_until_the_user_moves_on() {
+        let mut store = Store::fresh();
+        store.reduce(Command::CauseRejection);
+        let note = preparation(&store).expect("the note is shown");
+        assert_eq!(
+            note.text,
+            "To set this up, Raftglass crashed n3 with two unreplicated entries, held an election, \
+             proposed three values, transferred leadership to n2 and restarted n3."
+        );
+        assert!(note.is_first_stop && outcome(&store).is_none());
+        store.watch_playback();
+        assert_eq!(preparation(&store).map(|last| last.text), Some(note.text));
+        let done = outcome(&store).expect("the result is shown");
+        assert_eq!(done, "n3’s log now matches the leader’s.");
+        store.reduce(Time::Step);
+        assert_eq!((preparation(&store), outcome(&store)), (None, None));
+        store.reduce(Time::Back);
+        assert!(preparation(&store).is_some());
+        store.reduce(Run::Undo);
+        assert!(store.run.caused_rejection.is_none());
+    }
+
+    #[test]
+    fn the_default_scenario_offers_a_proposal_and_an_embed_nothing() {
+        let mut store = Store::with_options(&[("keys", "page"), ("nodes", "5")]);
+        let actions = start(&store).expect("the start page is shown").actions;
+        assert_eq!(names(&actions), ["begin-propose"]);
+        store.reduce(Time::Step);
+        assert_eq!((start(&store), next_actions(&store)), (None, None));
+        let embed = Store::with_options(&[("scenario", "stale-tail"), ("controls", "none")]);
+        assert_eq!((start(&embed), next_actions(&embed)), (None, None));
+    }
+}

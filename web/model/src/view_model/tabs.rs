@@ -1,0 +1,190 @@
+//! The tabs of the side panel, and the summary lines at the top of each.
+
+use super::labels;
+use super::style::Tone;
+use crate::i18n::{Key, args, keys};
+use crate::store::Store;
+use crate::store::prefs::{Depth, Tab};
+use ::story::running_nodes_by_term;
+use ::trace::recording::Liveness;
+use cluster::view::{NodeView, RequestOutcome, RequestView};
+use raft_core::StateType;
+
+/// A tab in the tab list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TabVm {
+    pub tab: Tab,
+    pub label: String,
+    pub is_open: bool,
+    /// Whether the tab reports a violation, which must be visible even while it is closed.
+    pub has_alert: bool,
+}
+
+/// A line that summarizes the content of a tab.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SummaryVm {
+    /// The subject, such as `n1’s quorum`.
+    pub title: String,
+    /// The summary, such as `committed up to 2`.
+    pub text: String,
+    pub tone: Tone,
+}
+
+impl SummaryVm {
+    fn neutral(title: String, text: String) -> Self {
+        SummaryVm {
+            title,
+            text,
+            tone: Tone::Neutral,
+        }
+    }
+}
+
+/// Builds the tab list, which has the same tabs at every step.
+pub fn tabs(store: &Store) -> Vec<TabVm> {
+    let tab = |tab| TabVm {
+        tab,
+        label: store.text(label_key(tab, store.depth())),
+        is_open: tab == store.view.prefs.tab,
+        has_alert: tab == Tab::Safety && !store.lab().violations().is_empty(),
+    };
+    Tab::ALL.into_iter().map(tab).collect()
+}
+
+fn label_key(tab: Tab, depth: Depth) -> Key {
+    match (tab, depth) {
+        (Tab::Calls, _) => keys::TAB_CALLS,
+        (Tab::Message, _) => keys::TAB_MESSAGE,
+        (Tab::Progress, Depth::Etcd) => keys::TAB_PROGRESS,
+        (Tab::Progress, Depth::Paper) => keys::TAB_FOLLOWERS,
+        (Tab::Node, _) => keys::TAB_NODE,
+        (Tab::Quorum, Depth::Etcd) => keys::TAB_QUORUM,
+        (Tab::Quorum, Depth::Paper) => keys::TAB_MAJORITY,
+        (Tab::Clients, _) => keys::TAB_CLIENTS,
+        (Tab::Safety, _) => keys::TAB_SAFETY,
+    }
+}
+
+/// Returns the lines at the top of a tab. The Progress and Node tabs have their own, and the Calls
+/// and Message tabs need none.
+pub fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
+    match tab {
+        Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => Vec::new(),
+        Tab::Quorum => quorum_summaries(store),
+        Tab::Clients
+            if store.lab().finished_request_count() == 0
+                && store.lab().open_requests().is_empty() =>
+        {
+            Vec::new()
+        }
+        Tab::Clients => {
+            let text = clients_summary(store, &store.lab().open_requests());
+            vec![SummaryVm::neutral(store.text(keys::FOLD_CLIENTS), text)]
+        }
+        Tab::Safety => vec![safety_summary(store)],
+    }
+}
+
+/// Returns a line for each leader and candidate.
+fn quorum_summaries(store: &Store) -> Vec<SummaryVm> {
+    let key = match store.depth() {
+        Depth::Etcd => keys::TAB_QUORUM_OF,
+        Depth::Paper => keys::FOLD_MAJORITY_OF,
+    };
+    let line = |node: &NodeView| {
+        let title = store.fill(key, args![node = labels::node(node.id)]);
+        SummaryVm::neutral(title, quorum_summary(store, node))
+    };
+    let nodes = store.lab().nodes();
+    let leaders_and_candidates = running_nodes_by_term(&nodes, |role| role != StateType::Follower);
+    leaders_and_candidates.into_iter().map(line).collect()
+}
+
+fn safety_summary(store: &Store) -> SummaryVm {
+    let lab = store.lab();
+    let is_doubtful = lab
+        .recording()
+        .is_some_and(|trace| trace.has_likely_typos());
+    let is_stalled = lab
+        .recording()
+        .is_some_and(|trace| trace.liveness() != Liveness::Live);
+    let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
+        (0, _) if store.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
+        (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
+        (0, _) if is_stalled => (keys::FOLD_NO_PROGRESS, 0, Tone::Neutral),
+        (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
+        (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),
+        (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),
+    };
+    SummaryVm {
+        title: store.text(keys::FOLD_RULES),
+        text: store.fill(key, args![count]),
+        tone,
+    }
+}
+
+/// Counts a candidate's votes, or says whether a leader is waiting for acknowledgements. Like the
+/// rest of the tab, it uses only the node's own state, and not the disks of other nodes.
+fn quorum_summary(store: &Store, node: &NodeView) -> String {
+    if node.role != StateType::Leader {
+        return labels::votes(store.locale(), node);
+    }
+    let log = &node.log;
+    if log.last == log.committed {
+        return store.fill(keys::FOLD_ALL_COMMITTED, args![index = log.last]);
+    }
+    store.text(keys::FOLD_ACKNOWLEDGEMENTS)
+}
+
+/// Summarizes the pending requests or, if there are none, the finished ones.
+fn clients_summary(store: &Store, open: &[RequestView]) -> String {
+    match open {
+        [] => match unanswered_count(store) {
+            0 => store.text(keys::FOLD_ANSWERED),
+            count => store.fill(keys::FOLD_UNANSWERED, args![count]),
+        },
+        [one] => store.fill(keys::FOLD_ONE_WAITS, args![request = one.request]),
+        _ => store.fill(keys::FOLD_WAITING, args![count = open.len()]),
+    }
+}
+
+/// Counts the requests that timed out or whose node crashed before it responded.
+fn unanswered_count(store: &Store) -> usize {
+    let finished = store.lab().finished_requests(usize::MAX);
+    let outcomes = finished
+        .iter()
+        .filter_map(|request| request.ending.as_ref());
+    outcomes
+        .filter(|ending| matches!(ending.outcome, RequestOutcome::Unknown { .. }))
+        .count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::View;
+
+    #[test]
+    fn the_paper_view_has_the_same_tabs_under_the_papers_names() {
+        let mut store = Store::fresh();
+        let labels = |store: &Store| {
+            tabs(store)
+                .into_iter()
+                .map(|tab| tab.label)
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        assert_eq!(
+            labels(&store),
+            "Calls Message Progress Node Quorum Clients Safety"
+        );
+        store.reduce(View::OpenTab(Tab::Quorum));
+        store.reduce(View::Depth(Depth::Paper));
+        assert_eq!(
+            labels(&store),
+            "Calls Message Followers Node Majority Clients Safety"
+        );
+        let open = tabs(&store).into_iter().filter(|tab| tab.is_open);
+        assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);
+    }
+}

@@ -1,0 +1,129 @@
+//! The current state as plain text, for an email, a bug report or a note.
+use super::{labels, narration};
+use crate::i18n::{args, keys};
+use crate::store::Store;
+use cluster::view::{Durability, NodeView};
+use raft_core::Index;
+
+/// Number of entries that are listed per log. Earlier entries are only counted.
+const MAX_ENTRIES: Index = 24;
+
+/// Returns the caption lines for an exported diagram: the run and its position, any warning about
+/// disabled rules, and the headline.
+pub fn caption(store: &Store) -> Vec<String> {
+    let text = describe_state(store);
+    let lines = text.lines().take_while(|line| !line.is_empty());
+    lines.map(str::to_owned).collect()
+}
+
+/// Describes the run, its position, the last step, every log and every `Progress`.
+pub fn describe_state(store: &Store) -> String {
+    let lab = store.lab();
+    let mut text = format!("Raftglass · {}\n", heading(store));
+    if let Some(warning) = super::settings::disabled_rules_warning(store) {
+        text.push_str(&format!("{warning}\n"));
+    }
+    if let Some(warning) = super::puzzle::warning(store) {
+        let title = store.text(keys::PUZZLE_IMPOSSIBLE);
+        text.push_str(&format!("{title} {}\n", warning.text));
+    }
+    let headline = narration::headline(store);
+    if !headline.is_empty() {
+        text.push_str(&format!("{headline}\n"));
+    }
+    text.push('\n');
+    for node in &lab.nodes() {
+        text.push_str(&format!(
+            "{} {} t{}  {}\n    {} {}  {} {}\n",
+            labels::node(node.id),
+            labels::role(store.locale(), node),
+            node.term,
+            format_log(store, node),
+            store.text(keys::TEXT_COMMITTED),
+            node.log.committed,
+            store.text(keys::TEXT_APPLIED),
+            node.log.machine,
+        ));
+        for progress in super::progress::followers(node).filter(|_| node.up) {
+            text.push_str(&format!(
+                "    → {} {} Match {} Next {}{}\n",
+                labels::node(progress.follower),
+                labels::progress_state(progress.state),
+                progress.matched,
+                progress.next,
+                if progress.paused { " ‖" } else { "" },
+            ));
+        }
+    }
+    text
+}
+
+/// Returns the name of the run, its seed and its position.
+fn heading(store: &Store) -> String {
+    let (name, seed) = (super::header::title(store), store.run.setup.seed);
+    let label = store.text(keys::MENU_SEED);
+    format!("{name} · {label} {seed} · {}", position_text(store))
+}
+
+/// Returns the position, such as `event 12 of 40`, and the virtual time.
+pub fn position_text(store: &Store) -> String {
+    let timeline = &store.run.timeline;
+    let ordinal = |position| timeline.summary_at(position).ordinal;
+    let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
+    let event = store.fill(keys::TIME_POSITION, args![position, len]);
+    format!("{event} · {}", labels::time(timeline.lab().now_ms()))
+}
+
+/// Formats a log as in `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, then each entry's index and term.
+/// `~` means that the entry is not durable yet.
+fn format_log(store: &Store, node: &NodeView) -> String {
+    let lab = store.lab();
+    let (snapshot, last) = (node.log.snapshot, node.log.last);
+    let first = node.log.first.max(last.saturating_sub(MAX_ENTRIES - 1));
+    let mut parts = Vec::new();
+    if snapshot.0 > 0 {
+        parts.push(format!("[≤{} t{}]", snapshot.0, snapshot.1));
+    }
+    if first > node.log.first {
+        parts.push(format!("+{}", first - node.log.first));
+    }
+    parts.extend(lab.entries(node.id, first..=last).iter().map(|cell| {
+        let suffix = match cell.durability {
+            Durability::Stored => "",
+            Durability::Written | Durability::Unstable => "~",
+        };
+        format!("{}:t{}{suffix}", cell.index, cell.term)
+    }));
+    if parts.is_empty() {
+        return "–".to_owned();
+    }
+    parts.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::Client;
+
+    #[test]
+    fn contains_every_log_and_every_progress() {
+        let mut store = Store::fresh();
+        store.reduce(Client::ProposeDraft);
+        let text = describe_state(&store);
+        for node in ["n1 ", "n2 ", "n3 "] {
+            assert!(text.lines().any(|line| line.starts_with(node)), "{text}");
+        }
+        assert!(text.contains("2:t1~"), "the new entry is unstable: {text}");
+        assert_eq!(text.matches("→ n").count(), 2, "{text}");
+    }
+
+    #[test]
+    fn mentions_a_modified_raft() {
+        use cluster::input::{Input, Setting};
+        let mut store = Store::fresh();
+        let rule = cluster::rule::Rule::PersistVote;
+        let setting = Setting::Rule { rule, on: false };
+        store.reduce(Input::Set(setting));
+        assert!(describe_state(&store).contains("persist-vote"));
+    }
+}

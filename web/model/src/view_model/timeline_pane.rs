@@ -1,0 +1,187 @@
+//! The timeline, which is also a slider. It has a lane for each node's roles, lines for the
+//! messages between them, and markers for important events. Its axis counts events, so steps
+//! without an event take no space.
+mod axis;
+mod drawing;
+mod requests;
+mod targets;
+#[cfg(test)]
+mod tests;
+pub mod tracks;
+
+use super::style::{Hue, RoleStyle};
+use crate::i18n::{Locale, args, keys};
+use crate::store::Store;
+use crate::store::prefs::Depth;
+use axis::Axis;
+use std::rc::Rc;
+pub use targets::MessageTarget;
+use timeline::{EventFilter, Timeline};
+
+/// The content of the timeline.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimelineVm {
+    /// The drawing, which changes only when the run grows or the visible window moves.
+    pub drawing: Rc<DrawingVm>,
+    /// The x coordinate of the current position.
+    pub cursor: i32,
+    /// In a lesson, the x coordinate from which the rest of the run is hidden.
+    pub hidden_from_x: Option<i32>,
+    /// The path of the selected message's line, if the sequence diagram has it.
+    pub selected_line: Option<String>,
+    /// The current position.
+    pub position: usize,
+    /// The last position that can be selected.
+    pub end: usize,
+    /// The slider's value as text, such as `event 12 of 40, 1,234 ms`.
+    pub value: String,
+    /// The label of the slider.
+    pub label: String,
+}
+
+/// The static part of the timeline, in pixels.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DrawingVm {
+    pub width: i32,
+    pub height: i32,
+    /// A lane for each node, ordered by id.
+    pub lanes: Vec<LaneVm>,
+    /// The lines for messages.
+    pub messages: Vec<PathVm>,
+    /// The labels of messages; empty if there is no room.
+    pub message_labels: Vec<MessageLabelVm>,
+    /// The messages that can be clicked; empty unless the timeline is a sequence diagram.
+    pub message_targets: Vec<MessageTarget>,
+    /// The bars for client requests.
+    pub requests: Vec<PathVm>,
+    /// The lane of client requests, if it is shown.
+    pub client_lane: Option<ClientLaneVm>,
+    /// The markers for important events.
+    pub markers: Vec<PathVm>,
+    /// The periods of leadership in the overview of the whole run.
+    pub overview_bands: Vec<BandVm>,
+    /// A note that not all messages are drawn.
+    pub omission_note: Option<String>,
+    pub axis: Axis,
+}
+
+/// All shapes of one style, combined into a single SVG path.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PathVm {
+    /// The value of the `class` attribute.
+    pub class: &'static str,
+    /// The value of the `d` attribute.
+    pub data: String,
+}
+
+impl PathVm {
+    fn empty(class: &'static str) -> Self {
+        Self {
+            class,
+            data: String::new(),
+        }
+    }
+}
+
+/// The type of a message, written next to its line.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct MessageLabelVm {
+    pub x: i32,
+    pub y: i32,
+    pub text: &'static str,
+}
+
+/// The lane of client requests.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClientLaneVm {
+    pub name: String,
+    /// The vertical centre.
+    pub y: i32,
+}
+
+/// A period in which a node kept its role and its term.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct BandVm {
+    pub left: i32,
+    pub right: i32,
+    pub role: RoleStyle,
+    pub hue: Hue,
+}
+
+/// The history of one node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LaneVm {
+    /// The vertical centre.
+    pub y: i32,
+    /// The height of a leader's band.
+    pub height: i32,
+    /// The node's name, such as `n1`; empty if there is no room.
+    pub name: String,
+    pub bands: Vec<BandVm>,
+}
+
+/// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the branch tracks.
+pub fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
+    let presentation = &store.view.presentation;
+    let options = TimelineOptions {
+        zoom: presentation.timeline_zoom,
+        event_filter: store.playback.event_filter,
+        tall: presentation.tall_timeline,
+        depth: store.depth(),
+        visible_to: store.study.lesson.as_ref().map(|lesson| {
+            let position = store.position();
+            position.max(lesson.anchor().position)
+        }),
+    };
+    let height = height as i32 - tracks::height(store);
+    let size = (width as i32, height.max(MIN_HEIGHT));
+    let vm = from_timeline(&store.run.timeline, size, store.locale(), options);
+    let mut targets = vm.drawing.message_targets.iter();
+    let selected = targets.find(|target| store.selection.message == Some(target.id));
+    TimelineVm {
+        selected_line: selected.map(MessageTarget::path),
+        ..vm
+    }
+}
+
+/// The minimum height of the timeline, however many branches there are.
+const MIN_HEIGHT: i32 = 40;
+
+/// Display options of the timeline.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct TimelineOptions {
+    /// The zoom level. Each level doubles the scale.
+    pub zoom: i8,
+    /// The kind of event to show; `None` shows all.
+    pub event_filter: Option<EventFilter>,
+    /// Whether the timeline is enlarged, which adds the lane of client requests.
+    pub tall: bool,
+    /// The view whose names the labels of messages use.
+    pub depth: Depth,
+    /// The last visible position; `None` shows the whole run.
+    pub visible_to: Option<usize>,
+}
+
+/// Lays out a timeline of `size` (width and height) pixels.
+pub fn from_timeline(
+    timeline: &Timeline,
+    size: (i32, i32),
+    locale: Locale,
+    options: TimelineOptions,
+) -> TimelineVm {
+    let axis = Axis::new(timeline, size, options);
+    let summary = timeline.summary_at(timeline.position());
+    let all = timeline.summary_at(timeline.len()).ordinal;
+    let value = args![event = summary.ordinal, all, ms = summary.at_ms];
+    let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
+    TimelineVm {
+        cursor: axis.x(timeline.position()),
+        selected_line: None,
+        position: timeline.position(),
+        end: hidden_after.unwrap_or(timeline.len()),
+        hidden_from_x: hidden_after.map(|last| axis.x(last)),
+        value: locale.format(keys::PICTURE_STRIP_VALUE, value),
+        label: locale.get(keys::PICTURE_STRIP_LABEL).into_owned(),
+        drawing: Rc::new(drawing::draw(timeline, &axis, size, locale, options)),
+    }
+}

@@ -1,0 +1,171 @@
+//! The axis of the timeline: the window of visible events, and the x coordinate of each position.
+use super::TimelineOptions;
+use timeline::{StepSummaries, Timeline};
+
+/// The space for the names of the nodes.
+const NAME_WIDTH: i32 = 26;
+/// A shorter timeline shows no names.
+pub(super) const MIN_HEIGHT_FOR_NAMES: i32 = 60;
+/// The space for the names if there is a lane of client requests.
+const NAME_WIDTH_WITH_CLIENT: i32 = 46;
+/// The space after the axis, and before it if there are no names.
+const MARGIN: i32 = 8;
+/// The minimum width of an event. If not all events fit, a window around the current one is shown.
+const MIN_EVENT_WIDTH: i32 = 4;
+/// Maximum width of an event.
+const MAX_EVENT_WIDTH: i32 = 16;
+/// The window moves in this many steps per width, so that the drawing is stable while the cursor
+/// moves.
+const PAGES_PER_WINDOW: usize = 4;
+/// Up to this height the timeline has no overview.
+const MAX_HEIGHT_WITHOUT_OVERVIEW: i32 = 48;
+/// The height of the overview of the whole run.
+const OVERVIEW_HEIGHT: i32 = 9;
+/// The minimum width available to the axis.
+const MIN_AXIS_WIDTH: i32 = 40;
+/// The highest zoom level.
+const MAX_ZOOM: i8 = 8;
+
+/// The window of visible events and its scale. Events are identified by their ordinal number.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Axis {
+    pub left: i32,
+    /// The right edge of the used space.
+    pub right: i32,
+    /// The right edge of the available space.
+    pub max_right: i32,
+    /// The first event of the window.
+    pub first: usize,
+    pub last: usize,
+    /// The ordinal of the last event of the run, which is also the number of events.
+    pub all: usize,
+    /// The position of each event of the window.
+    positions: Vec<usize>,
+    /// The first position in the window.
+    from: usize,
+    /// The event of each position in the window, starting at `from`.
+    ordinals: Vec<usize>,
+    /// The positions of evenly spaced events across the whole run.
+    overview_positions: Vec<usize>,
+    /// The top of the overview, in which the pointer selects from the whole run. `None` if the
+    /// window shows the whole run or if there is no room.
+    pub overview_top: Option<i32>,
+}
+
+impl Axis {
+    /// Chooses the window for a timeline of this size. Each zoom level doubles the minimum width of
+    /// an event.
+    pub fn new(timeline: &Timeline, (width, height): (i32, i32), options: TimelineOptions) -> Self {
+        let min_event = MIN_EVENT_WIDTH << options.zoom.clamp(0, MAX_ZOOM);
+        let summaries = timeline.summaries();
+        let all = summaries.last().ordinal;
+        let current = timeline.summary_at(timeline.position()).ordinal;
+        let has_requests = options.tall && timeline.chronicle().requests().next().is_some();
+        let left = match height {
+            ..MIN_HEIGHT_FOR_NAMES => MARGIN,
+            _ if has_requests => NAME_WIDTH_WITH_CLIENT,
+            _ => NAME_WIDTH,
+        };
+        let max_right = (width - MARGIN).max(left + MIN_AXIS_WIDTH);
+        let capacity = ((max_right - left) / min_event).max(2) as usize;
+        let is_partial = all > capacity;
+        let ((first, last), right, overview_positions) = if is_partial {
+            let stops = overview_stops(summaries, all);
+            (window(current, all, capacity), max_right, stops)
+        } else {
+            let widest = all.max(1) as i32 * MAX_EVENT_WIDTH.max(min_event);
+            ((0, all), max_right.min(left + widest), Vec::new())
+        };
+        let from = summaries.partition_point(|summary| summary.ordinal < first);
+        let to = summaries.partition_point(|summary| summary.ordinal <= last);
+        let ordinals: Vec<usize> = summaries
+            .range(from..to)
+            .map(|summary| summary.ordinal)
+            .collect();
+        Axis {
+            left,
+            right,
+            max_right,
+            first,
+            last,
+            all,
+            positions: event_positions(&ordinals, from, first, last),
+            from,
+            ordinals,
+            overview_positions,
+            overview_top: (is_partial && height > MAX_HEIGHT_WITHOUT_OVERVIEW)
+                .then_some(height - OVERVIEW_HEIGHT),
+        }
+    }
+
+    /// Returns the x coordinate of a position, clamped to the window.
+    pub fn x(&self, position: usize) -> i32 {
+        let ordinal = match position.checked_sub(self.from) {
+            None => self.first,
+            Some(at) => self.ordinals.get(at).copied().unwrap_or(self.last),
+        };
+        let count = (self.last - self.first).max(1);
+        self.left + ((self.right - self.left) as usize * (ordinal - self.first) / count) as i32
+    }
+
+    /// Returns the position that a pointer at these coordinates selects.
+    pub fn position(&self, x: f64, y: f64) -> usize {
+        let width = f64::from(self.right - self.left).max(1.0);
+        let fraction = ((x - f64::from(self.left)) / width).clamp(0.0, 1.0);
+        let stops = match self.overview_top {
+            Some(top) if y >= f64::from(top) => &self.overview_positions,
+            _ => &self.positions,
+        };
+        let at = fraction * stops.len().saturating_sub(1) as f64;
+        stops.get(at.round() as usize).copied().unwrap_or(0)
+    }
+
+    /// Returns the average width of a step in hundredths of a pixel, at least 1.
+    pub fn step_width_hundredths(&self) -> i32 {
+        let steps = self.ordinals.len().max(1) as i32;
+        ((self.right - self.left) * 100 / steps).max(1)
+    }
+
+    /// Returns the first and the last position in the window.
+    pub fn position_range(&self) -> (usize, usize) {
+        (self.from, self.from + self.ordinals.len().saturating_sub(1))
+    }
+
+    /// Returns the x coordinate of an event in the overview.
+    pub fn overview_x(&self, ordinal: usize) -> i32 {
+        self.left + ((self.max_right - self.left) as usize * ordinal / self.all.max(1)) as i32
+    }
+}
+
+/// Returns the first and last event of a window of `capacity` events around `current`. The window
+/// moves a page at a time.
+fn window(current: usize, all: usize, capacity: usize) -> (usize, usize) {
+    let page = (capacity / PAGES_PER_WINDOW).max(1);
+    let first = (current / page).saturating_sub(PAGES_PER_WINDOW / 2) * page;
+    let first = first.min(all - capacity);
+    (first, first + capacity)
+}
+
+/// Number of selectable points in the overview.
+const OVERVIEW_STOPS: usize = 400;
+
+/// Returns the positions of evenly spaced events across the whole run.
+fn overview_stops(summaries: &StepSummaries, all: usize) -> Vec<usize> {
+    let event = |stop: usize| all * stop / OVERVIEW_STOPS;
+    (0..=OVERVIEW_STOPS)
+        .map(|stop| summaries.partition_point(|summary| summary.ordinal < event(stop)))
+        .collect()
+}
+
+/// Returns the first position of each event from `first` to `last`. `ordinals` has the event of
+/// each position, starting at position `from`. An event that shares a step with others gets the
+/// position of that step.
+fn event_positions(ordinals: &[usize], from: usize, first: usize, last: usize) -> Vec<usize> {
+    let mut stops: Vec<usize> = Vec::with_capacity(last - first + 1);
+    for (at, ordinal) in ordinals.iter().enumerate() {
+        while first + stops.len() <= *ordinal {
+            stops.push(from + at);
+        }
+    }
+    stops
+}

@@ -1,0 +1,134 @@
+//! Draws branches as tracks under the timeline. Each track starts where its branch forks, and
+//! clicking it switches to the branch.
+use super::TimelineOptions;
+use super::axis::Axis;
+use crate::action::{Action, Run};
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::view_model::menu::branch_name;
+use timeline::Branch;
+
+/// The height of a track.
+pub const TRACK_HEIGHT: i32 = 22;
+/// Maximum number of tracks, latest first. The playback panel lists all branches.
+pub const MAX_TRACKS: usize = 3;
+/// Minimum length of a track, so that it can be clicked.
+const MIN_LENGTH: i32 = 28;
+/// The space that a label needs after the end of its track.
+const LABEL_WIDTH: i32 = 200;
+/// Longer branches count as this many steps, so that their length cannot overflow.
+const MAX_MEASURED_STEPS: usize = 1_000_000;
+
+/// One branch.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TrackVm {
+    /// The x coordinate of the fork.
+    pub left: i32,
+    /// The x coordinate of the branch's end.
+    pub right: i32,
+    /// The vertical centre.
+    pub y: i32,
+    /// Whether the branch forks before the visible window.
+    pub forks_before_window: bool,
+    /// The name of the branch, which gives its fork and its first input.
+    pub label: String,
+    /// Whether the label is left of the track, because there is no room on its right.
+    pub is_label_left: bool,
+    pub is_compared: bool,
+    pub action: Action,
+}
+
+/// The tracks of the most recent branches.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TracksVm {
+    pub width: i32,
+    pub height: i32,
+    /// The tracks, latest first.
+    pub list: Vec<TrackVm>,
+    /// The accessible name of the group.
+    pub label: String,
+}
+
+/// Returns the height of all tracks, which is 0 unless the timeline is enlarged and has branches.
+pub fn height(store: &Store) -> i32 {
+    if store.view.presentation.tall_timeline {
+        store.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT
+    } else {
+        0
+    }
+}
+
+/// Builds the tracks. Returns `None` if there are none to draw.
+pub fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
+    let timeline = &store.run.timeline;
+    if height(store) == 0 {
+        return None;
+    }
+    let options = TimelineOptions {
+        zoom: store.view.presentation.timeline_zoom,
+        tall: true,
+        ..TimelineOptions::default()
+    };
+    let axis = Axis::new(timeline, (width as i32, TRACK_HEIGHT), options);
+    let latest = timeline.branches().iter().enumerate().rev();
+    let rows = (0..).zip(latest.take(MAX_TRACKS));
+    let list = rows.map(|(row, branch)| track(store, &axis, row, branch));
+    Some(TracksVm {
+        width: width as i32,
+        height: height(store),
+        list: list.collect(),
+        label: store.text(keys::TIME_BRANCHES),
+    })
+}
+
+/// Lays out the track in `row` for the branch with index `number`.
+fn track(store: &Store, axis: &Axis, row: i32, (number, branch): (usize, &Branch)) -> TrackVm {
+    let (from, to) = axis.position_range();
+    let x1 = axis.x(branch.at.clamp(from, to));
+    let length = branch.len().min(MAX_MEASURED_STEPS) as i32 * axis.step_width_hundredths() / 100;
+    let x2 = (x1 + length).clamp(x1 + MIN_LENGTH, (x1 + MIN_LENGTH).max(axis.max_right));
+    TrackVm {
+        left: x1,
+        right: x2,
+        y: row * TRACK_HEIGHT + TRACK_HEIGHT / 2,
+        forks_before_window: branch.at < from,
+        label: branch_name(store, branch),
+        is_label_left: x2 > axis.max_right - LABEL_WIDTH,
+        is_compared: matches!(&store.run.comparison.branch, Some(compared) if compared.index == number),
+        action: Action::Run(Run::SwitchBranch(number)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::{Time, View};
+    use cluster::input::{Input, NodeInput};
+
+    #[test]
+    fn a_branch_starts_at_its_fork_and_a_click_switches_to_it() {
+        let mut store = Store::fresh();
+        store.reduce(View::ToggleTallTimeline);
+        assert_eq!(tracks(&store, 900.0), None);
+        let fork = store.position();
+        store.repeat(30, Time::Step);
+        let end = store.run.timeline.len();
+        store.reduce(Time::Seek(fork));
+        store.reduce(Input::Node(2, NodeInput::Crash));
+        let shown = tracks(&store, 900.0).expect("the run has a branch");
+        let [track] = &shown.list[..] else {
+            panic!("one track: {shown:?}");
+        };
+        let axis = Axis::new(
+            &store.run.timeline,
+            (900, TRACK_HEIGHT),
+            TimelineOptions::default(),
+        );
+        assert_eq!(track.left, axis.x(fork));
+        assert!(track.label.starts_with("from event"), "{}", track.label);
+        assert!(track.right >= track.left + MIN_LENGTH);
+        assert_eq!(shown.height, height(&store));
+        store.reduce(track.action.clone());
+        assert_eq!(store.run.timeline.len(), end);
+    }
+}
