@@ -11,7 +11,6 @@ use anyhow::{Context, Result, bail};
 use base64::{Engine, prelude::BASE64_STANDARD};
 
 use crate::{
-    function_order,
     licenses::{Licenses, Product},
     output_dir,
     page::{self, APP, Profile, files_in, root},
@@ -55,8 +54,6 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
     for module in modules {
         page::bind(Profile::Page, &module, &dir)?;
     }
-    let main = dir.join(APP).join(format!("{}_bg.wasm", page::MODULE));
-    fs::write(&main, function_order::reorder(&fs::read(&main)?)?)?;
     page::copy_static(&dir)?;
     page::copy_index(&dir)?;
     minify(&dir)?;

@@ -6,7 +6,6 @@ mod browser;
 mod commands;
 mod dist;
 mod extras;
-mod function_order;
 #[cfg(test)]
 mod hosting;
 mod js_lints;
