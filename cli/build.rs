@@ -5,24 +5,8 @@ use std::process::Command;
 use std::{env, fs};
 use walkdir::WalkDir;
 
-/// The files and directories that the web app is built from.
-const SOURCES: [&str; 15] = [
-    "index.html",
-    "static",
-    "lessons",
-    "raft-core/src",
-    "raft-core/traced",
-    "sim",
-    "web",
-    "etcd-tools/etcd-archive/src",
-    "etcd-tools/etcd-logs/src",
-    "text/etcd-text/src",
-    "etcd-tools/etcd-wal/src",
-    "etcd-tools/logs-page",
-    "puzzles/puzzle-page",
-    "xtask",
-    "Cargo.lock",
-];
+/// The paths that determine how the site is built from its sources.
+const BUILD_TOOLS: &[&str] = &["xtask", "Cargo.lock"];
 
 fn main() {
     // Windows gives the main thread a stack of 1 MB. The depth limits are tested with Linux's 8 MB.
@@ -65,7 +49,7 @@ fn challenge_tuples(dir: &Path) -> Vec<String> {
 /// Builds the web app and returns a Rust tuple of name and content for each of its files. The build
 /// uses a separate target directory, because cargo holds the lock of the main one.
 fn build_page_tuples(root: &Path, out: &Path) -> Vec<String> {
-    for source in SOURCES {
+    for source in site_sources::PATHS.iter().chain(BUILD_TOOLS) {
         println!("cargo:rerun-if-changed={}", root.join(source).display());
     }
     let dir = out.join("page");

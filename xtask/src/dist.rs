@@ -9,6 +9,7 @@ use std::{
 
 use anyhow::{Context, Result, bail};
 use base64::{Engine, prelude::BASE64_STANDARD};
+use site_sources::CSP;
 
 use crate::{
     licenses::{Licenses, Product},
@@ -16,9 +17,6 @@ use crate::{
     page::{self, APP, Profile, files_in, root},
     process::{Binaries, run},
 };
-
-/// The site's Content-Security-Policy. The browser tests send the same text as a header.
-const CSP: &str = include_str!("../csp.txt").trim_ascii();
 
 /// The policy is inserted after this element, before anything that it governs.
 const CHARSET: &str = "<meta charset=\"utf-8\">";

@@ -24,7 +24,6 @@ mod suite_tests;
 mod test_output;
 #[cfg(test)]
 mod tidy;
-mod traced_sources;
 mod trunk;
 
 use std::{env, process::ExitCode};

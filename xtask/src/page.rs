@@ -10,12 +10,12 @@ use std::{
 };
 
 use anyhow::{Context, Result, bail, ensure};
+use site_sources::traced_functions;
 use walkdir::WalkDir;
 use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::process::{cargo, output, run};
-use crate::traced_sources;
 
 /// The compilation target of the web app.
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
@@ -212,7 +212,7 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     copy(EXAMPLE, &dir.join(APP).join("logs-example"), |name| {
         name.replace(".log.gz", ".bin")
     })?;
-    let sources = serde_json::to_string(&traced_sources::collect(&root())?)?;
+    let sources = serde_json::to_string(&traced_functions::collect(&root())?)?;
     fs::write(dir.join(APP).join("inspector/source.json"), sources)?;
     Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
 }

@@ -17,30 +17,6 @@ use crate::page::{self, Profile, files_in, root, target_dir};
 /// The default for `--port`.
 pub(crate) const PORT: u16 = 8080;
 
-/// The files and directories that the web app is built from.
-pub(crate) const SOURCES: [&str; 20] = [
-    "Cargo.toml",
-    "index.html",
-    "static",
-    "lessons",
-    "challenges",
-    "raft-core/Cargo.toml",
-    "raft-core/src",
-    "raft-core/traced",
-    "sim",
-    "web",
-    "etcd-tools/etcd-archive/Cargo.toml",
-    "etcd-tools/etcd-archive/src",
-    "etcd-tools/etcd-logs/Cargo.toml",
-    "etcd-tools/etcd-logs/src",
-    "text/etcd-text/Cargo.toml",
-    "text/etcd-text/src",
-    "etcd-tools/etcd-wal/Cargo.toml",
-    "etcd-tools/etcd-wal/src",
-    "etcd-tools/logs-page",
-    "puzzles/puzzle-page",
-];
-
 /// A script that reloads the page after the next build, when the server responds to `changed`. It
 /// also reloads after the server restarts.
 const RELOAD: &str = "\
@@ -137,7 +113,7 @@ fn watch(dir: &Path, builds: &Builds, mut seen: Fingerprint) {
 /// Returns a value that changes whenever a source file is added, removed or edited.
 fn source_fingerprint() -> Fingerprint {
     let mut files: Vec<PathBuf> = Vec::new();
-    for source in SOURCES.map(|source| root().join(source)) {
+    for source in site_sources::PATHS.iter().map(|source| root().join(source)) {
         match files_in(&source) {
             Ok(names) => files.extend(names.iter().map(|name| source.join(name))),
             Err(_) => files.push(source),
@@ -189,15 +165,25 @@ mod tests {
         }
     }
 
-    /// `cli/build.rs` has its own list, because the CLI embeds the web app.
     #[test]
-    fn the_etcd_crates_of_the_logs_page_are_watched() {
-        let manifest = include_str!("../../etcd-tools/logs-page/Cargo.toml");
-        for line in manifest.lines().filter(|line| line.starts_with("etcd-")) {
-            let source = line.replace(".workspace = true", "/src");
-            let mut sources = super::SOURCES.into_iter();
-            let source = sources.find(|path| path.ends_with(&source)).expect(line);
-            assert!(include_str!("../../cli/build.rs").contains(source));
+    fn every_crate_of_the_site_is_watched() -> anyhow::Result<()> {
+        use crate::page::{LOGS, MODULE, PUZZLE, root};
+        use crate::process::{cargo, output};
+
+        let mut tree = cargo();
+        tree.args(["tree", "--edges=normal,build", "--prefix=none"]);
+        tree.args([MODULE, LOGS, PUZZLE].map(|name| format!("--package={name}")));
+        let tree = output(&mut tree)?;
+        let root = root().canonicalize()?;
+        // Cargo prints the directory of a local crate in parentheses.
+        let dirs = tree.split(['(', ')']).map(std::path::Path::new);
+        let dirs: Vec<_> = dirs.filter(|dir| dir.is_absolute()).collect();
+        assert!(dirs.len() > 3, "{tree}");
+        for dir in dirs {
+            let source = dir.canonicalize()?.join("src");
+            let mut watched = site_sources::PATHS.iter().map(|path| root.join(path));
+            assert!(watched.any(|path| source.starts_with(path)), "{dir:?}");
         }
+        Ok(())
     }
 }

@@ -60,7 +60,7 @@ mod tests {
         let (_, rest) = config.split_once("watch = [").expect("a watch list");
         let (list, _) = rest.split_once(']').expect("the list ends");
         let watched: Vec<&str> = list.split('"').skip(1).step_by(2).collect();
-        assert_eq!(watched, crate::serve::SOURCES);
+        assert_eq!(watched, site_sources::PATHS);
         for path in watched {
             assert!(page::root().join(path).exists(), "{path}");
         }

@@ -21,7 +21,7 @@ use crate::{Error, Result};
 
 /// The Content-Security-Policy of the web app. `cargo xtask build` writes the same policy into the
 /// HTML.
-pub const CSP: &str = include_str!("../../../xtask/csp.txt").trim_ascii();
+pub const CSP: &str = site_sources::CSP;
 
 /// A server on a free local port. Dropping it stops the server.
 #[derive(Debug)]

@@ -231,7 +231,6 @@ mod tests {
 
     #[test]
     fn the_notice_and_the_guide_say_that_only_the_element_reads_other_origins() {
-        assert!(include_str!("../../../xtask/csp.txt").contains("connect-src 'self';"));
         for (text, start) in [
             (include_str!("../../../docs/embedding.md"), "| `src` |"),
             (

@@ -64,16 +64,12 @@ pub fn get(table: Table, locale: Locale, key: &str) -> Option<&'static str> {
     texts(table, locale)?.get(key).map(String::as_str)
 }
 
-#[cfg(any(test, feature = "fixtures"))]
-#[path = "../../../../xtask/src/traced_sources.rs"]
-mod traced_sources;
-
 /// Returns a table as the site's build would write it.
 #[cfg(any(test, feature = "fixtures"))]
 fn read_from_repository(table: Table, file: &str) -> Texts {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     if table == Table::Source {
-        return traced_sources::collect(&root).expect("the source is readable");
+        return site_sources::traced_functions::collect(&root).expect("the source is readable");
     }
     let json = std::fs::read_to_string(root.join("static").join(file)).expect("the table exists");
     serde_json::from_str(&json).expect("the table maps strings to strings")

@@ -1,7 +1,7 @@
 //! Cuts the text of every traced function out of the Rust source, for the Calls tab.
 //!
 //! A recorded call refers to lines and columns, so the text has to come from the same build as the
-//! module. The tests of the web app include this file, which is why it uses only `std`.
+//! module.
 
 use std::{collections::BTreeMap, fs, io, path::Path};
 
@@ -10,7 +10,7 @@ const DIRECTORIES: [&str; 2] = ["raft-core/src", "sim/cluster/src"];
 
 /// Maps `FILE:LINE` of each traced function in the workspace at `root` to its text. The first line
 /// of the text is the function's qualified name, such as `Raft::step`.
-pub(crate) fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
+pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
     let mut functions = BTreeMap::new();
     let mut pending = Vec::from(DIRECTORIES.map(String::from));
     while let Some(name) = pending.pop() {

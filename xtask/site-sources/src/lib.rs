@@ -1,0 +1,31 @@
+//! What the site is built from, for xtask, the CLI's build script and tests.
+//!
+//! This crate is internal. It has no dependencies, so that it delays no build.
+
+pub mod traced_functions;
+
+/// The files and directories that the site is built from, relative to the repository root.
+pub const PATHS: &[&str] = &[
+    "Cargo.toml",
+    "index.html",
+    "static",
+    "lessons",
+    "challenges",
+    "raft-core/Cargo.toml",
+    "raft-core/src",
+    "raft-core/traced",
+    "sim",
+    "text",
+    "web",
+    "etcd-tools/etcd-archive/Cargo.toml",
+    "etcd-tools/etcd-archive/src",
+    "etcd-tools/etcd-logs/Cargo.toml",
+    "etcd-tools/etcd-logs/src",
+    "etcd-tools/etcd-wal/Cargo.toml",
+    "etcd-tools/etcd-wal/src",
+    "etcd-tools/logs-page",
+    "puzzles",
+];
+
+/// The site's Content-Security-Policy.
+pub const CSP: &str = include_str!("../csp.txt").trim_ascii();
