@@ -1,9 +1,11 @@
 //! Tests of `raftglass calls`.
 use crate::support::{TestDir, assert_like, exits, path_str, raftglass, repo_path, stdout};
 use expect_test::expect;
+use flate2::read::GzDecoder;
 use serde_json::Value;
-use std::fs;
-use std::io::Write as _;
+use std::fs::{self, File};
+use std::io;
+use test_support::corpus;
 
 const SINGLE_NODE: &str = "\
 add-nodes 1 voters=(1) index=2
@@ -32,24 +34,21 @@ restart 2
 mark back
 ";
 
-/// The recordings are not part of this project. `cargo xtask test` selects this test by its name.
 #[test]
-fn call_trees_equal_the_recordings_of_etcd() {
-    let Ok(recordings) = fs::read_dir(repo_path("../shared/design/inspector/calls")) else {
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped: etcd's call trees: put the recordings in ../shared/design/inspector/calls"
-        );
-        return;
-    };
-    let mut paths: Vec<_> = recordings.flatten().map(|entry| entry.path()).collect();
-    paths.retain(|path| path.extension().is_some_and(|name| name == "calls"));
-    assert!(!paths.is_empty(), "the directory has no recordings");
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
+fn the_call_trees_of_etcd_scripts_equal_the_recordings() {
+    let scripts = corpus::etcd_scripts("interaction");
+    let entries = fs::read_dir(repo_path("tests/recordings/calls")).expect("the directory exists");
+    let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
+    paths.retain(|path| path.extension().is_some_and(|name| name == "gz"));
+    assert!(paths.len() >= 17, "{} recordings", paths.len());
     for recording in paths {
-        let name = recording.file_name().expect("it is a file");
-        let script = repo_path("../shared/conformance/interaction").join(name);
-        let output = raftglass(&["calls", path_str(&script.with_extension("txt"))]);
-        let expected = fs::read_to_string(&recording).expect("the recording can be read");
+        let name = recording.file_prefix();
+        let script = scripts.iter().find(|(path, _)| path.file_stem() == name);
+        let (script, _) = script.unwrap_or_else(|| panic!("no script for {recording:?}"));
+        let output = raftglass(&["calls", path_str(script)]);
+        let file = File::open(&recording).expect("the recording can be read");
+        let expected = io::read_to_string(GzDecoder::new(file)).expect("it is compressed text");
         let (actual, path) = (stdout(&output), recording.display());
         for (line, (actual, expected)) in (1..).zip(actual.lines().zip(expected.lines())) {
             assert_eq!(actual, expected, "{path}:{line}");

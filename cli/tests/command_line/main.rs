@@ -2,6 +2,7 @@
 mod aliases;
 mod calls;
 mod class_lists;
+mod conformance;
 mod docs;
 mod files;
 mod find;

@@ -1,5 +1,4 @@
-//! Helpers that create and run clusters, shared by the tests of `cluster` and `swarm`.
-#![allow(dead_code, reason = "each test binary uses only some of the helpers")]
+//! Helpers that create and run clusters.
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, InputError, NodeInput};
 use cluster::view::{HostStage, NodeView};

@@ -1,6 +1,5 @@
 //! Tests that this project's and etcd's interaction scripts reproduce their recorded output,
 //! whether they run in one go or step by step.
-use crate::corpus::{self, ScriptFile};
 use cluster::event::{Event, LabEvent, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::HostStage;
@@ -8,14 +7,11 @@ use datadriven::Form;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{Interaction, Script, outputs, verify};
 use std::path::Path;
+use test_support::corpus::{self, ScriptFile};
 
 /// Returns a new interaction for a script that has no recorded output.
 fn unrecorded_interaction(text: &str) -> Interaction {
     Interaction::new(Script::parse(text, Form::Loose).expect("the script can be read"))
-}
-
-fn etcd_scripts() -> Option<Vec<ScriptFile>> {
-    corpus::etcd_scripts("interaction")
 }
 
 fn parse_script(path: &Path, text: &str) -> Script {
@@ -46,15 +42,25 @@ fn our_scripts_reproduce_their_recorded_output() {
 }
 
 #[test]
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
 fn etcd_scripts_reproduce_their_recorded_output() {
-    if let Some(scripts) = etcd_scripts() {
-        assert_passes(&scripts);
-    }
+    assert_passes(&corpus::etcd_scripts("interaction"));
 }
 
 #[test]
-fn a_cloned_interaction_resumes_with_the_same_output() {
-    for (path, text) in [corpus::own_scripts(""), etcd_scripts().unwrap_or_default()].concat() {
+fn our_scripts_resume_from_a_clone_with_the_same_output() {
+    assert_clones_resume(corpus::own_scripts(""));
+}
+
+#[test]
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
+fn etcd_scripts_resume_from_a_clone_with_the_same_output() {
+    assert_clones_resume(corpus::etcd_scripts("interaction"));
+}
+
+/// Asserts that a clone made before any step behaves as the original does.
+fn assert_clones_resume(scripts: Vec<ScriptFile>) {
+    for (path, text) in scripts {
         let mut copy = Interaction::new(parse_script(&path, &text));
         let mut as_recorded = 0;
         while let Some(line) = copy.current().map(|directive| directive.line) {
@@ -145,10 +151,9 @@ fn count_rejections(script: Script, probe: ProbeStrategy) -> [u64; 6] {
 }
 
 #[test]
-fn each_strategy_causes_the_expected_rejections() {
-    let Some(scripts) = etcd_scripts() else {
-        return;
-    };
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
+fn each_strategy_causes_the_expected_rejections_in_etcd_scripts() {
+    let scripts = corpus::etcd_scripts("interaction");
     let (path, text) = scripts
         .iter()
         .find(|(path, _)| path.ends_with("probe_and_replicate.txt"))

@@ -1,4 +1,3 @@
 //! Tests that etcd's scripts, and this project's scripts in the same grammar, reproduce their
 //! recorded output.
-mod corpus;
 mod interaction;

@@ -2,6 +2,7 @@
 use super::*;
 use cluster::view::NodeView;
 use raft_core::StateType;
+use test_support::recorded_errors;
 
 mod aliases;
 mod comments;
@@ -9,8 +10,6 @@ mod conditions;
 mod errors;
 mod initial_logs;
 mod language;
-#[path = "../../tests/recorded_errors.rs"]
-mod recorded_errors;
 mod roundtrip;
 mod simulator;
 mod warnings;

@@ -1,6 +1,9 @@
 //! Tests that the cost of a scenario grows linearly with its length.
-use crate::allocations;
 use script::{OpenOptions, open};
+use test_support::allocations::{self, Counting};
+
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;
 
 /// Runs `commands` after an election, with `SIZE` replaced by `size` and by ten times that.
 #[track_caller]

@@ -1,12 +1,12 @@
 //! Tests that the quorum and confchange scripts, both ours and etcd's, produce their recorded
 //! outputs, and that `rewrite` preserves them.
-use crate::corpus::{self, ScriptFile};
-use crate::recorded_errors;
 use datadriven::{Directive, Form};
 use expect_test::expect_file;
 use raft_core::ProbeStrategy;
 use rafttest::suites::{self, Suite};
 use script::{ScriptKind, kind_of, rewrite};
+use test_support::corpus::{self, ScriptFile};
+use test_support::recorded_errors;
 
 const SUITES: [(Suite, ScriptKind, &str); 2] = [
     (Suite::Quorum, ScriptKind::Quorum, "quorum"),
@@ -34,32 +34,42 @@ fn our_scripts_match_their_recorded_outputs() {
 }
 
 #[test]
-fn etcds_scripts_match_their_recorded_outputs() {
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
+fn etcd_scripts_match_their_recorded_outputs() {
     for (suite, _, directory) in SUITES {
-        assert_passes(suite, &corpus::etcd_scripts(directory).unwrap_or_default());
+        assert_passes(suite, &corpus::etcd_scripts(directory));
     }
 }
 
-fn scripts_of_all_kinds() -> Vec<(ScriptKind, ScriptFile)> {
-    let kinds = SUITES.map(|(_, kind, directory)| (kind, directory, directory));
-    let all = [
-        kinds[0],
-        kinds[1],
-        (ScriptKind::Interaction, "", "interaction"),
-    ];
-    let files = all.into_iter().flat_map(|(kind, own_dir, etcd_dir)| {
-        let etcd_files = corpus::etcd_scripts(etcd_dir).unwrap_or_default();
-        let files = corpus::own_scripts(own_dir).into_iter().chain(etcd_files);
-        files.map(move |file| (kind, file))
-    });
-    files.collect()
+/// Asserts that each script is recognized as `kind`, and that rewriting it changes nothing.
+fn assert_recognized_and_preserved(kind: ScriptKind, scripts: &[ScriptFile]) {
+    for (path, text) in scripts {
+        assert_eq!(kind_of(&directives(text)), kind, "{}", path.display());
+        let new = rewrite(text, ProbeStrategy::default()).expect("the script should run");
+        assert_eq!(text.trim_end(), new.trim_end(), "{}", path.display());
+    }
+}
+
+#[test]
+fn our_scripts_are_recognized_and_survive_rewriting() {
+    assert_recognized_and_preserved(ScriptKind::Interaction, &corpus::own_scripts(""));
+    for (_, kind, directory) in SUITES {
+        assert_recognized_and_preserved(kind, &corpus::own_scripts(directory));
+    }
+}
+
+#[test]
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
+fn etcd_scripts_are_recognized_and_survive_rewriting() {
+    let interactions = corpus::etcd_scripts("interaction");
+    assert_recognized_and_preserved(ScriptKind::Interaction, &interactions);
+    for (_, kind, directory) in SUITES {
+        assert_recognized_and_preserved(kind, &corpus::etcd_scripts(directory));
+    }
 }
 
 #[test]
 fn the_kind_of_a_script_follows_from_its_commands() {
-    for (kind, (path, text)) in scripts_of_all_kinds() {
-        assert_eq!(kind_of(&directives(&text)), kind, "{}", path.display());
-    }
     let kind = |text: &str| {
         kind_of(&datadriven::parse(text, Form::Loose).expect("the script should parse"))
     };
@@ -74,15 +84,6 @@ fn the_kind_of_a_script_follows_from_its_commands() {
         ScriptKind::Scenario
     );
     assert_eq!(kind("fly"), ScriptKind::Unknown);
-}
-
-#[test]
-fn rewriting_a_passing_script_changes_nothing() {
-    for (kind, (path, text)) in scripts_of_all_kinds() {
-        let new = rewrite(&text, ProbeStrategy::default()).expect("the script should run");
-        let (old_trimmed, new_trimmed) = (text.trim_end(), new.trim_end());
-        assert_eq!(old_trimmed, new_trimmed, "{kind:?} {}", path.display());
-    }
 }
 
 #[test]

@@ -5,6 +5,4 @@ mod modified_rules;
 mod recording;
 mod replay;
 mod saved;
-#[path = "../../cluster/tests/support.rs"]
-mod support;
 mod swarm;

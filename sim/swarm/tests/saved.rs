@@ -1,8 +1,7 @@
 //! Tests that runs can be saved as scripts and opened again.
-use crate::support::*;
-use cluster::Cluster;
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
+use cluster::{Cluster, ClusterConfig};
 use proptest::prelude::*;
 use script::{OpenOptions, format, library, open, write};
 use swarm::{last_message_id, machines_config, random_input, random_machine_input};
@@ -81,7 +80,8 @@ fn saving_writes_the_entire_run_from_any_position() {
 
 #[test]
 fn repeated_steps_are_combined() {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, 4)));
+    let cluster = Cluster::new(ClusterConfig::with_nodes(3, 4)).expect("a valid configuration");
+    let mut timeline = Timeline::new(Lab::Cluster(cluster));
     for input in [
         Input::Next,
         Input::Next,

@@ -1,13 +1,13 @@
 //! Tests random faults over many seeds: no invariant is violated, nothing panics, and clusters
 //! recover.
-use crate::support::*;
 use cluster::event::{
     ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
 };
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
-use cluster::view::HostStage;
+use cluster::view::{HostStage, NodeView};
 use cluster::{Cluster, ClusterConfig};
+use raft_core::StateType;
 use std::collections::BTreeMap;
 use swarm::{
     RUN_LENGTH, RandomRun, Recipe, last_message_id, machines_config, random_input,
@@ -132,10 +132,31 @@ fn clusters_recover_from_faults() {
         for input in recovery(&cluster) {
             cluster.apply(&input);
         }
-        run_for(&mut cluster, 10_000);
-        let leader = run_until_leader(&mut cluster);
-        propose(&mut cluster, leader, "x=end");
-        run_until_x_is(&mut cluster, 1..=3, "end");
+        let end = cluster.now_ms() + 10_000;
+        while cluster.peek().is_some_and(|at| at <= end) {
+            cluster.apply(&Input::Next);
+        }
+        let leader = run_until(&mut cluster, "a leader", |nodes| {
+            let leaders = nodes.iter().filter(|n| n.up && n.role == StateType::Leader);
+            leaders.max_by_key(|n| n.term).map(|n| n.id)
+        });
+        let data = "x=end".into();
+        cluster.apply(&Input::Node(leader, NodeInput::Propose { data }));
+        let has_value = |node: &NodeView| node.kv.iter().any(|(k, v)| (&**k, &**v) == ("x", "end"));
+        run_until(&mut cluster, "x=end", |nodes| {
+            nodes.iter().all(has_value).then_some(())
+        });
         assert_eq!(cluster.violations(), [], "seed {seed}");
     }
+}
+
+/// Runs until `find` returns a value for the nodes. Panics with `what` if that takes too long.
+fn run_until<T>(cluster: &mut Cluster, what: &str, find: impl Fn(&[NodeView]) -> Option<T>) -> T {
+    for _ in 0..20_000 {
+        if let Some(found) = find(&cluster.nodes()) {
+            return found;
+        }
+        cluster.apply(&Input::Next);
+    }
+    panic!("timed out waiting for {what}: {:#?}", cluster.nodes());
 }

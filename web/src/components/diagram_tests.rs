@@ -7,8 +7,7 @@ use model::view_model::fixture::{
 };
 use model::view_model::{logs, network_diagram, timeline_pane};
 use script::{self, OpenOptions};
-use std::io::Write as _;
-use std::path::Path;
+use test_support::corpus;
 use timeline::{Stop, Timeline};
 
 async fn logs_markup(run: &Timeline) -> String {
@@ -82,18 +81,9 @@ async fn the_timeline_is_a_slider() {
 }
 
 #[tokio::test]
-async fn etcd_test_scripts_can_be_drawn_throughout() {
-    let directory =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/conformance/interaction");
-    let Ok(files) = std::fs::read_dir(&directory) else {
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped: etcd's interaction scripts: copy them to ../shared/conformance/interaction"
-        );
-        return;
-    };
-    for file in files {
-        let source = std::fs::read_to_string(file.expect("a file").path()).expect("text");
+#[ignore = "needs etcd's scripts: set RAFTGLASS_ETCD_SCRIPTS"]
+async fn etcd_scripts_can_be_drawn_throughout() {
+    for (_, source) in corpus::etcd_scripts("interaction") {
         let mut run =
             script::open(&source, &OpenOptions::default()).expect("the etcd test script is valid");
         let mut steps = 0;

@@ -1,7 +1,10 @@
 //! Tests that the cost of narrating a run grows linearly with its length.
-use crate::allocations::assert_linear;
 use story::format::Depth;
+use test_support::allocations::{Counting, assert_linear};
 use timeline::Timeline;
+
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;
 
 /// Returns the trace of a single node that sets this many different keys.
 fn trace(keys: u64) -> String {

@@ -1,7 +1,5 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
-#[path = "../../../tests/allocations.rs"]
-mod allocations;
 mod compat;
 mod etcd_scripts;
 mod faults;

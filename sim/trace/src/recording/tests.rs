@@ -5,9 +5,7 @@ use cluster::input::Input;
 use expect_test::expect_file;
 use raft_core::StateType;
 use serde_json::json;
-
-#[path = "../../../tests/recorded_errors.rs"]
-mod recorded_errors;
+use test_support::recorded_errors;
 
 const HEADER: &str =
     r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}"#;

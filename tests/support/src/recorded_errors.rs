@@ -7,7 +7,7 @@ const ERROR_PREFIX: &str = "=> ";
 
 /// Asserts that `errors` returns the recorded errors for each block of `file`. Blocks are separated
 /// by blank lines. Run with `UPDATE_EXPECT=1` to record the errors again.
-pub(crate) fn check<E: Display>(file: &ExpectFile, errors: impl Fn(&str) -> Vec<E>) {
+pub fn check<E: Display>(file: &ExpectFile, errors: impl Fn(&str) -> Vec<E>) {
     let with_errors = |block: &str| {
         let text = block
             .lines()

@@ -9,11 +9,8 @@ thread_local! {
     static ALLOCATED: Cell<u64> = const { Cell::new(0) };
 }
 
-/// Counts the bytes that each thread allocates.
-struct Counting;
-
-#[global_allocator]
-static ALLOCATOR: Counting = Counting;
+/// Counts the bytes that each thread allocates. [`assert_linear`] needs it as the global allocator.
+pub struct Counting;
 
 // SAFETY: both methods pass their arguments unchanged to the system allocator.
 #[allow(unsafe_code)]
@@ -30,11 +27,12 @@ unsafe impl GlobalAlloc for Counting {
 
 /// Runs `work` with `size` and with ten times that, and compares the allocated bytes.
 #[track_caller]
-pub(crate) fn assert_linear(size: u64, work: impl Fn(u64)) {
+pub fn assert_linear(size: u64, work: impl Fn(u64)) {
     let [small, large] = [size, 10 * size].map(|size| {
         let before = ALLOCATED.get();
         work(size);
         ALLOCATED.get() - before
     });
+    assert!(small > 0, "`Counting` is not the global allocator");
     assert!(large <= MAX_RATIO * small, "{small} and {large} bytes");
 }

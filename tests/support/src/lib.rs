@@ -1,0 +1,5 @@
+//! Helpers that the tests of several crates share. This crate is internal.
+
+pub mod allocations;
+pub mod corpus;
+pub mod recorded_errors;
