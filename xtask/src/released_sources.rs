@@ -7,15 +7,21 @@ use anyhow::{Context, Result};
 
 use crate::{
     page::{root, target_dir},
-    process::{cargo, output, run},
+    process::{cargo, output_bytes, run},
 };
 
 /// The commits of the releases whose library API must keep compiling. 5858931 is not listed,
 /// because its programs use the removed internal crate `sim`.
 const RELEASES: [&str; 3] = ["4d8aadc", "d1e02c7", "61b4281e"];
 
-/// The directories taken from a release. The build script of `cli` reads `challenges`.
-const DIRECTORIES: [&str; 3] = ["cli", "bench", "challenges"];
+/// The directories taken from a release. The build script of `cli` reads `challenges`, and
+/// `bench` includes the recording.
+const DIRECTORIES: [&str; 4] = [
+    "cli",
+    "bench",
+    "challenges",
+    "etcd-logs/tests/recordings/killed",
+];
 
 /// Fails if the sources of a release no longer compile.
 pub(crate) fn check() -> Result<()> {
@@ -35,7 +41,7 @@ pub(crate) fn check() -> Result<()> {
         let mut command = cargo();
         command
             .current_dir(&dir)
-            .args(["check", "--workspace", "--target-dir"])
+            .args(["check", "--workspace", "--all-features", "--target-dir"])
             .arg(target_dir());
         run(&mut command).with_context(|| format!("the sources of {release} do not compile"))?;
     }
@@ -44,9 +50,9 @@ pub(crate) fn check() -> Result<()> {
 
 /// Writes the [`DIRECTORIES`] of a commit into `dir`.
 fn extract(commit: &str, dir: &Path) -> Result<()> {
-    let git = |args: &[&str]| output(Command::new("git").current_dir(root()).args(args));
+    let git = |args: &[&str]| output_bytes(Command::new("git").current_dir(root()).args(args));
     let list = [&["ls-tree", "-r", "--name-only", commit][..], &DIRECTORIES].concat();
-    for name in git(&list)?.lines() {
+    for name in String::from_utf8(git(&list)?)?.lines() {
         let file = dir.join(name);
         fs::create_dir_all(file.parent().unwrap_or(dir))?;
         fs::write(file, git(&["show", &format!("{commit}:{name}")])?)?;
