@@ -10,10 +10,7 @@ use std::{
 use anyhow::{Result, anyhow, ensure};
 use walkdir::WalkDir;
 
-use crate::{
-    page::target_dir,
-    process::{is_installed, output, run},
-};
+use crate::{apt::install, page::target_dir, process::is_installed};
 
 /// The browsers to look for, in order of preference. The headless shell draws no window, which
 /// almost halves the test time. It needs its full path, because the command on Debian's PATH is a
@@ -113,25 +110,6 @@ fn find_program(names: &[&str], dirs: &[PathBuf]) -> Option<OsString> {
     let mut files = files.flat_map(|name| dirs.iter().map(move |dir| dir.join(name)));
     let found = files.find(|file| file.is_file() && is_installed(file));
     found.map(Into::into)
-}
-
-/// Installs Debian packages when running as root on Debian. Does nothing elsewhere.
-pub(crate) fn install(packages: &[&str]) -> Result<()> {
-    let is_root = output(Command::new("id").arg("-u")).is_ok_and(|id| id.trim() == "0");
-    if !Path::new("/etc/debian_version").exists() || !is_root {
-        return Ok(());
-    }
-    println!("Installing {} with apt-get.", packages.join(" and "));
-    let apt = |args: &[&str]| {
-        let mut apt = Command::new("apt-get");
-        run(apt.env("DEBIAN_FRONTEND", "noninteractive").args(args))
-    };
-    apt(&["update", "-qq"])?;
-    apt(&[
-        &["install", "-y", "-qq", "--no-install-recommends"],
-        packages,
-    ]
-    .concat())
 }
 
 #[cfg(all(test, unix))]

@@ -17,7 +17,7 @@ use crate::{
     page::{root, target_dir},
     process::{Binaries, cargo, exit_code, output, run as run_command},
     serve, single_file,
-    suite::{self, Scope},
+    suite::{self, CargoTest, Scope},
     trunk,
 };
 
@@ -41,8 +41,13 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
             } else {
                 Scope::Change
             };
+            let cargo_test = if args.contains("--rest") {
+                CargoTest::AlreadyRun
+            } else {
+                CargoTest::Run
+            };
             reject_extra_args(args)?;
-            suite::test(scope)?;
+            suite::test(scope, cargo_test)?;
         }
         "build" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;

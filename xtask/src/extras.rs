@@ -7,7 +7,8 @@ use std::{env, path::PathBuf, process::Command};
 use anyhow::Result;
 
 use crate::{
-    browser::{Browser, install},
+    apt::install,
+    browser::Browser,
     output_dir,
     page::{root, target_dir},
     process::{cargo, is_installed, node_program, run},

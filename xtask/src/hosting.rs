@@ -45,7 +45,6 @@ fn a_pages_build_is_requested_after_the_push() {
 mod scripts {
     use std::{
         env, fs,
-        io::{self, Write},
         path::PathBuf,
         process::{self, Command},
     };
@@ -61,12 +60,8 @@ mod scripts {
     struct Checkout(PathBuf);
 
     impl Checkout {
-        /// Returns `None` if git is missing.
-        fn new(test: &str) -> Result<Option<Self>> {
-            if !is_installed("git") {
-                writeln!(io::stderr(), "skipped: hosting/push.sh: install git")?;
-                return Ok(None);
-            }
+        fn new(test: &str) -> Result<Self> {
+            assert!(is_installed("git"), "install git to test hosting/push.sh");
             let dir = env::temp_dir().join(format!("raftglass-{test}-{}", process::id()));
             fs::create_dir_all(dir.join("work"))?;
             let checkout = Self(dir);
@@ -76,7 +71,7 @@ mod scripts {
                  git -c user.name=a -c user.email=a@example.com commit --message=first
                  mkdir ../dist; echo 1 > ../dist/sw.js",
             )?;
-            Ok(Some(checkout))
+            Ok(checkout)
         }
 
         /// Runs shell commands in `work`, without the user's git settings. `$0` is `push.sh`.
@@ -111,9 +106,7 @@ mod scripts {
 
     #[test]
     fn a_failed_push_names_its_cause_and_leaves_nothing_behind() -> Result<()> {
-        let Some(checkout) = Checkout::new("push-fails")? else {
-            return Ok(());
-        };
+        let checkout = Checkout::new("push-fails")?;
         let before = checkout.local_state()?;
         for (fault, cause, repair) in [
             (
@@ -144,9 +137,7 @@ mod scripts {
 
     #[test]
     fn a_version_survives_later_and_simultaneous_pushes() -> Result<()> {
-        let Some(checkout) = Checkout::new("push-race")? else {
-            return Ok(());
-        };
+        let checkout = Checkout::new("push-race")?;
         let before = checkout.local_state()?;
         // The hook publishes a version while the push of main is in progress.
         checkout.shell(

@@ -6,19 +6,12 @@ use anyhow::{Context, Result};
 
 use crate::{
     browser::Browser,
-    dist, extras, js_lints, lints,
-    page::{self, root},
+    dist, etcd, extras, js_lints, lints, page,
     process::{Binaries, all, cargo, is_installed, output, run},
     report::{MissingTool, Report},
     single_file,
     test_output::run_tests,
 };
-
-/// The directory of etcd's test scripts, which are not part of this repository.
-const ETCD_SCRIPTS: &str = "../shared/conformance";
-
-/// The directory of the call trees that were recorded from etcd running those scripts.
-const ETCD_CALLS: &str = "../shared/design/inspector/calls";
 
 /// The environment variable that makes the browser tests cover every case, including slow ones.
 pub(crate) const ALL: &str = "RAFTGLASS_ALL";
@@ -26,9 +19,21 @@ pub(crate) const ALL: &str = "RAFTGLASS_ALL";
 /// The number of browser tests that run in parallel. They spend half of their time waiting.
 const BROWSER_THREADS: usize = 3;
 
-/// The cargo arguments that test every crate except xtask. xtask is already compiled, and testing
-/// it with the others would change its features and compile its libraries again.
-const TEST_WORKSPACE: [&str; 4] = ["test", "--no-fail-fast", "--workspace", "--exclude=xtask"];
+/// The cargo arguments that test the default members of the workspace, as a plain `cargo test`
+/// does. Another selection would change features and compile the libraries again.
+const TEST: [&str; 2] = ["test", "--no-fail-fast"];
+
+/// Selects the crates that a plain `cargo test` leaves out, except xtask. xtask is already
+/// compiled, and testing it with the others would change the features of its dependencies.
+const TEST_TOOLS: [&str; 2] = ["--package=e2e", "--package=bench"];
+
+/// Whether the checks include a plain `cargo test`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CargoTest {
+    Run,
+    /// The caller has run it (`--rest`), which also built the binaries that later steps use.
+    AlreadyRun,
+}
 
 /// The set of checks to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,24 +51,27 @@ struct Tools {
     npm: Option<()>,
     wasm_target: Option<()>,
     browser: Option<Browser>,
+    etcd_scripts: Option<()>,
+    /// A value for `PATH` that has etcd.
+    etcd_path: Option<OsString>,
 }
 
 /// Runs every step that can run on this machine, even after a failure, and prints a summary.
-pub(crate) fn test(scope: Scope) -> Result<()> {
+pub(crate) fn test(scope: Scope, cargo_test: CargoTest) -> Result<()> {
     let mut report = Report::new(MissingTool::from_ci(env::var("CI").ok().as_deref()));
     if let Some(tools) = report.step("set-up", |report| Ok(set_up(report))) {
-        steps(scope, &tools, &mut report);
+        steps(scope, cargo_test, &tools, &mut report);
     }
     println!("\n== summary\n{}", report.summary());
     report.result()
 }
 
-fn steps(scope: Scope, tools: &Tools, report: &mut Report) {
+fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
     thread::scope(|threads| {
         if tools.wasm_target.is_some() {
             threads.spawn(|| compile_ahead(tools));
         }
-        native_steps(tools, report);
+        native_steps(cargo_test, tools, report);
     });
     let site = tools.wasm_target.and_then(|()| {
         report.step("page", |_| {
@@ -99,7 +107,7 @@ fn compile_ahead(tools: &Tools) -> Result<()> {
 }
 
 /// Runs the steps that do not need the built site.
-fn native_steps(tools: &Tools, report: &mut Report) {
+fn native_steps(cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
     if tools.rustfmt.is_some() {
         report.step("format", |_| lints::check_format());
     }
@@ -112,29 +120,35 @@ fn native_steps(tools: &Tools, report: &mut Report) {
     if tools.npm.is_some() {
         report.step("JavaScript lints", |_| js_lints::check());
     }
-    report.step("native tests", |report| {
-        all([
-            run_tests(cargo().args(["test", "--package=xtask"]), report),
-            run_tests(cargo().args(TEST_WORKSPACE), report),
-        ])
-    });
-    // Without these directories, the native tests have already reported what they skipped.
-    if root().join(ETCD_SCRIPTS).is_dir() {
-        report.step("etcd's scripts", |_| {
-            let mut raftglass = Binaries::BuiltByTests.command("raftglass")?;
-            run(raftglass.args(["conformance", ETCD_SCRIPTS]))
+    if cargo_test == CargoTest::Run {
+        report.step("native tests", |report| {
+            run_tests(cargo().args(TEST), report)
         });
     }
-    if root().join(ETCD_CALLS).is_dir() {
-        report.step("etcd's call trees", |_| compare_call_trees());
-    }
+    report.step("ignored tests", |report| {
+        run_tests(&mut ignored_test_command(tools), report)
+    });
+    report.step("tests of tools", |report| {
+        all([
+            run_tests(cargo().args(TEST).arg("--package=xtask"), report),
+            run_tests(cargo().args(TEST).args(TEST_TOOLS), report),
+        ])
+    });
 }
 
-/// Runs the test that compares `raftglass calls` with the recordings in [`ETCD_CALLS`].
-fn compare_call_trees() -> Result<()> {
-    let test = "calls::call_trees_equal_the_recordings_of_etcd";
-    let selection = ["--test", "command_line", "--", "--exact", test];
-    run(cargo().args(TEST_WORKSPACE).args(selection))
+/// Returns the command for the tests that a plain `cargo test` ignores. It leaves out by name those
+/// that need something missing, so a test with another name runs and is never forgotten.
+fn ignored_test_command(tools: &Tools) -> Command {
+    let mut command = cargo();
+    command.args(TEST).args(["--tests", "--", "--ignored"]);
+    if tools.etcd_scripts.is_none() {
+        command.arg("--skip=etcd_scripts");
+    }
+    match &tools.etcd_path {
+        Some(path) => command.env("PATH", path),
+        None => command.arg("--skip=live::"),
+    };
+    command
 }
 
 /// Finds or installs the tools, and records the steps that cannot run without a missing tool.
@@ -145,6 +159,8 @@ fn set_up(report: &mut Report) -> Tools {
         npm: report.require("JavaScript lints", js_lints::ensure_npm()),
         wasm_target: report.require("page and its lints", page::ensure_target()),
         browser: report.require("browser tests", Browser::find_or_install()),
+        etcd_scripts: report.require("etcd's scripts", etcd::find_scripts()),
+        etcd_path: report.require("tests with etcd", etcd::find_or_install()),
     }
 }
 
@@ -175,12 +191,13 @@ pub(crate) fn browser_tests(
     run_tests(browser.set_env(&mut command), report)
 }
 
-/// Returns the cargo command for the `e2e` test target `target`. Selects the whole workspace, as
-/// the native tests do, so that nothing is compiled again with different features.
+/// Returns the cargo command for the `e2e` test target `target`. Selects [`TEST_TOOLS`], so that
+/// no dependency is compiled again with different features.
 fn browser_test_command(target: &str) -> Command {
     let mut command = cargo();
     command
-        .args(TEST_WORKSPACE)
+        .args(TEST)
+        .args(TEST_TOOLS)
         .args(["--features=e2e/browser", "--test", target]);
     command
 }

@@ -8,7 +8,7 @@ use std::{
 
 use anyhow::Result;
 
-use crate::suite::{self, Scope};
+use crate::suite::{self, CargoTest, Scope};
 
 /// The variable that tells the test that it runs in the fake environment.
 const INNER: &str = "RAFTGLASS_INNER_TEST";
@@ -22,7 +22,7 @@ if [ "$1" = test ]; then echo 'skipped: a test: install a tool' >&2; fi
 #[test]
 fn without_a_browser_every_other_step_runs_even_after_a_failure() -> Result<()> {
     if env::var_os(INNER).is_some() {
-        return suite::test(Scope::Change);
+        return suite::test(Scope::Change, CargoTest::Run);
     }
     let dir = env::temp_dir().join(format!("raftglass-suite-{}", process::id()));
     let bin = dir.join("checkout/bin");
@@ -39,7 +39,10 @@ fn without_a_browser_every_other_step_runs_even_after_a_failure() -> Result<()> 
             "skipped: browser tests: install Chromium",
         ),
         ("", "fmt", false, "FAILED: format: "),
+        ("", "nothing", true, "skipped: etcd's scripts: "),
         ("true", "nothing", false, "FAILED: browser tests: "),
+        ("true", "nothing", false, "FAILED: etcd's scripts: "),
+        ("true", "nothing", false, "FAILED: tests with etcd: "),
     ] {
         let output = Command::new(env::current_exe()?)
             .args(["without_a_browser_every_other_step", "--nocapture"])
@@ -52,7 +55,12 @@ fn without_a_browser_every_other_step_runs_even_after_a_failure() -> Result<()> 
         assert_eq!(output.status.success(), passes, "{summary}");
         assert!(summary.contains(expected), "{summary}");
         assert!(summary.contains("skipped: a test: install a tool\n"));
-        for step in ["  lints ", "  native tests "] {
+        for step in [
+            "  lints ",
+            "  native tests ",
+            "  ignored tests ",
+            "  tests of tools ",
+        ] {
             let passed = |line: &str| line.starts_with(step) && line.ends_with("passed");
             assert!(summary.lines().any(passed), "{summary}");
         }

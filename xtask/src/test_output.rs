@@ -1,7 +1,7 @@
 //! Runs `cargo test`, and finds the failed and the skipped tests in its output.
 //!
-//! Rust's test harness cannot skip a test at run time. A test that lacks a tool or a recording
-//! therefore passes, after it writes a line that starts with [`SKIPPED`] to stderr.
+//! Rust's test harness cannot skip a test at run time. A compatibility test of `--all` that lacks
+//! an optional tool therefore writes a line that starts with [`SKIPPED`] to stderr, and passes.
 
 use std::{
     env,

@@ -66,16 +66,6 @@ fn invalid_options_are_usage_errors() {
     }
 }
 
-#[cfg(not(unix))]
-#[test]
-fn tests_that_need_unix_are_reported_as_skipped() {
-    use std::io::{Write, stderr};
-    let _ = writeln!(
-        stderr(),
-        "skipped: tests of signals, pipes and full disks: use WSL"
-    );
-}
-
 #[cfg(unix)]
 mod interrupts {
     use super::count_files;

@@ -1,10 +1,9 @@
-//! Injects faults into a real three-member cluster and analyzes its logs. The test is skipped
-//! unless etcd is installed (Debian's `etcd-server`).
+//! Injects faults into a real three-member cluster and analyzes its logs. It uses the etcd on
+//! `PATH`: `cargo test -p etcd-logs live:: -- --ignored`.
 
 use crate::support::{files, read, summary};
 use etcd_logs::{Analysis, FindingKind};
 use std::fs::{self, File};
-use std::io::{self, Write};
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
@@ -130,19 +129,8 @@ impl Drop for Cluster {
 }
 
 #[test]
+#[ignore = "needs etcd on a Unix system (Debian: etcd-server)"]
 fn diagnoses_faults_injected_into_a_real_cluster() {
-    let installed = Command::new("etcd")
-        .arg("--version")
-        .stdout(Stdio::null())
-        .status();
-    if installed.is_err() || !cfg!(unix) {
-        // Avoid `eprintln`, whose output is shown only when a test fails.
-        let _ = writeln!(
-            io::stderr(),
-            "skipped: faults in a real cluster: install etcd (Debian: etcd-server) on a Unix system"
-        );
-        return;
-    }
     let mut cluster = Cluster::start();
     let (killed, term) = cluster.wait_for_leader_after(0);
     sleep(Duration::from_secs(1));
