@@ -1,4 +1,4 @@
-# Runs `cargo xtask test` for every change, and with `--all` once a week and before a release.
+# Runs `cargo test` and the rest of `cargo xtask test` for every change, and `--all` once a week and before a release.
 name: test
 
 on:
@@ -21,14 +21,31 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    env:
+      CARGO_INCREMENTAL: 0 # the cache keeps only dependencies
+      RAFTGLASS_ETCD_SCRIPTS: ../raft
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           fetch-depth: 0 # `--all` compiles the sources of earlier releases
       - name: Install Rust
         run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
-      - name: Test
-        run: cargo xtask test ${{ (inputs.all || github.event_name == 'schedule') && '--all' || '' }}
+      - uses: Swatinem/rust-cache@9d47c6ad4b02e050fd481d890b2ea34778fd09d6 # v2.7.8
+        with:
+          cache-on-failure: true
+      - name: Check out etcd's scripts
+        run: |
+          git init --quiet "$RAFTGLASS_ETCD_SCRIPTS"
+          cd "$RAFTGLASS_ETCD_SCRIPTS"
+          git fetch --depth 1 https://github.com/etcd-io/raft cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          git checkout --quiet FETCH_HEAD
+      - name: Install etcd
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends etcd-server etcd-client
+      - name: Run the native tests
+        id: native
+        run: cargo test --no-fail-fast
+      - name: Run the remaining checks
+        if: ${{ !cancelled() && steps.native.outcome != 'skipped' }}
+        run: cargo xtask test --rest ${{ (inputs.all || github.event_name == 'schedule') && '--all' || '' }}
         env:
-          CARGO_INCREMENTAL: 0 # the runner keeps no cache
           CHROME: /usr/bin/google-chrome # the runner's chromedriver matches this browser, not its Chromium
