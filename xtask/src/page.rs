@@ -31,7 +31,7 @@ pub(crate) const LOGS: &str = "raftglass-logs";
 pub(crate) const PUZZLE: &str = "raftglass-puzzle";
 
 /// The recording that the logs page offers as its example.
-const EXAMPLE: &str = "etcd-tools/etcd-logs/tests/recordings/paused";
+const EXAMPLE: &str = "tests/recordings/logs/faults/paused";
 
 /// The directory of the assets that the pages load.
 pub(crate) const APP: &str = "app";

@@ -6,7 +6,7 @@ use course::link::Link;
 fn an_alias_prints_the_same_as_the_original_name() {
     let dir = TestDir::new("aliases");
     dir.write("results.txt", "Ada #r1.eNpN\n");
-    let logs = repo_path("etcd-tools/etcd-logs/tests/recordings/paused");
+    let logs = repo_path("tests/recordings/logs/faults/paused");
     let logs = format!("logs \"{}\" … zh", logs.display());
     for (code, line, original, alias) in [
         (0, "… split-vote", "tell", "narrate"),

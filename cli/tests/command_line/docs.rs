@@ -48,8 +48,8 @@ fn every_command_has_an_example() {
 fn every_json_key_is_documented() {
     for (command, input) in [
         ("calls", "split-vote"),
-        ("logs", "etcd-tools/etcd-logs/tests/recordings/paused"),
-        ("wal", "etcd-tools/etcd-wal/tests/recordings/split"),
+        ("logs", "tests/recordings/logs/faults/paused"),
+        ("wal", "tests/recordings/wal/faults/split"),
     ] {
         let (_, rest) = PAGE
             .split_once(&format!("\n## {command}\n"))
@@ -112,13 +112,13 @@ pub(crate) fn regenerate(old: &str, dir: &TestDir, files: &str) -> String {
 fn example_dir() -> TestDir {
     let root = TestDir::new("page");
     let copy = |from, to: String| root.write(&to, fs::read(from).expect("the file exists"));
-    let logs = fs::read_dir(repo_path("etcd-tools/etcd-logs/tests/recordings/paused"));
+    let logs = fs::read_dir(repo_path("tests/recordings/logs/faults/paused"));
     let logs = logs.expect("the directory exists").flatten();
     for file in logs.filter(|entry| entry.path().is_file()) {
         copy(file.path(), format!("etcd/{}", file.file_name().display()));
     }
     for member in ["m1", "m2", "m3"] {
-        let data = repo_path("etcd-tools/etcd-wal/tests/recordings/split").join(member);
+        let data = repo_path("tests/recordings/wal/faults/split").join(member);
         let log = data.join("member/wal/0000000000000000-0000000000000000.wal");
         copy(log, format!("members/{member}.wal"));
     }

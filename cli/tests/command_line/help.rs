@@ -84,8 +84,8 @@ fn one_option_selects_the_language_before_or_after_any_command() {
     let solve = format!("solve \"{}\"", dir.0.join("puzzle.txt").display());
     for line in [
         "tell split-vote",
-        "logs etcd-tools/etcd-logs/tests/recordings/paused",
-        "wal etcd-tools/etcd-wal/tests/recordings/split",
+        "logs tests/recordings/logs/faults/paused",
+        "wal tests/recordings/wal/faults/split",
         &solve,
     ] {
         let chinese = exits(0, &format!("{line} --language zh")).out;

@@ -66,8 +66,8 @@ fn no_kind_of_event_has_a_key_twice() {
 fn no_report_has_a_key_twice() {
     for command in [
         "calls split-vote",
-        "logs etcd-tools/etcd-logs/tests/recordings/paused",
-        "wal etcd-tools/etcd-wal/tests/recordings/split",
+        "logs tests/recordings/logs/faults/paused",
+        "wal tests/recordings/wal/faults/split",
     ] {
         parse_unique(&exits(0, &format!("{command} --format json")).out);
     }

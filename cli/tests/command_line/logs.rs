@@ -4,7 +4,7 @@ use std::fs;
 use std::io::Write;
 use std::process::Stdio;
 
-const PAUSED: &str = "etcd-tools/etcd-logs/tests/recordings/paused";
+const PAUSED: &str = "tests/recordings/logs/faults/paused";
 
 #[test]
 fn standard_input_is_read_and_a_closed_pipe_is_not_an_error() {
@@ -74,7 +74,7 @@ fn every_scenario_of_a_finding_runs() {
     let mut played = 0;
     let recordings = concat!(
         env!("CARGO_MANIFEST_DIR"),
-        "/../etcd-tools/etcd-logs/tests/recordings"
+        "/../tests/recordings/logs/faults"
     );
     for recording in fs::read_dir(recordings).expect("the recordings are there") {
         let mut reader = etcd_logs::Reader::default();

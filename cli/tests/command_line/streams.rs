@@ -36,7 +36,7 @@ fn inputs(name: &str) -> TestDir {
     let line = "2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7\n";
     dir.write("etcd.log", line);
     let wal = "split/m1/member/wal/0000000000000000-0000000000000000.wal";
-    let wal = fs::read(repo_path("etcd-tools/etcd-wal/tests/recordings").join(wal));
+    let wal = fs::read(repo_path("tests/recordings/wal/faults").join(wal));
     dir.write("m1.wal", wal.expect("the recording exists"));
     dir
 }
@@ -87,7 +87,7 @@ fn commands_can_be_chained() {
     assert_like(&checked.out, "<stdin>: link: engine …1 passed, 0 failed\n");
     let twice = dir.shell(1, "$RAFTGLASS check - - < a.raft").out;
     assert_like(&twice, "…pass `-` only once\n1 passed, 1 failed\n");
-    let split = repo_path("etcd-tools/etcd-wal/tests/recordings/split");
+    let split = repo_path("tests/recordings/wal/faults/split");
     let archive = format!("tar -C '{}' -czf - m1 m2 m3", split.display());
     let report = dir.shell(0, &format!("{archive} | $RAFTGLASS wal -")).out;
     assert_like(&report, "m2 and m3 have the newest log.…");

@@ -20,7 +20,7 @@ fn the_scenario_of_each_recording_converges() {
             "log(2) == log(4) && voters(3) == (2,3,4) && entry(2,32) == \"lost1=x\"",
         ),
     ] {
-        let dir = format!("etcd-tools/etcd-wal/tests/recordings/{recording}");
+        let dir = format!("tests/recordings/wal/faults/{recording}");
         let output = raftglass(&["wal", &dir, "--format", "script", "--values"]);
         let source = format!(
             "{}run until leader\nrun 1s\nexpect !violated && {end}\n",
@@ -35,7 +35,7 @@ fn the_scenario_of_each_recording_converges() {
 fn directories_without_a_member_fail_and_missing_ones_are_usage_errors() {
     for (dir, code, reason) in [
         (
-            "etcd-tools/etcd-logs/tests/recordings/paused",
+            "tests/recordings/logs/faults/paused",
             1,
             "no etcd WAL found",
         ),
@@ -51,13 +51,13 @@ fn directories_without_a_member_fail_and_missing_ones_are_usage_errors() {
 #[test]
 fn the_report_its_tables_and_its_errors_can_be_in_chinese() {
     let in_chinese = |dir| raftglass(&["wal", dir, "--language", "zh"]);
-    let report = stdout(&in_chinese("etcd-tools/etcd-wal/tests/recordings/split"));
+    let report = stdout(&in_chinese("tests/recordings/wal/faults/split"));
     assert!(report.starts_with("m2、m3 的日志最新。"), "{report}");
     // A Chinese character is as wide as two Latin ones.
     let table =
         "成员  任期  投票  提交索引  快照  日志条目\nm1    2     m1    22        16    1 至 25\n";
     assert!(report.contains(table), "{report}");
-    let error = stderr(&in_chinese("etcd-tools/etcd-logs/tests/recordings/paused"));
+    let error = stderr(&in_chinese("tests/recordings/logs/faults/paused"));
     assert!(error.contains("没有找到 etcd 的 WAL"), "{error}");
 }
 
@@ -67,7 +67,7 @@ fn json_has_the_writes_after_damage() {
     let dir = TestDir::new("wal-after-damage");
     for member in ["m2", "m3"] {
         let file = format!("{member}/member/wal/{0:016x}-{0:016x}.wal", 0);
-        let path = repo_path("etcd-tools/etcd-wal/tests/recordings/split").join(&file);
+        let path = repo_path("tests/recordings/wal/faults/split").join(&file);
         let mut wal = std::fs::read(path).expect("the recording exists");
         if member == "m2" {
             let at = wal.windows(4).position(|bytes| bytes == b"pear");

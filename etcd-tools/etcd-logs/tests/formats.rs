@@ -86,7 +86,11 @@ fn reads_archives() {
 
 #[test]
 fn reads_xz() {
-    assert!(unpack(include_bytes!("formats/m1.log.xz")) == logs()[0].1.as_bytes());
+    assert!(
+        unpack(include_bytes!(
+            "../../../tests/recordings/logs/paused-m1.log.xz"
+        )) == logs()[0].1.as_bytes()
+    );
 }
 
 #[test]

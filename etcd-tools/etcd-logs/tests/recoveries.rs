@@ -3,9 +3,8 @@
 //!
 //! `five-from-db`, `older-backup` and `mistaken-add` are from etcd 3.4.16, the others from 3.4.23.
 
-use crate::support::{files, read, summary};
+use crate::support::{files, read, recorded, summary};
 use etcd_logs::{Analysis, FindingKind, Language};
-use std::path::Path;
 
 /// A recorded procedure, and what is known about it from the script.
 struct Recovery {
@@ -64,7 +63,7 @@ const RECOVERIES: [Recovery; 7] = [
 ];
 
 fn analyze(recovery: &Recovery, stage: &str) -> Analysis {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recoveries");
+    let root = recorded("recoveries");
     read(&files(&root.join(recovery.name).join(stage))).analysis()
 }
 

@@ -5,10 +5,14 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings");
-
 /// The modification time given to every file, in milliseconds since 1970.
 pub(crate) const MODIFIED: i64 = 1_797_620_000_000;
+
+/// Returns a path below `tests/recordings/logs`.
+pub(crate) fn recorded(path: &str) -> PathBuf {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/recordings/logs");
+    root.join(path)
+}
 
 /// Returns the matching paths in a directory, sorted by name.
 fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
@@ -17,6 +21,7 @@ fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
         .flatten();
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths.retain(|path| is_wanted(path));
+    assert!(!paths.is_empty(), "nothing found in {directory:?}");
     paths.sort();
     paths
 }
@@ -85,14 +90,16 @@ pub(crate) fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
         .collect()
 }
 
-/// Returns the directories of all recordings.
+/// Returns the directories of all recordings of a fault.
 pub(crate) fn recordings() -> Vec<PathBuf> {
-    directories(Path::new(RECORDINGS))
+    let directories = directories(&recorded("faults"));
+    assert_eq!(directories.len(), 37);
+    directories
 }
 
 /// Returns the files of one recording.
 pub(crate) fn recording(name: &str) -> Vec<PathBuf> {
-    files(&Path::new(RECORDINGS).join(name))
+    files(&recorded("faults").join(name))
 }
 
 /// Lists all leaders, and all gaps with their causes, one per line.

@@ -1,9 +1,9 @@
 //! Tests that each destructive step appears only when the data directories support it, and that
 //! its warning names the writes at risk. `recordings.rs` and `recoveries.rs` describe the input.
+use crate::recorded;
 use etcd_text::Localized;
 use etcd_wal::Reader;
 use std::fs;
-use std::path::Path;
 
 const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 
@@ -51,8 +51,7 @@ impl Notes {
 }
 
 fn read(path: &str) -> Vec<u8> {
-    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
-    fs::read(tests.join(path)).expect("the recording is readable")
+    fs::read(recorded(path)).expect("the recording is readable")
 }
 
 /// Reads members of a recording. Each of `damaged` gets a wrong byte in the value next to its name.
@@ -60,7 +59,7 @@ fn members(recording: &str, intact: &[&str], damaged: &[(&str, &str)]) -> Notes 
     let mut reader = Reader::default();
     let damaged = damaged.iter().map(|(name, value)| (name, Some(value)));
     for (name, value) in intact.iter().map(|name| (name, None)).chain(damaged) {
-        let mut wal = read(&format!("recordings/{recording}/{name}/{WAL}"));
+        let mut wal = read(&format!("faults/{recording}/{name}/{WAL}"));
         if let Some(value) = value {
             let at = wal
                 .windows(value.len())

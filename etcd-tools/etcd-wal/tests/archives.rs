@@ -1,4 +1,5 @@
 //! Tests of reading data directories from archives, including truncated and huge ones.
+use crate::recorded;
 use etcd_archive::builders::{File, TarFormat, ZipOptions, gzip, tar, zip};
 use etcd_text::Localized;
 use etcd_wal::{Cluster, Reader};
@@ -8,9 +9,8 @@ const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 
 /// Returns the WAL files of the recording `split`, with paths below `directory`.
 fn wal_files(directory: &str) -> Vec<File> {
-    let recording = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings/split");
     let file = |member| {
-        let bytes = std::fs::read(format!("{recording}/{member}/{WAL}"));
+        let bytes = std::fs::read(recorded(&format!("faults/split/{member}/{WAL}")));
         (
             format!("{directory}/{member}/{WAL}"),
             bytes.expect("the recording exists"),

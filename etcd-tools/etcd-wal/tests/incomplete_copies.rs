@@ -1,7 +1,7 @@
 //! A copy of a WAL that might be incomplete gets no assurance.
 use crate::builder::{ADD_VOTER, File, REMOVE, Wal, read, report};
 use crate::histories::assert_mentions;
-use std::path::Path;
+use crate::recorded;
 
 const KEEPS_EVERY_WRITE: [&str; 2] = ["keeps every acknowledged write", "已确认的写入都会保留"];
 const NOT_ACKNOWLEDGED: [&str; 2] = ["no client received", "客户端没有收到"];
@@ -26,7 +26,7 @@ fn cut((path, mut contents): File) -> File {
 /// WAL of m3 is whole, except for most of its preallocated zeros.
 #[test]
 fn real_copies_that_were_cut_between_two_records() {
-    let recording = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recordings/cut");
+    let recording = recorded("faults/cut");
     let files = ["m1.tar.gz", "m2.tar.gz", "m3.tar.gz"].map(|name| {
         let archive = std::fs::read(recording.join(name)).expect("the recording is readable");
         (name.to_owned(), archive)

@@ -7,3 +7,11 @@ mod incomplete_copies;
 mod recordings;
 mod recoveries;
 mod shared_cases;
+
+use std::path::{Path, PathBuf};
+
+/// Returns a path below `tests/recordings/wal`.
+fn recorded(path: &str) -> PathBuf {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/recordings/wal");
+    root.join(path)
+}

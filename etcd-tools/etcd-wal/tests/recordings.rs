@@ -13,20 +13,19 @@
 //! - `learner`: m4 is a learner.
 //! - `removal`: m1 was the only member running when it was asked to remove m2.
 //! - `alone`: m2 was started with `--force-new-cluster`.
+use crate::recorded;
 use etcd_archive::builders::gzip;
 use etcd_text::Localized;
 use etcd_wal::{Cluster, Reader};
 use raft_core::Index;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use walkdir::WalkDir;
 
 const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 
 fn recording(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/recordings")
-        .join(name)
+    recorded("faults").join(name)
 }
 
 /// Returns the relative path and the content of every file of a recording.

@@ -1,9 +1,10 @@
 //! Tests over the data directories of real clusters before and after a recovery, recorded by
-//! `etcd-tools/etcd-logs/tests/record-recovery.sh`. The archives omit `db` and most of each WAL's
+//! `tests/recordings/record-recovery.sh`. The archives omit `db` and most of each WAL's
 //! zeros. `lost.txt` lists the acknowledged keys that etcd no longer had after the recovery.
+use crate::recorded;
 use etcd_wal::{Cluster, Reader};
 use std::fs::{self, File};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 const RECOVERIES: [&str; 7] = [
     "five-forced",
@@ -19,8 +20,7 @@ const RECOVERIES: [&str; 7] = [
 const VALUE: &str = "secret";
 
 fn path(recovery: &str, file: &str) -> PathBuf {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recoveries");
-    root.join(recovery).join(file)
+    recorded("recoveries").join(recovery).join(file)
 }
 
 fn read(recovery: &str, stage: &str, with_values: bool) -> Cluster {

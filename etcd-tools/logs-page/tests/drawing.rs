@@ -3,7 +3,10 @@ use etcd_logs::Reader;
 use raftglass_logs::Page;
 use std::path::Path;
 
-const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../etcd-logs/tests/recordings");
+const RECORDINGS: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/../../tests/recordings/logs/faults"
+);
 
 /// Returns a page that shows the recording in `directory`, with a measured diagram.
 fn page(directory: &Path) -> Page {
@@ -35,7 +38,9 @@ fn has_balanced_tags(markup: &str) -> bool {
 #[test]
 fn every_recording_renders_balanced_tags_after_each_action() {
     let directories = std::fs::read_dir(RECORDINGS).expect("the recordings exist");
-    for directory in directories.flatten().map(|entry| entry.path()) {
+    let directories = Vec::from_iter(directories.flatten().map(|entry| entry.path()));
+    assert!(directories.len() > 30, "{directories:?}");
+    for directory in directories {
         let mut page = page(&directory);
         for (name, first, second) in [
             ("whole", 0.0, 0.0),
@@ -285,7 +290,7 @@ fn the_entry_table_names_no_op_entries() {
     let mut reader = etcd_wal::Reader::new(false);
     for member in ["m1", "m2", "m3"] {
         let name = format!("{member}/member/wal/0000000000000000-0000000000000000.wal");
-        let file = format!("{RECORDINGS}/../../../etcd-wal/tests/recordings/split/{name}");
+        let file = format!("{RECORDINGS}/../../wal/faults/split/{name}");
         let bytes = std::fs::read(file).expect("the file is readable");
         reader.add(&name, &mut &bytes[..]);
     }

@@ -15,7 +15,7 @@ fn follow_wal(cluster: Cluster, directories: &str) -> Operator {
 }
 
 fn follow_logs(cluster: Cluster, recording: &str) -> Operator {
-    let report = exits(0, &format!("logs etcd-tools/etcd-logs/tests/{recording}")).out;
+    let report = exits(0, &format!("logs tests/recordings/logs/{recording}")).out;
     Operator::new(cluster, &report)
 }
 
@@ -124,7 +124,7 @@ fn the_member_whose_log_shows_damage_is_replaced() {
     operator.replace(&[3]);
     operator.cluster.assert_keys(&[3], &["first", "second"]);
 
-    let mut operator = follow_logs(operator.cluster, "recordings/quorum-lost");
+    let mut operator = follow_logs(operator.cluster, "faults/quorum-lost");
     operator.connect(1);
     operator.run("endpoint health --cluster", &[]);
 }

@@ -106,7 +106,7 @@ async fn lines_of_a_utf16_file_are_shown() -> Result {
 async fn data_directories_are_compared_and_simulated() -> Result {
     let app = App::open_page(Size::PROJECTOR, "logs.html?locale=en").await?;
     let page = &app.page;
-    let recording = workspace().join("etcd-tools/etcd-wal/tests/recordings/split");
+    let recording = workspace().join("tests/recordings/wal/faults/split");
     let log = "member/wal/0000000000000000-0000000000000000.wal";
     let files = ["m1", "m2", "m3"].map(|name| recording.join(name).join(log).display().to_string());
     let field = page.find("[data-name=choose] input").await?;

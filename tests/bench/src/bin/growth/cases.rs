@@ -5,9 +5,9 @@ const MEGABYTE: usize = 1_000_000;
 
 /// The logs of three members whose leader is killed, all within the hour [`RECORDED_HOUR`].
 const RECORDING: [&[u8]; 3] = [
-    include_bytes!("../../../../../etcd-tools/etcd-logs/tests/recordings/killed/m1.log.gz"),
-    include_bytes!("../../../../../etcd-tools/etcd-logs/tests/recordings/killed/m2.log.gz"),
-    include_bytes!("../../../../../etcd-tools/etcd-logs/tests/recordings/killed/m3.log.gz"),
+    include_bytes!("../../../../recordings/logs/faults/killed/m1.log.gz"),
+    include_bytes!("../../../../recordings/logs/faults/killed/m2.log.gz"),
+    include_bytes!("../../../../recordings/logs/faults/killed/m3.log.gz"),
 ];
 const RECORDED_HOUR: &str = "2026-12-18T16";
 

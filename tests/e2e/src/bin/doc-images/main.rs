@@ -96,7 +96,7 @@ async fn capture_tools(images: &mut Images) -> Result {
     images.still(&page, "etcd-logs", WHOLE_WINDOW).await?;
 
     page.visit(&site.url("logs.html")).await?;
-    let recording = workspace().join("etcd-tools/etcd-wal/tests/recordings/split");
+    let recording = workspace().join("tests/recordings/wal/faults/split");
     let wal = "member/wal/0000000000000000-0000000000000000.wal";
     let files = ["m1", "m2", "m3"].map(|name| recording.join(name).join(wal).display().to_string());
     let input = page.find("[data-name=choose] input").await?;

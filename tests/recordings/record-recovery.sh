@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Records a real etcd cluster before and after a recovery procedure from etcd's operations guide.
-#   etcd-tools/etcd-logs/tests/record-recovery.sh OUT PROCEDURE...
+#   tests/recordings/record-recovery.sh OUT PROCEDURE...
 # Writes OUT/PROCEDURE/{before,after}/{logs,data}, the acknowledged keys (`acknowledged.txt`) and
 # those that the recovery lost (`lost.txt`). Requires etcd and etcdctl 3.4, and curl. The members
 # listen on 127.48.NET.0/24. NET and FLAGS can be set in the environment.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Records the logs of a real etcd cluster while a fault is injected.
-#   sudo etcd-tools/etcd-logs/tests/record.sh OUT SCENARIO...
+#   sudo tests/recordings/record.sh OUT SCENARIO...
 # Writes one directory per scenario under OUT, with one log per member. Requires root, etcd-server,
 # etcd-client, iproute2, curl, iptables and, for slow disks, strace. Each member runs in its own
 # network namespace. A scenario takes about twenty seconds.
