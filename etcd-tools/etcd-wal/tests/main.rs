@@ -3,10 +3,10 @@ mod advice;
 mod archives;
 mod builder;
 mod histories;
+mod incidents;
 mod incomplete_copies;
 mod recordings;
 mod recoveries;
-mod shared_cases;
 
 use std::path::{Path, PathBuf};
 

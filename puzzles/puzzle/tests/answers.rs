@@ -1,8 +1,5 @@
 //! Compares the solver with known answers: an exhaustive search, and questions from courses.
 
-use std::io::Write as _;
-use std::{fs, path::Path};
-
 use puzzle::{
     Denial, EntryFate, History, MAX_NODES, Puzzle, Reachability, Reason, Round, Solution, Term,
     fates, reachability, solve, votes,
@@ -103,16 +100,8 @@ fn entries(puzzle: &Puzzle, fate: EntryFate) -> Vec<(usize, Term)> {
 
 #[test]
 fn agrees_with_the_recorded_exhaustive_search() {
-    let path =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/design/puzzles/answers.jsonl");
-    let Ok(answers) = fs::read_to_string(&path) else {
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped: recorded puzzle answers: put them in ../shared/design/puzzles/answers.jsonl"
-        );
-        return;
-    };
-    assert!(!answers.is_empty());
+    let answers = include_str!("../../../tests/recordings/puzzles/answers.jsonl");
+    assert_eq!(answers.lines().count(), 150);
     for line in answers.lines() {
         let expected: Value = serde_json::from_str(line).unwrap();
         let given: Vec<Vec<Term>> = serde_json::from_value(expected["logs"].clone()).unwrap();

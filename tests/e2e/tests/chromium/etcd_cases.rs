@@ -1,12 +1,10 @@
-//! Drops recordings of real etcd clusters on the logs page. They are not part of this project, so
-//! the test is skipped without them.
+//! Drops the incidents in `tests/recordings` on the logs page.
 
 use crate::app::App;
 use e2e::{Page, Result, Size, workspace};
 use etcd_logs::Language;
 use serde_json::{Value, json};
 use std::fs;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
@@ -16,20 +14,15 @@ type Files = Vec<(String, PathBuf)>;
 /// The page must show what the libraries report, and nothing that the case rules out.
 #[tokio::test]
 async fn every_recorded_case_is_explained_in_both_languages() -> Result {
-    let Ok(root) = workspace().join("../shared/cases/etcd").canonicalize() else {
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped: etcd incidents on the logs page: put the recordings in ../shared/cases/etcd"
-        );
-        return Ok(());
-    };
+    let root = workspace().join("tests/recordings").canonicalize();
+    let root = root.expect("the recordings exist");
     let app = App::open_page(Size::DESKTOP, "logs.html").await?;
     let page = &app.page;
     for (locale, language) in [("en", Language::English), ("zh", Language::Chinese)] {
-        for kind in ["logs", "wal"] {
-            let cases = walk(&root.join(kind), 1);
-            assert!(!cases.is_empty(), "{kind} has no cases");
-            for case in cases.iter().filter(|case| case.is_dir()) {
+        for (kind, count) in [("logs", 14), ("wal", 7)] {
+            let cases = walk(&root.join(kind).join("incidents"), 1);
+            assert_eq!(cases.len(), count, "{kind}");
+            for case in &cases {
                 let url = app.site.url(&format!("logs.html?locale={locale}"));
                 page.visit(&url).await?;
                 let files = files_of(case);

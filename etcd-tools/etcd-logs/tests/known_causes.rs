@@ -1,29 +1,13 @@
-//! Checks the analysis against cases with a known cause that are kept outside the repository. The
-//! tests are skipped if those are absent.
+//! Checks the analysis against logs whose cause is known. `tests/recordings/README.md` describes
+//! them.
 
-use crate::support::{directories, false_claims_of_subsets, files, read, summary};
+use crate::support::{directories, false_claims_of_subsets, files, read, recorded, summary};
 use etcd_logs::{Analysis, FindingKind, Language};
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
-
-/// Returns a subdirectory of `shared` next to the repository, or `None` if it does not exist.
-fn external_directory(name: &str) -> Option<PathBuf> {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../../../shared")
-        .join(name);
-    if !directory.is_dir() {
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped: recorded etcd logs: put them in ../shared/{name}"
-        );
-        return None;
-    }
-    Some(directory)
-}
 
 fn log_files(directory: &Path) -> Vec<PathBuf> {
     let mut files = files(directory);
-    files.retain(|path| !path.ends_with("README.txt") && !path.ends_with("expected.json"));
+    files.retain(|path| !path.ends_with("expected.json"));
     files
 }
 
@@ -69,7 +53,7 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
     (
         "05-only-the-victims-file",
         &[
-            "m2 had no leader for 13.8 s. Its log does not show whether the other members had a leader.",
+            "m2 had no leader for 8.5 s. Its log does not show whether the other members had a leader.",
         ],
         &["The cluster had no leader", "m1 was unresponsive", "m1 was"],
     ),
@@ -94,7 +78,7 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
     ),
     (
         "09-the-worst-is-not-the-worst",
-        &["had no leader for 8.7 s. Quorum was lost: 1 of 3 members"],
+        &["had no leader for 8.7 s. Quorum was probably lost: 1 of 3 members"],
         &["The most serious: These logs do not show"],
     ),
     (
@@ -107,16 +91,19 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
         &["1 of 3 members was running"],
         &["overlay network"],
     ),
-    ("12-k0s", &["m"], &[]),
-    ("13-utf16-of-powershell", &["m"], &[]),
-    ("14-zip", &["m"], &[]),
+    ("12-k0s", &["m2 was killed or crashed"], &[]),
+    (
+        "13-utf16-of-powershell",
+        &["m3 was blocked on its disk for 2.5 s"],
+        &[],
+    ),
+    ("14-zip", &["m3 was blocked on its disk for 2.5 s"], &[]),
 ];
 
 #[test]
 fn each_report_has_the_required_and_no_forbidden_phrases() {
-    let Some(directory) = external_directory("cases/logs") else {
-        return;
-    };
+    let directory = recorded("reports");
+    assert_eq!(directories(&directory).len(), CASES.len());
     let mut failures = String::new();
     for (name, required, forbidden) in CASES {
         let analysis = read(&log_files(&directory.join(name))).analysis();
@@ -154,24 +141,24 @@ fn json_list(text: &str, key: &str) -> Vec<String> {
         .collect()
 }
 
-/// Also checks that no subset of the files yields a claim that the full set refutes.
+#[test]
+fn a_subset_of_the_files_of_either_version_yields_no_false_claim() {
+    let recordings = ["etcd-3.4", "etcd-3.5"].map(|version| directories(&recorded(version)));
+    assert_eq!(recordings.each_ref().map(Vec::len), [7, 8]);
+    let check = |directory: &PathBuf| false_claims_of_subsets(&log_files(directory));
+    let failures = String::from_iter(recordings.iter().flatten().map(check));
+    assert!(failures.is_empty(), "{failures}");
+}
+
 #[test]
 fn finds_the_expected_leaders_and_causes_of_each_recording() {
-    let Some(directory) = external_directory("etcd-logs") else {
-        return;
-    };
+    let recordings = directories(&recorded("etcd-3.5"));
+    assert_eq!(recordings.len(), 8);
     let mut failures = String::new();
-    for directory in directories(&directory) {
-        let logs = log_files(&directory);
-        let mut extensions = logs.iter().filter_map(|path| path.extension());
-        if !extensions.any(|extension| extension == "log") {
-            continue;
-        }
-        failures += &false_claims_of_subsets(&logs);
-        let Ok(expected) = std::fs::read_to_string(directory.join("expected.json")) else {
-            continue;
-        };
-        let analysis = read(&logs).analysis();
+    for directory in recordings {
+        let expected = std::fs::read_to_string(directory.join("expected.json"));
+        let expected = expected.expect("each recording should have an expected.json");
+        let analysis = read(&log_files(&directory)).analysis();
         let mut leaders = Vec::new();
         for leadership in &analysis.leaders {
             let id = analysis.members[leadership.leader].id;
@@ -203,9 +190,7 @@ const RECOVERIES: [(&str, &[FindingKind], bool); 4] = [
 
 #[test]
 fn finds_the_leaders_and_problems_of_each_recovery() {
-    let Some(root) = external_directory("cases/etcd/logs") else {
-        return;
-    };
+    let root = recorded("incidents");
     for (name, problems, is_down) in RECOVERIES {
         let analysis = read(&log_files(&root.join(name))).analysis();
         let expected = std::fs::read_to_string(root.join(name).join("expected.json"));

@@ -1,15 +1,9 @@
-//! Compares the reports for the recordings in `../shared/cases/etcd/wal` with what really happened.
-//! The test is skipped if that directory is missing.
+//! Compares the reports for `tests/recordings/wal/incidents` with what really happened.
+use crate::recorded;
 use etcd_wal::{Cluster, Reader};
 use std::fs::File;
-use std::io::Write as _;
 use std::path::Path;
 use walkdir::WalkDir;
-
-const CASES: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/../../../shared/cases/etcd/wal"
-);
 
 /// A recording and the truth about it.
 struct Case {
@@ -88,15 +82,8 @@ fn read(directory: &Path) -> Cluster {
 
 #[test]
 fn every_recording_matches_its_truth() {
-    if !Path::new(CASES).is_dir() {
-        let _ = writeln!(
-            std::io::stderr(),
-            "skipped: recorded data directories: put them in ../shared/cases/etcd/wal"
-        );
-        return;
-    }
     for case in TRUTHS {
-        let cluster = read(&Path::new(CASES).join(case.name));
+        let cluster = read(&recorded("incidents").join(case.name));
         let notes = cluster.details().into_iter().map(|note| note.en + &note.zh);
         let text = cluster.script() + &notes.collect::<String>();
         let damaged = cluster.members.iter().filter(|m| m.damage.is_some());
