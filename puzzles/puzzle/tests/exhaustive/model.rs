@@ -1,13 +1,14 @@
 //! An exhaustive search of the puzzle model for small clusters. It shares no code with the solver,
 //! and tries every leader, number of new entries and prefix in every term.
 
+use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 /// The longest log that a search can hold.
 const CAPACITY: usize = 4;
 
 /// A node's log, padded with zeros, and its commit index.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Node {
     terms: [u8; CAPACITY],
     pub commit: usize,
@@ -26,6 +27,21 @@ impl Node {
 
     fn rank(&self) -> (Option<u8>, usize) {
         (self.log().last().copied(), self.log().len())
+    }
+}
+
+/// Compares the terms as one number. The search mostly compares nodes, and the derived order calls
+/// `memcmp`.
+impl Ord for Node {
+    fn cmp(&self, other: &Self) -> Ordering {
+        let key = |node: &Self| (u32::from_be_bytes(node.terms), node.commit);
+        key(self).cmp(&key(other))
+    }
+}
+
+impl PartialOrd for Node {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 
@@ -60,8 +76,14 @@ impl Search {
         last: u8,
     ) -> BTreeSet<State> {
         let mut open: Vec<State> = states.iter().cloned().collect();
+        // Most successors are repeats, which need no renumbering.
+        let mut seen = BTreeSet::new();
         while let Some(state) = open.pop() {
             for mut next in self.successors(&state, u8::MAX) {
+                if seen.contains(&next) {
+                    continue;
+                }
+                seen.insert(next.clone());
                 let terms = next.iter().flat_map(|node| node.terms);
                 let later: BTreeSet<u8> = terms.filter(|term| *term > last).collect();
                 for term in next.iter_mut().flat_map(|node| &mut node.terms) {
