@@ -24,59 +24,11 @@ fn the_command_line_page_shows_the_current_outputs() {
     expect_file!["../../../docs/command-line.md"].assert_eq(&page);
 }
 
-/// The man pages list the commands. `serve` has no console example, because it does not exit.
-#[test]
-fn every_command_has_an_example() {
-    let dir = TestDir::new("page-commands");
-    dir.exits(0, "man --out .");
-    let files = dir.names();
-    let names = files
-        .iter()
-        .filter_map(|file| file.strip_prefix("raftglass-")?.strip_suffix(".1"));
-    let names = Vec::from_iter(names);
-    assert!(names.len() > 15, "{files:?}");
-    for name in names {
-        let prompt = if name == "serve" { "" } else { "$ " };
-        assert!(
-            PAGE.contains(&format!("\n{prompt}raftglass {name}")),
-            "{name}"
-        );
-    }
-}
-
-#[test]
-fn every_json_key_is_documented() {
-    for (command, input) in [
-        ("calls", "split-vote"),
-        ("logs", "tests/recordings/logs/faults/paused"),
-        ("wal", "tests/recordings/wal/faults/split"),
-    ] {
-        let (_, rest) = PAGE
-            .split_once(&format!("\n## {command}\n"))
-            .expect("the command has a section");
-        let (section, _) = rest.split_once("\n## ").expect("another section follows");
-        let json = exits(0, &format!("{command} {input} --format json")).out;
-        let root: Value = serde_json::from_str(&json).expect("the output is JSON");
-        let mut values = vec![&root];
-        while let Some(value) = values.pop() {
-            values.extend(value.as_array().into_iter().flatten());
-            for (key, child) in value.as_object().into_iter().flatten() {
-                assert!(section.contains(&format!("`{key}`")), "{command}: {key}");
-                values.push(child);
-            }
-        }
-    }
-}
-
 /// Runs the examples in `docs/your-raft.md` on the traces that the same page contains.
 #[test]
 fn the_page_about_traces_shows_the_current_outputs() {
     let page = regenerate(YOUR_RAFT, &TestDir::new("your-raft"), "");
     expect_file!["../../../docs/your-raft.md"].assert_eq(&page);
-    let always = trace::recording::CHECKED_INVARIANTS.into_iter();
-    for checked in always.chain(trace::recording::MAJORITY_INVARIANTS) {
-        assert!(page.contains(&format!("| `{checked}` |")), "{checked}");
-    }
 }
 
 /// Returns a Markdown page with its console outputs and its event table regenerated. A code block

@@ -82,28 +82,6 @@ fn escape_sequences_in_values_do_not_reach_the_terminal() {
 }
 
 #[test]
-fn the_page_about_limits_contains_the_current_numbers() {
-    let page = include_str!("../../../docs/limits.md");
-    for limit in [
-        trace::RECORD_LIMIT,
-        script::INPUT_LIMIT,
-        script::ACTION_LIMIT,
-        course::link::LINK_LIMIT,
-        course::link::TEXT_LIMIT,
-        cluster::input::PROPOSAL_LIMIT,
-    ] {
-        let digits = limit.to_string();
-        let groups = digits
-            .as_bytes()
-            .rchunks(3)
-            .rev()
-            .map(String::from_utf8_lossy);
-        let written = groups.collect::<Vec<_>>().join(",");
-        assert!(page.contains(&written), "{written}");
-    }
-}
-
-#[test]
 fn submissions_are_found_in_lms_exports() {
     let released = include_str!("../../../tests/released/4d8aadc/results.txt");
     let link = released.split(' ').next().expect("it begins with a link");

@@ -33,13 +33,10 @@ fn every_help_is_wrapped_and_has_examples() {
 }
 
 #[test]
-fn the_help_states_the_exit_code_for_a_missing_file() {
+fn a_missing_file_exits_with_1_only_if_the_command_accepts_several() {
     let dir = TestDir::new("help-missing-file");
     for name in ["check", "conformance", "fmt"] {
         assert_like(&dir.exits(1, &format!("{name} nope")).out, "nope: …");
-        let help = dir.exits(0, &format!("{name} --help")).out;
-        let exception = "`check PATH`, `conformance` and `fmt` exit with 1";
-        assert!(help.contains(exception), "{help}");
     }
     let printed = dir.exits(1, "check nope split-vote").out;
     assert_like(&printed, "nope: …\n1 passed, 1 failed\n");

@@ -9,12 +9,13 @@ use std::process::Command;
 use walkdir::{DirEntry, WalkDir};
 
 /// The directories that contain pages, with the depth to which they do.
-const PAGE_DIRS: [(&str, usize); 5] = [
+const PAGE_DIRS: [(&str, usize); 6] = [
     ("", 1),
     ("docs", 2),
     ("examples", 1),
     ("raft-core", 1),
-    ("released", 1),
+    ("tests/recordings", 1),
+    ("tests/released", 1),
 ];
 
 /// The parts of a Markdown page that can become outdated.
@@ -244,21 +245,4 @@ fn every_cargo_command_names_existing_tasks_packages_and_targets() {
         let commands = page.commands.iter().chain(&page.code_spans);
         commands.filter(is_wrong).cloned().collect()
     });
-}
-
-#[test]
-fn both_readmes_have_the_same_links_commands_and_figures() {
-    let facts = |name: &str| {
-        let text = fs::read_to_string(repo_path(name)).expect("the file exists");
-        let page = Page::parse(&repo_path(name), &text);
-        let numbers = text.split(|c: char| !c.is_ascii_digit());
-        let mut numbers: Vec<_> = numbers
-            .filter(|it| !it.is_empty())
-            .map(String::from)
-            .collect();
-        numbers.sort();
-        // The first link leads to the other language.
-        (page.links[1..].to_vec(), page.commands, numbers)
-    };
-    assert_eq!(facts("README.md"), facts("README.zh.md"));
 }

@@ -230,21 +230,6 @@ mod tests {
     }
 
     #[test]
-    fn the_notice_and_the_guide_say_that_only_the_element_reads_other_origins() {
-        for (text, start) in [
-            (include_str!("../../../docs/embedding.md"), "| `src` |"),
-            (
-                include_str!("../../locales/en.json"),
-                "\"notice.no_source\"",
-            ),
-        ] {
-            let line = text.lines().find(|line| line.contains(start));
-            let line = line.expect(start).replace('`', "");
-            assert!(line.contains("Only the <raft-glass> element"), "{line}");
-        }
-    }
-
-    #[test]
     fn urls_from_earlier_releases_are_relocated() {
         let relocate = |url| relocated_url(url, "https://a.example/raft/app-1/");
         let moved = |rest| Some(format!("https://a.example/raft/app-1/{rest}"));

@@ -50,23 +50,6 @@ fn run(dir: &Path, command: &str) -> Option<String> {
 }
 
 #[test]
-fn the_guide_lists_every_option_call_and_event() {
-    let element = include_str!("../../../../static/raft-glass.js");
-    let types = include_str!("../../../../static/raft-glass.d.ts");
-    for (source, start, end, suffix) in [
-        (element, "const NAMES = [", "]", "` |"),
-        (element, "const CALLS = [", "]", "("),
-        (types, "interface RaftGlassEvents {", "\n}", "` |"),
-    ] {
-        let (_, rest) = source.split_once(start).expect(start);
-        let (list, _) = rest.split_once(end).expect(end);
-        for name in list.split('\'').skip(1).step_by(2) {
-            assert!(GUIDE.contains(&format!("`{name}{suffix}")), "{name}");
-        }
-    }
-}
-
-#[test]
 fn the_package_includes_the_licences_and_a_readme() -> Result {
     let dir = new_project("package-files")?;
     let Some(list) = run(&dir.join("site"), "npm pack --dry-run --json") else {

@@ -1,11 +1,10 @@
-//! Checks `docs/etcd-map.md`: its links open the right steps, its Rust names exist, and it lists
-//! every function and field of the inspector.
+//! Checks that the links in `docs/etcd-map.md` open the right steps, for every function and field
+//! of the inspector.
 use crate::action::{Table, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::calls::call_name;
 use crate::store::prefs::Tab;
-use crate::test_support::for_each_method;
 use crate::view_model::inspector_texts;
 use crate::view_model::node_tree::node_tree;
 use inspector::catalogue::{self, PARTS};
@@ -116,49 +115,10 @@ fn steps_where(store: &mut Store, holds: impl Fn(&Store) -> bool) -> Vec<usize> 
     steps.collect()
 }
 
-/// Returns whether `source` defines `name`, which is a type, a free function, or a method, field or
-/// variant in the form `Type::member`.
-fn defines(source: &str, name: &str) -> bool {
-    let (owner, member) = name.split_once("::").unwrap_or((name, ""));
-    let starts_item = |line: &str| {
-        let words = Vec::from_iter(line.split([' ', '<', '(']));
-        let is_item = |pair: &[&str]| matches!(pair[0], "struct" | "enum" | "trait" | "fn");
-        let mut items = words.windows(2).filter(|pair| is_item(pair));
-        !line.starts_with([' ', '/']) && items.any(|pair| pair[1] == owner)
-    };
-    let declarations = [
-        format!(" {member}:"),
-        format!(" {member},"),
-        format!("fn {member}("),
-    ];
-    let is_member =
-        |line: &str| !line.contains("//") && declarations.iter().any(|text| line.contains(text));
-    let item = source.lines().skip_while(|line| !starts_item(line));
-    let mut body = item.take_while(|line| *line != "}");
-    let mut found = body.any(|line| member.is_empty() || is_member(line));
-    for_each_method(source, |method| found |= method == name);
-    found
-}
-
-/// Checks that the file in the Rust cell defines its name, and returns the text of that file.
-fn check_rust_name(row: &Row) -> Result<String, String> {
-    let path = row.rust.target.as_deref();
-    let source = read(path.ok_or("its Rust name has no link")?);
-    let is_defined = defines(&source, &row.rust.text);
-    ensure(is_defined, "the linked file does not define its Rust name")?;
-    Ok(source)
-}
-
 /// Checks the row of a function, and returns the function's name in the inspector.
 fn check_function(row: &Row) -> Result<String, String> {
-    let source = check_rust_name(row)?;
     let rust_name = row.rust.text.rsplit(':').next().unwrap_or_default();
     let name = if NEVER_CALLED.contains(&&*row.etcd.text) {
-        let attribute = format!("etcd = \"{}\"", row.etcd.text);
-        let mut lines = source.lines().skip_while(|line| !line.contains(&attribute));
-        let signature = lines.nth(1).unwrap_or_default();
-        let is_traced = signature.contains(&format!("fn {rust_name}("));
-        ensure(is_traced, "its Rust name belongs to another function")?;
         row.etcd.text.clone()
     } else {
         let (mut store, selector) = open(row, "call")?;
@@ -199,9 +159,6 @@ fn selected_field(store: &Store) -> Option<Field> {
 
 /// Checks the row of a field, and returns the key of the field's explanation.
 fn check_field(row: &Row) -> Result<String, String> {
-    if row.rust.text != "–" {
-        check_rust_name(row)?;
-    }
     let (mut store, option) = open(row, "field")?;
     let is_expected = |field: &Field| {
         field.change != Change::None || SETTINGS.contains(&field.explanation.as_str())

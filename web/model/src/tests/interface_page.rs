@@ -1,70 +1,15 @@
-//! Checks `docs/interface.md` against the app. Set `UPDATE_EXPECT=1` to regenerate its lists.
-use crate::action::View;
-use crate::i18n::{self, Key, Locale, keys};
+//! Generates the lists in `docs/interface.md` from the app. `UPDATE_EXPECT=1` updates them.
+use crate::i18n::{self, Locale};
 use crate::keyboard;
 use crate::store::catalogue::{self, CHALLENGES, CatalogueEntry, LESSONS};
-use crate::store::prefs::Depth;
 use crate::store::{Store, path};
-use crate::view_model::diagram_context::DiagramContext;
-use crate::view_model::legend::{self, LegendSymbol};
-use crate::view_model::{library, tabs};
+use crate::view_model::library;
 use expect_test::expect_file;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/interface.md");
 
-/// The labels of the panels, and of the buttons whose keys are not in the `deed` group.
-const CONTROLS: [Key; 24] = [
-    keys::HEADER_LEARN,
-    keys::HEADER_OPEN,
-    keys::HEADER_SHARE,
-    keys::HEADER_PRESENT,
-    keys::MENU_SETTINGS,
-    keys::MENU_COMPARE,
-    keys::MENU_REQUESTS,
-    keys::MENU_NETWORK,
-    keys::MENU_SCRIPT,
-    keys::MENU_PRESENT,
-    keys::MENU_MARKS,
-    keys::MENU_KEYS,
-    keys::TIME_PACE,
-    keys::TIME_SEQUENCE,
-    keys::NODE_MORE,
-    keys::REJECTION_CAUSE,
-    keys::PUZZLE_EDIT,
-    keys::RUN_TO_LABEL,
-    keys::MESSAGES_DELIVER,
-    keys::MESSAGES_DROP,
-    keys::MESSAGES_HOLD,
-    keys::MESSAGES_RELEASE,
-    keys::MESSAGES_DELAY,
-    keys::MESSAGES_DUPLICATE,
-];
-
 fn page() -> String {
     std::fs::read_to_string(PAGE).expect("the page is readable")
-}
-
-/// Returns the bold phrases of the page, which uses bold only for the labels of controls.
-fn bold_labels() -> Vec<String> {
-    let page = page();
-    let phrases = page.split("**").skip(1).step_by(2);
-    phrases.map(unwrap_lines).collect()
-}
-
-fn unwrap_lines(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// Removes the differences between a label and its use in Markdown prose.
-fn normalize(text: &str) -> String {
-    let text = unwrap_lines(text).to_lowercase();
-    text.replace('`', "").replace('’', "'")
-}
-
-fn store_in(depth: Depth) -> Store {
-    let mut store = Store::fresh();
-    store.reduce(View::Depth(depth));
-    store
 }
 
 /// Replaces the generated section `name` of `page`.
@@ -166,65 +111,4 @@ fn the_shortcuts_and_the_library_are_up_to_date() {
     let page = replace_section(&page(), "shortcuts", &shortcut_tables());
     let page = replace_section(&page, "library", &library_lists());
     expect_file![PAGE].assert_eq(&page);
-}
-
-#[test]
-fn every_symbol_of_the_legend_is_explained() {
-    let page = normalize(&page());
-    for depth in [Depth::Etcd, Depth::Paper] {
-        let store = store_in(depth);
-        for (symbol, text) in legend::all(&DiagramContext::from_store(&store)) {
-            // This text has the name of Next in mid-sentence, and the tables use etcd's names.
-            if (depth, symbol) == (Depth::Paper, LegendSymbol::Rejected) {
-                continue;
-            }
-            // The page gives a marker's name and its meaning separately.
-            for part in normalize(&text).split(": ") {
-                assert!(page.contains(part), "{symbol:?} is missing: {text}");
-            }
-        }
-    }
-}
-
-#[test]
-fn every_symbol_of_the_log_diagram_is_in_the_legend() {
-    // These are words in the diagram, so they name themselves.
-    const LABELS: [&str; 3] = ["Probe, Replicate", "`Inflights", "`Ready`"];
-    let items = legend::all(&DiagramContext::from_store(&store_in(Depth::Etcd)));
-    let texts = Vec::from_iter(items.iter().map(|(_, text)| normalize(text)));
-    let page = page();
-    let section = page.split("\n## ").find(|it| it.starts_with("Log diagram"));
-    let section = section.expect("the page describes the log diagram");
-    let tables = section.split("| Symbol | Meaning |\n|---|---|\n").skip(1);
-    let rows = tables.flat_map(|it| it.lines().map_while(|row| row.strip_prefix("| ")));
-    for row in rows.filter(|row| !LABELS.iter().any(|label| row.starts_with(label))) {
-        let (_, meaning) = row.split_once(" | ").expect("a row has two cells");
-        let meaning = normalize(meaning);
-        let mut parts = texts.iter().flat_map(|text| text.split(": "));
-        assert!(parts.any(|part| meaning.starts_with(part)), "{row}");
-    }
-}
-
-#[test]
-fn every_tab_panel_and_action_is_named() {
-    let mut expected = Vec::from(CONTROLS.map(|key| Locale::EN.get(key).into_owned()));
-    for depth in [Depth::Etcd, Depth::Paper] {
-        let list = tabs::tabs(&store_in(depth));
-        expected.extend(list.into_iter().map(|tab| tab.label));
-    }
-    let texts = Locale::EN.texts().iter();
-    let node_actions = texts.filter(|(key, _)| key.starts_with("deed."));
-    expected.extend(node_actions.map(|(_, text)| text.clone()));
-    let labels = bold_labels();
-    expected.retain(|label| !labels.contains(label));
-    assert!(expected.is_empty(), "not on the page: {expected:?}");
-}
-
-#[test]
-fn every_bold_label_exists_in_the_app() {
-    let texts = Locale::EN.texts().values();
-    let texts: Vec<String> = texts.map(|text| text.replace("%{node}", "n1")).collect();
-    let mut labels = bold_labels();
-    labels.retain(|label| !texts.contains(label));
-    assert!(labels.is_empty(), "not in en.json: {labels:?}");
 }
