@@ -151,13 +151,16 @@ impl<'a> Iterator for Pairs<'a> {
 fn find_quote_or_escape(text: &[u8]) -> Option<usize> {
     const WORD: usize = size_of::<u64>();
     const SHORT_WORDS: usize = 4;
-    let repeat = |byte| u64::from_le_bytes([byte; WORD]);
+    const LOW_BITS: u64 = u64::from_le_bytes([1; WORD]);
+    const HIGH_BITS: u64 = u64::from_le_bytes([0x80; WORD]);
+    const QUOTES: u64 = u64::from_le_bytes([b'"'; WORD]);
+    const BACKSLASHES: u64 = u64::from_le_bytes([b'\\'; WORD]);
     // The lowest set bit is in the first zero byte.
-    let zero_bytes = |word: u64| word.wrapping_sub(repeat(1)) & !word & repeat(0x80);
+    let zero_bytes = |word: u64| word.wrapping_sub(LOW_BITS) & !word & HIGH_BITS;
     let mut at = 0;
     for word in text.as_chunks::<WORD>().0.iter().take(SHORT_WORDS) {
         let word = u64::from_le_bytes(*word);
-        let found = zero_bytes(word ^ repeat(b'"')) | zero_bytes(word ^ repeat(b'\\'));
+        let found = zero_bytes(word ^ QUOTES) | zero_bytes(word ^ BACKSLASHES);
         if found != 0 {
             return Some(at + (found.trailing_zeros() / u8::BITS) as usize);
         }
