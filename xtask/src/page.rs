@@ -201,7 +201,12 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
             format!("{APP}/{name}")
         }
     })?;
-    for name in ["lessons", "challenges", "sim/scenarios", "web/locales"] {
+    for name in [
+        "lessons",
+        "challenges",
+        "sim/scenarios",
+        "text/i18n/locales",
+    ] {
         let (_, last) = name.rsplit_once('/').unwrap_or(("", name));
         copy(name, &dir.join(APP).join(last), |name| {
             name.replace(".md", ".txt")

@@ -14,14 +14,13 @@ mod draft;
 mod election_wait;
 pub mod format;
 mod headline;
-pub mod i18n;
-pub mod keys;
 mod labels;
 pub mod narration;
-pub mod rich_text;
 mod setting;
 mod step_context;
 
+#[doc(inline)]
+pub use ::i18n::{Key, Sentence, args, keys, locale as i18n, rich_text};
 #[doc(hidden)]
 pub use compat::modules::{prose, texts, words};
 #[allow(deprecated)]
@@ -29,7 +28,6 @@ pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::{NotableHeadline, StepDescription};
 pub use election_wait::ms_until_election;
 pub use headline::{describe_step, explain_step};
-pub use keys::{Key, Sentence};
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;

@@ -10,7 +10,7 @@
 //!
 //! Markup is parsed before placeholders are filled, so that values are never mistaken for it.
 
-use crate::i18n::Locale;
+use crate::Locale;
 use crate::keys::{self, Key};
 
 #[allow(deprecated)]
@@ -57,10 +57,8 @@ pub fn space(locale: Locale) -> Segment {
 }
 
 /// Concatenates sentences with the language's separator between them.
-pub(crate) fn join_sentences(
-    locale: Locale,
-    sentences: impl Iterator<Item = RichText>,
-) -> RichText {
+#[doc(hidden)]
+pub fn join_sentences(locale: Locale, sentences: impl Iterator<Item = RichText>) -> RichText {
     let mut segments = RichText::new();
     for sentence in sentences.filter(|sentence| !sentence.is_empty()) {
         if !segments.is_empty() {
@@ -86,7 +84,8 @@ pub fn render(
 }
 
 /// Like [`render`], but takes the text itself instead of its key.
-pub(crate) fn render_template(
+#[doc(hidden)]
+pub fn render_template(
     locale: Locale,
     parts: OptionalParts,
     template: &str,
@@ -147,7 +146,8 @@ pub(crate) fn render_template(
 
 /// Removes the spaces between Chinese words and the placeholder `name`, if its value `phrase` is
 /// Chinese at that end. Templates have these spaces because the value can also be a Latin name.
-pub(crate) fn close_up(template: &str, name: &str, phrase: &str) -> String {
+#[doc(hidden)]
+pub fn close_up(template: &str, name: &str, phrase: &str) -> String {
     // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
     let is_chinese = |c: char| c >= '\u{2e80}';
     let placeholder = format!("%{{{name}}}");

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::{env, fs};
 
 /// The file that defines which keys exist, relative to this crate.
-const ENGLISH_LOCALE: &str = "../../web/locales/en.json";
+const ENGLISH_LOCALE: &str = "locales/en.json";
 
 /// The prefix of the keys that become variants of `Sentence`.
 const SENTENCE_PREFIX: &str = "told.";

@@ -1,6 +1,6 @@
 //! Languages and their texts.
 //!
-//! Every visible text has a key in `web/locales/`, and the code contains no text. The web app
+//! Every visible text has a key in `text/i18n/locales/`, and the code contains no text. The web app
 //! fetches only the file of its language.
 use crate::keys::{self, Key};
 use std::borrow::Cow;
@@ -136,8 +136,8 @@ impl Locale {
         #[cfg(any(test, feature = "texts"))]
         if !self.is_loaded() {
             self.load(match self.language().tag {
-                "zh" => include_str!("../../../web/locales/zh.json"),
-                _ => include_str!("../../../web/locales/en.json"),
+                "zh" => include_str!("../locales/zh.json"),
+                _ => include_str!("../locales/en.json"),
             });
         }
         self.language().texts.get().unwrap_or(&NONE)
@@ -185,7 +185,7 @@ fn parse_texts(json: &str) -> Option<Texts> {
     keys.next().is_none().then_some(texts)
 }
 
-/// Builds the arguments for [`Locale::format`](crate::i18n::Locale::format):
+/// Builds the arguments for [`Locale::format`]:
 /// `args![node = 3, term]`. A bare name is short for `name = name`.
 #[macro_export]
 macro_rules! args {

@@ -1,10 +1,10 @@
-//! The keys of all texts, generated from `web/locales/en.json` by `build.rs`.
+//! The keys of all texts, generated from `text/i18n/locales/en.json` by `build.rs`.
 //!
 //! A constant's name is its key in upper case, with `_` for every character that is not a letter or
 //! a digit: `app.name` is [`APP_NAME`].
 
 /// The key of a text in the locale files. Every value is one of the constants in this module, so
-/// its English text exists.
+/// its English text exists unless the constant is deprecated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(&'static str);
 
@@ -30,7 +30,7 @@ include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Locale;
+    use crate::Locale;
 
     #[test]
     fn constants_are_named_after_their_keys() {
