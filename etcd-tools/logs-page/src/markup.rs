@@ -1,19 +1,6 @@
 //! Converts text to HTML. Text from the user's files must never become an element.
 
-/// Escapes text for use in elements and attributes.
-pub(crate) fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            _ => escaped.push(character),
-        }
-    }
-    escaped
-}
+pub(crate) use etcd_text::html::escape;
 
 /// Escapes text, and converts `**names**` to bold and `` `commands` `` to code.
 pub(crate) fn to_html(sentence: &str) -> String {

@@ -4,7 +4,7 @@
 //! supports. Each entry shows its term, so the shades of gray only help the eye.
 
 use crate::{Node, Picture, Puzzle, Term};
-use etcd_text::Language;
+use etcd_text::{Language, html};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -58,7 +58,7 @@ pub fn picture_svg(picture: &Picture, language: Language) -> String {
 <title>{}</title>
 <rect width="{width}" height="{height}" fill="#ffffff"/>
 "##,
-        escape(&description(picture))
+        xml_text(&description(picture))
     );
     let (y, index) = (HEADER_HEIGHT - MARGIN, INDEX.get(language));
     let small = format!(r#"y="{y}" font-size="{SMALL_FONT_SIZE}""#);
@@ -72,7 +72,7 @@ pub fn picture_svg(picture: &Picture, language: Language) -> String {
     }
     for (row, node) in nodes.iter().enumerate() {
         let top = HEADER_HEIGHT + row * ROW_PITCH;
-        let (y, label) = (top + BASELINE, escape(&node.label));
+        let (y, label) = (top + BASELINE, xml_text(&node.label));
         let _ = writeln!(
             svg,
             r#"<text x="{label_end}" y="{y}" text-anchor="end" font-weight="bold">{label}</text>"#
@@ -130,11 +130,7 @@ fn description(picture: &Picture) -> String {
 }
 
 /// Escapes text for XML and HTML, and drops the characters that XML forbids.
-pub(crate) fn escape(text: &str) -> String {
+pub(crate) fn xml_text(text: &str) -> String {
     let is_forbidden = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
-    text.replace(is_forbidden, "")
-        .replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
+    html::escape(&text.replace(is_forbidden, ""))
 }

@@ -1,7 +1,7 @@
 //! Writes exercises as a printable worksheet and its answer key, each a self-contained HTML file.
 
 use crate::exercise::{Exercise, Level};
-use crate::figure::{self, escape};
+use crate::figure::{self, xml_text};
 use crate::{EntryFate, Index, Term, report};
 use etcd_text::{Args, Language, Localized};
 
@@ -111,11 +111,11 @@ fn question_page(sheet: &Sheet, language: Language) -> String {
     let (exercise, puzzle) = (&sheet.exercise, &sheet.exercise.puzzle);
     let text = |template: Localized| *template.get(language);
     let blank = || r#"<span class="blank"></span>"#.to_owned();
-    let student = sheet.student.as_deref().map_or_else(blank, escape);
+    let student = sheet.student.as_deref().map_or_else(blank, xml_text);
     let choice = |label: &str| format!(r#"<span class="choice">{CHECK_BOX} {label}</span> "#);
     let nodes = puzzle.nodes.iter().map(|node| choice(&node.label));
     let link = sheet.page_url.as_ref().map(|page| {
-        let url = escape(&format!("{page}{}", exercise.link(None)));
+        let url = xml_text(&format!("{page}{}", exercise.link(None)));
         format!(
             r#"<p class="link">{}<a href="{url}">{url}</a></p>"#,
             text(ONLINE)
@@ -162,13 +162,13 @@ fn key_section(sheet: &Sheet, language: Language) -> String {
         answers += &fate_table(&exercise.entries(), language, mark);
     }
     if let Some(page) = &sheet.page_url {
-        let url = escape(&format!("{page}{}", exercise.link(Some(&key))));
+        let url = xml_text(&format!("{page}{}", exercise.link(Some(&key))));
         answers += &paragraph(&format!(
             r#"<a href="{url}">{}</a>"#,
             SOLUTION.get(language)
         ));
     }
-    let student = escape(sheet.student.as_deref().unwrap_or_default());
+    let student = xml_text(sheet.student.as_deref().unwrap_or_default());
     format!(
         "<section class=\"key\">\n{}\n<div class=\"columns\">\n{}<div>{answers}</div></div>\n</section>\n",
         header(exercise, &student, language),
@@ -199,8 +199,8 @@ fn fate_table(
 /// Escapes a line of the report, and turns its backticks into `code` elements.
 fn with_code(line: &str) -> String {
     let part = |(at, text): (usize, &str)| match at % 2 {
-        0 => escape(text),
-        _ => format!("<code>{}</code>", escape(text)),
+        0 => xml_text(text),
+        _ => format!("<code>{}</code>", xml_text(text)),
     };
     line.split('`').enumerate().map(part).collect()
 }

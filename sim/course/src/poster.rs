@@ -4,6 +4,7 @@
 mod style;
 
 use cluster::view::{Durability, EntryView, MessageView, NodeView};
+use etcd_text::html;
 use raft_core::{Index, StateType, Term};
 use std::fmt::Write;
 use std::ops::Range;
@@ -86,7 +87,7 @@ pub fn svg(lab: &Lab, title: &str) -> String {
     let slots = (last + 1 - first).max(MIN_SLOTS);
     let width = LOG_LEFT + SLOT_PITCH * slots + MARGIN;
     let height = 2 * MARGIN + INDEX_ROW_HEIGHT + LANE_PITCH * nodes.len().max(1) as u64;
-    let name = escape(title);
+    let name = xml_text(title);
     let mut svg = String::new();
     for slot in 0..slots {
         let x = LOG_LEFT + SLOT_PITCH * slot + SLOT_WIDTH / 2;
@@ -159,7 +160,7 @@ fn draw_entries_in_flight(
             term_class(entry.term),
             middle + TIP_HALF_WIDTH,
             y + IN_FLIGHT_BASELINE,
-            escape(&entry_label(&entry))
+            xml_text(&entry_label(&entry))
         );
     }
 }
@@ -248,7 +249,7 @@ fn draw_entry(svg: &mut String, entry: &EntryView, x: u64, y: u64) {
         entry.term,
         x + SLOT_PITCH / 2,
         y + LABEL_BASELINE,
-        escape(&entry_label(entry))
+        xml_text(&entry_label(entry))
     );
 }
 
@@ -271,20 +272,13 @@ fn role_class(node: &NodeView) -> &'static str {
 }
 
 /// Escapes text for XML. Control characters, which XML forbids, are replaced with visible symbols.
-fn escape(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            '&' => safe.push_str("&amp;"),
-            '"' => safe.push_str("&quot;"),
-            '\0'..='\x1f' => safe.extend(char::from_u32(CONTROL_PICTURES + c as u32)),
-            '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => safe.push('\u{fffd}'),
-            c => safe.push(c),
-        }
-    }
-    safe
+fn xml_text(text: &str) -> String {
+    let visible = text.chars().filter_map(|c| match c {
+        '\0'..='\x1f' => char::from_u32(CONTROL_PICTURES + c as u32),
+        '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => Some(char::REPLACEMENT_CHARACTER),
+        c => Some(c),
+    });
+    html::escape(&String::from_iter(visible))
 }
 
 #[cfg(test)]

@@ -31,6 +31,8 @@
 
 mod args;
 mod escape;
+#[doc(hidden)]
+pub mod html;
 mod language;
 mod localized;
 mod parse;

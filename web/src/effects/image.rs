@@ -3,6 +3,7 @@
 //! Styles are inlined, so the image needs neither the app's style sheets nor its fonts and looks
 //! the same in any viewer.
 use cluster::observe::escape_control_chars;
+use etcd_text::html::escape;
 use model::tenths::Tenths;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window};
@@ -82,7 +83,7 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
             "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"sans-serif\" font-size=\"14\" font-weight=\"{weight}\">{}</text>\n",
             Tenths(MARGIN),
             Tenths(MARGIN + LINE_HEIGHT * (at as f64 + BASELINE)),
-            escape_xml(line),
+            escape(line),
         ));
     }
     for (diagram, rect) in diagrams.iter().zip(&boxes) {
@@ -191,12 +192,6 @@ fn html_to_xml(html: &str) -> String {
         }
     }
     xml
-}
-
-fn escape_xml(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use crate::page::{Message, Panel};
 use crate::state::{Action, Edit, Field, PRESETS};
 use crate::templates as text;
 use etcd_text::Localized;
+use etcd_text::html::escape;
 use puzzle::exercise::Level;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
@@ -81,7 +82,7 @@ impl View<'_> {
         let iframe = format!(
             "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{EMBED_HEIGHT}\" \
              style=\"border: 0\"></iframe>",
-            options.embed_url(&fragment).replace('&', "&amp;"),
+            escape(&options.embed_url(&fragment)),
             self.text(text::PUZZLE),
         );
         html! {

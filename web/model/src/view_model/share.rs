@@ -4,6 +4,7 @@ use crate::action::{Export, ShareFormat};
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::setup::Source;
+use etcd_text::html;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
 use timeline::lab::Lab;
@@ -59,24 +60,24 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
     let iframe = format!(
         "<iframe title=\"Raftglass: {}\" src=\"{base}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
          width=\"100%\" height=\"480\"></iframe>",
-        escape_html(&title),
-        escape_html(&relative_url)
+        html::escape(&title),
+        html::escape(&relative_url)
     );
     let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
     let mut attributes = String::new();
     for pair in query.trim_start_matches('?').split('&') {
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-        let _ = write!(attributes, " {name}=\"{}\"", escape_html(value));
+        let _ = write!(attributes, " {name}=\"{}\"", html::escape(value));
     }
     if !link.is_empty() {
-        let _ = write!(attributes, " link=\"#{}\"", escape_html(link));
+        let _ = write!(attributes, " link=\"#{}\"", html::escape(link));
     }
     // The inner link is the fallback for feed readers and other places that run no scripts.
     let element = format!(
         "<script type=\"module\" src=\"{base}/raft-glass.js\"></script>\n<raft-glass{attributes}><a href=\"{}{}\">Raftglass: {}</a></raft-glass>",
         store.view.app_url,
-        escape_html(&relative_url),
-        escape_html(&title)
+        html::escape(&relative_url),
+        html::escape(&title)
     );
     Some([
         (
@@ -86,13 +87,6 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
         (ShareFormat::Iframe, iframe),
         (ShareFormat::Element, element),
     ])
-}
-
-/// Escapes text for use in HTML content or in a double-quoted attribute.
-fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('"', "&quot;")
-        .replace('<', "&lt;")
 }
 
 /// Builds the share panel.
@@ -195,7 +189,7 @@ mod tests {
         );
         assert!(element.contains("<raft-glass locale=\"en\" depth=\"etcd\" link=\"#r1."));
         assert!(element.contains("src=\"https://example.org/raft/raft-glass.js\""));
-        let fallback = format!("<a href=\"{}\">", escape_html(link));
+        let fallback = format!("<a href=\"{}\">", html::escape(link));
         assert!(
             element.contains(&fallback),
             "the element has a fallback link"
