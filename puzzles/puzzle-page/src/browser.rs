@@ -2,11 +2,9 @@
 
 use crate::autosave::{Entry, Tab};
 use etcd_text::Language;
+use etcd_text::preferences::{self, StoredPreferences};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use web_sys::{Element, HtmlElement, HtmlInputElement, Url, window};
-
-/// The main app stores its theme and its language under this key, separated by a space.
-const PREFERENCES_KEY: &str = "raftglass.prefs.1";
 
 // `web-sys` has these only with features that the main app lacks, and a different set of features
 // would compile it a second time.
@@ -37,16 +35,14 @@ impl Options {
             pairs.find_map(|(key, value)| (key == name).then(|| value.to_owned()))
         };
         let saved = saved_preferences().unwrap_or_default();
-        let saved = |position| {
-            let word = saved.split(' ').nth(position);
-            word.filter(|word| !word.is_empty()).map(str::to_owned)
-        };
-        let locale = parameter("locale").or_else(|| saved(1));
+        let saved = StoredPreferences::parse(&saved);
+        let saved_locale = (!saved.locale.is_empty()).then(|| saved.locale.to_owned());
+        let locale = parameter("locale").or(saved_locale);
         let locale = locale.or_else(|| window()?.navigator().language());
         let shared = ["locale", "theme"].map(|name| Some((name, parameter(name)?)));
         Self {
             language: language_from_tag(&locale.unwrap_or_default()),
-            theme: parameter("theme").or_else(|| saved(0)).unwrap_or_default(),
+            theme: parameter("theme").unwrap_or_else(|| saved.theme.to_owned()),
             is_embedded: parameter("embed").is_some_and(|it| it != "false" && it != "0"),
             shared: shared.into_iter().flatten().collect(),
         }
@@ -87,7 +83,7 @@ impl Options {
 
 fn saved_preferences() -> Option<String> {
     let storage = window()?.local_storage().ok()??;
-    storage.get_item(PREFERENCES_KEY).ok()?
+    storage.get_item(preferences::KEY).ok()?
 }
 
 /// Returns the language for a BCP 47 tag.

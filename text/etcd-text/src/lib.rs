@@ -37,6 +37,8 @@ mod language;
 mod localized;
 mod parse;
 #[doc(hidden)]
+pub mod preferences;
+#[doc(hidden)]
 pub mod procedure;
 mod template;
 
