@@ -290,7 +290,7 @@ impl App {
             _ => Redraw::InParts,
         };
         let is_ready = (self.staged_redraw).advance(|logs| self.render(ctx, logs, redraw));
-        let snapshot = |store: &Store| (store.revision, store.display_ms());
+        let snapshot = |store: &Store| (store.revision, store.playback.display_ms);
         let before = snapshot(&self.store);
         // The time for reading a headline starts when its step is drawn.
         if !(self.store.playback.is_holding() && self.staged_redraw.is_pending()) {
@@ -300,7 +300,7 @@ impl App {
         self.update_clock(ctx);
         self.host_events.report(&self.store);
         let revision = self.store.revision;
-        if !self.store.is_playing() {
+        if !self.store.playback.playing {
             self.redraw_throttle.record_immediate(revision);
             return self.staged_redraw.cancel() || changed;
         }
@@ -357,7 +357,7 @@ impl App {
 
     /// Requests animation frames while the app is playing and visible, and stops them otherwise.
     fn update_clock(&mut self, ctx: &Context<Self>) {
-        if self.store.is_playing() && !self.is_hidden {
+        if self.store.playback.playing && !self.is_hidden {
             let link = ctx.link().clone();
             self.clock
                 .request_frame(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));

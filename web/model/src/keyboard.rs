@@ -267,7 +267,7 @@ pub fn action(key: &str, focus: Focus) -> Option<Action> {
 pub fn is_applicable(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
     if matches!(action, Action::Select(Select::Call(_))) {
-        return store.shows_calls();
+        return store.screen().shows_calls();
     }
     if !view.embed.is_embedded {
         return true;
@@ -282,7 +282,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
                 || !view.notices.list().is_empty()
         }
         Action::Study(_) => store.study.lesson.is_some(),
-        Action::Client(_) | Action::Command(_) => store.accepts_input(),
+        Action::Client(_) | Action::Command(_) => store.screen().accepts_input(),
         _ => true,
     }
 }

@@ -3,8 +3,12 @@
 //! The store uses no browser API. Time arrives as an `Elapsed` action and sizes as `Resized`. Work
 //! that needs a browser is returned as an [`Effect`].
 //!
-//! Unless its comment says otherwise, a reducer method that returns `bool` returns whether the
-//! state changed, and therefore whether the app must be redrawn.
+//! Each part of the state has the methods that change only that part. Work on several parts goes
+//! through a struct that borrows just those, such as [`player::Player`]. `Store` itself dispatches
+//! actions, and opens runs and lessons, which replaces nearly every part.
+//!
+//! Unless its comment says otherwise, a method of `Store` that returns `bool` returns whether the
+//! app must be redrawn.
 
 pub mod calls;
 pub mod catalogue;
@@ -23,10 +27,13 @@ pub mod lesson;
 pub mod lesson_progress;
 pub mod log_check;
 pub mod notice;
+mod open;
 pub mod options;
 pub mod partition;
+mod parts;
 pub mod path;
 pub mod playback;
+pub mod player;
 pub mod prefs;
 pub mod presentation;
 pub mod progress_changes;
@@ -34,6 +41,7 @@ pub mod recent;
 pub mod run;
 pub mod run_to;
 pub mod saved_run;
+pub mod screen;
 pub mod scripts;
 pub mod selection;
 pub mod settings;
@@ -46,7 +54,7 @@ pub mod thumbnail;
 mod url;
 pub mod view;
 
-use crate::action::{Action, Run, Study, Time};
+use crate::action::{Action, Command, Run, Study};
 use crate::i18n::{Key, Locale, keys};
 use client::ClientState;
 use effect::Effect;
@@ -130,8 +138,8 @@ impl Store {
             revision: 0,
             effects: Vec::new(),
         };
-        store.select_leader();
-        store.record_step();
+        store.selection.select_leader(&store.run);
+        store.player().record_step();
         if let Some(link) = &options.link {
             store.open_link(link);
         }
@@ -220,32 +228,32 @@ impl Store {
 
     /// Shows an informational notice. Always returns `true`.
     fn notify(&mut self, key: Key, args: notice::Args) -> bool {
-        self.view.notices.show(NoticeText::info(key, args))
+        self.view.notices.inform(key, args);
+        true
     }
 
     /// Shows a notice that is also reported to the host page. Always returns `true`.
     fn notify_error(&mut self, kind: NoticeKind, key: Key, args: notice::Args) -> bool {
-        self.view.notices.show(NoticeText::new(kind, key, args))
-    }
-
-    /// Returns whether the user may send inputs to the simulator.
-    pub fn accepts_input(&self) -> bool {
-        self.lab().is_interactive() && !self.view.embed.readonly
+        self.view.notices.show(NoticeText::new(kind, key, args));
+        true
     }
 
     /// Applies an action, increments the revision if the state changed, and leaves the effects in
     /// the queue. Also requests the open lesson's translation if it is missing.
     pub(super) fn apply(&mut self, action: Action) {
         let changed = match action {
-            Action::Time(Time::Elapsed(ms)) => {
-                let position = self.position();
-                self.advance_time(ms);
-                position != self.position()
-            }
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
-            Action::Client(client) => self.reduce_client(client),
-            Action::Command(command) => self.reduce_command(command),
+            Action::Client(action) => {
+                let (client, mut commands) = self.client_and_commands();
+                client.reduce(&mut commands, action);
+                true
+            }
+            Action::Command(Command::Start(_)) if !self.screen().has_start_actions() => false,
+            Action::Command(command) => {
+                self.commands().reduce(command);
+                true
+            }
             Action::Run(run) => self.reduce_run(run),
             Action::Study(study) => self.reduce_study(study),
             Action::View(view) => self.reduce_view(view),
@@ -257,6 +265,9 @@ impl Store {
         };
         self.revision += u64::from(changed);
         self.request_translation();
+        if self.run.comparison.is_pending() {
+            self.refresh_comparison();
+        }
     }
 
     /// Queues an effect. Always returns `false`, because nothing visible changes.
@@ -287,7 +298,7 @@ impl Store {
         }
         if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.playing {
             let has_user_moved = self.run.has_user_moved;
-            self.toggle_play();
+            self.player().toggle_play();
             self.run.has_user_moved = has_user_moved;
         }
     }
@@ -321,7 +332,7 @@ impl Store {
                     && self.run.timeline.step()
                 {}
                 self.run.timeline.seek(position);
-                self.show_position();
+                self.player().show_position();
             }
             (None, _) => {
                 let value = match start {
@@ -355,25 +366,12 @@ impl Store {
         }
         let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
         self.effects
-            .extend(before.run_to_save().map(Effect::SavePrevious));
+            .extend(before.work().run_to_save().map(Effect::SavePrevious));
         self.study.lesson_progress = before.study.lesson_progress;
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;
         self.revision = before.revision;
         true
-    }
-
-    /// Updates everything that depends on the step that led to the current position: the recent
-    /// steps, the Progress changes, the calls, the compared branch and the lesson's goal.
-    fn record_step(&mut self) {
-        let timeline = &self.run.timeline;
-        let (position, events) = (timeline.position(), timeline.events());
-        let depth = self.depth();
-        self.run.recent.record(timeline, depth);
-        self.run.progress_changes.record(position, events);
-        self.run.calls.invalidate();
-        self.sync_comparison();
-        self.check_goal();
     }
 }
 

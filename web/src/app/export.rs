@@ -27,14 +27,15 @@ impl App {
             }
             Export::Text => self.copy(ctx, text::describe_state(store)),
             Export::Script => download("raftglass.raft", &store.view.script.text),
-            Export::Run => download("raftglass.raft", &store.run_text()),
+            Export::Run => download("raftglass.raft", &store.run.to_script()),
             Export::LessonProgress => {
                 let text = store.study.lesson_progress.serialize();
                 download("raftglass-learned.txt", &text);
             }
-            Export::ResultLink => {
-                self.copy(ctx, url(store.result_link().ok_or(keys::NOTICE_TOO_LONG)?))
-            }
+            Export::ResultLink => self.copy(
+                ctx,
+                url(store.study.result_link().ok_or(keys::NOTICE_TOO_LONG)?),
+            ),
             Export::OpenFullApp => {
                 effects::open_window(&url(&store.share_query().or(Err(keys::NOTICE_TOO_LONG))?))
             }

@@ -154,7 +154,7 @@ impl Layout<'_> {
 
     /// Returns whether a lesson card is shown together with the tabs.
     fn has_card_tabs(&self) -> bool {
-        self.card.is_some() && self.store.shows_tabs()
+        self.card.is_some() && self.store.screen().shows_tabs()
     }
 
     /// Returns whether the logs, the card and the tabs are side by side.
@@ -235,7 +235,7 @@ impl Layout<'_> {
     /// Renders the network diagram, if it is visible.
     fn network_diagram(&self) -> Option<Html> {
         let (is_shown, size) = (
-            self.store.shows_network(),
+            self.store.screen().shows_network(),
             self.store.view.sizes.network_diagram,
         );
         let vm =
@@ -282,7 +282,7 @@ impl Layout<'_> {
         html! {
             <div class="marks-line">
                 { memo(self.logs.legend.clone(), legend::line) }
-                if store.has_node_toolbar() && !store.view.is_small() {
+                if store.screen().has_node_toolbar() && !store.view.is_small() {
                     if !self.has_editor_in_toolbar() { { self.edit_logs() } }
                     // A lesson chooses its own view.
                     if self.card.is_none() && !self.is_legend_crowded() {
@@ -299,8 +299,9 @@ impl Layout<'_> {
     /// Renders the actions for the selected node below the logs, unless a toolbar has them.
     fn node_actions(&self) -> Option<Html> {
         let store = self.store;
-        let has_node = store.accepts_input() && store.highlighted_node().is_some();
-        (has_node && !store.has_node_toolbar())
+        let has_node =
+            store.screen().accepts_input() && store.screen().highlighted_node().is_some();
+        (has_node && !store.screen().has_node_toolbar())
             .then(|| html! { <div class="node-actions">{ self.node() }</div> })
     }
 
@@ -401,7 +402,7 @@ impl Layout<'_> {
     }
 
     fn is_etcd_view(&self) -> bool {
-        self.store.depth() == Depth::Etcd
+        self.store.screen().depth() == Depth::Etcd
     }
 }
 

@@ -26,7 +26,7 @@ impl App {
 
     /// Asks the solver about the logs of the run's `disk` lines, unless it has been asked already.
     fn check_initial_logs(&mut self) {
-        let Some(logs) = self.store.take_unchecked_logs() else {
+        let Some(logs) = self.store.run.take_unchecked_logs(self.store.locale()) else {
             return;
         };
         let (tag, dispatch) = (self.store.locale().tag(), self.dispatch.clone());

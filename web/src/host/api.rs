@@ -191,6 +191,7 @@ fn is_position(number: f64) -> bool {
 pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError> {
     if matches!(call, Call::Step | Call::Back | Call::Seek(_)) {
         store.view.notices.expire();
+        store.revision += 1;
     }
     match call {
         Call::Play | Call::Pause => {
@@ -198,17 +199,17 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
                 store.reduce(Time::TogglePlay);
             }
         }
-        Call::Step => store.revision += u64::from(store.step_forward(Stop::Event)),
-        Call::Back => store.revision += u64::from(store.step_back(Stop::Event)),
+        Call::Step => store.player().step_forward(Stop::Event),
+        Call::Back => store.player().step_back(Stop::Event),
         Call::Seek(start) => seek(store, &start)?,
         Call::Input(text) => run_commands(store, &text)?,
         Call::State => return Ok(Output::State(Box::new(State::from_store(store)))),
         Call::Link => {
-            let link = store.share_fragment();
+            let link = store.run.share_fragment();
             let link = link.map_err(|error| ApiError::new("link-too-long", error));
             return link.map(Output::Text);
         }
-        Call::ExportScript => return Ok(Output::Text(store.run_text())),
+        Call::ExportScript => return Ok(Output::Text(store.run.to_script())),
         Call::ExportText => return Ok(Output::Text(text::describe_state(store))),
         Call::ExportSvg => return Ok(Output::Svg(text::caption(store))),
     }
@@ -229,24 +230,24 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
             ));
         }
     }
-    store.pause();
+    store.playback.pause();
     store.run.has_user_moved = true;
     store.seek_to_start(start);
-    store.revision += 1;
     Ok(())
 }
 
 /// Pauses and runs script commands at the current position as one undoable command. Fails if the
 /// run accepts no input or a command fails. The commands before the failing one stay applied.
 fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
-    if !store.accepts_input() {
+    if !store.screen().accepts_input() {
         return Err(ApiError::new("closed", "this run does not accept input"));
     }
-    store.pause();
-    let (before, branches) = (store.cursor(), store.run.timeline.branches().len());
+    store.playback.pause();
+    let (before, branches) = (store.run.cursor(), store.run.timeline.branches().len());
     let (timeline, done) = script::play_commands(store.run.timeline.clone(), text);
     store.run.timeline = timeline;
-    store.after_input(before, branches);
+    store.player().after_input(before, branches);
+    store.revision += 1;
     done.map_err(|errors| ApiError::new("input-wrong", &errors[0]))
 }
 
@@ -356,7 +357,7 @@ mod tests {
             let there = store.lab().nodes();
             let other = Store::with_options(&[(
                 "link",
-                &store.share_fragment().expect("the run fits in a link"),
+                &store.run.share_fragment().expect("the run fits in a link"),
             )]);
             assert_eq!(other.position(), 9);
             assert_eq!(other.lab().nodes(), there);

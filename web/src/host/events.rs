@@ -145,7 +145,7 @@ impl ReportedState {
         let answers = lesson.into_iter().flat_map(|lesson| lesson.answers());
         let newest_notice = store.view.notices.list().last();
         Self {
-            cursor: store.cursor(),
+            cursor: store.run.cursor(),
             answers: cluster::collect_by_insert(
                 answers.map(|answer| (answer.card.to_owned(), answer.given.to_owned())),
             ),

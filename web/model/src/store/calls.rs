@@ -5,9 +5,11 @@
 
 mod ranking;
 
-use super::Store;
 use super::prefs::{StopAt, Tab};
 use crate::action::Direction;
+use crate::store::Playback;
+use crate::store::RunState;
+use crate::store::inspection::Inspector;
 pub use inspector::text::name as call_name;
 use raft_core::NodeId;
 use raft_core::calls::{self, Call};
@@ -86,56 +88,26 @@ impl CallsState {
     }
 }
 
-impl Store {
-    /// Returns whether the Calls tab is on screen.
-    pub fn shows_calls(&self) -> bool {
-        self.shows_tabs() && self.view.prefs.tab == Tab::Calls
-    }
-
+impl RunState {
     /// Returns the calls of the current step.
     pub fn step_calls(&self) -> Rc<StepCalls> {
-        let (state, position) = (&self.run.calls, self.position());
+        let (state, position) = (&self.calls, self.position());
         let is_current = state.is_current.replace(true);
         let mut latest = state.latest.borrow_mut();
         latest.take_if(|step| !is_current || step.position != position);
         let record = || {
-            let calls = self.run.timeline.calls();
+            let calls = self.timeline.calls();
             Rc::new(StepCalls { position, calls })
         };
         latest.get_or_insert_with(record).clone()
     }
 
-    /// Returns whether steps are passing too quickly for their calls to be read.
-    pub fn is_between_stops(&self) -> bool {
-        self.is_playing() && !self.playback.is_holding()
-    }
-
-    /// Returns the calls to show. Between two stops of playback, these are the calls of the last
-    /// stop, if they were recorded.
-    pub fn shown_calls(&self) -> Option<Rc<StepCalls>> {
-        if self.is_between_stops() {
-            return self.run.calls.latest.borrow().clone();
-        }
-        Some(self.step_calls())
-    }
-
-    /// Returns the selected call among the [shown](Self::shown_calls) ones, if there are any.
-    pub fn selected_call(&self) -> Option<SelectedCall> {
-        let step = self.shown_calls()?;
-        let chosen = self.run.calls.chosen.filter(|at| *at < step.calls.len());
-        Some(SelectedCall {
-            index: chosen.or_else(|| ranking::default_call(&step.calls))?,
-            is_chosen: chosen.is_some(),
-            step,
-        })
-    }
-
     /// Returns the latest steps with calls before the current one, oldest first. A click on Step
     /// usually passes several of them.
-    pub fn earlier_calls(&self) -> &[StepCalls] {
-        self.run.calls.earlier.get_or_init(|| {
-            let (timeline, now) = (&self.run.timeline, self.position());
-            let is_stop = |at: &usize| self.call_stop().matches(&timeline.summary_at(*at));
+    pub fn earlier_calls(&self, stop: StopAt) -> &[StepCalls] {
+        self.calls.earlier.get_or_init(|| {
+            let (timeline, now) = (&self.timeline, self.position());
+            let is_stop = |at: &usize| call_stop(stop).matches(&timeline.summary_at(*at));
             let candidates = (now.saturating_sub(MAX_EARLIER_DISTANCE).max(1)..now).rev();
             let positions = Vec::from_iter(candidates.filter(is_stop).take(MAX_EARLIER_STEPS));
             let mut copy = timeline.clone();
@@ -147,13 +119,40 @@ impl Store {
             positions.into_iter().rev().filter_map(record).collect()
         })
     }
+}
 
-    /// Opens the Calls tab and selects the call with this index in the current step. Always returns
-    /// `true`.
-    pub fn select_call(&mut self, index: usize) -> bool {
-        self.run.calls.chosen = Some(index);
-        self.view.prefs.tab = Tab::Calls;
-        true
+impl Playback {
+    /// Returns whether steps are passing too quickly for their calls to be read.
+    pub fn is_between_stops(&self) -> bool {
+        self.playing && !self.is_holding()
+    }
+
+    /// Returns the calls to show. Between two stops of playback, these are the calls of the last
+    /// stop, if they were recorded.
+    pub fn shown_calls(&self, run: &RunState) -> Option<Rc<StepCalls>> {
+        if self.is_between_stops() {
+            return run.calls.latest.borrow().clone();
+        }
+        Some(run.step_calls())
+    }
+
+    /// Returns the selected call among the [shown](Self::shown_calls) ones, if there are any.
+    pub fn selected_call(&self, run: &RunState) -> Option<SelectedCall> {
+        let step = self.shown_calls(run)?;
+        let chosen = run.calls.chosen.filter(|at| *at < step.calls.len());
+        Some(SelectedCall {
+            index: chosen.or_else(|| ranking::default_call(&step.calls))?,
+            is_chosen: chosen.is_some(),
+            step,
+        })
+    }
+}
+
+impl Inspector<'_> {
+    /// Opens the Calls tab and selects the call with this index in the current step.
+    pub fn select_call(&mut self, index: usize) {
+        self.player.run.calls.chosen = Some(index);
+        self.prefs.tab = Tab::Calls;
     }
 
     /// Opens the Calls tab and selects a call of the current step by its name. `occurrence` counts
@@ -164,7 +163,7 @@ impl Store {
         node: Option<NodeId>,
         occurrence: usize,
     ) -> bool {
-        let step = self.step_calls();
+        let step = self.player.run.step_calls();
         let is_match = |(_, call): &(usize, &Call)| {
             call_name(call) == name && node.is_none_or(|node| node == call.node)
         };
@@ -174,58 +173,53 @@ impl Store {
             .enumerate()
             .filter(is_match)
             .nth(occurrence);
-        found.is_some_and(|(index, _)| self.select_call(index))
+        found.map(|(index, _)| self.select_call(index)).is_some()
     }
 
-    pub(super) fn choose_call(&mut self, choice: CallChoice) -> bool {
-        self.pause();
+    pub(super) fn choose_call(&mut self, choice: CallChoice) {
+        self.player.playback.pause();
         match choice {
             CallChoice::At { position, index } => {
-                if position != self.position() {
-                    self.seek(position);
+                if position != self.player.run.position() {
+                    self.player.seek(position);
                 }
-                self.select_call(index)
+                self.select_call(index);
             }
             CallChoice::Adjacent(direction) => self.select_adjacent_call(direction),
         }
     }
 
-    /// Returns the steps whose calls are visited. Ticks and heartbeats that change nothing are
-    /// skipped, unless the step size stops at them.
-    fn call_stop(&self) -> Stop {
-        match self.view.prefs.stop {
-            StopAt::Input | StopAt::Message | StopAt::Stage => Stop::Input,
-            StopAt::Headline | StopAt::Event | StopAt::Command => Stop::Event,
-        }
-    }
-
     /// Selects the next or the previous call. At the end of a step, moves on to the nearest step
     /// that has calls.
-    fn select_adjacent_call(&mut self, direction: Direction) -> bool {
-        let within_step = self.selected_call().and_then(|selected| match direction {
-            Direction::Next => {
-                Some(selected.index + 1).filter(|at| *at < selected.step.calls.len())
-            }
-            Direction::Previous => selected.index.checked_sub(1),
-        });
+    fn select_adjacent_call(&mut self, direction: Direction) {
+        let within_step = self
+            .player
+            .playback
+            .selected_call(self.player.run)
+            .and_then(|selected| match direction {
+                Direction::Next => {
+                    Some(selected.index + 1).filter(|at| *at < selected.step.calls.len())
+                }
+                Direction::Previous => selected.index.checked_sub(1),
+            });
         if let Some(index) = within_step {
             return self.select_call(index);
         }
-        if self.lab().recording().is_some() {
-            return true;
+        if self.player.run.lab().recording().is_some() {
+            return;
         }
         for _ in 0..MAX_SKIPPED_STEPS {
-            let (before, stop) = (self.position(), self.call_stop());
+            let (before, stop) = (self.player.run.position(), call_stop(self.player.stop));
             if direction == Direction::Next {
-                self.start_clock();
-                self.step_forward(stop);
+                self.player.start_clock();
+                self.player.step_forward(stop);
             } else {
-                self.step_back(stop);
+                self.player.step_back(stop);
             }
-            if self.position() == before {
+            if self.player.run.position() == before {
                 break;
             }
-            if let Some(last) = self.step_calls().calls.len().checked_sub(1) {
+            if let Some(last) = self.player.run.step_calls().calls.len().checked_sub(1) {
                 return self.select_call(if direction == Direction::Next {
                     0
                 } else {
@@ -233,6 +227,14 @@ impl Store {
                 });
             }
         }
-        true
+    }
+}
+
+/// Returns the steps whose calls are visited. Ticks and heartbeats that change nothing are skipped,
+/// unless the step size stops at them.
+fn call_stop(step_size: StopAt) -> Stop {
+    match step_size {
+        StopAt::Input | StopAt::Message | StopAt::Stage => Stop::Input,
+        StopAt::Headline | StopAt::Event | StopAt::Command => Stop::Event,
     }
 }

@@ -2,9 +2,11 @@
 //! them.
 use super::commands::rejection_notice;
 use super::selection::current_leader;
-use super::{Store, replace};
 use crate::action::Client;
 use crate::i18n::keys;
+use crate::store::RunState;
+use crate::store::Selection;
+use crate::store::commands::Commands;
 use cluster::input::{Input, InputError, NodeInput, ReadMode, Request};
 use raft_core::StateType;
 
@@ -67,6 +69,18 @@ impl Default for RequestDraft {
 }
 
 impl RequestDraft {
+    fn edit(&mut self, edit: RequestEdit) {
+        let truncate = |text: String| text.chars().take(MAX_FIELD_CHARS).collect();
+        match edit {
+            RequestEdit::Operation(operation) => self.operation = operation,
+            RequestEdit::Mode(mode) => self.mode = mode,
+            RequestEdit::Key(text) => self.key = truncate(text),
+            RequestEdit::Value(text) => self.value = truncate(text),
+            RequestEdit::Expected(text) => self.expected = truncate(text),
+            RequestEdit::Via(node) => self.via = node,
+        }
+    }
+
     /// Builds the request, using only the fields that its operation needs.
     pub fn request(&self) -> Request {
         let key = self.key.trim().into();
@@ -99,48 +113,23 @@ pub struct ClientState {
 /// the simulator reject the proposal.
 const MAX_DRAFT_CHARS: usize = 20_000;
 
-impl Store {
-    pub(super) fn reduce_client(&mut self, client: Client) -> bool {
+impl ClientState {
+    pub(super) fn reduce(&mut self, commands: &mut Commands, client: Client) {
         match client {
-            Client::Draft(text) => {
-                let truncated = text.chars().take(MAX_DRAFT_CHARS).collect();
-                replace(&mut self.client.draft, truncated)
+            Client::Draft(text) => self.draft = text.chars().take(MAX_DRAFT_CHARS).collect(),
+            Client::ProposeDraft => {
+                self.propose(commands, None, self.proposal(commands.player.run))
             }
-            Client::ProposeDraft => self.propose(None, self.proposal()),
-            Client::Propose { via, text } => self.propose(via, text),
-            Client::Edit(edit) => self.edit_request(edit),
-            Client::SendRequest => self.send_request(),
+            Client::Propose { via, text } => self.propose(commands, via, text),
+            Client::Edit(edit) => self.request.edit(edit),
+            Client::SendRequest => self.send_request(commands),
         }
     }
 
-    /// Returns the value to propose when the draft is empty: `x=1`, then `x=2`, and so on.
-    pub fn suggested_proposal(&self) -> String {
-        let nodes = self.lab().nodes();
-        let values = nodes.iter().flat_map(|node| node.kv.iter());
-        let numbers =
-            values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
-        // The start scenario has already proposed `x=1`.
-        let proposed = self.run.proposal_count + u64::from(self.is_start_run());
-        let last = numbers.max().unwrap_or(0).max(proposed);
-        format!("x={}", last + 1)
-    }
-
-    /// Returns the node that receives a request unless the user chooses one: the selected node if
-    /// it is a leader, else the current leader, else the first running node.
-    pub fn default_via(&self) -> Option<u64> {
-        let nodes = self.lab().nodes();
-        let mut running = nodes.iter().filter(|node| node.up);
-        let mut leaders = running
-            .clone()
-            .filter(|node| node.role == StateType::Leader);
-        let selected = leaders.find(|node| Some(node.id) == self.selection.node);
-        Some(selected.or(current_leader(&nodes)).or(running.next())?.id)
-    }
-
     /// Returns the drafted proposal, or the suggested one if the draft is empty.
-    pub fn proposal(&self) -> String {
-        match self.client.draft.as_str() {
-            "" => self.suggested_proposal(),
+    pub fn proposal(&self, run: &RunState) -> String {
+        match self.draft.as_str() {
+            "" => run.suggested_proposal(),
             draft => draft.to_owned(),
         }
     }
@@ -148,14 +137,14 @@ impl Store {
     /// Sends text such as `x=1` as a put request to `via`, or else to [`Store::default_via`]. Text
     /// without `=` is a key with an empty value. If the request is accepted, counts it and clears
     /// the draft. Otherwise shows a notice.
-    pub(super) fn propose(&mut self, via: Option<u64>, text: String) -> bool {
-        let Some(node) = via.or_else(|| self.default_via()) else {
-            return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
+    pub(super) fn propose(&mut self, commands: &mut Commands, via: Option<u64>, text: String) {
+        let Some(node) = via.or_else(|| commands.selection.default_via(commands.player.run)) else {
+            return commands.decline(keys::NOTICE_NOBODY_UP, Vec::new());
         };
         let text = text.trim();
         if text.is_empty() {
-            return self
-                .view
+            return commands
+                .player
                 .notices
                 .show(rejection_notice(&InputError::EmptyProposal));
         }
@@ -164,33 +153,56 @@ impl Store {
             key: key.into(),
             value: value.into(),
         };
-        if self.try_apply_inputs([Input::Node(node, NodeInput::Ask { request })]) {
-            self.run.proposal_count += 1;
-            self.client.draft.clear();
-        }
-        true
-    }
-
-    pub(super) fn edit_request(&mut self, edit: RequestEdit) -> bool {
-        let truncate = |text: String| text.chars().take(MAX_FIELD_CHARS).collect();
-        let request = &mut self.client.request;
-        match edit {
-            RequestEdit::Operation(operation) => replace(&mut request.operation, operation),
-            RequestEdit::Mode(mode) => replace(&mut request.mode, mode),
-            RequestEdit::Key(text) => replace(&mut request.key, truncate(text)),
-            RequestEdit::Value(text) => replace(&mut request.value, truncate(text)),
-            RequestEdit::Expected(text) => replace(&mut request.expected, truncate(text)),
-            RequestEdit::Via(node) => replace(&mut request.via, node),
+        if commands
+            .player
+            .try_apply_inputs([Input::Node(node, NodeInput::Ask { request })])
+        {
+            commands.player.run.proposal_count += 1;
+            self.draft.clear();
         }
     }
 
     /// Sends the drafted request to the chosen node, or to the default one. Shows a notice if the
     /// request is rejected or no node is running.
-    pub(super) fn send_request(&mut self) -> bool {
-        let Some(node) = self.client.request.via.or_else(|| self.default_via()) else {
-            return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
+    pub(super) fn send_request(&mut self, commands: &mut Commands) {
+        let Some(node) = self
+            .request
+            .via
+            .or_else(|| commands.selection.default_via(commands.player.run))
+        else {
+            return commands.decline(keys::NOTICE_NOBODY_UP, Vec::new());
         };
-        let request = self.client.request.request();
-        self.apply_input(Input::Node(node, NodeInput::Ask { request }))
+        let request = self.request.request();
+        commands
+            .player
+            .apply_input(Input::Node(node, NodeInput::Ask { request }));
+    }
+}
+
+impl RunState {
+    /// Returns the value to propose when the draft is empty: `x=1`, then `x=2`, and so on.
+    pub fn suggested_proposal(&self) -> String {
+        let nodes = self.lab().nodes();
+        let values = nodes.iter().flat_map(|node| node.kv.iter());
+        let numbers =
+            values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
+        // The start scenario has already proposed `x=1`.
+        let proposed = self.proposal_count + u64::from(self.is_start_run());
+        let last = numbers.max().unwrap_or(0).max(proposed);
+        format!("x={}", last + 1)
+    }
+}
+
+impl Selection {
+    /// Returns the node that receives a request unless the user chooses one: the selected node if
+    /// it is a leader, else the current leader, else the first running node.
+    pub fn default_via(&self, run: &RunState) -> Option<u64> {
+        let nodes = run.lab().nodes();
+        let mut running = nodes.iter().filter(|node| node.up);
+        let mut leaders = running
+            .clone()
+            .filter(|node| node.role == StateType::Leader);
+        let selected = leaders.find(|node| Some(node.id) == self.node);
+        Some(selected.or(current_leader(&nodes)).or(running.next())?.id)
     }
 }

@@ -3,9 +3,13 @@
 mod rehearsal;
 mod rejection;
 mod start;
+use crate::i18n::Key;
+use crate::store::RunState;
+use crate::store::Selection;
+use crate::store::notice::Args;
+use crate::store::player::Player;
 pub(super) use rejection::CausedRejection;
 
-use super::Store;
 use super::history::Cursor;
 use super::notice::{self, NoticeText};
 use crate::action::{Command, Shortcut};
@@ -15,14 +19,25 @@ use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeType, ConfChangeV2, StateType};
 use timeline::ACTION_LIMIT;
 
-impl Store {
-    pub(super) fn reduce_command(&mut self, command: Command) -> bool {
+/// Applies the user's commands, which often refer to the selected node or message.
+pub(super) struct Commands<'a> {
+    pub player: Player<'a>,
+    pub selection: &'a mut Selection,
+}
+
+impl Commands<'_> {
+    /// Shows why a command has no effect.
+    pub(super) fn decline(&mut self, key: Key, args: Args) {
+        self.player.notices.inform(key, args);
+    }
+
+    pub(super) fn reduce(&mut self, command: Command) {
         match command {
-            Command::Input(input) => self.apply_input(*input),
-            Command::Heal => self.apply_input(Input::Network(NetworkInput::Heal)),
+            Command::Input(input) => self.player.apply_input(*input),
+            Command::Heal => self.player.apply_input(Input::Network(NetworkInput::Heal)),
             Command::Partition => self.apply_partition(),
             Command::ChangeMembership(text) => self.change_membership(&text),
-            Command::Set { name, text } => self.set_from_text(name, &text),
+            Command::Set { name, text } => self.player.set_from_text(name, &text),
             Command::OnSelected(shortcut) => self.apply_shortcut(shortcut),
             Command::CauseRejection => self.cause_rejection(),
             Command::Start(action) => self.play_start_action(action),
@@ -32,19 +47,20 @@ impl Store {
     /// Parses membership changes such as `v4 r3` and proposes them together through
     /// [`Store::default_via`]. Shows a notice instead if the text is invalid, adds a node that does
     /// not exist, or no node is running.
-    pub(super) fn change_membership(&mut self, text: &str) -> bool {
-        let Some(node) = self.default_via() else {
-            return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
+    pub(super) fn change_membership(&mut self, text: &str) {
+        let Some(node) = self.selection.default_via(self.player.run) else {
+            return self.decline(keys::NOTICE_NOBODY_UP, Vec::new());
         };
         let changes = conf_changes_from_str(text).unwrap_or_default();
         if changes.is_empty() {
             let text = notice::excerpt(text);
-            return self.notify(keys::NOTICE_CHANGES, vec![("text", text)]);
+            return self.decline(keys::NOTICE_CHANGES, vec![("text", text)]);
         }
         for change in &changes {
             let (node, kind) = (change.node_id, change.change_type);
-            if kind != ConfChangeType::ConfChangeRemoveNode && self.node(node).is_none() {
-                return self.notify(
+            if kind != ConfChangeType::ConfChangeRemoveNode && self.player.run.node(node).is_none()
+            {
+                return self.decline(
                     keys::NOTICE_START_NODE_FIRST,
                     vec![("node", node.to_string())],
                 );
@@ -54,22 +70,24 @@ impl Store {
             changes,
             ..ConfChangeV2::default()
         };
-        self.apply_input(Input::Node(node, NodeInput::ProposeConfChange { change }))
+        self.player
+            .apply_input(Input::Node(node, NodeInput::ProposeConfChange { change }));
     }
 
     /// Applies a shortcut to the selected node or message. `Isolate` reconnects a node that is
     /// already isolated, and `Restart` prefers a node that is down. Shows a notice if nothing
     /// suitable is selected.
-    fn apply_shortcut(&mut self, shortcut: Shortcut) -> bool {
+    fn apply_shortcut(&mut self, shortcut: Shortcut) {
         let (node, message) = (self.selection.node, self.selection.message.map(MessageId));
         let input = match shortcut {
             Shortcut::Crash => node.map(|node| Input::Node(node, NodeInput::Crash)),
             Shortcut::Restart => self
-                .node_to_restart()
+                .selection
+                .node_to_restart(self.player.run)
                 .map(|node| Input::Node(node, NodeInput::Restart)),
             Shortcut::Campaign => node.map(|node| Input::Node(node, NodeInput::Campaign)),
-            Shortcut::Isolate => match node.filter(|node| self.is_isolated(*node)) {
-                Some(node) => return self.reconnect(node),
+            Shortcut::Isolate => match node.filter(|node| self.player.run.is_isolated(*node)) {
+                Some(node) => return self.player.reconnect(node),
                 None => node.map(|node| Input::Network(NetworkInput::Isolate { node })),
             },
             Shortcut::Deliver => {
@@ -78,57 +96,54 @@ impl Store {
             Shortcut::Drop => message.map(|message| Input::Message(message, MessageInput::Drop)),
         };
         match (input, shortcut) {
-            (Some(input), _) => self.apply_input(input),
+            (Some(input), _) => self.player.apply_input(input),
             (None, Shortcut::Deliver | Shortcut::Drop) => {
-                self.notify(keys::NOTICE_SELECT_MESSAGE, Vec::new())
+                self.decline(keys::NOTICE_SELECT_MESSAGE, Vec::new())
             }
-            (None, _) => self.notify(keys::NOTICE_SELECT_NODE, Vec::new()),
+            (None, _) => self.decline(keys::NOTICE_SELECT_NODE, Vec::new()),
         }
     }
+}
 
+impl Selection {
     /// Returns the node that the restart shortcut applies to: the selected node if it is down, else
     /// the first node that is down, else the selected node.
-    pub fn node_to_restart(&self) -> Option<u64> {
-        let selected = self.selection.node;
-        let nodes = self.lab().nodes();
+    pub fn node_to_restart(&self, run: &RunState) -> Option<u64> {
+        let selected = self.node;
+        let nodes = run.lab().nodes();
         let mut down = nodes.iter().filter(|node| !node.up).map(|node| node.id);
         let selected_down = down.clone().find(|node| Some(*node) == selected);
         selected_down.or(down.next()).or(selected)
     }
+}
 
-    /// Applies one input as an undoable command. Always returns `true`, because a rejected input
-    /// shows a notice.
-    pub(super) fn apply_input(&mut self, input: Input) -> bool {
+impl Player<'_> {
+    /// Applies one input as an undoable command. Shows a notice if it is rejected.
+    pub(super) fn apply_input(&mut self, input: Input) {
         self.try_apply_inputs([input]);
-        true
-    }
-
-    /// Returns whether all links to and from the node are cut.
-    pub fn is_isolated(&self, node: u64) -> bool {
-        self.node(node).is_some_and(|view| view.isolated)
     }
 
     /// Restores the node's links as one undoable command, except those to nodes that were isolated
-    /// themselves. Returns whether the inputs were accepted.
-    fn reconnect(&mut self, node: u64) -> bool {
-        let position = self.position();
+    /// themselves.
+    fn reconnect(&mut self, node: u64) {
+        let position = self.run.position();
         let inputs = self.run.timeline.inputs().actions();
         let isolated: Vec<u64> = inputs
             .filter_map(|(at, input)| match input {
                 Input::Network(NetworkInput::Isolate { node }) if at < position => Some(*node),
                 _ => None,
             })
-            .filter(|other| *other != node && self.is_isolated(*other))
+            .filter(|other| *other != node && self.run.is_isolated(*other))
             .collect();
         let should_restore = |(from, to): &(u64, u64)| {
             let stays_cut = isolated.contains(from) || isolated.contains(to);
             (*from == node || *to == node) && !stays_cut
         };
-        let cuts = self.lab().cuts();
+        let cuts = self.run.lab().cuts();
         let mut restored: Vec<_> = cuts.into_iter().filter(should_restore).collect();
         cluster::insertion_sort_by_key(&mut restored, |(from, _)| *from == node);
         let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
-        self.try_apply_inputs(restored.into_iter().map(uncut))
+        self.try_apply_inputs(restored.into_iter().map(uncut));
     }
 
     /// Applies inputs as one undoable command and returns whether all were accepted. Stops with a
@@ -138,8 +153,8 @@ impl Store {
     /// At an earlier position than the end, this starts a new branch and shows a notice that the
     /// old branch is kept.
     pub(super) fn try_apply_inputs(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
-        if self.view.embed.readonly {
-            self.notify(keys::REFUSAL_READONLY, Vec::new());
+        if self.is_readonly {
+            self.notices.inform(keys::REFUSAL_READONLY, Vec::new());
             return false;
         }
         // While a step is animated, the diagram lags behind. Finish the step first, because the
@@ -148,9 +163,9 @@ impl Store {
             self.seek(position);
         }
         let branches = self.run.timeline.branches().len();
-        let before = self.cursor();
+        let before = self.run.cursor();
         let result = inputs.into_iter().try_for_each(|input| {
-            self.check_has_effect(&input)?;
+            self.run.check_has_effect(&input)?;
             self.run
                 .timeline
                 .push(input)
@@ -162,10 +177,35 @@ impl Store {
                 true
             }
             Err(notice) => {
-                self.view.notices.show(notice);
+                self.notices.show(notice);
                 false
             }
         }
+    }
+
+    /// Finishes a command whose inputs were applied: marks the run as changed by the user, records
+    /// the undo entry, expires the notices and reports a new branch. `before` and
+    /// `branches` are the cursor and the number of branches before the inputs.
+    pub fn after_input(&mut self, before: Cursor, branches: usize) {
+        (self.run.has_user_moved, self.run.has_user_input) = (true, true);
+        self.run.start_action = None;
+        self.run.caused_rejection = None;
+        self.playback.cancel_guided();
+        self.record_undo(before);
+        self.run.update_notes_validity();
+        self.notices.expire();
+        // In presentation mode the notice would cover the logs.
+        if self.run.timeline.branches().len() > branches && !self.is_presenting {
+            self.notices.inform(keys::NOTICE_FORKED, Vec::new());
+        }
+        self.show_position();
+    }
+}
+
+impl RunState {
+    /// Returns whether all links to and from the node are cut.
+    pub fn is_isolated(&self, node: u64) -> bool {
+        self.node(node).is_some_and(|view| view.isolated)
     }
 
     /// Rejects a heal, campaign, partition or setting that would change nothing, because there
@@ -201,25 +241,6 @@ impl Store {
             _ => keys::NOTICE_MAY_NOT_STAND,
         };
         NoticeText::info(key, vec![("node", node.to_string())])
-    }
-
-    /// Finishes a command whose inputs were applied: marks the run as changed by the user, records
-    /// the undo entry, expires the notices, reports a new branch and forces a redraw. `before` and
-    /// `branches` are the cursor and the number of branches before the inputs.
-    pub fn after_input(&mut self, before: Cursor, branches: usize) {
-        (self.run.has_user_moved, self.run.has_user_input) = (true, true);
-        self.run.start_action = None;
-        self.run.caused_rejection = None;
-        self.cancel_guided_playback();
-        self.record_undo(before);
-        self.run.update_notes_validity();
-        self.view.notices.expire();
-        // In presentation mode the notice would cover the logs.
-        if self.run.timeline.branches().len() > branches && !self.view.presentation.presenting {
-            self.notify(keys::NOTICE_FORKED, Vec::new());
-        }
-        self.show_position();
-        self.revision += 1;
     }
 }
 

@@ -2,8 +2,11 @@
 pub mod strategies;
 
 use super::Store;
+use super::prefs::Depth;
 use crate::action::Panel;
 use crate::i18n::Sentence;
+use crate::store::RunState;
+use crate::store::Selection;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use raft_core::{MessageType, NodeId};
 use strategies::{BackoffComparison, Search};
@@ -26,6 +29,13 @@ pub struct Comparison {
     pub branch: Option<ComparedBranch>,
 }
 
+impl Comparison {
+    /// Returns whether the strategies have not been compared since the run or the branch changed.
+    pub(super) fn is_pending(&self) -> bool {
+        self.replay_count == 0
+    }
+}
+
 /// A branch that is shown next to the current run.
 #[derive(Clone)]
 pub struct ComparedBranch {
@@ -38,23 +48,28 @@ pub struct ComparedBranch {
 impl Store {
     /// Pauses and shows the current or latest backoff under each probe strategy.
     pub(super) fn compare_strategies(&mut self) -> bool {
-        self.pause();
+        self.playback.pause();
         self.view.show_panel(Panel::Compare);
         self.refresh_comparison();
         true
     }
 
-    /// Replays the backoff under each probe strategy if the comparison panel is open. The current
-    /// run does not move.
+    /// Compares the strategies again if the comparison panel is open.
     pub(super) fn refresh_comparison(&mut self) {
-        if self.view.panel != Some(Panel::Compare) || !self.lab().is_interactive() {
-            return;
+        if self.view.panel == Some(Panel::Compare) && self.lab().is_interactive() {
+            let depth = self.screen().depth();
+            self.run.replay_backoff(&self.selection, depth);
         }
-        let selected = self
-            .selection
+    }
+}
+
+impl RunState {
+    /// Replays the backoff under each probe strategy. The current run does not move.
+    fn replay_backoff(&mut self, selection: &Selection, depth: Depth) {
+        let selected = selection
             .node
-            .filter(|node| self.selection.is_user_selected && self.leader() != Some(*node));
-        let is_probing = self.is_probe_in_flight();
+            .filter(|node| selection.is_user_selected && self.leader() != Some(*node));
+        let is_probing = self.is_probe_in_flight(depth);
         let searches = |follower| {
             let (latest, upcoming) = (Search::Latest(follower), Search::Upcoming(follower));
             if is_probing {
@@ -63,19 +78,19 @@ impl Store {
                 [latest, upcoming]
             }
         };
-        let compare = |search| strategies::compare(&self.run.timeline, search);
+        let compare = |search| strategies::compare(&self.timeline, search);
         let compare_for = |follower| searches(follower).into_iter().find_map(compare);
-        self.run.comparison.backoff = selected
+        self.comparison.backoff = selected
             .and_then(|follower| compare_for(Some(follower)))
             .or_else(|| compare_for(Some(self.rejecting_follower(is_probing)?)))
             .or_else(|| compare_for(None));
-        self.run.comparison.replay_count += 1;
+        self.comparison.replay_count += 1;
     }
 
     /// Returns the follower whose rejection the current step sends or handles. If `is_probing`,
     /// that can also be the follower that is about to reject the step's `MsgApp`.
     fn rejecting_follower(&self, is_probing: bool) -> Option<NodeId> {
-        let mut events = self.run.timeline.events().iter();
+        let mut events = self.timeline.events().iter();
         events.find_map(|event| match event {
             Event::Log(
                 LogEvent::AppRejected { follower, .. } | LogEvent::RejectHandled { follower, .. },
@@ -95,8 +110,8 @@ impl Store {
 
     /// Returns whether a rejection is in progress or has just happened, so that the narration
     /// offers the comparison.
-    pub fn offers_comparison(&self) -> bool {
-        let (timeline, position) = (&self.run.timeline, self.position());
+    pub fn offers_comparison(&self, depth: Depth) -> bool {
+        let (timeline, position) = (&self.timeline, self.position());
         let ordinal = timeline.summary_at(position).ordinal;
         let recent = timeline
             .summaries()
@@ -106,32 +121,31 @@ impl Store {
         let mut recent = recent.take_while(|step| ordinal - step.ordinal <= OFFER_EVENTS);
         self.lab().is_interactive()
             && (recent.any(|step| step.kinds.contains(EventKinds::REJECT))
-                || self.is_probe_in_flight())
+                || self.is_probe_in_flight(depth))
     }
 
     /// Returns whether the current step sent a `MsgApp` that is about to be rejected.
-    fn is_probe_in_flight(&self) -> bool {
+    fn is_probe_in_flight(&self, depth: Depth) -> bool {
         // Describing a step is too slow to do for every one.
-        let kinds = self.run.timeline.summary_at(self.position()).kinds;
+        let kinds = self.timeline.summary_at(self.position()).kinds;
         kinds.contains(EventKinds::SENT)
             && !kinds.contains(EventKinds::QUIET)
-            && self.describe_step().headline == Sentence::ProbeSent
+            && self.describe_step(depth).headline == Sentence::ProbeSent
     }
 
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
-    pub(super) fn compare_branch(&mut self, branch: Option<usize>) -> bool {
-        self.run.comparison.branch = branch.and_then(|index| {
-            let timeline = Box::new(self.run.timeline.on_branch(index)?);
+    pub(super) fn compare_branch(&mut self, branch: Option<usize>) {
+        self.comparison.branch = branch.and_then(|index| {
+            let timeline = Box::new(self.timeline.on_branch(index)?);
             Some(ComparedBranch { index, timeline })
         });
         self.sync_comparison();
-        true
     }
 
     /// Moves the compared branch to the current position, simulating further if necessary.
     pub(super) fn sync_comparison(&mut self) {
         let position = self.position();
-        if let Some(ComparedBranch { timeline, .. }) = &mut self.run.comparison.branch {
+        if let Some(ComparedBranch { timeline, .. }) = &mut self.comparison.branch {
             while timeline.len() < position && timeline.step() {}
             timeline.seek(position);
         }
@@ -181,7 +195,7 @@ mod tests {
         let mut checked = 0;
         for _ in 0..150 {
             store.reduce(Time::Step);
-            let step = store.describe_step();
+            let step = store.run.describe_step(store.screen().depth());
             if let Sentence::ProbeSent | Sentence::TooShort | Sentence::Back = step.headline {
                 let headline = step.headline_text(store.locale());
                 let follower = format!("n{}", compared_follower(&mut store));

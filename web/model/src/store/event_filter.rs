@@ -1,6 +1,6 @@
 //! The event filter, which selects the events that a search stops at and the timeline shows.
-use super::Store;
 use crate::i18n::{Key, keys};
+use crate::store::player::Player;
 use raft_core::MessageType;
 use timeline::{Direction, EventFilter, Stop};
 
@@ -36,11 +36,11 @@ pub const EVENT_FILTERS: &[(EventFilter, Key)] = &[
     ),
 ];
 
-impl Store {
+impl Player<'_> {
     /// Pauses and jumps to the next or previous event that matches the filter, or shows a notice if
     /// there is none. Without a filter, steps to a notable event. A forward search can turn the
     /// virtual clock on.
-    pub(super) fn seek_match(&mut self, direction: Direction) -> bool {
+    pub(super) fn seek_match(&mut self, direction: Direction) {
         if direction == Direction::Next {
             self.start_clock();
         }
@@ -50,19 +50,19 @@ impl Store {
                 Direction::Previous => self.step_back(Stop::Interesting),
             };
         };
-        self.pause();
+        self.playback.pause();
         self.run.has_user_moved = true;
         if self.run.timeline.find(filter, direction) {
             self.show_position();
-            return true;
+            return;
         }
         let listed = EVENT_FILTERS.iter().find(|(other, _)| *other == filter);
-        let name = listed.map_or_else(String::new, |(_, key)| self.text(*key));
+        let name = listed.map_or_else(String::new, |(_, key)| self.locale.get(*key).into_owned());
         let key = match direction {
             Direction::Next => keys::NOTICE_NONE_AHEAD,
             Direction::Previous => keys::NOTICE_NONE_BEFORE,
         };
-        self.notify(key, vec![("what", name)])
+        self.notices.inform(key, vec![("what", name)]);
     }
 }
 
@@ -70,6 +70,7 @@ impl Store {
 mod tests {
     use super::*;
     use crate::action::Time;
+    use crate::store::Store;
     use timeline::EventKinds;
 
     #[test]

@@ -1,8 +1,8 @@
 //! The node that the Node tab shows, its selected field, and which branches are expanded.
 use super::prefs::Depth;
-use super::{Store, replace};
+use crate::store::RunState;
+use crate::store::Selection;
 use inspector::fields::{self, Field};
-use timeline::lab::Lab;
 
 /// The state of the tree. It refers to fields by path, so it carries over to other steps and nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,7 +21,7 @@ impl FieldSelection {
     }
 
     /// Selects a field, and expands it and its ancestors. `None` clears the selection.
-    pub(super) fn reveal(&mut self, path: Option<String>) -> bool {
+    pub(super) fn reveal(&mut self, path: Option<String>) {
         if let Some(path) = &path {
             let ends = path.match_indices('.').map(|(at, _)| at);
             for end in ends.chain([path.len()]) {
@@ -29,15 +29,14 @@ impl FieldSelection {
             }
         }
         self.selected = path;
-        true
     }
 
     /// Selects a visible row. `expand` shows or hides its children, unless it is `None`.
-    pub(super) fn select_row(&mut self, path: String, expand: Option<bool>) -> bool {
+    pub(super) fn select_row(&mut self, path: String, expand: Option<bool>) {
         if let Some(is_expanded) = expand {
             self.set_expanded(&path, is_expanded);
         }
-        replace(&mut self.selected, Some(path)) || expand.is_some()
+        self.selected = Some(path);
     }
 
     fn set_expanded(&mut self, path: &str, is_expanded: bool) {
@@ -46,41 +45,21 @@ impl FieldSelection {
     }
 }
 
-impl Store {
-    /// Returns the node that the user or a lesson has selected, to which the Node tab then keeps.
-    pub fn pinned_node(&self) -> Option<u64> {
-        let is_chosen = self.selection.is_user_selected || self.study.lesson.is_some();
-        let selected = self.selection.node.filter(|_| is_chosen);
-        selected.filter(|id| self.node(*id).is_some())
+/// Returns the vocabulary in which a view shows the fields of a node.
+pub fn vocabulary(depth: Depth) -> fields::View {
+    match depth {
+        Depth::Etcd => fields::View::Etcd,
+        Depth::Paper => fields::View::Paper,
     }
+}
 
-    /// Returns the node that the Node tab shows: the pinned one, or else the one that acted in this
-    /// step, the leader or the first node. Returns `None` if there are no nodes.
-    pub fn inspected_node(&self) -> Option<u64> {
-        let acted = self.run.timeline.summary_at(self.position()).node;
-        let nodes = self.lab().nodes();
-        let existing = |id: u64| nodes.iter().any(|node| node.id == id).then_some(id);
-        (self.pinned_node().or_else(|| existing(acted)))
-            .or_else(|| self.leader())
-            .or_else(|| Some(nodes.first()?.id))
-    }
-
-    /// Returns the fields of a node of `lab` in the vocabulary of the current view.
-    pub fn fields_of(&self, lab: &Lab, node: u64) -> Vec<Field> {
-        let view = match self.depth() {
-            Depth::Etcd => fields::View::Etcd,
-            Depth::Paper => fields::View::Paper,
-        };
-        fields::tree(lab, node, view)
-    }
-
+impl Selection {
     /// Pins the Node tab to a node, which also selects it. With `None`, the tab follows the steps.
-    pub(super) fn inspect_node(&mut self, node: Option<u64>) -> bool {
-        let node = node.filter(|id| self.node(*id).is_some());
+    pub(super) fn inspect_node(&mut self, run: &RunState, in_lesson: bool, node: Option<u64>) {
+        let node = node.filter(|id| run.node(*id).is_some());
         // In a lesson, any selected node counts as pinned.
-        let kept = self.selection.node.filter(|_| self.study.lesson.is_none());
-        self.selection.node = node.or(kept);
-        self.selection.is_user_selected = node.is_some();
-        true
+        let kept = self.node.filter(|_| !in_lesson);
+        self.node = node.or(kept);
+        self.is_user_selected = node.is_some();
     }
 }

@@ -3,7 +3,7 @@ use super::Store;
 use super::lesson::LessonFiles;
 use super::options::Options;
 use super::prefs::{Motion, Prefs};
-use crate::action::{Action, Run};
+use crate::action::{Action, Run, Time};
 use crate::i18n::Key;
 use course::lesson::Kind;
 
@@ -41,6 +41,27 @@ impl Store {
         for _ in 0..times {
             self.reduce(action.clone());
         }
+    }
+
+    /// Lets real time pass until playback pauses by itself. Returns the headlines that it held, and
+    /// the last one.
+    pub fn watch_playback(&mut self) -> Vec<String> {
+        let mut seen: Vec<(usize, String)> = Vec::new();
+        for _ in 0..20_000 {
+            let is_resting = self.playback.is_holding() || !self.playback.playing;
+            if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
+                let headline = self
+                    .playback
+                    .narrated_step(&self.run, self.screen().depth())
+                    .headline_text(self.locale());
+                seen.push((self.position(), headline));
+            }
+            if !self.playback.playing {
+                return seen.into_iter().map(|(_, headline)| headline).collect();
+            }
+            self.reduce(Time::Elapsed(100.0));
+        }
+        panic!("playback does not stop: {seen:#?}");
     }
 
     /// Returns the locale keys of the visible notices, oldest first.

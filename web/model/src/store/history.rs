@@ -7,6 +7,7 @@ use super::effect::Effect;
 use super::lesson::Lesson;
 use super::run::RunState;
 use crate::i18n::keys;
+use crate::store::player::Player;
 use std::sync::Arc;
 
 /// Maximum number of replaced runs that are kept for undo.
@@ -58,105 +59,19 @@ impl RunHistory {
     }
 }
 
-impl Store {
+impl RunState {
     /// Returns the current branch and position.
     pub fn cursor(&self) -> Cursor {
         Cursor {
-            branch: self.run.timeline.branch_name().clone(),
+            branch: self.timeline.branch_name().clone(),
             position: self.position(),
         }
     }
 
-    /// Records an undoable command that began at `before`, and clears the redo history.
-    pub(super) fn record_undo(&mut self, before: Cursor) {
-        let entry = UndoEntry {
-            before,
-            after: self.cursor(),
-            proposal_count: self.run.proposal_count,
-        };
-        self.run.undo_stack.done.push(entry);
-        self.run.undo_stack.undone.clear();
-        self.history.after.clear();
-    }
-
-    /// Makes `run` the current run and clears the runs kept for redo. The old run and its lesson
-    /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
-    pub(super) fn switch_run(&mut self, run: RunState) {
-        let stashed = self.swap_run(StashedRun { run, lesson: None });
-        if stashed.run.has_user_moved {
-            self.history.before.push(stashed);
-        }
-        self.history.after.clear();
-        if self.history.before.len() > MAX_RUNS {
-            self.history.before.remove(0);
-        }
-    }
-
-    /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
-    /// shows a notice if there is none.
-    pub(super) fn undo(&mut self) -> bool {
-        self.pause();
-        let done = self.run.undo_stack.done.pop();
-        if let Some(entry) = done.or_else(|| self.last_recorded_command()) {
-            self.revert(&entry);
-            self.run.undo_stack.undone.push(entry);
-            return true;
-        }
-        match self.history.before.pop() {
-            Some(stashed) => {
-                let current = self.swap_run(stashed);
-                self.history.after.push(current);
-                true
-            }
-            None => self.notify(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
-        }
-    }
-
-    /// Undoes all commands on this run's undo stack and returns whether there were any.
-    pub(super) fn undo_all(&mut self) -> bool {
-        let count = self.run.undo_stack.done.len();
-        for _ in 0..count {
-            self.undo();
-        }
-        count > 0
-    }
-
-    /// Pauses and redoes the last undone command. If there is none, returns to the next run, or
-    /// shows a notice if there is none.
-    pub(super) fn redo(&mut self) -> bool {
-        self.pause();
-        if let Some(entry) = self.run.undo_stack.undone.pop() {
-            self.reapply(&entry);
-            self.run.undo_stack.done.push(entry);
-            return true;
-        }
-        match self.history.after.pop() {
-            Some(stashed) => {
-                let current = self.swap_run(stashed);
-                self.history.before.push(current);
-                true
-            }
-            None => self.notify(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
-        }
-    }
-
-    /// Pauses and starts a new branch at the current position, as an undoable command. The later
-    /// steps stay on the old branch. Shows a notice if there are no later steps.
-    pub(super) fn fork(&mut self) -> bool {
-        self.pause();
-        let before = self.cursor();
-        if !self.run.timeline.branch_off() {
-            return self.notify(keys::NOTICE_NO_FUTURE, Vec::new());
-        }
-        self.record_undo(before);
-        self.on_timeline_changed();
-        true
-    }
-
     /// Returns the next recorded user input as a script command. Playback will replay that input.
     pub fn next_recorded_input(&self) -> Option<String> {
-        let from = self.position().max(self.run.setup.notes_valid_until);
-        let mut inputs = self.run.timeline.inputs().interventions();
+        let from = self.position().max(self.setup.notes_valid_until);
+        let mut inputs = self.timeline.inputs().interventions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;
         Some(script::command_text(input))
     }
@@ -165,8 +80,8 @@ impl Store {
     /// when the undo stack is empty.
     fn last_recorded_command(&self) -> Option<UndoEntry> {
         let cursor = self.cursor();
-        let after_notes = self.run.setup.notes_valid_until..cursor.position;
-        let mut inputs = self.run.timeline.inputs().interventions().rev();
+        let after_notes = self.setup.notes_valid_until..cursor.position;
+        let mut inputs = self.timeline.inputs().interventions().rev();
         let (at, _) = inputs.find(|(at, _)| after_notes.contains(at))?;
         let cursor_at = |position| Cursor {
             branch: cursor.branch.clone(),
@@ -175,8 +90,81 @@ impl Store {
         Some(UndoEntry {
             before: cursor_at(at),
             after: cursor_at(at + 1),
-            proposal_count: self.run.proposal_count.saturating_sub(1),
+            proposal_count: self.proposal_count.saturating_sub(1),
         })
+    }
+}
+
+impl Player<'_> {
+    /// Records an undoable command that began at `before`, and clears the redo history.
+    pub(super) fn record_undo(&mut self, before: Cursor) {
+        let entry = UndoEntry {
+            before,
+            after: self.run.cursor(),
+            proposal_count: self.run.proposal_count,
+        };
+        self.run.undo_stack.done.push(entry);
+        self.run.undo_stack.undone.clear();
+        self.history.after.clear();
+    }
+
+    /// Pauses and undoes this run's last command. Returns whether there was one.
+    pub(super) fn undo_command(&mut self) -> bool {
+        self.playback.pause();
+        let done = self.run.undo_stack.done.pop();
+        let Some(entry) = done.or_else(|| self.run.last_recorded_command()) else {
+            return false;
+        };
+        self.revert(&entry);
+        self.run.undo_stack.undone.push(entry);
+        true
+    }
+
+    /// Pauses and redoes this run's last undone command. Returns whether there was one.
+    fn redo_command(&mut self) -> bool {
+        self.playback.pause();
+        let Some(entry) = self.run.undo_stack.undone.pop() else {
+            return false;
+        };
+        self.reapply(&entry);
+        self.run.undo_stack.done.push(entry);
+        true
+    }
+
+    /// Undoes all commands on this run's undo stack and returns whether there were any.
+    pub(super) fn undo_all(&mut self) -> bool {
+        let count = self.run.undo_stack.done.len();
+        for _ in 0..count {
+            self.undo_command();
+        }
+        count > 0
+    }
+
+    /// Pauses and starts a new branch at the current position, as an undoable command. The later
+    /// steps stay on the old branch. Returns whether there were any, and shows a notice if not.
+    pub(super) fn fork(&mut self) -> bool {
+        self.playback.pause();
+        let before = self.run.cursor();
+        if !self.run.timeline.branch_off() {
+            self.notices.inform(keys::NOTICE_NO_FUTURE, Vec::new());
+            return false;
+        }
+        self.record_undo(before);
+        self.on_timeline_changed();
+        true
+    }
+
+    /// Switches to the branch with this index. The switch can be undone.
+    pub(super) fn switch_branch(&mut self, branch: usize) -> bool {
+        if branch >= self.run.timeline.branches().len() {
+            return false;
+        }
+        self.playback.pause();
+        let before = self.run.cursor();
+        self.run.timeline.switch(branch);
+        self.record_undo(before);
+        self.on_timeline_changed();
+        true
     }
 
     /// Returns to the state before a command.
@@ -203,7 +191,7 @@ impl Store {
             .undone
             .last()
             .map(|next| next.before.clone());
-        let cursor = self.cursor();
+        let cursor = self.run.cursor();
         if let Some(next) = next.filter(|next| next.branch == cursor.branch) {
             self.run.timeline.seek(next.position.max(cursor.position));
             self.run.timeline.branch_off();
@@ -215,7 +203,7 @@ impl Store {
     /// Expires the notices, switches to the cursor's branch if it still exists, and seeks to the
     /// cursor's position.
     fn move_to(&mut self, cursor: &Cursor) {
-        self.view.notices.expire();
+        self.notices.expire();
         let timeline = &mut self.run.timeline;
         let mut branches = timeline.branches().iter();
         let branch = branches.position(|branch| branch.name == cursor.branch);
@@ -234,24 +222,70 @@ impl Store {
         self.run.start_action = None;
         self.run.caused_rejection = None;
         self.show_position();
-        self.refresh_comparison();
+    }
+}
+
+impl Store {
+    /// Makes `run` the current run and clears the runs kept for redo. The old run and its lesson
+    /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
+    pub(super) fn switch_run(&mut self, run: RunState) {
+        let stashed = self.swap_run(StashedRun { run, lesson: None });
+        if stashed.run.has_user_moved {
+            self.history.before.push(stashed);
+        }
+        self.history.after.clear();
+        if self.history.before.len() > MAX_RUNS {
+            self.history.before.remove(0);
+        }
+    }
+
+    /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
+    /// shows a notice if there is none.
+    pub(super) fn undo(&mut self) -> bool {
+        if self.player().undo_command() {
+            return true;
+        }
+        match self.history.before.pop() {
+            Some(stashed) => {
+                let current = self.swap_run(stashed);
+                self.history.after.push(current);
+                true
+            }
+            None => self.notify(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
+        }
+    }
+
+    /// Pauses and redoes the last undone command. If there is none, returns to the next run, or
+    /// shows a notice if there is none.
+    pub(super) fn redo(&mut self) -> bool {
+        if self.player().redo_command() {
+            return true;
+        }
+        match self.history.after.pop() {
+            Some(stashed) => {
+                let current = self.swap_run(stashed);
+                self.history.before.push(current);
+                true
+            }
+            None => self.notify(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
+        }
     }
 
     /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
     /// the old run for saving, pauses, expires the notices and selects the new run's leader.
     fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
-        if let Some(run) = self.run_to_save() {
+        if let Some(run) = self.work().run_to_save() {
             self.queue_effect(Effect::SavePrevious(run));
         }
-        self.pause();
+        self.playback.pause();
         self.view.notices.remove_offers();
         self.view.notices.expire();
         let before = StashedRun {
             run: std::mem::replace(&mut self.run, stashed.run),
             lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),
         };
-        self.select_leader();
-        self.show_position();
+        self.selection.select_leader(&self.run);
+        self.player().show_position();
         self.refresh_comparison();
         before
     }

@@ -5,13 +5,19 @@ mod tests;
 
 use super::Store;
 use super::calls::call_name;
+use super::fields::vocabulary;
 use super::notice::{self, NoticeKind, NoticeText};
 use super::prefs::{Depth, Tab};
 use super::run_to::{Breakpoint, recorded_name};
-use crate::action::{Direction, Select};
+use crate::action::Direction;
 use crate::i18n::keys;
+use crate::store::Playback;
+use crate::store::Prefs;
+use crate::store::RunState;
+use crate::store::Selection;
+use crate::store::player::Player;
 use inspector::catalogue;
-use inspector::fields::{self, View};
+use inspector::fields;
 use raft_core::NodeId;
 use script::{CallSelector, InspectorCue};
 use std::fmt::Write as _;
@@ -47,17 +53,6 @@ fn split_field(value: &str) -> (Option<NodeId>, &str) {
 }
 
 impl Store {
-    /// Returns whether the tabs are on screen.
-    pub fn shows_tabs(&self) -> bool {
-        let view = &self.view;
-        match &self.study.lesson {
-            Some(lesson) => lesson.shows_tabs && view.panel.is_none(),
-            None if view.presentation.presenting => false,
-            None if view.embed.is_embedded => view.shows_embedded_tabs,
-            None => view.panel.is_none() && !self.is_on_start_page(),
-        }
-    }
-
     /// Opens the tab and selects the call and the field that the options ask for. Shows a warning
     /// for a call or a field that does not exist.
     pub(super) fn open_requested_inspection(&mut self) {
@@ -66,104 +61,22 @@ impl Store {
             return;
         };
         let may_move = !inspection.has_position && self.study.lesson.is_none();
-        let call = inspection.call.map(|call| self.open_call(&call, may_move));
-        let field = inspection.field.map(|field| self.open_field(&field));
+        let call = inspection
+            .call
+            .map(|call| self.inspector().open_call(&call, may_move));
+        let shown_node = self.screen().inspected_node();
+        let field = (inspection.field).map(|field| self.inspector().open_field(&field, shown_node));
         let warnings = [call, field].into_iter().filter_map(|result| result?.err());
         for warning in warnings {
             self.view.notices.show_combined(vec![warning]);
         }
         self.view.prefs.tab = tab;
         // This dismisses the start page, which has no tabs.
-        self.run.has_user_moved |= self.is_on_start_page();
+        self.run.has_user_moved |= self.screen().is_on_start_page();
         match &mut self.study.lesson {
             Some(lesson) => lesson.shows_tabs = true,
             None => self.view.shows_embedded_tabs = self.view.embed.is_embedded,
         }
-    }
-
-    /// Selects a call of the current step. If there is none and `may_move` is set, first moves to
-    /// the next step in which the function runs, or else to the previous one. Also sets *Run
-    /// to* to the function, if its list has it.
-    fn open_call(&mut self, call: &CallSelector, may_move: bool) -> Result<(), NoticeText> {
-        let warning = |key| {
-            let args = vec![("value", notice::excerpt(&call.to_string()))];
-            NoticeText::new(NoticeKind::InvalidOption, key, args)
-        };
-        let known = catalogue::resolve(&call.function).ok_or_else(|| warning(keys::OPTION_CALL))?;
-        let (function, node) = (known.name, None);
-        if catalogue::FUNCTIONS.iter().any(|it| it.name == function) {
-            self.set_breakpoint(Breakpoint { function, node });
-        }
-        let recorded = recorded_name(function, self.lab());
-        let select = |store: &mut Self| {
-            store.select_named_call(function, None, call.occurrence)
-                || store.select_named_call(recorded, None, call.occurrence)
-        };
-        if select(self) {
-            return Ok(());
-        }
-        let timeline = &mut self.run.timeline;
-        let find = |direction| Breakpoint { function, node }.find(timeline, direction);
-        let mut found = [Direction::Next, Direction::Previous]
-            .into_iter()
-            .filter_map(find);
-        if may_move && found.next().is_some() {
-            self.show_position();
-            if select(self) {
-                return Ok(());
-            }
-        }
-        Err(warning(keys::OPTION_CALL_NOT_RUN))
-    }
-
-    /// Selects a node, a field or both. Outside a lesson, switches to the view that has the field.
-    fn open_field(&mut self, value: &str) -> Result<(), NoticeText> {
-        let args = vec![("value", notice::excerpt(value))];
-        let warning = NoticeText::new(NoticeKind::InvalidOption, keys::OPTION_FIELD, args);
-        let (named_node, path) = split_field(value);
-        let node = named_node.or_else(|| self.inspected_node());
-        let Some(node) = node.filter(|id| self.node(*id).is_some()) else {
-            return Err(warning);
-        };
-        if named_node.is_some() {
-            self.inspect_node(named_node);
-        }
-        if path.is_empty() {
-            return Ok(());
-        }
-        let has_field = |depth: &Depth| {
-            let view = match depth {
-                Depth::Etcd => View::Etcd,
-                Depth::Paper => View::Paper,
-            };
-            let paths = fields::paths(self.lab(), node, view);
-            paths.iter().any(|known| known == path)
-        };
-        if !has_field(&self.depth()) {
-            let other = Depth::ALL.into_iter().find(has_field);
-            self.view.prefs.depth = other
-                .filter(|_| self.study.lesson.is_none())
-                .ok_or(warning)?;
-        }
-        self.reduce_selection(Select::Field(Some(path.to_owned())));
-        Ok(())
-    }
-
-    /// Opens the tab and selects the call and the field of a lesson card. `raftglass check` has
-    /// validated them, so a missing one is ignored.
-    pub(super) fn follow_cue(&mut self, cue: &InspectorCue) {
-        let Some(tab) = cue.tab.and_then(Tab::from_name) else {
-            return;
-        };
-        if let Some(call) = cue
-            .call
-            .as_ref()
-            .filter(|_| cue.position == self.position())
-        {
-            self.select_named_call(&call.function, None, call.occurrence);
-        }
-        self.reduce_selection(Select::Field(cue.field.clone()));
-        self.view.prefs.tab = tab;
     }
 
     /// Returns the URL parameters that restore the open tab and its selection, each with a leading
@@ -176,11 +89,14 @@ impl Store {
             return query;
         }
         let _ = match self.view.prefs.tab {
-            Tab::Calls => match self.chosen_call_selector() {
+            Tab::Calls => match self.playback.chosen_call_selector(&self.run) {
                 Some(call) => write!(query, "&call={call}"),
                 None => Ok(()),
             },
-            Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
+            Tab::Node => match (
+                self.screen().inspected_node(),
+                &self.selection.fields.selected,
+            ) {
                 (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
                 (Some(node), None) => write!(query, "&field=n{node}"),
                 (None, _) => write!(query, "&tab={}", Tab::Node.as_str()),
@@ -189,9 +105,101 @@ impl Store {
         };
         query
     }
+}
 
-    fn chosen_call_selector(&self) -> Option<CallSelector> {
-        let selected = self.selected_call().filter(|call| call.is_chosen)?;
+/// Selects calls, fields and messages, and opens the tab that shows them.
+pub struct Inspector<'a> {
+    pub(super) player: Player<'a>,
+    pub(super) selection: &'a mut Selection,
+    pub(super) prefs: &'a mut Prefs,
+}
+
+impl Inspector<'_> {
+    /// Selects a call of the current step. If there is none and `may_move` is set, first moves to
+    /// the next step in which the function runs, or else to the previous one. Also sets *Run
+    /// to* to the function, if its list has it.
+    fn open_call(&mut self, call: &CallSelector, may_move: bool) -> Result<(), NoticeText> {
+        let warning = |key| {
+            let args = vec![("value", notice::excerpt(&call.to_string()))];
+            NoticeText::new(NoticeKind::InvalidOption, key, args)
+        };
+        let known = catalogue::resolve(&call.function).ok_or_else(|| warning(keys::OPTION_CALL))?;
+        let (function, node) = (known.name, None);
+        if catalogue::FUNCTIONS.iter().any(|it| it.name == function) {
+            self.player.playback.breakpoint = Breakpoint { function, node };
+        }
+        let recorded = recorded_name(function, self.player.run.lab());
+        let select = |inspector: &mut Self| {
+            inspector.select_named_call(function, None, call.occurrence)
+                || inspector.select_named_call(recorded, None, call.occurrence)
+        };
+        if select(self) {
+            return Ok(());
+        }
+        let timeline = &mut self.player.run.timeline;
+        let find = |direction| Breakpoint { function, node }.find(timeline, direction);
+        let mut found = [Direction::Next, Direction::Previous]
+            .into_iter()
+            .filter_map(find);
+        if may_move && found.next().is_some() {
+            self.player.show_position();
+            if select(self) {
+                return Ok(());
+            }
+        }
+        Err(warning(keys::OPTION_CALL_NOT_RUN))
+    }
+
+    /// Selects a node, a field or both. Outside a lesson, switches to the view that has the field.
+    fn open_field(&mut self, value: &str, shown_node: Option<NodeId>) -> Result<(), NoticeText> {
+        let in_lesson = self.player.study.lesson.is_some();
+        let args = vec![("value", notice::excerpt(value))];
+        let warning = NoticeText::new(NoticeKind::InvalidOption, keys::OPTION_FIELD, args);
+        let (named_node, path) = split_field(value);
+        let node = named_node.or(shown_node);
+        let Some(node) = node.filter(|id| self.player.run.node(*id).is_some()) else {
+            return Err(warning);
+        };
+        if named_node.is_some() {
+            self.selection
+                .inspect_node(self.player.run, in_lesson, named_node);
+        }
+        if path.is_empty() {
+            return Ok(());
+        }
+        let has_field = |depth: &Depth| {
+            let paths = fields::paths(self.player.run.lab(), node, vocabulary(*depth));
+            paths.iter().any(|known| known == path)
+        };
+        if !has_field(&self.player.depth) {
+            let other = Depth::ALL.into_iter().find(has_field);
+            self.prefs.depth = other.filter(|_| !in_lesson).ok_or(warning)?;
+        }
+        self.selection.fields.reveal(Some(path.to_owned()));
+        Ok(())
+    }
+
+    /// Opens the tab and selects the call and the field of a lesson card. `raftglass check` has
+    /// validated them, so a missing one is ignored.
+    pub(super) fn follow_cue(&mut self, cue: &InspectorCue) {
+        let Some(tab) = cue.tab.and_then(Tab::from_name) else {
+            return;
+        };
+        if let Some(call) = cue
+            .call
+            .as_ref()
+            .filter(|_| cue.position == self.player.run.position())
+        {
+            self.select_named_call(&call.function, None, call.occurrence);
+        }
+        self.selection.fields.reveal(cue.field.clone());
+        self.prefs.tab = tab;
+    }
+}
+
+impl Playback {
+    fn chosen_call_selector(&self, run: &RunState) -> Option<CallSelector> {
+        let selected = self.selected_call(run).filter(|call| call.is_chosen)?;
         let function = call_name(selected.call());
         let before = selected.step.calls[..selected.index].iter();
         Some(CallSelector {

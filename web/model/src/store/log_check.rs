@@ -2,9 +2,9 @@
 //!
 //! The solver is in the puzzle page's module, which is only loaded for a script with `disk` lines.
 //! A native test checks the built-in scenarios instead.
-use super::Store;
 use super::setup::Source;
 use crate::i18n::Locale;
+use crate::store::RunState;
 use script::InitialLogs;
 use timeline::lab::Lab;
 
@@ -33,11 +33,10 @@ impl LogCheck {
     }
 }
 
-impl Store {
+impl RunState {
     /// Returns the puzzle that the solver must check, once per run and language.
-    pub fn take_unchecked_logs(&mut self) -> Option<String> {
-        let locale = self.locale();
-        let check = &mut self.run.log_check;
+    pub fn take_unchecked_logs(&mut self, locale: Locale) -> Option<String> {
+        let check = &mut self.log_check;
         let InitialLogs::Puzzle(text) = &check.logs else {
             return None;
         };
@@ -46,7 +45,7 @@ impl Store {
 
     /// Records why Raft cannot produce `logs`, unless another run has been opened meanwhile.
     pub(super) fn on_impossible_logs(&mut self, logs: String, reason: String) -> bool {
-        let check = &mut self.run.log_check;
+        let check = &mut self.log_check;
         check.logs == InitialLogs::Puzzle(logs) && super::replace(&mut check.reason, Some(reason))
     }
 }

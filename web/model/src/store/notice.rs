@@ -119,10 +119,14 @@ impl Notices {
     }
 
     /// Shows a notice, replacing any with the same key and evicting an old one if there are too
-    /// many. Always returns `true`, so that a reducer can return it as "the state changed".
-    pub fn show(&mut self, text: NoticeText) -> bool {
+    /// many.
+    pub fn show(&mut self, text: NoticeText) {
         self.add_or_replace(text, None, RemovedBy::NextExpire);
-        true
+    }
+
+    /// Shows an informational notice.
+    pub(super) fn inform(&mut self, key: Key, args: Args) {
+        self.show(NoticeText::info(key, args));
     }
 
     /// Shows an informational notice with a button, and removes the earlier notices that have one.

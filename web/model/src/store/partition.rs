@@ -1,6 +1,8 @@
 //! The partition editor, in which the user assigns each node to a side.
-use super::Store;
 use crate::i18n::keys;
+use crate::store::RunState;
+use crate::store::Selection;
+use crate::store::commands::Commands;
 use cluster::input::{Input, NetworkInput};
 use std::collections::BTreeMap;
 
@@ -27,12 +29,12 @@ impl Sides {
     }
 }
 
-impl Store {
+impl Selection {
     /// Moves the nodes beyond the first majority to side 1, unless sides have already been
     /// assigned.
-    pub(super) fn preselect_sides(&mut self) {
-        let nodes = self.lab().nodes();
-        let sides = &mut self.selection.sides.0;
+    pub(super) fn preselect_sides(&mut self, run: &RunState) {
+        let nodes = run.lab().nodes();
+        let sides = &mut self.sides.0;
         if sides.is_empty() {
             let majority = nodes.len() / 2 + 1;
             sides.extend(nodes.iter().skip(majority).map(|node| (node.id, 1)));
@@ -40,23 +42,25 @@ impl Store {
     }
 
     /// Moves a node to the next side, wrapping around.
-    pub(super) fn cycle_side(&mut self, node: u64) -> bool {
-        let side = (self.selection.sides.side_of(node) + 1) % SIDES;
-        self.selection.sides.0.insert(node, side);
-        true
+    pub(super) fn cycle_side(&mut self, node: u64) {
+        let side = (self.sides.side_of(node) + 1) % SIDES;
+        self.sides.0.insert(node, side);
     }
+}
 
+impl Commands<'_> {
     /// Partitions the network by side. Shows a notice if all nodes are on the same side.
-    pub(super) fn apply_partition(&mut self) -> bool {
-        let nodes = self.lab().nodes();
+    pub(super) fn apply_partition(&mut self) {
+        let nodes = self.player.run.lab().nodes();
         let groups = self
             .selection
             .sides
             .groups(nodes.iter().map(|node| node.id));
         if groups.len() < 2 {
-            return self.notify(keys::NOTICE_ONE_SIDE, Vec::new());
+            return self.decline(keys::NOTICE_ONE_SIDE, Vec::new());
         }
-        self.apply_input(Input::Network(NetworkInput::Partition { groups }))
+        self.player
+            .apply_input(Input::Network(NetworkInput::Partition { groups }));
     }
 }
 

@@ -10,6 +10,7 @@ use super::lesson_progress::{LessonProgress, LessonRecord};
 use super::run::PathSpan;
 use super::{PendingStart, Store, catalogue};
 use crate::action::{Run, Study};
+use crate::store::StudyState;
 use timeline::Stop;
 
 /// The built-in paths. Each line holds a name followed by the steps.
@@ -178,41 +179,6 @@ impl Store {
         self.reduce_run(Run::OpenSource(step.target.clone()))
     }
 
-    /// Returns the current path position and step if that step refers to this lesson.
-    pub(super) fn path_step_for(&self, lesson: &str) -> Option<(PathPosition, PathStep)> {
-        let current = self
-            .study
-            .path_position
-            .clone()
-            .filter(|current| current.path != lesson)?;
-        let step = current.step()?;
-        let is_lesson = |url: &str| url.trim_end_matches('/').rsplit('/').next() == Some(lesson);
-        (is_lesson(split_query(&step.target).0) || is_lesson(&step.target))
-            .then_some((current, step))
-    }
-
-    /// Returns the position and the step that follow the current step of the path.
-    pub fn next_path_step(&self) -> Option<(PathPosition, PathStep)> {
-        let current = match &self.study.lesson {
-            Some(lesson) => lesson.path_position.as_ref(),
-            None => self.study.path_position.as_ref(),
-        }?;
-        // Skip a step that failed to open. Such a step has not shown a card.
-        let failed = self.study.path_position.as_ref().filter(|tried| {
-            tried.path == current.path && tried.card.is_none() && self.pending.is_none()
-        });
-        let next = PathPosition {
-            step_index: current
-                .step_index
-                .max(failed.map_or(0, |tried| tried.step_index))
-                + 1,
-            card: None,
-            ..current.clone()
-        };
-        let step = next.step()?;
-        Some((next, step))
-    }
-
     /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
     pub(super) fn return_to_step(&mut self, path: &str, step_index: usize, offset: usize) {
         self.pending = Some(PendingStart {
@@ -254,13 +220,14 @@ impl Store {
             ahead.seek(timeline.len());
             let quiet_at = (0..MAX_EVENTS_UNTIL_QUIET).find_map(|_| {
                 let here = ahead.position();
-                let description = story::describe_step(ahead.lab(), ahead.events(), self.depth());
+                let description =
+                    story::describe_step(ahead.lab(), ahead.events(), self.screen().depth());
                 (description.is_quiet() || !ahead.step_until(Stop::Event)).then_some(here)
             });
             quiet_at.unwrap_or(timeline.len())
         });
         if step.first_card().is_none_or(str::is_empty) && self.position() >= end {
-            self.start_tour();
+            self.player().start_tour();
         }
         self.run.path_span = Some(PathSpan {
             start: self.position(),
@@ -289,10 +256,13 @@ impl Store {
             return false;
         };
         if let Some(PathSpan { end, .. }) = self.run.path_span {
-            if self.pending.is_some() || self.undo_all() {
+            if self.pending.is_some() || self.player().undo_all() {
                 return true;
             }
-            let next = self.next_path_step().filter(|_| self.position() >= end);
+            let next = self
+                .study
+                .next_path_step(self.pending.is_some())
+                .filter(|_| self.position() >= end);
             return next.is_some_and(|(next, _)| {
                 self.pending = Some(PendingStart::default());
                 self.open_path(&next.path, Some(next.step_index));
@@ -305,5 +275,42 @@ impl Store {
         });
         self.open_step(&step);
         true
+    }
+}
+
+impl StudyState {
+    /// Returns the current path position and step if that step refers to this lesson.
+    pub(super) fn path_step_for(&self, lesson: &str) -> Option<(PathPosition, PathStep)> {
+        let current = self
+            .path_position
+            .clone()
+            .filter(|current| current.path != lesson)?;
+        let step = current.step()?;
+        let is_lesson = |url: &str| url.trim_end_matches('/').rsplit('/').next() == Some(lesson);
+        (is_lesson(split_query(&step.target).0) || is_lesson(&step.target))
+            .then_some((current, step))
+    }
+
+    /// Returns the position and the step that follow the current step of the path.
+    pub fn next_path_step(&self, is_loading: bool) -> Option<(PathPosition, PathStep)> {
+        let current = match &self.lesson {
+            Some(lesson) => lesson.path_position.as_ref(),
+            None => self.path_position.as_ref(),
+        }?;
+        // Skip a step that failed to open. Such a step has not shown a card.
+        let failed = self
+            .path_position
+            .as_ref()
+            .filter(|tried| tried.path == current.path && tried.card.is_none() && !is_loading);
+        let next = PathPosition {
+            step_index: current
+                .step_index
+                .max(failed.map_or(0, |tried| tried.step_index))
+                + 1,
+            card: None,
+            ..current.clone()
+        };
+        let step = next.step()?;
+        Some((next, step))
     }
 }

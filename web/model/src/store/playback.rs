@@ -3,11 +3,14 @@ mod guided;
 mod steps;
 mod tour;
 
+use super::Store;
 use super::options::Options;
+use super::prefs::Depth;
 use super::prefs::Motion;
 use super::run_to::Breakpoint;
-use super::{Store, replace};
 use crate::action::Time;
+use crate::store::RunState;
+use crate::store::player::Player;
 use cluster::event::{Event, LabEvent};
 use guided::Itinerary;
 pub(super) use guided::{Focus, Waypoint};
@@ -126,9 +129,9 @@ pub struct Playback {
     held_headline: Option<NotableHeadline>,
     /// The real time for which playback still holds that headline.
     hold_remaining_ms: f64,
-    /// The last fast-forward factor and the store revision that it is valid for. Most frames apply
-    /// no step, and computing the factor would be most of their work.
-    fast_forward: Option<(u64, f64)>,
+    /// The fast-forward factor at the current position. Most frames apply no step, and computing
+    /// the factor would be most of their work.
+    fast_forward: Option<f64>,
 }
 
 impl Playback {
@@ -154,171 +157,103 @@ impl Playback {
 
 impl Store {
     pub(super) fn reduce_time(&mut self, time: Time) -> bool {
-        let exponent = self.playback.speed.exponent();
-        self.view.notices.expire();
-        self.playback.seek_target = match time {
-            Time::Seek(position) => Some(position),
-            _ => None,
-        };
-        match time {
-            Time::Elapsed(ms) => self.advance_time(ms),
-            Time::TogglePlay => self.toggle_play(),
-            Time::Step => self.step_by_preference(),
-            Time::Back => self.back_by_preference(),
-            Time::Seek(position) => self.seek(position),
-            Time::Home => self.seek_home(),
-            Time::End => self.seek(usize::MAX),
-            Time::NextMatch => self.seek_match(Direction::Next),
-            Time::PrevMatch => self.seek_match(Direction::Previous),
-            Time::SetEventFilter(filter) => replace(&mut self.playback.event_filter, filter),
-            Time::Faster => self.set_speed(Speed::new(exponent + 1)),
-            Time::Slower => self.set_speed(Speed::new(exponent - 1)),
-            Time::SetSpeed(speed) => self.set_speed(speed),
-            Time::RunToStage { node, stage } => self.run_to_stage(node, stage),
-            Time::SetBreakpoint(breakpoint) => self.set_breakpoint(breakpoint),
-            Time::RunTo { direction, from } => self.run_to_breakpoint(direction, from),
-            Time::Clicker(direction) => self.handle_clicker(direction),
+        if !matches!(time, Time::Elapsed(_)) {
+            self.view.notices.expire();
+            self.playback.seek_target = match time {
+                Time::Seek(position) => Some(position),
+                _ => None,
+            };
         }
+        let exponent = self.playback.speed.exponent();
+        match time {
+            Time::Elapsed(ms) => return self.animate(ms),
+            Time::Clicker(direction) => return self.handle_clicker(direction),
+            Time::TogglePlay => self.player().toggle_play(),
+            Time::Step => self.player().step_by_preference(),
+            Time::Back => self.player().back_by_preference(),
+            Time::Seek(position) => self.player().seek(position),
+            Time::Home => self.player().seek_home(),
+            Time::End => self.player().seek(usize::MAX),
+            Time::NextMatch => self.player().seek_match(Direction::Next),
+            Time::PrevMatch => self.player().seek_match(Direction::Previous),
+            Time::RunToStage { node, stage } => self.player().run_to_stage(node, stage),
+            Time::RunTo { direction, from } => self.inspector().run_to_breakpoint(direction, from),
+            Time::SetEventFilter(filter) => self.playback.event_filter = filter,
+            Time::SetBreakpoint(breakpoint) => self.playback.breakpoint = breakpoint,
+            Time::Faster => self.playback.speed = Speed::new(exponent + 1),
+            Time::Slower => self.playback.speed = Speed::new(exponent - 1),
+            Time::SetSpeed(speed) => self.playback.speed = speed,
+        }
+        true
     }
 
-    /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
-    pub fn playback_rate(&self) -> Option<f64> {
-        let target = self.playback.target.map(|target| target.factor);
-        let guided = self.playback.itinerary.rate(self.playback.speed);
-        let guided = guided.filter(|_| !self.playback.is_holding());
-        let rate = target.or(guided).unwrap_or(self.playback.speed.factor());
-        self.playback.playing.then_some(rate)
+    /// Handles an animation frame. It needs no redraw if only the displayed time has advanced.
+    fn animate(&mut self, ms: f64) -> bool {
+        let before = (self.position(), self.playback.playing);
+        let had_target = self.playback.target.is_some();
+        self.player().advance_time(ms);
+        if had_target && self.playback.target.is_none() {
+            self.show_pending_card();
+        }
+        before != (self.position(), self.playback.playing)
     }
+}
 
-    /// Returns whether the app needs animation frames.
-    pub fn is_playing(&self) -> bool {
-        self.playback.playing
-    }
-
-    /// Returns whether playback continues by itself, as opposed to animating a single step.
-    pub fn is_playing_on(&self) -> bool {
-        self.playback.playing && self.playback.target.is_none()
-    }
-
-    /// Returns whether a cluster plays by itself and is not guided from stop to stop.
-    pub fn is_playing_freely(&self) -> bool {
-        let playback = &self.playback;
-        self.is_playing_on()
-            && self.lab().is_interactive()
-            && playback.itinerary.rate(playback.speed).is_none()
-    }
-
-    /// Returns whether the user has just applied an input, and nothing follows until they play or
-    /// step.
-    pub fn is_paused_after_input(&self) -> bool {
-        let is_input = self
-            .run
-            .timeline
-            .last_input()
-            .is_some_and(|input| !input.is_passing_time());
-        is_input && !self.playback.playing && self.position() > self.run.setup.notes_valid_until
-    }
-
-    /// Returns the virtual time on display.
-    pub fn display_ms(&self) -> f64 {
-        self.playback.display_ms
-    }
-
-    /// Returns the virtual time at the current position.
-    pub fn now_ms(&self) -> f64 {
-        self.run.timeline.lab().now_ms() as f64
-    }
-
-    /// Advances playback by `ms` of real time, at most [`MAX_FRAME_MS`]. Returns `false` if
-    /// playback is paused, holds a headline, or waits for the next step of an etcd test script.
-    pub(super) fn advance_time(&mut self, ms: f64) -> bool {
+impl Player<'_> {
+    /// Advances playback by `ms` of real time, at most [`MAX_FRAME_MS`].
+    fn advance_time(&mut self, ms: f64) {
         let ms = if ms.is_finite() {
             ms.clamp(0.0, MAX_FRAME_MS)
         } else {
             0.0
         };
-        if self.playback.playing {
-            match self.playback.target {
-                Some(target) => self.play_toward(target, ms),
-                None if self.playback.is_holding() => {
-                    self.playback.hold_remaining_ms -= ms;
-                    false
-                }
-                None => match self.playback.itinerary.rate(self.playback.speed) {
-                    Some(rate) => self.play_to_guided_stop(ms * rate),
-                    None => {
-                        let factor = self.fast_forward_factor();
-                        self.play_for(ms * self.playback.speed.factor().max(factor))
-                    }
-                },
+        let playback = &mut *self.playback;
+        if !playback.playing {
+            return;
+        }
+        match (playback.target, playback.itinerary.rate(playback.speed)) {
+            (Some(target), _) => self.play_toward(target, ms),
+            _ if playback.is_holding() => playback.hold_remaining_ms -= ms,
+            (None, Some(rate)) => self.play_to_guided_stop(ms * rate),
+            (None, None) => {
+                let factor = playback
+                    .fast_forward_factor(self.run)
+                    .max(playback.speed.factor());
+                self.play_for(ms * factor);
             }
-        } else {
-            false
         }
-    }
-
-    /// Returns the speed for skipping the idle time before an election timeout, in virtual
-    /// milliseconds per real millisecond. It falls to zero as the timeout approaches, so the
-    /// election itself plays at the selected speed.
-    fn fast_forward_factor(&mut self) -> f64 {
-        if let Some((revision, factor)) = self.playback.fast_forward
-            && revision == self.revision
-        {
-            return factor;
-        }
-        let wait = story::ms_until_election(self.run.timeline.lab());
-        let factor = wait.map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS);
-        self.playback.fast_forward = Some((self.revision, factor));
-        factor
     }
 
     /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
     /// advances the displayed time. Stops early to hold a new headline, and pauses if no step is
     /// left.
-    fn play_for(&mut self, virtual_ms: f64) -> bool {
+    fn play_for(&mut self, virtual_ms: f64) {
         if self.run.timeline.lab().is_script() {
             return self.play_etcd_script(virtual_ms);
         }
         let target_ms = self.playback.display_ms + virtual_ms;
         for _ in 0..INPUTS_PER_FRAME {
-            match self.next_step_ms() {
+            match self.run.next_step_ms() {
                 None => {
-                    self.pause_and_redraw();
-                    return true;
+                    self.pause_here();
+                    return;
                 }
                 Some(at) if at > target_ms => break,
                 Some(_) => {
                     if !self.run.timeline.step() {
                         self.notify_nothing_found();
-                        self.pause_and_redraw();
-                        return true;
+                        self.pause_here();
+                        return;
                     }
                     self.record_step();
                     if self.hold_new_headline() {
-                        self.playback.display_ms = self.now_ms();
-                        return true;
+                        self.playback.display_ms = self.run.now_ms();
+                        return;
                     }
                 }
             }
         }
-        self.playback.display_ms = target_ms.max(self.now_ms());
-        true
-    }
-
-    /// Returns the narration of the current step, with the reasons that are slow to verify.
-    pub fn explain_step(&self) -> story::StepDescription {
-        self.run.recent.explain(&self.run.timeline, self.depth())
-    }
-
-    /// Returns the narration of the current step, without the reasons that are slow to verify.
-    pub fn describe_step(&self) -> story::StepDescription {
-        let timeline = &self.run.timeline;
-        story::describe_step(timeline.lab(), timeline.events(), self.depth())
-    }
-
-    /// Returns the current step's headline if it is worth stopping for.
-    pub fn notable_headline(&self) -> Option<NotableHeadline> {
-        self.describe_step().notable_headline()
+        self.playback.display_ms = target_ms.max(self.run.now_ms());
     }
 
     /// Holds playback briefly if the headline is new, so that the user can read it, and returns
@@ -327,7 +262,7 @@ impl Store {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
-        let headline = self.notable_headline();
+        let headline = self.run.notable_headline(self.depth);
         let is_new = headline.is_some() && headline != self.playback.held_headline;
         if is_new {
             let hold_ms = HOLD_VIRTUAL_MS / self.playback.speed.factor();
@@ -341,7 +276,7 @@ impl Store {
     /// of real time.
     pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
         let start = self.run.timeline.position();
-        let span = self.run.timeline.summary_at(position).at_ms as f64 - self.now_ms();
+        let span = self.run.timeline.summary_at(position).at_ms as f64 - self.run.now_ms();
         self.playback.target = Some(PlayTarget {
             position,
             factor: self.playback.speed.factor().max(span / limit_ms),
@@ -349,17 +284,16 @@ impl Store {
         });
         self.playback.last_stop = None;
         self.playback.playing = true;
-        self.playback.display_ms = self.now_ms();
+        self.playback.display_ms = self.run.now_ms();
     }
 
-    /// Advances an animated step or card change by `ms` of real time. At the target, pauses and
-    /// shows the pending card, if any.
-    fn play_toward(&mut self, target: PlayTarget, ms: f64) -> bool {
+    /// Advances an animated step or card change by `ms` of real time. At the target, pauses.
+    fn play_toward(&mut self, target: PlayTarget, ms: f64) {
         let target_ms = self.playback.display_ms + ms * target.factor;
         let mut instant_steps = 0;
         while self.run.timeline.position() < target.position {
             let before = self.run.timeline.lab().now_ms();
-            match self.next_step_ms() {
+            match self.run.next_step_ms() {
                 Some(at) if at <= target_ms && instant_steps < target.steps => {
                     self.run.timeline.step()
                 }
@@ -368,77 +302,45 @@ impl Store {
             instant_steps += usize::from(self.run.timeline.lab().now_ms() == before);
             self.record_step();
         }
-        self.playback.display_ms = target_ms.max(self.now_ms());
+        self.playback.display_ms = target_ms.max(self.run.now_ms());
         if self.run.timeline.position() >= target.position {
-            self.pause_and_redraw();
-            self.show_pending_card();
+            self.pause_here();
         }
-        true
     }
 
     /// Advances an etcd test script by one event every [`SCRIPT_STEP_MS`], and pauses at its end.
-    fn play_etcd_script(&mut self, virtual_ms: f64) -> bool {
+    fn play_etcd_script(&mut self, virtual_ms: f64) {
         self.playback.script_ms += virtual_ms;
         if self.playback.script_ms < SCRIPT_STEP_MS {
-            return false;
+            return;
         }
         self.playback.script_ms = 0.0;
         if self.run.timeline.step_until(Stop::Event) {
             self.record_step();
-            self.playback.display_ms = self.now_ms();
+            self.playback.display_ms = self.run.now_ms();
         } else {
-            self.pause_and_redraw();
+            self.pause_here();
         }
-        true
     }
 
-    /// Returns the virtual time of the next recorded or scheduled step.
-    fn next_step_ms(&self) -> Option<f64> {
-        let position = self.run.timeline.position();
-        let at = if position < self.run.timeline.len() {
-            Some(self.run.timeline.summary_at(position + 1).at_ms)
-        } else {
-            self.run.timeline.lab().peek()
-        };
-        at.map(|ms| ms as f64)
-    }
-
-    /// Pauses at the current position and forces a redraw.
-    fn pause_and_redraw(&mut self) {
-        self.pause();
-        self.playback.display_ms = self.now_ms();
-        self.revision += 1;
-    }
-
-    /// Sets the displayed time to the current position's and calls [`Store::record_step`]. Call
-    /// this after the position changed by any means other than playback.
-    pub(super) fn show_position(&mut self) {
-        self.playback.display_ms = self.now_ms();
-        self.record_step();
+    /// Pauses at the current position.
+    fn pause_here(&mut self) {
+        self.playback.pause();
+        self.playback.display_ms = self.run.now_ms();
     }
 
     /// Plays or pauses, cancels any step animation, and can turn the virtual clock on. At the end
     /// of a scenario that has just opened, it first starts the tour.
-    pub(super) fn toggle_play(&mut self) -> bool {
-        if self.can_start_tour() {
+    pub(super) fn toggle_play(&mut self) {
+        if self.run.can_start_tour() {
             self.start_tour();
         }
         self.start_clock();
         self.playback.playing = !self.playback.playing;
         self.playback.target = None;
-        self.playback.display_ms = self.now_ms();
+        self.playback.display_ms = self.run.now_ms();
         self.playback.script_ms = 0.0;
         self.run.has_user_moved = true;
-        true
-    }
-
-    /// Stops playback, and cancels guided playback and the animation of a step or card change.
-    pub fn pause(&mut self) {
-        if !std::mem::take(&mut self.playback.itinerary).is_empty() {
-            self.playback.hold_remaining_ms = 0.0;
-        }
-        self.playback.playing = false;
-        self.playback.target = None;
     }
 
     /// Returns the position at which the step being animated ends. Returns `None` if nothing is
@@ -449,10 +351,92 @@ impl Store {
         let turns_card = lesson.is_some_and(|lesson| lesson.pending_card.is_some());
         (!turns_card).then_some(target.position)
     }
+}
 
-    pub(super) fn set_speed(&mut self, speed: Speed) -> bool {
-        let changed = self.playback.speed != speed;
-        self.playback.speed = speed;
-        changed
+impl Playback {
+    /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
+    pub fn rate(&self) -> Option<f64> {
+        let target = self.target.map(|target| target.factor);
+        let guided = self.itinerary.rate(self.speed);
+        let guided = guided.filter(|_| !self.is_holding());
+        let rate = target.or(guided).unwrap_or(self.speed.factor());
+        self.playing.then_some(rate)
+    }
+
+    /// Returns whether playback continues by itself, as opposed to animating a single step.
+    pub fn is_playing_on(&self) -> bool {
+        self.playing && self.target.is_none()
+    }
+
+    /// Returns whether a cluster plays by itself and is not guided from stop to stop.
+    pub fn is_playing_freely(&self, run: &RunState) -> bool {
+        self.is_playing_on() && run.lab().is_interactive() && self.itinerary.is_empty()
+    }
+
+    /// Returns whether the user has just applied an input, and nothing follows until they play or
+    /// step.
+    pub fn is_paused_after_input(&self, run: &RunState) -> bool {
+        let is_input = run
+            .timeline
+            .last_input()
+            .is_some_and(|input| !input.is_passing_time());
+        is_input && !self.playing && run.position() > run.setup.notes_valid_until
+    }
+
+    /// Returns the speed for skipping the idle time before an election timeout, in virtual
+    /// milliseconds per real millisecond. It falls to zero as the timeout approaches, so the
+    /// election itself plays at the selected speed.
+    fn fast_forward_factor(&mut self, run: &RunState) -> f64 {
+        *self.fast_forward.get_or_insert_with(|| {
+            let wait = story::ms_until_election(run.lab());
+            wait.map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS)
+        })
+    }
+
+    pub(super) fn forget_fast_forward(&mut self) {
+        self.fast_forward = None;
+    }
+
+    /// Stops playback, and cancels guided playback and the animation of a step or card change.
+    pub fn pause(&mut self) {
+        if !std::mem::take(&mut self.itinerary).is_empty() {
+            self.hold_remaining_ms = 0.0;
+        }
+        self.playing = false;
+        self.target = None;
+    }
+}
+
+impl RunState {
+    /// Returns the virtual time at the current position.
+    pub fn now_ms(&self) -> f64 {
+        self.timeline.lab().now_ms() as f64
+    }
+
+    /// Returns the narration of the current step, with the reasons that are slow to verify.
+    pub fn explain_step(&self, depth: Depth) -> story::StepDescription {
+        self.recent.explain(&self.timeline, depth)
+    }
+
+    /// Returns the narration of the current step, without the reasons that are slow to verify.
+    pub fn describe_step(&self, depth: Depth) -> story::StepDescription {
+        let timeline = &self.timeline;
+        story::describe_step(timeline.lab(), timeline.events(), depth)
+    }
+
+    /// Returns the current step's headline if it is worth stopping for.
+    pub fn notable_headline(&self, depth: Depth) -> Option<NotableHeadline> {
+        self.describe_step(depth).notable_headline()
+    }
+
+    /// Returns the virtual time of the next recorded or scheduled step.
+    fn next_step_ms(&self) -> Option<f64> {
+        let position = self.timeline.position();
+        let at = if position < self.timeline.len() {
+            Some(self.timeline.summary_at(position + 1).at_ms)
+        } else {
+            self.timeline.lab().peek()
+        };
+        at.map(|ms| ms as f64)
     }
 }

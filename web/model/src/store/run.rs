@@ -6,6 +6,7 @@ use super::compare::Comparison;
 use super::history::UndoStack;
 use super::log_check::LogCheck;
 use super::options::Options;
+use super::prefs::Depth;
 use super::progress_changes::ProgressChanges;
 use super::recent::RecentSteps;
 use super::saved_run::SaveState;
@@ -14,6 +15,7 @@ use crate::action::StartAction;
 use script::library::DEFAULT_NODES;
 use std::rc::Rc;
 use timeline::Timeline;
+use timeline::lab::Lab;
 
 /// A run and everything derived from it.
 pub struct RunState {
@@ -75,6 +77,35 @@ impl RunState {
             is_user_script: false,
             has_user_input: false,
             save_state: Rc::default(),
+        }
+    }
+
+    /// Returns the simulator at the current position.
+    pub fn lab(&self) -> &Lab {
+        self.timeline.lab()
+    }
+
+    /// Returns the current position: the number of inputs applied so far.
+    pub fn position(&self) -> usize {
+        self.timeline.position()
+    }
+
+    /// Updates what is derived from the step that led to the current position.
+    pub(super) fn record_step(&mut self, depth: Depth) {
+        let timeline = &self.timeline;
+        self.recent.record(timeline, depth);
+        self.progress_changes
+            .record(timeline.position(), timeline.events());
+        self.calls.invalidate();
+        self.sync_comparison();
+    }
+
+    /// Returns the run as a script. For an etcd test script or a trace, returns the original text.
+    pub fn to_script(&self) -> String {
+        if self.lab().is_interactive() {
+            script::write(&self.timeline)
+        } else {
+            self.setup.notes.text.clone()
         }
     }
 

@@ -1,8 +1,11 @@
 //! *Run to a function*: moves to the nearest step in which a chosen function runs.
 use super::notice::Offer;
-use super::{Store, replace};
 use crate::action::{Direction, Time};
-use crate::i18n::keys;
+use crate::i18n::Locale;
+use crate::i18n::{args, keys};
+use crate::store::Playback;
+use crate::store::RunState;
+use crate::store::inspection::Inspector;
 use cluster::input::Input;
 use inspector::catalogue::FUNCTIONS;
 use raft_core::NodeId;
@@ -65,88 +68,94 @@ fn next_search_start(timeline: &Timeline, direction: Direction) -> Option<usize>
     (1..timeline.len()).contains(&start).then_some(start)
 }
 
-impl Store {
+impl Playback {
     /// Returns the function to run to. A node that this run does not have counts as any node.
-    pub fn breakpoint(&self) -> Breakpoint {
-        let chosen = self.playback.breakpoint;
-        let node = chosen.node.filter(|id| self.node(*id).is_some());
+    pub fn breakpoint(&self, run: &RunState) -> Breakpoint {
+        let chosen = self.breakpoint;
+        let node = chosen.node.filter(|id| run.node(*id).is_some());
         Breakpoint { node, ..chosen }
     }
+}
 
-    pub(super) fn set_breakpoint(&mut self, breakpoint: Breakpoint) -> bool {
-        replace(&mut self.playback.breakpoint, breakpoint)
+impl Breakpoint {
+    /// Returns the name of the function, with its node if one is chosen.
+    pub fn describe(self, locale: Locale) -> String {
+        let Breakpoint { function, node } = self;
+        match node {
+            Some(node) => locale.format(keys::RUN_TO_ON_NODE, &args![function, node]),
+            None => function.to_owned(),
+        }
     }
+}
 
+impl Inspector<'_> {
     /// Pauses, moves to the nearest step in which the function runs, and selects the call. The
     /// search starts at `from`, or else at the current position. If it finds nothing, the run is
     /// unchanged and a notice says so.
-    pub(super) fn run_to_breakpoint(&mut self, direction: Direction, from: Option<usize>) -> bool {
-        self.pause();
-        let breakpoint = self.breakpoint();
-        if direction == Direction::Next && self.is_reached_with_clock(breakpoint) {
-            self.start_clock();
+    pub(super) fn run_to_breakpoint(&mut self, direction: Direction, from: Option<usize>) {
+        self.player.playback.pause();
+        let breakpoint = self.player.playback.breakpoint(self.player.run);
+        if direction == Direction::Next && self.player.run.is_reached_with_clock(breakpoint) {
+            self.player.start_clock();
         }
-        let here = self.position();
-        let timeline = &mut self.run.timeline;
+        let here = self.player.run.position();
+        let timeline = &mut self.player.run.timeline;
         timeline.seek(from.unwrap_or(here));
         if let Some(index) = breakpoint.find(timeline, direction) {
-            self.run.has_user_moved = true;
-            self.view.notices.remove_offers();
-            self.show_position();
+            self.player.run.has_user_moved = true;
+            self.player.notices.remove_offers();
+            self.player.show_position();
             return self.select_call(index);
         }
         let next_start = next_search_start(timeline, direction);
         timeline.seek(here);
-        self.playback.display_ms = self.now_ms();
-        self.notify_not_reached(direction, next_start)
-    }
-
-    /// Returns whether the virtual clock has to be turned on for anything to happen, and the
-    /// function runs once it is. Turning it on is an input, which a failed search must not leave.
-    fn is_reached_with_clock(&self, breakpoint: Breakpoint) -> bool {
-        self.waits_for_clock() && {
-            let mut copy = self.run.timeline.clone();
-            let is_on = copy.push(Input::SetClock { on: true }).is_ok();
-            is_on && breakpoint.find(&mut copy, Direction::Next).is_some()
-        }
+        self.player.playback.display_ms = self.player.run.now_ms();
+        self.notify_not_reached(direction, next_start);
     }
 
     /// Reports a failed search, and offers to continue at `next_start` if steps are left.
-    fn notify_not_reached(&mut self, direction: Direction, next_start: Option<usize>) -> bool {
-        let function = ("function", self.describe_breakpoint());
+    fn notify_not_reached(&mut self, direction: Direction, next_start: Option<usize>) {
+        let breakpoint = self.player.playback.breakpoint(self.player.run);
+        let function = ("function", breakpoint.describe(self.player.locale));
         let Some(start) = next_start else {
-            self.view.notices.remove_offers();
+            self.player.notices.remove_offers();
             let key = match direction {
                 Direction::Next => keys::RUN_TO_NONE_AHEAD,
                 Direction::Previous => keys::RUN_TO_NONE_BEFORE,
             };
-            return self.notify(key, vec![function, ("count", SEARCH_LIMIT.to_string())]);
+            return self
+                .player
+                .notices
+                .inform(key, vec![function, ("count", SEARCH_LIMIT.to_string())]);
         };
         let from = Some(start);
         let offer = Offer::new(keys::RUN_TO_FURTHER, Time::RunTo { direction, from });
-        let count = ("count", start.abs_diff(self.position()).to_string());
-        let notices = &mut self.view.notices;
-        notices.show_offer(keys::RUN_TO_NOT_WITHIN, vec![function, count], offer);
-        true
+        let count = (
+            "count",
+            start.abs_diff(self.player.run.position()).to_string(),
+        );
+        self.player
+            .notices
+            .show_offer(keys::RUN_TO_NOT_WITHIN, vec![function, count], offer);
     }
+}
 
-    /// Returns the name of the function to run to, with its node if one is chosen.
-    pub fn describe_breakpoint(&self) -> String {
-        let Breakpoint { function, node } = self.breakpoint();
-        let Some(node) = node else {
-            return function.to_owned();
-        };
-        let args = [
-            ("function", function.to_owned()),
-            ("node", node.to_string()),
-        ];
-        self.fill(keys::RUN_TO_ON_NODE, &args)
+impl RunState {
+    /// Returns whether the virtual clock has to be turned on for anything to happen, and the
+    /// function runs once it is. Turning it on is an input, which a failed search must not leave.
+    fn is_reached_with_clock(&self, breakpoint: Breakpoint) -> bool {
+        self.waits_for_clock() && {
+            let mut copy = self.timeline.clone();
+            let is_on = copy.push(Input::SetClock { on: true }).is_ok();
+            is_on && breakpoint.find(&mut copy, Direction::Next).is_some()
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
     use crate::store::calls::call_name;
     use cluster::input::NodeInput;
 
@@ -168,7 +177,10 @@ mod tests {
         store.reduce(Time::SetBreakpoint(Breakpoint { function, node }));
         let from = None;
         store.reduce(Time::RunTo { direction, from });
-        let selected = store.selected_call().filter(|call| call.is_chosen)?;
+        let selected = store
+            .playback
+            .selected_call(&store.run)
+            .filter(|call| call.is_chosen)?;
         Some((call_name(selected.call()), selected.call().node))
     }
 
@@ -179,7 +191,7 @@ mod tests {
         let found = run_to(&mut store, Direction::Next, ("maybeAppend", Some(3)));
         assert_eq!(found, Some(("maybeAppend", 3)));
         assert!(store.position() > end);
-        assert_eq!(store.node(3).map(|node| node.log.last), Some(2));
+        assert_eq!(store.run.node(3).map(|node| node.log.last), Some(2));
         let found = run_to(&mut store, Direction::Previous, ("appendEntry", None));
         assert_eq!((found, store.position()), (Some(("appendEntry", 1)), end));
     }
@@ -233,7 +245,10 @@ mod tests {
         assert_eq!(store.position(), end);
         let offer = store.view.notices.list()[0].offer.clone();
         store.reduce(offer.expect("steps are left").action);
-        let selected = store.selected_call().expect("the step has calls");
+        let selected = store
+            .playback
+            .selected_call(&store.run)
+            .expect("the step has calls");
         assert_eq!(call_name(selected.call()), "becomeLeader");
         assert!(store.notice_keys().is_empty());
     }

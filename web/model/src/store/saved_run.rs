@@ -17,6 +17,9 @@ use super::storage::{Digest, NotSaved, SaveProblem};
 use super::thumbnail;
 use crate::action::{Run, Study};
 use crate::i18n::keys;
+use crate::store::StudyState;
+use crate::store::ViewState;
+use crate::store::player::Player;
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
 use script::{self, OpenOptions};
@@ -61,10 +64,17 @@ pub struct SavedRun {
     pub text: String,
 }
 
-impl Store {
+/// The parts of the store that are saved.
+pub struct Work<'a> {
+    pub(super) run: &'a RunState,
+    pub(super) study: &'a StudyState,
+    pub(super) view: &'a ViewState,
+}
+
+impl Work<'_> {
     /// Returns whether the tab has something that the user would miss after a reload, apart from
     /// the position.
-    pub(super) fn has_work(&self) -> bool {
+    pub(super) fn is_worth_keeping(&self) -> bool {
         self.run.has_user_input || self.run.is_user_script || self.view.script.is_edited
     }
 
@@ -74,7 +84,10 @@ impl Store {
     /// # Errors
     /// Fails if the text would exceed [`MAX_BYTES`].
     pub(super) fn text_for_reload(&self) -> Result<Option<String>, NotSaved> {
-        if !(self.has_work() || self.run.has_user_moved || self.view.presentation.presenting) {
+        if !(self.is_worth_keeping()
+            || self.run.has_user_moved
+            || self.view.presentation.presenting)
+        {
             return Ok(None);
         }
         let mut header = format!("{HEADER}\n");
@@ -164,7 +177,7 @@ impl Store {
         if timeline.lab().is_interactive() {
             branches::write(timeline, &mut text);
         }
-        let _ = write!(text, "\n{}", self.run_text());
+        let _ = write!(text, "\n{}", self.run.to_script());
         (text.len() <= MAX_BYTES).then_some(text)
     }
 
@@ -176,7 +189,9 @@ impl Store {
             text: self.serialize_run(),
         })
     }
+}
 
+impl Store {
     /// Restores the state from before a reload, and drops the fetches that the options queued. A
     /// lesson or a path's script is requested again and restored once it has loaded. If the user
     /// had changed a run, a notice offers to restart it. Returns whether the text was valid.
@@ -342,16 +357,19 @@ impl Store {
         {
             self.run.timeline = timeline;
             self.run.has_user_input = has_user_input;
-            return self.on_timeline_changed();
+            return self.player().on_timeline_changed();
         }
         // The solution's inputs are not part of the lesson's run either.
-        self.replay(&timeline, has_user_input || solution_shown);
+        self.player()
+            .replay(&timeline, has_user_input || solution_shown);
         // The lesson now starts from a different cluster, so the run is restored on its own.
         if is_built_in && has_user_input && self.lab() != timeline.lab() {
             self.restore(&saved);
         }
     }
+}
 
+impl Player<'_> {
     /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
     /// `other` from where the two runs diverge. Otherwise a position after that point means
     /// nothing in this run, which then stays where it is.

@@ -5,6 +5,9 @@ use super::prefs::Tab;
 use super::{Store, replace};
 use crate::action::{Hover, Select};
 use crate::i18n::keys;
+use crate::store::RunState;
+use crate::store::StudyState;
+use crate::store::inspection::Inspector;
 use cluster::view::NodeView;
 use raft_core::StateType;
 
@@ -28,63 +31,71 @@ pub struct Selection {
 impl Store {
     pub(super) fn reduce_selection(&mut self, select: Select) -> bool {
         match select {
-            Select::Node(Some(node)) if self.asks_for_node() => self.pick_node(node),
+            Select::Node(Some(node)) if self.study.asks_for_node() => {
+                self.study
+                    .pick_node(&self.run, &mut self.view.notices, node);
+            }
             Select::Node(node) => {
-                let existing = node.filter(|id| self.node(*id).is_some());
+                let existing = node.filter(|id| self.run.node(*id).is_some());
                 if existing.is_some() {
                     self.view.notices.expire();
                 }
                 // The first click on the leader highlights it, even though the app had already
                 // selected it.
-                let is_highlighted = replace(&mut self.selection.is_user_selected, true);
-                replace(&mut self.selection.node, existing) || is_highlighted
+                self.selection.is_user_selected = true;
+                self.selection.node = existing;
             }
             // Without a toolbar, a click shows the node's commands and a second click hides them.
             Select::ClickNode(node) => {
-                let is_open = !self.has_node_toolbar() && self.highlighted_node() == Some(node);
-                let should_hide = is_open && !self.asks_for_node();
-                self.reduce_selection(Select::Node((!should_hide).then_some(node)))
+                let is_open = !self.screen().has_node_toolbar()
+                    && self.screen().highlighted_node() == Some(node);
+                let should_hide = is_open && !self.study.asks_for_node();
+                self.reduce_selection(Select::Node((!should_hide).then_some(node)));
             }
             // In presentation mode a digit always selects a node, because the clicker reveals the
             // answers.
             Select::Digit(number) => {
-                let is_answer = !self.view.presentation.presenting;
-                let answered = is_answer.then(|| self.answer_by_digit(number)).flatten();
-                answered.unwrap_or_else(|| self.reduce_selection(Select::Node(Some(number))))
+                let notices = &mut self.view.notices;
+                let is_answer = !self.view.presentation.presenting
+                    && self.study.answer_by_digit(&self.run, notices, number);
+                if !is_answer {
+                    self.reduce_selection(Select::Node(Some(number)));
+                }
             }
-            Select::Message(None) => replace(&mut self.selection.message, None),
-            Select::Message(Some(id)) => self.open_message(id),
+            Select::Message(None) => self.selection.message = None,
+            Select::Message(Some(id)) => self.inspector().open_message(id),
             Select::SentMessage { id, sent } => {
                 let messages = self.lab().messages();
                 if messages.iter().all(|message| message.id.0 != id) {
-                    self.seek(sent);
+                    self.player().seek(sent);
                 }
-                self.open_message(id)
+                self.inspector().open_message(id);
             }
-            Select::NextMessage => self.select_next_message(),
-            Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
-            Select::Follower(follower) => replace(&mut self.selection.follower, follower),
-            Select::Call(choice) => self.choose_call(choice),
-            Select::Inspect(node) => self.inspect_node(node),
+            Select::NextMessage => self.inspector().select_next_message(),
+            Select::Hover(hover) => return replace(&mut self.selection.hovered, hover),
+            Select::Follower(follower) => self.selection.follower = follower,
+            Select::Call(choice) => self.inspector().choose_call(choice),
+            Select::Inspect(node) => {
+                self.selection
+                    .inspect_node(&self.run, self.study.lesson.is_some(), node);
+            }
             Select::Field(path) => self.selection.fields.reveal(path),
             Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
-            Select::CycleSide(node) => self.cycle_side(node),
+            Select::CycleSide(node) => self.selection.cycle_side(node),
         }
+        true
     }
+}
 
-    /// Returns the node that the diagrams highlight as selected. A node that the app selected is
-    /// highlighted only while the toolbar shows its commands.
-    pub fn highlighted_node(&self) -> Option<u64> {
-        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar();
-        self.selection.node.filter(|_| is_highlighted)
-    }
-
+impl StudyState {
     /// Returns whether the lesson is waiting for a click on a node as an answer.
-    fn asks_for_node(&self) -> bool {
-        let lesson = self.study.lesson.as_ref();
+    pub(super) fn asks_for_node(&self) -> bool {
+        let lesson = self.lesson.as_ref();
         lesson.is_some_and(|lesson| lesson.asks_for_node())
     }
+}
 
+impl RunState {
     /// Returns the state of the node with this ID at the current position.
     pub fn node(&self, id: u64) -> Option<NodeView> {
         self.lab().nodes().into_iter().find(|node| node.id == id)
@@ -94,35 +105,41 @@ impl Store {
     pub fn leader(&self) -> Option<u64> {
         current_leader(&self.lab().nodes()).map(|node| node.id)
     }
+}
 
+impl Selection {
     /// Selects the leader, or no node if there is none, and marks the selection as not made by the
     /// user. Clears the selected message and the hover.
-    pub(super) fn select_leader(&mut self) {
-        self.selection.node = self.leader();
-        self.selection.is_user_selected = false;
-        self.selection.message = None;
-        self.selection.hovered = None;
+    pub(super) fn select_leader(&mut self, run: &RunState) {
+        self.node = run.leader();
+        self.is_user_selected = false;
+        self.message = None;
+        self.hovered = None;
     }
+}
 
+impl Inspector<'_> {
     /// Selects the message in flight with the next higher ID, wrapping around. Shows a notice if no
     /// message is in flight.
-    fn select_next_message(&mut self) -> bool {
-        let messages = self.lab().messages();
+    fn select_next_message(&mut self) {
+        let messages = self.player.run.lab().messages();
         let ids = messages.iter().map(|message| message.id.0);
         let after = self.selection.message.unwrap_or(0);
         let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
         match next {
             Some(id) => self.open_message(id),
-            None => self.notify(keys::NOTICE_NO_MESSAGE, Vec::new()),
+            None => self
+                .player
+                .notices
+                .inform(keys::NOTICE_NO_MESSAGE, Vec::new()),
         }
     }
 
-    /// Selects a message and brings its fields into view. Always returns `true`.
-    fn open_message(&mut self, id: u64) -> bool {
+    /// Selects a message and brings its fields into view.
+    fn open_message(&mut self, id: u64) {
         self.selection.message = Some(id);
-        self.view.panel = None;
-        self.view.prefs.tab = Tab::Message;
-        true
+        *self.player.panel = None;
+        self.prefs.tab = Tab::Message;
     }
 }
 
@@ -141,7 +158,7 @@ mod tests {
     fn click(store: &mut Store, node: u64) -> (Option<u64>, bool) {
         let before = store.revision;
         store.reduce(Select::ClickNode(node));
-        (store.highlighted_node(), store.revision != before)
+        (store.screen().highlighted_node(), store.revision != before)
     }
 
     #[test]
@@ -151,8 +168,14 @@ mod tests {
             if is_presenting {
                 store.reduce(View::TogglePresentation);
             }
-            let leader = store.leader().expect("the default scenario has a leader");
-            assert_eq!(store.highlighted_node(), (!is_presenting).then_some(leader));
+            let leader = store
+                .run
+                .leader()
+                .expect("the default scenario has a leader");
+            assert_eq!(
+                store.screen().highlighted_node(),
+                (!is_presenting).then_some(leader)
+            );
             assert_eq!(click(&mut store, leader), (Some(leader), true));
             // Presentation mode has no toolbar, so a second click hides them.
             let kept = (!is_presenting).then_some(leader);

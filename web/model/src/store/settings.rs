@@ -1,9 +1,11 @@
 //! The settings of the running cluster: their current values and the inputs that change them.
 mod info;
 
+use crate::store::RunState;
+use crate::store::player::Player;
 pub use info::SettingInfo;
 
-use super::{Store, notice};
+use super::notice;
 use crate::i18n::{Key, keys};
 use cluster::ClusterConfig;
 use cluster::input::{Input, LinkSettings, Setting};
@@ -264,7 +266,7 @@ fn client_controls(timeout_ms: u64, retries: u32) -> Vec<SettingControl> {
     ]
 }
 
-impl Store {
+impl RunState {
     /// Returns the controls of the settings panel, or `None` if the run is not a simulated cluster.
     pub fn settings(&self) -> Option<[SettingGroup; 4]> {
         let lab = self.lab();
@@ -287,21 +289,23 @@ impl Store {
             group(keys::SETTINGS_CLIENT, None, client),
         ])
     }
+}
 
+impl Player<'_> {
     /// Parses the typed value of a setting and applies it as an undoable command. Shows a notice if
     /// it is invalid. Does nothing if the text is unchanged or `name` is not a text field.
-    pub(super) fn set_from_text(&mut self, name: &str, text: &str) -> bool {
+    pub(super) fn set_from_text(&mut self, name: &str, text: &str) {
         let text = text.trim();
-        let Some(groups) = self.settings() else {
-            return self.notify(keys::REFUSAL_SCRIPT_RUNS, Vec::new());
+        let Some(groups) = self.run.settings() else {
+            return self.notices.inform(keys::REFUSAL_SCRIPT_RUNS, Vec::new());
         };
         let mut controls = groups.into_iter().flat_map(|group| group.controls);
         let control = controls.find(|control| control.info.name == name);
         let Some(ControlKind::Field(field)) = control.map(|control| control.kind) else {
-            return false;
+            return;
         };
         if text == field.text {
-            return false;
+            return;
         }
         let is_range = field.format == FieldFormat::Range;
         let value = match text.split_once("..") {
@@ -321,7 +325,7 @@ impl Store {
             keys::SETTINGS_BAD_NUMBER
         };
         let shown = notice::excerpt(text);
-        self.notify(key, vec![("text", shown)])
+        self.notices.inform(key, vec![("text", shown)]);
     }
 }
 
@@ -344,11 +348,12 @@ fn shared_link_settings(links: &[LinkView]) -> Option<LinkSettings> {
 mod tests {
     use super::*;
     use crate::action::{Command, Time};
+    use crate::store::Store;
     use std::collections::BTreeMap;
 
     /// Returns the text of each text field, by setting name.
     fn texts(store: &Store) -> BTreeMap<&'static str, String> {
-        let groups = store.settings().expect("a cluster has settings");
+        let groups = store.run.settings().expect("a cluster has settings");
         let controls = groups.into_iter().flat_map(|group| group.controls);
         controls
             .filter_map(|control| match control.kind {

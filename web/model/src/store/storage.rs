@@ -64,7 +64,7 @@ pub struct Saver<S> {
 impl<S: Storage> Saver<S> {
     /// Creates a saver for a store that has just been opened or restored.
     pub fn new(local: S, session: S, url: String, store: &Store) -> Self {
-        let text = store.text_for_reload().ok().flatten();
+        let text = store.work().text_for_reload().ok().flatten();
         Saver {
             local,
             session,
@@ -78,7 +78,7 @@ impl<S: Storage> Saver<S> {
     /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if
     /// the user has not been told about it yet.
     pub fn save_current(&self, store: &Store, now_ms: u64) -> Option<SaveProblem> {
-        let saved = match store.run_to_save() {
+        let saved = match store.work().run_to_save() {
             Some(run) => saved_runs::save(&self.local, &run, now_ms),
             None => Ok(Saved::AsUsual),
         };
@@ -86,7 +86,9 @@ impl<S: Storage> Saver<S> {
         let for_reload = self.save_tab(store);
         let failure = match saved {
             Err(NotSaved) => Some(SaveProblem::RunNotSaved),
-            Ok(_) if for_reload.is_err() && store.has_work() => Some(SaveProblem::NoReload),
+            Ok(_) if for_reload.is_err() && store.work().is_worth_keeping() => {
+                Some(SaveProblem::NoReload)
+            }
             Ok(_) => None,
         };
         if saved == Ok(Saved::InPlaceOfAnother) {
@@ -125,7 +127,7 @@ impl<S: Storage> Saver<S> {
     }
 
     fn save_tab(&self, store: &Store) -> Result<(), NotSaved> {
-        let text = store.text_for_reload()?;
+        let text = store.work().text_for_reload()?;
         let digest = text.as_deref().map(Digest::new);
         if digest != self.tab_text.get() {
             match text {

@@ -1,5 +1,6 @@
 //! Tests how actions change the store.
 use super::*;
+use crate::action::Time;
 use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, View};
 use crate::i18n::{Locale, keys};
 use crate::store::client::RequestEdit;
@@ -27,9 +28,9 @@ fn applied_everywhere(store: &Store, key: &str, value: &str) -> bool {
 fn opens_paused_with_the_leader_selected_and_recorded_steps() {
     let store = Store::fresh();
     assert_eq!(store.lab().nodes().len(), 3);
-    assert!(store.leader().is_some());
-    assert_eq!(store.selection.node, store.leader());
-    assert!(!store.is_playing() && !store.run.has_user_moved);
+    assert!(store.run.leader().is_some());
+    assert_eq!(store.selection.node, store.run.leader());
+    assert!(!store.playback.playing && !store.run.has_user_moved);
     assert!(store.position() > 0);
     assert_eq!(store.run.setup.start_position, store.position());
 }
@@ -37,10 +38,10 @@ fn opens_paused_with_the_leader_selected_and_recorded_steps() {
 #[test]
 fn stepping_applies_a_proposal_on_every_node() {
     let mut store = Store::fresh();
-    assert_eq!(store.suggested_proposal(), "x=1");
+    assert_eq!(store.run.suggested_proposal(), "x=1");
     store.reduce(Client::ProposeDraft);
     assert!(store.view.notices.list().is_empty());
-    assert_eq!(store.suggested_proposal(), "x=2");
+    assert_eq!(store.run.suggested_proposal(), "x=2");
     run_until(&mut store, Time::Step, |store| {
         applied_everywhere(store, "x", "1")
     });
@@ -58,7 +59,10 @@ fn stepping_back_after_a_proposal_reaches_the_empty_log() {
 #[test]
 fn rejected_inputs_show_a_notice_and_keep_the_draft() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the default scenario has a leader");
+    let leader = store
+        .run
+        .leader()
+        .expect("the default scenario has a leader");
     let position = store.position();
     store.reduce(Input::Node(leader, NodeInput::Restart));
     store.reduce(Client::Propose {
@@ -170,15 +174,15 @@ fn home_goes_to_the_opening_and_then_to_position_0() {
 fn virtual_time_runs_at_the_chosen_speed() {
     let mut store = Store::fresh();
     store.reduce(Time::SetSpeed(Speed::new(0)));
-    let before = store.display_ms();
+    let before = store.playback.display_ms;
     store.reduce(Time::TogglePlay);
-    assert!(store.is_playing());
+    assert!(store.playback.playing);
     store.repeat(20, Time::Elapsed(50.0));
-    assert_eq!(store.display_ms() - before, 1000.0);
-    assert!(store.now_ms() <= store.display_ms());
+    assert_eq!(store.playback.display_ms - before, 1000.0);
+    assert!(store.run.now_ms() <= store.playback.display_ms);
     store.reduce(Time::TogglePlay);
-    assert!(!store.is_playing());
-    assert_eq!(store.display_ms(), store.now_ms());
+    assert!(!store.playback.playing);
+    assert_eq!(store.playback.display_ms, store.run.now_ms());
 }
 
 #[test]
@@ -311,7 +315,7 @@ fn a_command_during_an_animated_step_applies_after_the_step() {
     assert!(store.playback.playing);
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert_eq!(store.run.timeline.branches().len(), 0, "nothing was forked");
-    assert!(!store.node(1).expect("the node exists").up);
+    assert!(!store.run.node(1).expect("the node exists").up);
 }
 
 #[test]
@@ -330,7 +334,7 @@ fn a_search_stops_at_every_election_of_an_isolated_node() {
     let mut terms = vec![1];
     for _ in 0..12 {
         store.reduce(Time::NextMatch);
-        terms.extend(store.node(1).map(|node| node.term));
+        terms.extend(store.run.node(1).map(|node| node.term));
     }
     terms.dedup();
     assert!(terms.starts_with(&[1, 2, 3, 4]), "{terms:?}");
@@ -350,7 +354,10 @@ fn a_search_back_returns_to_the_proposal() {
 #[test]
 fn a_proposal_goes_to_the_leader_even_if_the_client_panel_names_another_node() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the default scenario has a leader");
+    let leader = store
+        .run
+        .leader()
+        .expect("the default scenario has a leader");
     store.reduce(Client::Edit(RequestEdit::Via(Some(leader % 3 + 1))));
     store.reduce(Client::ProposeDraft);
     let asked = store.lab().open_requests();
@@ -369,10 +376,10 @@ fn continuing_after_a_command_turns_the_virtual_clock_on() {
             store.reduce(Time::Step);
         }
         assert!(applied_everywhere(&store, "x", "1"), "{action:?}");
-        assert!(store.run_text().contains("clock on"));
+        assert!(store.run.to_script().contains("clock on"));
         store.reduce(Run::Undo);
         assert_eq!(store.position(), asked, "{action:?}");
-        assert!(!store.run_text().contains("clock on"));
+        assert!(!store.run.to_script().contains("clock on"));
     }
 }
 
@@ -450,7 +457,7 @@ fn an_embed_keeps_its_view_when_another_option_changes() {
                 options,
                 is_new_run,
             });
-            store.depth()
+            store.screen().depth()
         };
         let mut store = Store::fresh();
         for depth in [Depth::Etcd, Depth::Paper] {

@@ -1,15 +1,19 @@
 //! Builds the URLs that lead back to the current step.
 use super::Store;
 use super::catalogue::{self, LessonLocation};
+use crate::store::RunState;
+use crate::store::StudyState;
 use course::link::{Link, LinkError};
 
-impl Store {
+impl StudyState {
     /// Returns the URL fragment that records the solved challenge, if there is one.
     pub fn result_link(&self) -> Option<&str> {
-        let lesson = self.study.lesson.as_ref()?;
+        let lesson = self.lesson.as_ref()?;
         lesson.goal_result.as_ref()?.link.as_deref()
     }
+}
 
+impl Store {
     /// Returns the query and fragment of a URL that opens the current step, view, tab and
     /// selection. A card of a built-in lesson is referenced by name, and chooses its own view. Any
     /// other run is encoded in the fragment.
@@ -23,18 +27,20 @@ impl Store {
                 "?locale={locale}&lesson={id}&mark={card}{inspection}"
             ));
         }
-        let fragment = self.share_fragment()?;
-        let depth = self.depth().as_str();
+        let fragment = self.run.share_fragment()?;
+        let depth = self.screen().depth().as_str();
         Ok(format!(
             "?locale={locale}&depth={depth}{inspection}{fragment}"
         ))
     }
+}
 
+impl RunState {
     /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
     pub fn share_fragment(&self) -> Result<String, LinkError> {
         let link = Link {
             position: Some(self.position()),
-            script: self.run_text(),
+            script: self.to_script(),
             ..Link::default()
         };
         link.encode()

@@ -1,12 +1,12 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
-use super::embedding::{EmbedOptions, Pane};
+use super::embedding::EmbedOptions;
 use super::inspection::Inspection;
 use super::notice::{NoticeKind, Notices};
 use super::options::Options;
 use super::prefs::{Depth, Prefs, Theme};
 use super::presentation::Presentation;
-use super::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
+use super::setup::ScriptDraft;
 use super::sizes::{PanelWidth, Sizes};
 use super::{Store, replace, toggle};
 use crate::action::{Panel, View};
@@ -22,8 +22,6 @@ const NARROW_EMBED_WIDTH: f64 = 560.0;
 const SHORT_HEIGHT: f64 = 560.0;
 /// The minimum width for the short layout, which puts the logs and the text side by side.
 const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
-/// The minimum width at which an embed shows the network next to the logs.
-const MIN_NETWORK_WIDTH: f64 = 740.0;
 
 /// How much wider text is in large type.
 const LARGE_TYPE_SCALE: f64 = 1.18;
@@ -162,48 +160,6 @@ impl ViewState {
 }
 
 impl Store {
-    /// Returns whether the full app shows the default scenario, accepts input, and the user has not
-    /// moved in the run yet.
-    pub fn is_first_visit(&self) -> bool {
-        let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
-        opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
-    }
-
-    /// Returns whether the start page takes the place of the narration and the tabs.
-    pub fn is_on_start_page(&self) -> bool {
-        let has_start_page =
-            (self.has_start_actions() && !self.run.has_user_moved) || self.is_first_visit();
-        has_start_page && self.selection.message.is_none()
-    }
-
-    /// Returns the level of detail: the one that the open lesson needs, else the etcd view if the
-    /// `panes` option selects the Progress pane, else the preferred one.
-    pub fn depth(&self) -> Depth {
-        match &self.study.lesson {
-            Some(lesson) => lesson.depth(),
-            // The Paper view has nothing to show in the Progress pane.
-            None if self.view.embed.panes.contains(&Pane::Progress) => Depth::Etcd,
-            None => self.view.prefs.depth,
-        }
-    }
-
-    /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
-    /// there is room, or if the network panel is open.
-    pub fn shows_network(&self) -> bool {
-        let view = &self.view;
-        let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.embed.shows(Pane::Logs);
-        let is_wanted = view.embed.panes.contains(&Pane::Network) && !view.presentation.presenting;
-        (is_wanted && has_room) || view.panel == Some(Panel::Network)
-    }
-
-    /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
-    /// appear only when the user selects a node.
-    pub fn has_node_toolbar(&self) -> bool {
-        let lesson = self.study.lesson.as_ref();
-        let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
-        is_exploring && !self.view.embed.is_embedded && !self.view.presentation.presenting
-    }
-
     pub(super) fn reduce_view(&mut self, view: View) -> bool {
         let state = &mut self.view;
         match view {
@@ -221,7 +177,7 @@ impl Store {
                 let same = state.panel == Some(panel);
                 let changed = replace(&mut state.panel, (!same).then_some(panel));
                 if panel == Panel::Network {
-                    self.preselect_sides();
+                    self.selection.preselect_sides(&self.run);
                 }
                 self.refresh_comparison();
                 if panel == Panel::Library {

@@ -4,6 +4,7 @@ use crate::action::{Table, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::calls::call_name;
+use crate::store::fields::vocabulary;
 use crate::store::prefs::Tab;
 use crate::view_model::inspector_texts;
 use crate::view_model::node_tree::node_tree;
@@ -122,16 +123,23 @@ fn check_function(row: &Row) -> Result<String, String> {
         row.etcd.text.clone()
     } else {
         let (mut store, selector) = open(row, "call")?;
-        let Some(selected) = store.selected_call().filter(|call| call.is_chosen) else {
+        let Some(selected) = store
+            .playback
+            .selected_call(&store.run)
+            .filter(|call| call.is_chosen)
+        else {
             let name = selector.split(':').next();
             let steps = steps_where(&mut store, |store| {
-                let step = store.step_calls();
+                let step = store.run.step_calls();
                 step.calls.iter().any(|call| Some(call_name(call)) == name)
             });
             return Err(format!("it does not run in this step, but in {steps:?}"));
         };
         ensure(store.notice_keys().is_empty(), "its link shows a notice")?;
-        ensure(store.shows_calls(), "its link does not open the Calls tab")?;
+        ensure(
+            store.screen().shows_calls(),
+            "its link does not open the Calls tab",
+        )?;
         let function = selected.call().function;
         let is_same =
             function.name == rust_name && row.rust.target == Some(format!("../{}", function.file));
@@ -149,9 +157,13 @@ fn check_function(row: &Row) -> Result<String, String> {
 
 /// Returns the selected field of the Node tab, with the change that the last step made to it.
 fn selected_field(store: &Store) -> Option<Field> {
-    let (node, timeline) = (store.inspected_node()?, &store.run.timeline);
-    let mut tree = store.fields_of(store.lab(), node);
-    let before = store.fields_of(&timeline.previous_lab()?, node);
+    let (node, timeline) = (store.screen().inspected_node()?, &store.run.timeline);
+    let mut tree = fields::tree(store.lab(), node, vocabulary(store.screen().depth()));
+    let before = fields::tree(
+        &timeline.previous_lab()?,
+        node,
+        vocabulary(store.screen().depth()),
+    );
     fields::mark_changes(&mut tree, &before, node, timeline.events());
     let path = store.selection.fields.selected.as_ref()?;
     tree.into_iter().find(|field| field.path == *path)
@@ -171,7 +183,7 @@ fn check_field(row: &Row) -> Result<String, String> {
         return Err(format!("it does not change in this step, but in {steps:?}"));
     };
     ensure(store.notice_keys().is_empty(), "its link shows a notice")?;
-    let is_open = store.shows_tabs() && store.view.prefs.tab == Tab::Node;
+    let is_open = store.screen().shows_tabs() && store.view.prefs.tab == Tab::Node;
     let tab = node_tree(&store).filter(|_| is_open);
     let is_visible = tab.is_some_and(|tab| tab.rows.iter().any(|row| row.is_selected));
     ensure(is_visible, "its link does not show it in the Node tab")?;

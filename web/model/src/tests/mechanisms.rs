@@ -1,6 +1,7 @@
 //! Reaches each mechanism of etcd's raft with *Run to*, and checks the call or field that shows it.
 use crate::action::{Direction, Time};
 use crate::store::Store;
+use crate::store::fields::vocabulary;
 use crate::store::prefs::StopAt;
 use crate::store::run_to::Breakpoint;
 use inspector::fields::Value;
@@ -107,13 +108,18 @@ fn store_at(mark: &str) -> Store {
 fn mismatch(store: &Store, expected: Shown) -> Option<String> {
     let (found, text) = match expected {
         Call(text) => {
-            let step = store.step_calls();
+            let step = store.run.step_calls();
             let calls = step.calls.iter().map(inspector::text::signature);
             (Vec::from_iter(calls).join("; "), text)
         }
         Field(path, text) => {
-            let node = store.inspected_node().expect("the cluster has nodes");
-            let mut fields = store.fields_of(store.lab(), node).into_iter();
+            let node = store
+                .screen()
+                .inspected_node()
+                .expect("the cluster has nodes");
+            let mut fields =
+                inspector::fields::tree(store.lab(), node, vocabulary(store.screen().depth()))
+                    .into_iter();
             let value = match fields.find(|field| field.path == path).map(|it| it.value) {
                 Some(Value::Code(code)) => code,
                 Some(Value::Status(status)) => format!("{status:?}"),
@@ -158,6 +164,9 @@ fn the_default_step_stops_at_a_snapshot_in_flight() {
         );
         store.reduce(Time::Step);
     }
-    let headline = store.describe_step().headline_text(store.locale());
+    let headline = store
+        .run
+        .describe_step(store.screen().depth())
+        .headline_text(store.locale());
     assert_eq!(headline, "n3 sends a snapshot (MsgSnap) to n4.");
 }

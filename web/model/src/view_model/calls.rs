@@ -77,13 +77,13 @@ pub fn calls(store: &Store) -> CallsVm {
             ..CallsVm::default()
         };
     }
-    let selected = store.selected_call();
+    let selected = store.playback.selected_call(&store.run);
     let earlier = store.view.shows_earlier_calls.then(|| {
         // The list would change in every frame.
-        let steps = if store.is_between_stops() {
+        let steps = if store.playback.is_between_stops() {
             &[]
         } else {
-            store.earlier_calls()
+            store.run.earlier_calls(store.view.prefs.stop)
         };
         steps.iter().map(|step| earlier_row(store, step)).collect()
     });
@@ -99,14 +99,14 @@ pub fn calls(store: &Store) -> CallsVm {
 }
 
 fn note(store: &Store, selected: Option<&SelectedCall>) -> Option<String> {
-    if store.is_between_stops() && store.is_playing_on() {
+    if store.playback.is_between_stops() && store.playback.is_playing_on() {
         return Some(store.text(match selected {
             Some(_) => keys::CALLS_LAST_STOP,
             None => keys::CALLS_PLAYING,
         }));
     }
     let Some(selected) = selected else {
-        return (!store.is_between_stops()).then(|| store.text(keys::CALLS_NONE));
+        return (!store.playback.is_between_stops()).then(|| store.text(keys::CALLS_NONE));
     };
     let (page, count) = (page(selected), selected.step.calls.len());
     let (first, last) = (page.start + 1, page.end);

@@ -74,26 +74,27 @@ const MAX_FINISHED_REQUESTS: usize = 8;
 
 /// Builds the proposal field.
 pub fn client(store: &Store) -> ClientVm {
-    let button = match store.default_via() {
+    let button = match store.selection.default_via(&store.run) {
         Some(node) => store.fill(keys::CLIENT_PROPOSE_TO, args![node = labels::node(node)]),
         None => store.text(keys::CLIENT_PROPOSE),
     };
     ClientVm {
         draft: store.client.draft.clone(),
-        suggestion: store.suggested_proposal(),
+        suggestion: store.run.suggested_proposal(),
         button,
         last_write_outcome: last_write_outcome(store),
-        accepts_input: store.accepts_input(),
-        can_cause_rejection: store.can_cause_rejection(),
+        accepts_input: store.screen().accepts_input(),
+        can_cause_rejection: store.screen().can_cause_rejection(),
     }
 }
 
 /// Returns the choices for the node that receives a request: automatic, or a specific node.
 pub fn target_node_choices(store: &Store) -> Vec<Choice> {
     let default = store
-        .default_via()
+        .selection
+        .default_via(&store.run)
         .map_or_else(|| "–".to_owned(), labels::node);
-    let key = if store.leader().is_some() {
+    let key = if store.run.leader().is_some() {
         keys::CLIENT_VIA_LEADER
     } else {
         keys::CLIENT_VIA_ANY

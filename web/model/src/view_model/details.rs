@@ -39,7 +39,7 @@ pub struct RecentStepVm {
 /// Builds the details. Only the etcd view has the minor events.
 pub fn details(store: &Store) -> DetailsVm {
     let locale = store.locale();
-    let is_etcd_view = store.depth() == Depth::Etcd;
+    let is_etcd_view = store.screen().depth() == Depth::Etcd;
     let past = recent_steps(store);
     let timeline = &store.run.timeline;
     // The events that separate two runs in a trace file did not happen in either run.
@@ -62,7 +62,7 @@ pub fn details(store: &Store) -> DetailsVm {
     let section = main_description.source.map_or("", |source| source.section);
     DetailsVm {
         events: listed
-            .map(|(_, event)| labels::event_text(locale, store.depth(), &event.text))
+            .map(|(_, event)| labels::event_text(locale, store.screen().depth(), &event.text))
             .collect(),
         fields: if is_etcd_view {
             main_description.fields

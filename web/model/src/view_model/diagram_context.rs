@@ -107,7 +107,7 @@ impl<'a> DiagramContext<'a> {
     pub fn from_store(store: &'a Store) -> Self {
         let lab = store.lab();
         // A first-time visitor sees a still diagram, without messages or highlights.
-        let (messages, events) = if store.is_first_visit() {
+        let (messages, events) = if store.screen().is_first_visit() {
             Default::default()
         } else {
             (lab.messages(), store.run.timeline.events())
@@ -118,7 +118,7 @@ impl<'a> DiagramContext<'a> {
             cuts: lab.cuts(),
             events,
             // Playback cannot afford to replay steps in every frame.
-            logs_before: if store.is_playing() || events.is_empty() {
+            logs_before: if store.playback.playing || events.is_empty() {
                 Vec::new()
             } else {
                 logs_before_advance(&store.run.timeline)
@@ -130,13 +130,13 @@ impl<'a> DiagramContext<'a> {
                 .backoffs_until(store.position()),
             probe: lab.probe(),
             entries: lab,
-            display_ms: store.display_ms(),
-            read_only: !store.accepts_input(),
-            selected: store.highlighted_node(),
+            display_ms: store.playback.display_ms,
+            read_only: !store.screen().accepts_input(),
+            selected: store.screen().highlighted_node(),
             selected_message: store.selection.message,
             hovered: store.selection.hovered,
             locale: store.locale(),
-            depth: store.depth(),
+            depth: store.screen().depth(),
             large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
             in_lesson: store.study.lesson.is_some(),

@@ -55,13 +55,17 @@ impl Inspected {
     /// Returns the highlights of the open tab. To stay simple, the Paper view has none for a call
     /// that nobody chose.
     pub fn from_store(store: &Store) -> Self {
-        if store.view.prefs.tab == Tab::Node && store.shows_tabs() {
+        if store.view.prefs.tab == Tab::Node && store.screen().shows_tabs() {
             return Self::for_field(store).unwrap_or_default();
         }
-        let is_shown =
-            store.shows_calls() && !store.is_between_stops() && !store.is_playing_freely();
-        let selected = is_shown.then(|| store.selected_call()).flatten();
-        let selected = selected.filter(|call| call.is_chosen || store.depth() == Depth::Etcd);
+        let is_shown = store.screen().shows_calls()
+            && !store.playback.is_between_stops()
+            && !store.playback.is_playing_freely(&store.run);
+        let selected = is_shown
+            .then(|| store.playback.selected_call(&store.run))
+            .flatten();
+        let selected =
+            selected.filter(|call| call.is_chosen || store.screen().depth() == Depth::Etcd);
         selected
             .map(|call| Self::for_call(store, &call))
             .unwrap_or_default()
@@ -91,7 +95,7 @@ impl Inspected {
         // The indexes that a `Progress` works with refer to the follower's log.
         let is_progress = call.function.file.ends_with("progress.rs");
         let log = peer.filter(|_| is_progress).unwrap_or(call.node);
-        let last_index = store.node(log).map_or(0, |node| node.log.last);
+        let last_index = store.run.node(log).map_or(0, |node| node.log.last);
         for value in call.arguments().chain(call.result()) {
             inspected.add_entries(log, last_index, value);
         }

@@ -101,7 +101,10 @@ pub fn card(store: &Store) -> Option<CardVm> {
     // A presentation does not end with a button to the library.
     let is_last_slide = store.view.presentation.presenting
         && lesson.is_on_last_card()
-        && store.next_path_step().is_none()
+        && store
+            .study
+            .next_path_step(store.pending.is_some())
+            .is_none()
         && lesson.next_lesson_id().is_none();
     Some(CardVm {
         lesson: text.title.clone(),
@@ -210,8 +213,8 @@ pub fn embedded_propose_label(store: &Store) -> Option<String> {
         Controls::None => false,
     };
     let is_enabled = has_button && embed.shows(Pane::Client);
-    (is_embed_layout && is_enabled && store.accepts_input()).then(|| {
-        let value = store.suggested_proposal();
+    (is_embed_layout && is_enabled && store.screen().accepts_input()).then(|| {
+        let value = store.run.suggested_proposal();
         store.fill(keys::WELCOME_PROPOSE, args![value])
     })
 }
@@ -293,7 +296,7 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
             name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
         }
     };
-    let after = match store.next_path_step() {
+    let after = match store.study.next_path_step(store.pending.is_some()) {
         _ if !lesson.is_on_last_card() => None,
         Some((_, step)) => Some(title(&step.target)),
         None => lesson.next_lesson_id().map(title),

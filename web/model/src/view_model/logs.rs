@@ -90,7 +90,7 @@ impl AnimationTiming {
     /// Returns the timing for the current step. Nothing is animated after a seek or if the user
     /// prefers reduced motion.
     pub fn from_store(store: &Store) -> Self {
-        let duration_ms = match store.playback_rate() {
+        let duration_ms = match store.playback.rate() {
             _ if store.playback.has_reduced_motion() => 0.0,
             None if store.playback.seek_target == Some(store.position()) => 0.0,
             None => MAX_ANIMATION_MS,

@@ -52,7 +52,7 @@ pub fn menu(store: &Store) -> MenuVm {
 pub fn view_choices(store: &Store) -> Vec<Choice> {
     let choice = |depth, key| Choice {
         label: store.text(key),
-        selected: depth == store.depth(),
+        selected: depth == store.screen().depth(),
         action: View::Depth(depth).into(),
     };
     vec![

@@ -75,7 +75,7 @@ pub fn messages(store: &Store) -> MessagesVm {
     cluster::insertion_sort_by_key(&mut in_flight, |message| message.id);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
-        label: label(store.depth(), message),
+        label: label(store.screen().depth(), message),
         selected: store.selection.message == Some(message.id.0),
         held: message.held,
     });
@@ -100,7 +100,7 @@ pub fn selected(store: &Store) -> Option<InspectorVm> {
 pub(super) fn renamed_fields(store: &Store, event_fields: &[Field]) -> Option<Vec<Field>> {
     let (message, _) =
         step_messages(store).find(|(message, _)| message_fields(message) == event_fields)?;
-    let fields = fields::fields(store.locale(), store.depth(), message).into_iter();
+    let fields = fields::fields(store.locale(), store.screen().depth(), message).into_iter();
     Some(
         fields
             .map(|field| Field::new(field.name, field.value))
@@ -142,7 +142,7 @@ fn step_messages(store: &Store) -> impl Iterator<Item = (&MessageView, Status)> 
 fn inspector(store: &Store, message: &MessageView, status: Status) -> InspectorVm {
     let is_in_flight = status == Status::InFlight;
     InspectorVm {
-        label: label(store.depth(), message),
+        label: label(store.screen().depth(), message),
         status: store.text(match status {
             Status::Delivered => keys::MESSAGES_DELIVERED,
             Status::Lost => keys::MESSAGES_LOST,
@@ -150,11 +150,11 @@ fn inspector(store: &Store, message: &MessageView, status: Status) -> InspectorV
             Status::InFlight if message.held => keys::MESSAGES_HELD,
             Status::InFlight => keys::MESSAGES_IN_FLIGHT,
         }),
-        fields: fields::fields(store.locale(), store.depth(), message),
+        fields: fields::fields(store.locale(), store.screen().depth(), message),
         sent: time(message.sent_ms),
         due: (is_in_flight && !message.held).then(|| time(message.due_ms)),
         text: message.text.to_string(),
-        actions: if is_in_flight && store.accepts_input() {
+        actions: if is_in_flight && store.screen().accepts_input() {
             actions(store, message)
         } else {
             Vec::new()

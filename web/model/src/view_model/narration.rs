@@ -30,11 +30,16 @@ pub struct NarrationVm {
 
 /// Builds the narration for the current position.
 pub fn narration(store: &Store) -> NarrationVm {
-    let (mut description, locale) = (store.narrated_step(), store.view.prefs.locale);
+    let (mut description, locale) = (
+        store
+            .playback
+            .narrated_step(&store.run, store.screen().depth()),
+        store.view.prefs.locale,
+    );
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
-    if store.can_start_tour() {
+    if store.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
-    } else if store.next_tour_stop().is_some() {
+    } else if store.run.next_tour_stop().is_some() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
     } else if description.suggests_step
         && is_at_end
@@ -49,12 +54,12 @@ pub fn narration(store: &Store) -> NarrationVm {
     let next = description
         .suggestion
         .filter(|sentence| !is_running || !starts_time(*sentence))
-        .filter(|_| !(description.suggests_step && store.is_playing_on()));
+        .filter(|_| !(description.suggests_step && store.playback.is_playing_on()));
     let mut next = next.map(render).unwrap_or_default();
     if let Some(note) = selection_note(store, &description, &next) {
         next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
     }
-    if description.suggests_step && store.is_paused_after_input() {
+    if description.suggests_step && store.playback.is_paused_after_input(&store.run) {
         next.extend([
             ::story::rich_text::space(locale),
             Segment::Plain(store.text(keys::STORY_PAUSED)),
@@ -63,7 +68,7 @@ pub fn narration(store: &Store) -> NarrationVm {
     // A scenario's caption replaces the generated explanation, unless an invariant is violated.
     let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
         Some(caption) => vec![Segment::Plain(caption)],
-        None if store.has_missed_hint(&description) => {
+        None if store.screen().can_cause_rejection() && store.run.has_missed_hint(&description) => {
             let tip = Segment::Plain(store.text(keys::REJECTION_TIP));
             let tip = vec![::story::rich_text::space(locale), tip];
             [description.render_reasons(locale), tip].concat()
@@ -80,6 +85,7 @@ pub fn narration(store: &Store) -> NarrationVm {
         next,
         suggests_step: description.suggests_step,
         next_input_note: store
+            .run
             .next_recorded_input()
             .map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
@@ -95,7 +101,7 @@ fn selection_note(
 ) -> Option<String> {
     let (key, target) = suggestion.iter().find_map(|segment| match segment {
         Segment::Key(key) if key == "C" => Some((key, store.selection.node)),
-        Segment::Key(key) if key == "R" => Some((key, store.node_to_restart())),
+        Segment::Key(key) if key == "R" => Some((key, store.selection.node_to_restart(&store.run))),
         _ => None,
     })?;
     let named = description.suggested_node(store.locale())?;
@@ -105,5 +111,8 @@ fn selection_note(
 
 /// Returns the headline as plain text, for the speaker window and for exports.
 pub fn headline(store: &Store) -> String {
-    store.describe_step().headline_text(store.view.prefs.locale)
+    store
+        .run
+        .describe_step(store.screen().depth())
+        .headline_text(store.view.prefs.locale)
 }

@@ -96,7 +96,7 @@ pub fn network(store: &Store) -> NetworkVm {
         .collect();
     let settings = super::settings::settings(store).into_iter();
     NetworkVm {
-        accepts_input: store.accepts_input(),
+        accepts_input: store.screen().accepts_input(),
         sides: ids.iter().map(side).collect(),
         partition_text: names.join(" | "),
         rows: link_rows(locale, &ids, &lab.links()),

@@ -40,13 +40,17 @@ pub fn node(store: &Store) -> NodeVm {
         title: None,
         actions: Vec::new(),
         has_more: false,
-        help: store.text(if store.accepts_input() {
+        help: store.text(if store.screen().accepts_input() {
             keys::NODE_NONE
         } else {
             keys::NODE_NONE_READ_ONLY
         }),
     };
-    match store.highlighted_node().and_then(|id| store.node(id)) {
+    match store
+        .screen()
+        .highlighted_node()
+        .and_then(|id| store.run.node(id))
+    {
         None => no_selection,
         Some(view) => NodeVm {
             title: Some((
@@ -54,7 +58,7 @@ pub fn node(store: &Store) -> NodeVm {
                 inactivity_reason(store.locale(), &view),
             )),
             actions: actions::primary(store, &view),
-            has_more: store.accepts_input() && store.has_node_toolbar(),
+            has_more: store.screen().accepts_input() && store.screen().has_node_toolbar(),
             ..no_selection
         },
     }
@@ -72,7 +76,7 @@ fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
 
 /// Builds the node panel. Returns `None` if no node is selected.
 pub fn node_panel(store: &Store) -> Option<NodePanelVm> {
-    let view = store.selection.node.and_then(|id| store.node(id))?;
+    let view = store.selection.node.and_then(|id| store.run.node(id))?;
     Some(NodePanelVm {
         name: labels::node(view.id),
         machine: actions::secondary(store, &view),

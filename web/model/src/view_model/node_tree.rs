@@ -4,6 +4,7 @@ mod stages;
 mod tests;
 mod texts;
 
+use crate::store::fields::vocabulary;
 pub use stages::{StageButtonVm, StageVm};
 
 use super::inspector_texts;
@@ -69,18 +70,18 @@ pub enum RowChange {
 
 /// Builds the Node tab. Returns `None` if the run has no nodes yet.
 pub fn node_tree(store: &Store) -> Option<NodeTreeVm> {
-    let node = store.node(store.inspected_node()?)?;
-    let mut fields = store.fields_of(store.lab(), node.id);
+    let node = store.run.node(store.screen().inspected_node()?)?;
+    let mut fields = fields::tree(store.lab(), node.id, vocabulary(store.screen().depth()));
     // Between the stops of playback, a change would only flicker, and replaying is too slow.
     let timeline = &store.run.timeline;
-    if !store.is_between_stops()
-        && !store.is_first_visit()
+    if !store.playback.is_between_stops()
+        && !store.screen().is_first_visit()
         && let Some(before) = timeline.previous_lab()
     {
-        let before = store.fields_of(&before, node.id);
+        let before = fields::tree(&before, node.id, vocabulary(store.screen().depth()));
         fields::mark_changes(&mut fields, &before, node.id, timeline.events());
     }
-    let has_host = store.depth() == Depth::Etcd && store.lab().is_interactive();
+    let has_host = store.screen().depth() == Depth::Etcd && store.lab().is_interactive();
     Some(NodeTreeVm {
         node: labels::node(node.id),
         summary: if has_host {
@@ -99,14 +100,14 @@ pub fn node_tree(store: &Store) -> Option<NodeTreeVm> {
 /// Returns the shown node and the part of the diagram that shows the selected field, if any does.
 pub fn selected_target(store: &Store) -> Option<(u64, Target)> {
     let path = store.selection.fields.selected.as_ref()?;
-    let node = store.inspected_node()?;
-    let fields = store.fields_of(store.lab(), node);
+    let node = store.screen().inspected_node()?;
+    let fields = fields::tree(store.lab(), node, vocabulary(store.screen().depth()));
     let field = fields.iter().find(|field| field.path == *path)?;
     Some((node, field.target?))
 }
 
 fn choices(store: &Store) -> Vec<Choice> {
-    let pinned = store.pinned_node();
+    let pinned = store.screen().pinned_node();
     let choice = |node: Option<u64>| Choice {
         label: node.map_or_else(|| store.text(keys::NODE_FOLLOW), labels::node),
         selected: node == pinned,

@@ -105,14 +105,14 @@ pub fn progress(store: &Store) -> Vec<ProgressVm> {
 fn panel(store: &Store, node: &NodeView) -> ProgressVm {
     let probe = store.lab().probe();
     let rows = followers(node).map(|row| follower_row(store, node.id, row));
-    let (title, summary) = match store.depth() {
+    let (title, summary) = match store.screen().depth() {
         Depth::Etcd => (keys::TAB_PROGRESS_OF, progress_summary(node)),
         Depth::Paper => (keys::TAB_FOLLOWERS_OF, String::new()),
     };
     ProgressVm {
         title: store.fill(title, args![node = labels::node(node.id)]),
         summary,
-        depth: store.depth(),
+        depth: store.screen().depth(),
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
         strategy: store.text(::story::probe_strategy_key(probe)),
@@ -229,7 +229,7 @@ mod tests {
     fn the_window_shows_used_and_free_slots() {
         let mut store = Store::fresh();
         store.repeat(3, Client::ProposeDraft);
-        let leader = store.leader().expect("the page opens with a leader");
+        let leader = store.run.leader().expect("the page opens with a leader");
         store.selection.follower = (1..=3).find(|id| *id != leader);
         for _ in 0..60 {
             store.reduce(Time::Step);

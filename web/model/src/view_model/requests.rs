@@ -85,7 +85,7 @@ pub fn requests(store: &Store) -> RequestsVm {
         _ => Default::default(),
     };
     RequestsVm {
-        accepts_input: store.accepts_input(),
+        accepts_input: store.screen().accepts_input(),
         operations: operation_choices(store),
         via: client::target_node_choices(store),
         modes,
@@ -232,7 +232,7 @@ mod tests {
     #[test]
     fn a_local_read_on_an_isolated_node_is_stale() {
         let mut store = Store::fresh();
-        let leader = store.leader().expect("the page opens with a leader");
+        let leader = store.run.leader().expect("the page opens with a leader");
         let other = (1..=3).find(|id| *id != leader).expect("three nodes");
         store.reduce(Input::Network(NetworkInput::Isolate { node: other }));
         store.reduce(Client::SendRequest);

@@ -19,14 +19,24 @@ pub struct RunToVm {
 
 /// Builds the control.
 pub fn run_to(store: &Store) -> RunToVm {
-    let breakpoint = store.breakpoint();
+    let breakpoint = store.playback.breakpoint(&store.run);
     let choice = |node: Option<u64>| Choice {
         label: node.map_or_else(|| store.text(keys::RUN_TO_ANY_NODE), labels::node),
         selected: node == breakpoint.node,
         action: Time::SetBreakpoint(Breakpoint { node, ..breakpoint }).into(),
     };
     let ids = store.lab().nodes().into_iter().map(|node| Some(node.id));
-    let label = |key| store.fill(key, args![function = store.describe_breakpoint()]);
+    let label = |key| {
+        store.fill(
+            key,
+            args![
+                function = store
+                    .playback
+                    .breakpoint(&store.run)
+                    .describe(store.locale())
+            ],
+        )
+    };
     RunToVm {
         breakpoint,
         nodes: std::iter::once(None).chain(ids).map(choice).collect(),

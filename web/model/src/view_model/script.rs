@@ -104,7 +104,7 @@ fn etcd_output(store: &Store, timeline: &Timeline) -> Option<OutputVm> {
 pub fn caption(store: &Store) -> Option<String> {
     let caption = output(store)?.caption;
     let notes = &store.run.setup.notes;
-    if store.can_start_tour() {
+    if store.run.can_start_tour() {
         return notes
             .caption_at(0)
             .map(|caption| caption_text(store, caption));

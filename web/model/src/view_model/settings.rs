@@ -54,7 +54,7 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
         note: note.map(|note| store.text(note)),
         rows,
     };
-    let mut groups: Vec<GroupVm> = (store.settings().into_iter().flatten())
+    let mut groups: Vec<GroupVm> = (store.run.settings().into_iter().flatten())
         .map(|settings_group| {
             let rows = settings_group
                 .controls

@@ -201,7 +201,7 @@ mod tests {
         let warns = |store: &Store| share(store).note.contains("real cluster");
         let mut store = Store::with_scenario("stale-tail");
         assert!(!warns(&store));
-        store.open_script_text(&store.run_text());
+        store.open_script_text(&store.run.to_script());
         assert!(warns(&store));
     }
 

@@ -109,12 +109,15 @@ fn upcoming(store: &Store) -> Vec<(String, String)> {
         return titles.map(|title| (String::new(), title)).collect();
     }
     let mut ahead = store.run.timeline.clone();
-    let (mut events, mut last) = (Vec::new(), store.notable_headline());
+    let (mut events, mut last) = (
+        Vec::new(),
+        store.run.notable_headline(store.screen().depth()),
+    );
     for _ in 0..MAX_STEPS {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;
         }
-        let description = story::describe_step(ahead.lab(), ahead.events(), store.depth());
+        let description = story::describe_step(ahead.lab(), ahead.events(), store.screen().depth());
         if description.notable_headline().is_some() && description.notable_headline() != last {
             events.push((
                 time(ahead.lab().now_ms()),
@@ -159,7 +162,10 @@ mod tests {
         for (_, sentence) in shown.next {
             store.reduce(Time::Step);
             assert_eq!(
-                store.describe_step().headline_text(store.locale()),
+                store
+                    .run
+                    .describe_step(store.screen().depth())
+                    .headline_text(store.locale()),
                 sentence
             );
         }

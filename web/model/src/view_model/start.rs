@@ -65,9 +65,10 @@ pub struct PreparationVm {
 /// Builds the start page. Returns `None` once the user has done anything, in an embed, and in any
 /// scenario other than the start scenario and the default one.
 pub fn start(store: &Store) -> Option<StartVm> {
-    let (title, text, actions) = if store.has_start_actions() && !store.run.has_user_moved {
+    let (title, text, actions) = if store.screen().has_start_actions() && !store.run.has_user_moved
+    {
         (keys::START_TITLE, keys::START_TEXT, start_actions(store))
-    } else if store.is_first_visit() {
+    } else if store.screen().is_first_visit() {
         let title = match store.run.setup.nodes {
             DEFAULT_NODES => keys::WELCOME_TITLE,
             _ => keys::WELCOME_TITLE_ANY,
@@ -86,7 +87,10 @@ pub fn start(store: &Store) -> Option<StartVm> {
 
 /// Builds the actions below the narration. Returns `None` if there are none.
 pub fn next_actions(store: &Store) -> Option<NextActionsVm> {
-    let (has_actions, offers_comparison) = (store.has_start_actions(), store.offers_comparison());
+    let (has_actions, offers_comparison) = (
+        store.screen().has_start_actions(),
+        store.run.offers_comparison(store.screen().depth()),
+    );
     (has_actions || offers_comparison).then(|| NextActionsVm {
         offers_comparison,
         start_actions: if has_actions {
@@ -99,7 +103,7 @@ pub fn next_actions(store: &Store) -> Option<NextActionsVm> {
 
 /// Builds the note about *Cause a rejection*. Returns `None` outside the backoff that it caused.
 pub fn preparation(store: &Store) -> Option<PreparationVm> {
-    let caused = store.caused_rejection()?;
+    let caused = store.run.caused_rejection()?;
     let sentences = caused.sentences.iter();
     let sentences: Vec<String> = sentences
         .map(|key| store.fill(*key, &caused.args))
@@ -112,11 +116,11 @@ pub fn preparation(store: &Store) -> Option<PreparationVm> {
 
 /// Returns the result of the start action or the caused rejection that has just finished.
 pub fn outcome(store: &Store) -> Option<String> {
-    if let Some(caused) = store.caused_rejection() {
+    if let Some(caused) = store.run.caused_rejection() {
         let is_done = store.position() == *caused.positions.end();
         return is_done.then(|| store.fill(keys::REJECTION_DONE, &caused.args));
     }
-    Some(store.text(match store.finished_start_action()? {
+    Some(store.text(match store.run.finished_start_action()? {
         StartAction::FollowProposal => keys::START_FOLLOW_DONE,
         StartAction::Reconnect => keys::START_REJECT_DONE,
         StartAction::CrashLeader => keys::START_CRASH_DONE,
@@ -128,7 +132,7 @@ fn start_actions(store: &Store) -> Vec<StartActionVm> {
     let button = |name, action, title: Key, [etcd, paper]: [Key; 2]| StartActionVm {
         name,
         title: store.text(title),
-        details: store.text(match store.depth() {
+        details: store.text(match store.screen().depth() {
             Depth::Etcd => etcd,
             Depth::Paper => paper,
         }),
@@ -163,7 +167,7 @@ fn propose_action(store: &Store) -> StartActionVm {
         name: "begin-propose",
         title: store.fill(
             keys::WELCOME_PROPOSE,
-            args![value = store.suggested_proposal()],
+            args![value = store.run.suggested_proposal()],
         ),
         details: store.text(keys::WELCOME_PROPOSE_MORE),
         shortcut: "P",

@@ -44,7 +44,7 @@ impl SummaryVm {
 pub fn tabs(store: &Store) -> Vec<TabVm> {
     let tab = |tab| TabVm {
         tab,
-        label: store.text(label_key(tab, store.depth())),
+        label: store.text(label_key(tab, store.screen().depth())),
         is_open: tab == store.view.prefs.tab,
         has_alert: tab == Tab::Safety && !store.lab().violations().is_empty(),
     };
@@ -87,7 +87,7 @@ pub fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
 
 /// Returns a line for each leader and candidate.
 fn quorum_summaries(store: &Store) -> Vec<SummaryVm> {
-    let key = match store.depth() {
+    let key = match store.screen().depth() {
         Depth::Etcd => keys::TAB_QUORUM_OF,
         Depth::Paper => keys::FOLD_MAJORITY_OF,
     };

@@ -127,7 +127,7 @@ pub fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
         zoom: presentation.timeline_zoom,
         event_filter: store.playback.event_filter,
         tall: presentation.tall_timeline,
-        depth: store.depth(),
+        depth: store.screen().depth(),
         visible_to: store.study.lesson.as_ref().map(|lesson| {
             let position = store.position();
             position.max(lesson.anchor().position)

@@ -37,7 +37,7 @@ impl Layout<'_> {
     fn text_band(&self) -> Html {
         let store = self.store;
         match &self.card {
-            Some(card) if !store.has_left_card() => {
+            Some(card) if !store.study.has_left_card(&store.run) => {
                 html! { <LessonCard ..self.shared_props(card) /> }
             }
             Some(_) => {
@@ -62,8 +62,9 @@ impl Layout<'_> {
     /// Renders the controls. They stay visible while the lecturer is acting on the cluster.
     fn presenter_controls(&self) -> Html {
         let store = self.store;
-        let has_node = store.accepts_input() && store.highlighted_node().is_some();
-        let can_heal = store.accepts_input() && !store.lab().cuts().is_empty();
+        let has_node =
+            store.screen().accepts_input() && store.screen().highlighted_node().is_some();
+        let can_heal = store.screen().accepts_input() && !store.lab().cuts().is_empty();
         let heal = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
         let propose = Button::new(
             "propose",
@@ -77,13 +78,13 @@ impl Layout<'_> {
             "Esc",
             View::TogglePresentation,
         );
-        let is_pinned = has_node || store.has_left_card() || self.is_on_goal_card();
+        let is_pinned = has_node || store.study.has_left_card(&store.run) || self.is_on_goal_card();
         html! {
             <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} {is_pinned}>
                 if has_node { { self.node() } }
                 if can_heal { { heal.render(self.dispatch) } }
                 { self.playback_controls() }
-                if store.accepts_input() { { propose.render(self.dispatch) } }
+                if store.screen().accepts_input() { { propose.render(self.dispatch) } }
                 { exit.render(self.dispatch) }
             </PresenterControls>
         }

@@ -36,7 +36,7 @@ impl Layout<'_> {
             (Some(panel), _) => self.narration_above(html! {
                 <div key={view.panel.map_or(0, |panel| panel as usize)} class="open-panel scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div>
             }),
-            (None, None) => match self.start_page().filter(|_| self.store.is_on_start_page()) {
+            (None, None) => match self.start_page().filter(|_| self.store.screen().is_on_start_page()) {
                 Some(start) => html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> },
                 None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
             },
@@ -60,7 +60,7 @@ impl Layout<'_> {
         let class = classes!(
             "story-box",
             has_output.then_some("has-output"),
-            (has_tabs && self.store.has_start_actions()).then_some("has-start-actions"),
+            (has_tabs && self.store.screen().has_start_actions()).then_some("has-start-actions"),
             (has_tabs && !has_output && !offers_comparison).then_some("has-spare-row"),
         );
         html! {
@@ -141,7 +141,7 @@ impl Layout<'_> {
     /// because its readers may not know etcd's source.
     fn calls_tab(&self) -> Html {
         let run_to = memo(self.props(vm::run_to::run_to(self.store)), run_to::run_to);
-        if self.store.is_playing_freely() {
+        if self.store.playback.is_playing_freely(&self.store.run) {
             // Nobody can read the calls and events of steps that pass this quickly.
             let past = vm::details::recent_steps(self.store);
             return html! {

@@ -1,7 +1,7 @@
 //! Tries out inputs on a copy of the simulator, so that a command of many inputs changes the run
 //! only once it is known to work.
 
-use crate::store::Store;
+use crate::store::player::Player;
 use crate::store::selection::current_leader;
 use cluster::event::Event;
 use cluster::input::Input;
@@ -55,7 +55,7 @@ pub(super) fn has_caught_up(lab: &Lab, follower: NodeId) -> bool {
     })
 }
 
-impl Store {
+impl Player<'_> {
     /// Applies rehearsed inputs at the current position. Steps that are recorded after them
     /// move to a branch, so that the run continues as it did in the rehearsal.
     pub(super) fn push_rehearsed(&mut self, inputs: &[Input]) {
@@ -67,7 +67,7 @@ impl Store {
     pub(super) fn push_accepted(&mut self, inputs: &[Input]) {
         let timeline = &mut self.run.timeline;
         if let Err(error) = (inputs.iter()).try_for_each(|input| timeline.push(input.clone())) {
-            self.view.notices.show(super::rejection_notice(&error));
+            self.notices.show(super::rejection_notice(&error));
         }
     }
 }

@@ -7,7 +7,8 @@ mod tests;
 use super::rehearsal::MAX_WAIT_STEPS;
 use super::rejection_notice;
 use crate::i18n::{Key, Sentence, keys};
-use crate::store::Store;
+use crate::store::RunState;
+use crate::store::commands::Commands;
 use crate::store::notice::Args;
 use cluster::input::InputError;
 use plan::{Obstacle, Preparation};
@@ -26,16 +27,11 @@ pub struct CausedRejection {
     pub positions: RangeInclusive<usize>,
 }
 
-impl Store {
+impl RunState {
     /// Returns what *Cause a rejection* did, if the current position is within its backoff.
     pub fn caused_rejection(&self) -> Option<&CausedRejection> {
-        let caused = self.run.caused_rejection.as_ref();
+        let caused = self.caused_rejection.as_ref();
         caused.filter(|caused| caused.positions.contains(&self.position()))
-    }
-
-    /// Returns whether to offer the command. In a lesson it would do the learner's task.
-    pub fn can_cause_rejection(&self) -> bool {
-        self.accepts_input() && self.study.lesson.is_none()
     }
 
     /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
@@ -47,29 +43,32 @@ impl Store {
             Sentence::DropsWithoutBackoff => Some(0),
             _ => None,
         });
-        let is_free_play = self.run.has_user_input && self.can_cause_rejection();
-        own_backoffs.filter(|_| is_free_play).is_some_and(|own| {
-            let rows = self
-                .lab()
-                .nodes()
-                .into_iter()
-                .flat_map(|node| node.progress);
-            let backoffs =
-                rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
-            backoffs.count() <= own
-        })
+        own_backoffs
+            .filter(|_| self.has_user_input)
+            .is_some_and(|own| {
+                let rows = self
+                    .lab()
+                    .nodes()
+                    .into_iter()
+                    .flat_map(|node| node.progress);
+                let backoffs =
+                    rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
+                backoffs.count() <= own
+            })
     }
+}
 
+impl Commands<'_> {
     /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
     /// not possible, only shows a notice with the reason.
-    pub(super) fn cause_rejection(&mut self) -> bool {
-        if self.view.embed.readonly {
-            return self.notify(keys::REFUSAL_READONLY, Vec::new());
+    pub(super) fn cause_rejection(&mut self) {
+        if self.player.is_readonly {
+            return self.decline(keys::REFUSAL_READONLY, Vec::new());
         }
-        if let Some(position) = self.step_target() {
-            self.seek(position);
+        if let Some(position) = self.player.step_target() {
+            self.player.seek(position);
         }
-        let plan = match plan::plan(self.lab()) {
+        let plan = match plan::plan(self.player.run.lab()) {
             Ok(plan) => plan,
             Err(obstacle) => {
                 let key = match obstacle {
@@ -77,22 +76,28 @@ impl Store {
                     Obstacle::NoFollower => keys::REJECTION_NO_FOLLOWER,
                     Obstacle::Faults => keys::REJECTION_FAILED,
                 };
-                return self.notify(key, Vec::new());
+                return self.decline(key, Vec::new());
             }
         };
-        if self.position() + plan.inputs.len() + MAX_WAIT_STEPS > INPUT_LIMIT {
+        if self.player.run.position() + plan.inputs.len() + MAX_WAIT_STEPS > INPUT_LIMIT {
             let error = InputError::RunIsFull { limit: INPUT_LIMIT };
-            return self.view.notices.show(rejection_notice(&error));
+            return self.player.notices.show(rejection_notice(&error));
         }
-        let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
-        let leadership = |store: &Store| plan::leader(store.lab()).map(|node| (node.id, node.term));
-        let (had_faults, old_leadership) = (plan::has_faults(self.lab()), leadership(self));
-        self.push_rehearsed(&plan.inputs);
-        self.after_input(before, branches);
-        self.view.notices.expire();
-        self.view.panel = None;
-        self.select_leader();
-        let has_new_leader = leadership(self) != old_leadership;
+        let (before, branches) = (
+            self.player.run.cursor(),
+            self.player.run.timeline.branches().len(),
+        );
+        let leadership = |run: &RunState| plan::leader(run.lab()).map(|node| (node.id, node.term));
+        let (had_faults, old_leadership) = (
+            plan::has_faults(self.player.run.lab()),
+            leadership(self.player.run),
+        );
+        self.player.push_rehearsed(&plan.inputs);
+        self.player.after_input(before, branches);
+        self.player.notices.expire();
+        *self.player.panel = None;
+        self.selection.select_leader(self.player.run);
+        let has_new_leader = leadership(self.player.run) != old_leadership;
         let (key, node): (Key, NodeId) = match plan.preparation {
             Preparation::Repair if has_new_leader => {
                 (keys::REJECTION_REPAIRED_ELECTED, plan.follower)
@@ -105,17 +110,16 @@ impl Store {
         if had_faults && plan.preparation != Preparation::Repair {
             sentences.push(keys::REJECTION_FAULTS_ENDED);
         }
-        let leader = leadership(self).map_or(0, |(id, _)| id);
+        let leader = leadership(self.player.run).map_or(0, |(id, _)| id);
         let args = [
             ("node", node),
             ("follower", plan.follower),
             ("leader", leader),
         ];
-        self.run.caused_rejection = Some(CausedRejection {
+        self.player.run.caused_rejection = Some(CausedRejection {
             sentences,
             args: args.map(|(name, id)| (name, id.to_string())).into(),
-            positions: self.position()..=self.play_waypoints(&plan.stops),
+            positions: self.player.run.position()..=self.player.play_waypoints(&plan.stops),
         });
-        true
     }
 }

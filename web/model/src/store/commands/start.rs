@@ -5,7 +5,8 @@ mod tests;
 
 use super::rehearsal::{Rehearsal, has_caught_up};
 use crate::action::StartAction;
-use crate::store::Store;
+use crate::store::RunState;
+use crate::store::commands::Commands;
 use crate::store::playback::Focus;
 use crate::store::selection::current_leader;
 use crate::store::setup::{START_SCENARIO, Source};
@@ -20,68 +21,66 @@ const STALE_FOLLOWER: NodeId = 3;
 /// The index of `x=1`, which the leader has just appended.
 const PROPOSAL_INDEX: Index = 7;
 
-impl Store {
+impl RunState {
     /// Returns whether the current run is that of the start scenario.
     pub fn is_start_run(&self) -> bool {
-        matches!(&self.run.setup.source, Source::BuiltIn(id) if id == START_SCENARIO)
-    }
-
-    /// Returns whether the start page's actions are available.
-    pub fn has_start_actions(&self) -> bool {
-        self.is_start_run() && !self.view.embed.is_embedded && self.accepts_input()
+        matches!(&self.setup.source, Source::BuiltIn(id) if id == START_SCENARIO)
     }
 
     /// Returns the start action whose playback ends at the current position.
     pub fn finished_start_action(&self) -> Option<StartAction> {
-        let (action, end) = self.run.start_action?;
+        let (action, end) = self.start_action?;
         (end == self.position()).then_some(action)
     }
+}
 
+impl Commands<'_> {
     /// Returns to the opening, applies the action's inputs as one undoable command, and plays until
     /// its natural end. Other inputs after the opening are kept on a branch.
-    pub(super) fn play_start_action(&mut self, action: StartAction) -> bool {
-        if !self.has_start_actions() {
-            return false;
-        }
-        let (before, branches) = (self.cursor(), self.run.timeline.branches().len());
+    pub(super) fn play_start_action(&mut self, action: StartAction) {
+        let (before, branches) = (
+            self.player.run.cursor(),
+            self.player.run.timeline.branches().len(),
+        );
         self.return_to_opening();
-        self.select_leader();
-        let inputs = start_inputs(action, self.lab());
-        self.push_rehearsed(&inputs);
-        if !inputs.is_empty() || self.run.timeline.branches().len() > branches {
-            self.after_input(before, branches);
+        self.selection.select_leader(self.player.run);
+        let inputs = start_inputs(action, self.player.run.lab());
+        self.player.push_rehearsed(&inputs);
+        if !inputs.is_empty() || self.player.run.timeline.branches().len() > branches {
+            self.player.after_input(before, branches);
         }
         // The buttons say that they return to the start, so a new branch needs no notice.
-        self.view.notices.expire();
+        self.player.notices.expire();
         self.play_to_end_of(action);
-        true
     }
 
     /// Pauses at the position at which the scenario ends, replaying it if the user has branched off
     /// earlier.
     fn return_to_opening(&mut self) {
-        self.pause();
-        let notes = self.run.setup.notes.clone();
-        let shared = notes.inputs.common_prefix(self.run.timeline.inputs());
-        self.run.timeline.seek(shared);
+        self.player.playback.pause();
+        let notes = self.player.run.setup.notes.clone();
+        let shared = notes
+            .inputs
+            .common_prefix(self.player.run.timeline.inputs());
+        self.player.run.timeline.seek(shared);
         let missing: Vec<Input> = notes.inputs.iter().skip(shared).collect();
-        self.push_accepted(&missing);
-        self.run.recent = Default::default();
+        self.player.push_accepted(&missing);
+        self.player.run.recent = Default::default();
     }
 
     /// Closes the open panel and plays until the action has had its effect.
     fn play_to_end_of(&mut self, action: StartAction) {
-        self.view.panel = None;
+        *self.player.panel = None;
         let focus = match action {
             StartAction::Reconnect => Focus::Rejection,
             StartAction::FollowProposal | StartAction::CrashLeader => Focus::Everything,
         };
-        let end = self.play_guided(focus, &|lab| match action {
+        let end = self.player.play_guided(focus, &|lab| match action {
             StartAction::FollowProposal => is_proposal_applied(lab),
             StartAction::Reconnect => has_caught_up(lab, STALE_FOLLOWER),
             StartAction::CrashLeader => current_leader(&lab.nodes()).is_some(),
         });
-        self.run.start_action = Some((action, end));
+        self.player.run.start_action = Some((action, end));
     }
 }
 

@@ -58,9 +58,9 @@ fn undone_commands_are_not_replayed() {
     store.repeat(5, Time::Step);
     store.reduce(Run::Undo);
     store.repeat(40, Time::Step);
-    assert!(store.node(1).is_some_and(|node| node.up));
+    assert!(store.run.node(1).is_some_and(|node| node.up));
     store.reduce(Run::Redo);
-    assert!(store.node(1).is_some_and(|node| !node.up));
+    assert!(store.run.node(1).is_some_and(|node| !node.up));
 }
 
 #[test]
@@ -81,17 +81,17 @@ fn a_fork_keeps_recorded_inputs_from_being_replayed() {
     let mut store = Store::fresh();
     let here = store.position();
     store.reduce(Input::Node(1, NodeInput::Crash));
-    assert_eq!(store.next_recorded_input(), None);
+    assert_eq!(store.run.next_recorded_input(), None);
     store.reduce(Time::Back);
     assert_eq!(store.position(), here);
-    assert_eq!(store.next_recorded_input().as_deref(), Some("crash 1"));
+    assert_eq!(store.run.next_recorded_input().as_deref(), Some("crash 1"));
     store.reduce(Run::Fork);
-    assert_eq!(store.next_recorded_input(), None);
+    assert_eq!(store.run.next_recorded_input(), None);
     store.repeat(20, Time::Step);
-    assert!(store.node(1).is_some_and(|node| node.up));
+    assert!(store.run.node(1).is_some_and(|node| node.up));
     store.reduce(Run::Undo);
     assert_eq!(
-        store.next_recorded_input().as_deref(),
+        store.run.next_recorded_input().as_deref(),
         Some("crash 1"),
         "the fork can be undone too"
     );
@@ -100,7 +100,10 @@ fn a_fork_keeps_recorded_inputs_from_being_replayed() {
 #[test]
 fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the default scenario has a leader");
+    let leader = store
+        .run
+        .leader()
+        .expect("the default scenario has a leader");
     store.reduce(Client::ProposeDraft);
     store.repeat(2, Time::Step);
     store.reduce(Input::Node(leader, NodeInput::Crash));
@@ -109,7 +112,7 @@ fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
         node: leader,
         stage: cluster::view::HostStage::WalSync,
     });
-    let node = store.node(leader).expect("the node exists");
+    let node = store.run.node(leader).expect("the node exists");
     assert!(node.up && node.host.wal_synced == node.log.last);
     assert!(!store.notice_keys().contains(&keys::NOTICE_STAGE_FAR));
 }
@@ -143,15 +146,18 @@ fn the_isolate_key_reconnects_an_isolated_node_as_one_command() {
         store.reduce(Command::OnSelected(Shortcut::Isolate));
     }
     store.reduce(Command::OnSelected(Shortcut::Isolate));
-    assert!(!store.is_isolated(2) && store.is_isolated(1));
+    assert!(!store.run.is_isolated(2) && store.run.is_isolated(1));
     store.reduce(Run::Undo);
-    assert!(store.is_isolated(2));
+    assert!(store.run.is_isolated(2));
 }
 
 #[test]
 fn an_input_without_effect_is_rejected_with_a_reason() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the default scenario has a leader");
+    let leader = store
+        .run
+        .leader()
+        .expect("the default scenario has a leader");
     let len = store.run.timeline.len();
     for (input, key) in [
         (Input::Network(NetworkInput::Heal), keys::NOTICE_NOTHING_CUT),
@@ -169,7 +175,10 @@ fn an_input_without_effect_is_rejected_with_a_reason() {
 #[test]
 fn playback_is_fast_without_a_leader_until_a_node_campaigns() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the default scenario has a leader");
+    let leader = store
+        .run
+        .leader()
+        .expect("the default scenario has a leader");
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::TogglePlay);
     let candidate = |store: &Store| {
@@ -182,9 +191,9 @@ fn playback_is_fast_without_a_leader_until_a_node_campaigns() {
         waited_ms += 16.0;
     }
     assert!((1_000.0..6_000.0).contains(&waited_ms), "{waited_ms} ms");
-    let before = store.display_ms();
+    let before = store.playback.display_ms;
     store.reduce(Time::Elapsed(16.0));
-    let passed = store.display_ms() - before;
+    let passed = store.playback.display_ms - before;
     assert!(
         passed <= 1.0,
         "the election plays at the selected speed, or is held for reading"

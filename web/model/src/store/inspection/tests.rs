@@ -1,5 +1,6 @@
 //! Tests that options, shared links and lesson cards open the right tab, call and field.
 use super::*;
+use crate::action::Select;
 use crate::action::{Action, Study, Time, View};
 use crate::store::fixture::lesson_files;
 use crate::store::options::Options;
@@ -7,12 +8,15 @@ use crate::store::options::Options;
 const SOURCE_LESSON: &str = "28-one-write-through-the-source";
 
 fn chosen_call(store: &Store) -> Option<String> {
-    store.chosen_call_selector().map(|call| call.to_string())
+    store
+        .playback
+        .chosen_call_selector(&store.run)
+        .map(|call| call.to_string())
 }
 
 fn field(store: &Store) -> (Option<NodeId>, Option<&str>) {
     (
-        store.inspected_node(),
+        store.screen().inspected_node(),
         store.selection.fields.selected.as_deref(),
     )
 }
@@ -37,7 +41,7 @@ fn lesson_at(id: &str, options: &[(&str, &str)]) -> Store {
 fn a_call_without_a_position_opens_the_step_in_which_it_runs() {
     let store = Store::with_options(&[("scenario", "figure-7"), ("call", "MaybeDecrTo")]);
     assert_eq!(chosen_call(&store).as_deref(), Some("MaybeDecrTo"));
-    assert!(store.shows_calls() && store.notice_keys().is_empty());
+    assert!(store.screen().shows_calls() && store.notice_keys().is_empty());
 }
 
 #[test]
@@ -57,10 +61,13 @@ fn a_call_can_be_named_with_or_without_its_receiver() {
 #[test]
 fn a_call_becomes_the_function_to_run_to() {
     let store = Store::with_options(&[("call", "becomeLeader")]);
-    assert_eq!(store.breakpoint().function, "becomeLeader");
+    assert_eq!(
+        store.playback.breakpoint(&store.run).function,
+        "becomeLeader"
+    );
     // The Run to list does not offer parts of functions.
     let store = Store::with_options(&[("call", catalogue::PARTS[0].name)]);
-    assert_eq!(store.breakpoint(), Breakpoint::default());
+    assert_eq!(store.playback.breakpoint(&store.run), Breakpoint::default());
 }
 
 #[test]
@@ -88,16 +95,16 @@ fn a_field_opens_an_embeds_tabs_in_the_view_that_has_it() {
     ]);
     assert_eq!(field(&store), (Some(2), Some("raftLog.unstable.offset")));
     assert_eq!(
-        (store.view.prefs.tab, store.depth()),
+        (store.view.prefs.tab, store.screen().depth()),
         (Tab::Node, Depth::Etcd)
     );
-    assert!(store.shows_tabs());
+    assert!(store.screen().shows_tabs());
 }
 
 #[test]
 fn a_shared_link_restores_the_selection() {
     let mut store = Store::with_options(&[("call", "becomeLeader")]);
-    assert!(store.select_named_call("send", None, 1));
+    assert!(store.inspector().select_named_call("send", None, 1));
     assert_eq!(chosen_call(&reopened(&store)).as_deref(), Some("send:2"));
 
     store.reduce(View::OpenTab(Tab::Node));
@@ -115,7 +122,7 @@ fn a_shared_link_restores_the_view() {
         for depth in Depth::ALL {
             let mut store = Store::with_options(options);
             store.reduce(View::Depth(depth));
-            assert_eq!(reopened(&store).depth(), depth, "{options:?}");
+            assert_eq!(reopened(&store).screen().depth(), depth, "{options:?}");
         }
     }
 }
@@ -140,7 +147,7 @@ fn a_host_page_reopens_a_tab_only_when_it_changes_the_attribute() {
 fn a_card_selects_its_call_or_field() {
     let mut store = lesson_at(SOURCE_LESSON, &[("mark", "answered")]);
     assert_eq!(chosen_call(&store).as_deref(), Some("maybeAppend"));
-    assert!(store.shows_calls());
+    assert!(store.screen().shows_calls());
     store.reduce(Study::Answer("no".to_owned()));
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(store.view.prefs.tab, Tab::Node);
@@ -166,6 +173,6 @@ fn run_to_solves_the_exercise_of_the_source_lesson() {
 #[test]
 fn a_lesson_without_cues_shows_tabs_only_if_the_link_asks() {
     let id = "01-one-leader-one-log";
-    assert!(!lesson_at(id, &[]).shows_tabs());
-    assert!(lesson_at(id, &[("tab", "node")]).shows_tabs());
+    assert!(!lesson_at(id, &[]).screen().shows_tabs());
+    assert!(lesson_at(id, &[("tab", "node")]).screen().shows_tabs());
 }

@@ -1,86 +1,160 @@
 //! Handles the learner's work on a card: answers, hints, the worked solution and the goal.
 use super::{GoalResult, Lesson};
 use crate::i18n::keys;
+use crate::store::RunState;
 use crate::store::Store;
+use crate::store::StudyState;
 use crate::store::notice;
+use crate::store::notice::Notices;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
 use course::challenge::{self, count_actions};
 use course::lesson::Kind;
 use script::{AnswerKind, Question};
 
-impl Store {
-    /// Answers the open question with a digit key: a one-based choice or a node ID. Returns whether
-    /// the state changed, or `None` if no such question is open or the digit is not one of the
-    /// choices.
-    pub(in crate::store) fn answer_by_digit(&mut self, digit: u64) -> Option<bool> {
-        let lesson = self.study.lesson.as_ref()?;
-        let question = lesson
-            .question()
-            .filter(|_| lesson.given_answer().is_none())?;
-        let given = match &question.kind {
-            _ if lesson.asks_for_node() => {
-                return self.node(digit).map(|_| self.pick_node(digit));
-            }
-            AnswerKind::Choice(options) => {
-                let at = usize::try_from(digit).ok()?.checked_sub(1)?;
-                options.get(at)?.to_string()
-            }
-            // Numeric answers are typed into the answer field instead.
-            _ => return None,
+impl StudyState {
+    /// Answers the open question with a digit key: a one-based choice or a node ID. Returns `false`
+    /// if no such question is open or the digit is not one of the choices.
+    pub(in crate::store) fn answer_by_digit(
+        &mut self,
+        run: &RunState,
+        notices: &mut Notices,
+        digit: u64,
+    ) -> bool {
+        if self.asks_for_node() {
+            self.pick_node(run, notices, digit);
+            return run.node(digit).is_some();
+        }
+        let lesson = self.lesson.as_ref().filter(|it| it.has_open_question());
+        // Numeric answers are typed into the answer field instead.
+        let Some(AnswerKind::Choice(options)) = lesson.and_then(|it| Some(&it.question()?.kind))
+        else {
+            return false;
         };
-        Some(self.submit_answer(given))
+        let choice = (1..).zip(options).find(|(number, _)| *number == digit);
+        let Some(given) = choice.map(|(_, option)| option.to_string()) else {
+            return false;
+        };
+        self.submit_answer(notices, given);
+        true
     }
 
     /// Answers the open question with a node. If the question takes a set, adds the node to the
     /// selection or removes it instead.
-    pub(in crate::store) fn pick_node(&mut self, node: u64) -> bool {
+    pub(in crate::store) fn pick_node(&mut self, run: &RunState, notices: &mut Notices, node: u64) {
         let takes_set = |lesson: &&mut Lesson| lesson.question().is_some_and(Question::takes_set);
-        let exists = self.node(node).is_some();
-        let Some(lesson) = self.study.lesson.as_mut().filter(takes_set) else {
-            return exists && self.submit_answer(node.to_string());
+        let exists = run.node(node).is_some();
+        let Some(lesson) = self.lesson.as_mut().filter(takes_set) else {
+            if exists {
+                self.submit_answer(notices, node.to_string());
+            }
+            return;
         };
         match lesson.picked_nodes.binary_search(&node) {
             Ok(at) => drop(lesson.picked_nodes.remove(at)),
             Err(at) if exists => lesson.picked_nodes.insert(at, node),
-            Err(_) => return false,
+            Err(_) => {}
         }
-        true
     }
 
     /// Records an answer to the current question in the lesson and in the progress, and expires the
     /// notices. Ignores a blank answer. Shows a notice if the question expects a number and the
     /// answer is not one.
-    pub(in crate::store) fn submit_answer(&mut self, given: String) -> bool {
+    pub(in crate::store) fn submit_answer(&mut self, notices: &mut Notices, given: String) -> bool {
         let given = given.trim();
-        let Some(lesson) = self.study.lesson.as_mut().filter(|_| !given.is_empty()) else {
+        let Some(lesson) = self.lesson.as_mut().filter(|_| !given.is_empty()) else {
             return false;
         };
         let is_number =
             |question: &Question| matches!(question.kind, AnswerKind::Number | AnswerKind::Index);
         if lesson.question().is_some_and(is_number) && given.parse::<u64>().is_err() {
             let text = notice::excerpt(given);
-            return self.notify(keys::SETTINGS_BAD_NUMBER, vec![("text", text)]);
+            notices.inform(keys::SETTINGS_BAD_NUMBER, vec![("text", text)]);
+            return true;
         }
         let name = lesson.anchor().name.clone();
         let right = lesson.record_answer(&name, given);
         if let Some(right) = right {
-            self.view.notices.expire();
-            self.study
-                .lesson_progress
-                .record_answer(&lesson.id, &name, right);
+            notices.expire();
+            self.lesson_progress.record_answer(&lesson.id, &name, right);
         }
         right.is_some()
     }
 
     pub(in crate::store) fn reveal_next_hint(&mut self) -> bool {
-        let Some(lesson) = &mut self.study.lesson else {
+        let Some(lesson) = &mut self.lesson else {
             return false;
         };
         lesson.hints_shown += 1;
         true
     }
 
+    /// Reveals the answer to the open question and records it as wrong in the progress. Returns
+    /// `Some(true)`, or `None` if no question is open.
+    fn reveal_answer(&mut self) -> Option<bool> {
+        let lesson = self.lesson.as_mut()?;
+        let right = lesson
+            .question()?
+            .right_answer()
+            .filter(|_| lesson.has_open_question())?;
+        let name = lesson.anchor().name.clone();
+        self.lesson_progress.record_answer(&lesson.id, &name, false);
+        lesson.given_answers.insert(name.clone(), right);
+        lesson.revealed_answers.insert(name);
+        Some(true)
+    }
+
+    /// If the goal card is shown and its goal is reached at the current position, records the
+    /// result and returns `true`. The result counts in the progress unless the solution was
+    /// shown. In a challenge, also records the first forbidden input, which blocks the goal. A
+    /// reached goal stays reached.
+    pub(in crate::store) fn check_goal(&mut self, run: &RunState) -> bool {
+        let Some(lesson) = &mut self.lesson else {
+            return false;
+        };
+        let from = lesson.anchor().position;
+        let timeline = &run.timeline;
+        let position = timeline.position();
+        let Some(goal) = lesson.goal.as_ref().filter(|_| {
+            lesson.is_on_goal_card() && position > from && lesson.goal_result.is_none()
+        }) else {
+            return false;
+        };
+        let inputs = timeline.inputs();
+        if lesson.kind == Kind::Challenge {
+            // A run that branches off before the goal card does not count.
+            if inputs.common_prefix(&lesson.inputs) < from {
+                return false;
+            }
+            let inputs_since = (from..position).filter_map(|at| inputs.get(at));
+            let forbidden = inputs_since
+                .into_iter()
+                .find(|input| !goal.allowed.permits(input));
+            lesson.forbidden_input = forbidden.map(|input| script::command_text(&input));
+        }
+        if lesson.forbidden_input.is_some() || !goal.is_reached(timeline) {
+            return false;
+        }
+        let count = count_actions(timeline, from, position);
+        let link = (lesson.kind == Kind::Challenge && !lesson.solution_shown)
+            .then(|| {
+                challenge::result_link(&lesson.id, script::write(timeline), position)
+                    .encode()
+                    .ok()
+            })
+            .flatten();
+        if !lesson.solution_shown {
+            self.lesson_progress.record_goal(&lesson.id, count);
+        }
+        lesson.goal_result = Some(GoalResult {
+            inputs: count,
+            link,
+        });
+        true
+    }
+}
+
+impl Store {
     /// Reopens the current question if its answer was revealed, so that the clicker can step back
     /// to it. Returns whether it did.
     pub(in crate::store) fn hide_revealed_answer(&mut self) -> bool {
@@ -97,28 +171,11 @@ impl Store {
         was_revealed
     }
 
-    /// Reveals the answer to the open question and records it as wrong in the progress. Returns
-    /// `Some(true)`, or `None` if no question is open.
-    fn reveal_answer(&mut self) -> Option<bool> {
-        let lesson = self.study.lesson.as_mut()?;
-        let right = lesson
-            .question()?
-            .right_answer()
-            .filter(|_| lesson.has_open_question())?;
-        let name = lesson.anchor().name.clone();
-        self.study
-            .lesson_progress
-            .record_answer(&lesson.id, &name, false);
-        lesson.given_answers.insert(name.clone(), right);
-        lesson.revealed_answers.insert(name);
-        Some(true)
-    }
-
     /// Reveals the answer if a question is open. Otherwise replaces the run with the worked
     /// solution and plays it from the current card. Reaching the goal then no longer counts as the
     /// learner's result.
     pub(in crate::store) fn show_solution(&mut self) -> bool {
-        if let Some(shown) = self.reveal_answer() {
+        if let Some(shown) = self.study.reveal_answer() {
             return shown;
         }
         let Some(lesson) = &self.study.lesson else {
@@ -140,63 +197,13 @@ impl Store {
         self.study.lesson = lesson_state;
         self.run.has_user_moved = true;
         self.run.timeline.seek(position);
-        self.show_position();
+        self.player().show_position();
         if self.playback.has_reduced_motion() {
             self.run.timeline.seek(end);
-            self.show_position();
+            self.player().show_position();
         } else {
-            self.play_until(end, MAX_CARD_ANIMATION_MS);
+            self.player().play_until(end, MAX_CARD_ANIMATION_MS);
         }
         true
-    }
-
-    /// If the goal card is shown and its goal is reached at the current position, records the
-    /// result and closes the open panel. The result counts in the progress unless the solution was
-    /// shown. In a challenge, also records the first forbidden input, which blocks the goal. A
-    /// reached goal stays reached.
-    pub(in crate::store) fn check_goal(&mut self) {
-        let Some(lesson) = &mut self.study.lesson else {
-            return;
-        };
-        let from = lesson.anchor().position;
-        let timeline = &self.run.timeline;
-        let position = timeline.position();
-        let Some(goal) = lesson.goal.as_ref().filter(|_| {
-            lesson.is_on_goal_card() && position > from && lesson.goal_result.is_none()
-        }) else {
-            return;
-        };
-        let inputs = timeline.inputs();
-        if lesson.kind == Kind::Challenge {
-            // A run that branches off before the goal card does not count.
-            if inputs.common_prefix(&lesson.inputs) < from {
-                return;
-            }
-            let inputs_since = (from..position).filter_map(|at| inputs.get(at));
-            let forbidden = inputs_since
-                .into_iter()
-                .find(|input| !goal.allowed.permits(input));
-            lesson.forbidden_input = forbidden.map(|input| script::command_text(&input));
-        }
-        if lesson.forbidden_input.is_some() || !goal.is_reached(timeline) {
-            return;
-        }
-        let count = count_actions(timeline, from, position);
-        let link = (lesson.kind == Kind::Challenge && !lesson.solution_shown)
-            .then(|| {
-                challenge::result_link(&lesson.id, script::write(timeline), position)
-                    .encode()
-                    .ok()
-            })
-            .flatten();
-        if !lesson.solution_shown {
-            self.study.lesson_progress.record_goal(&lesson.id, count);
-        }
-        // Close the panel that the learner used, because it would hide the card.
-        self.view.panel = None;
-        lesson.goal_result = Some(GoalResult {
-            inputs: count,
-            link,
-        });
     }
 }

@@ -1,6 +1,8 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
 use crate::action::{Direction, Panel, Study};
 use crate::i18n::keys;
+use crate::store::RunState;
+use crate::store::StudyState;
 use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::{PendingStart, Store};
@@ -32,8 +34,13 @@ impl Store {
     /// last card, moves to the adjacent path step or lesson.
     pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> bool {
         // If the worked solution or a step is playing, jump to its end instead.
-        if let Some(end) = self.step_target().filter(|_| direction == Direction::Next) {
-            return self.seek(end);
+        if let Some(end) = self
+            .player()
+            .step_target()
+            .filter(|_| direction == Direction::Next)
+        {
+            self.player().seek(end);
+            return true;
         }
         let Some(lesson) = &self.study.lesson else {
             return false;
@@ -46,11 +53,13 @@ impl Store {
             (Direction::Next, Some(pending_card), _) => self.show_card(pending_card),
             (Direction::Next, None, _) if lesson.has_open_question() => {
                 match &lesson.picked_nodes[..] {
-                    [] if !lesson.typed_answer.trim().is_empty() => {
-                        self.submit_answer(lesson.typed_answer.clone())
-                    }
+                    [] if !lesson.typed_answer.trim().is_empty() => self
+                        .study
+                        .submit_answer(&mut self.view.notices, lesson.typed_answer.clone()),
                     [] => self.notify(keys::NOTICE_ANSWER_FIRST, Vec::new()),
-                    nodes => self.submit_answer(script::format_node_set(nodes)),
+                    nodes => self
+                        .study
+                        .submit_answer(&mut self.view.notices, script::format_node_set(nodes)),
                 }
             }
             (Direction::Next, None, _) if lesson.is_on_last_card() => self.open_next_lesson(),
@@ -74,7 +83,10 @@ impl Store {
         if self.pending.is_some() {
             return false;
         }
-        let next = match (self.next_path_step(), &self.study.lesson) {
+        let next = match (
+            self.study.next_path_step(self.pending.is_some()),
+            &self.study.lesson,
+        ) {
             (Some((next, _)), _) => Some(Study::OpenPath {
                 path: next.path,
                 step: Some(next.step_index),
@@ -94,21 +106,13 @@ impl Store {
         }
     }
 
-    /// Returns whether the user has stepped or applied a command since the current card appeared,
-    /// so that its text may no longer describe the diagram.
-    pub fn has_left_card(&self) -> bool {
-        let timeline = &self.run.timeline;
-        self.study.lesson.as_ref().is_some_and(|lesson| {
-            let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
-            let has_moved =
-                lesson.pending_card.is_none() && timeline.position() != lesson.anchor().position;
-            !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
-        })
-    }
-
     /// Restores the current card's position if the user has left it. Returns whether it did.
     pub(in crate::store) fn return_to_card(&mut self) -> bool {
-        let lesson = self.study.lesson.as_ref().filter(|_| self.has_left_card());
+        let lesson = self
+            .study
+            .lesson
+            .as_ref()
+            .filter(|_| self.study.has_left_card(&self.run));
         let index = lesson.map(|lesson| lesson.card_index);
         index.is_some_and(|index| self.show_card(index))
     }
@@ -129,13 +133,14 @@ impl Store {
         }
         let position = anchor.position;
         lesson.pending_card = Some(index);
-        self.pause();
+        self.playback.pause();
         let slowdown = if self.view.presentation.presenting {
             PRESENTATION_SLOWDOWN
         } else {
             1.0
         };
-        self.play_until(position, slowdown * MAX_CARD_ANIMATION_MS);
+        self.player()
+            .play_until(position, slowdown * MAX_CARD_ANIMATION_MS);
         true
     }
 
@@ -202,18 +207,18 @@ impl Store {
                 self.run.timeline.switch(branch_index);
             }
         }
-        self.pause();
+        self.playback.pause();
         if let Some(cue) = cue {
             self.selection.node = Some(cue.node);
             self.selection.follower = cue.follower;
         }
         self.run.timeline.seek(position);
-        self.show_position();
+        self.player().show_position();
         if index == 0 && cue.is_none() {
-            self.select_leader();
+            self.selection.select_leader(&self.run);
         }
         if let Some(inspector_cue) = inspector_cue {
-            self.follow_cue(&inspector_cue);
+            self.inspector().follow_cue(&inspector_cue);
         }
         if let Some(lesson) = &mut self.study.lesson {
             // A question that expects a click on a node starts with no node selected.
@@ -222,5 +227,19 @@ impl Store {
             }
         }
         true
+    }
+}
+
+impl StudyState {
+    /// Returns whether the user has stepped or applied a command since the current card appeared,
+    /// so that its text may no longer describe the diagram.
+    pub fn has_left_card(&self, run: &RunState) -> bool {
+        let timeline = &run.timeline;
+        self.lesson.as_ref().is_some_and(|lesson| {
+            let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
+            let has_moved =
+                lesson.pending_card.is_none() && timeline.position() != lesson.anchor().position;
+            !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
+        })
     }
 }

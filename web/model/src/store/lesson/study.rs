@@ -6,6 +6,7 @@ use crate::store::catalogue::{self, LessonLocation};
 use crate::store::effect::Effect;
 use crate::store::embedding::Start;
 use crate::store::lesson_progress::LessonProgress;
+use crate::store::notice::Notices;
 use crate::store::notice::{NoticeKind, NoticeText, Offer};
 use crate::store::path::PathPosition;
 use crate::store::setup::{Setup, Source};
@@ -64,10 +65,10 @@ impl Store {
             Study::TurnCard(direction) => self.turn_card(direction),
             Study::TypeAnswer(text) => (self.study.lesson.as_mut())
                 .is_some_and(|lesson| replace(&mut lesson.typed_answer, text)),
-            Study::Answer(given) => self.submit_answer(given),
-            Study::Hint => self.reveal_next_hint(),
+            Study::Answer(given) => self.study.submit_answer(&mut self.view.notices, given),
+            Study::Hint => self.study.reveal_next_hint(),
             Study::ShowSolution => self.show_solution(),
-            Study::Leave => self.leave_lesson(),
+            Study::Leave => self.study.leave_lesson(&mut self.view.notices),
             Study::ReturnToCard => self.return_to_card(),
             Study::Return => {
                 self.study.lesson = self.study.left_lesson.take();
@@ -227,17 +228,6 @@ impl Store {
         }
     }
 
-    /// Closes the lesson but keeps its run, and shows a notice with a button that returns to the
-    /// lesson.
-    fn leave_lesson(&mut self) -> bool {
-        self.study.left_lesson = self.study.lesson.take();
-        let back = Offer::new(keys::NOTICE_RETURN, Study::Return);
-        self.view
-            .notices
-            .show_offer(keys::NOTICE_LEFT_LESSON, Vec::new(), back);
-        self.study.left_lesson.is_some()
-    }
-
     /// Closes the open panel and starts a lesson. If its files are invalid, shows a notice and
     /// keeps the current run.
     fn start_lesson(&mut self, files: &LessonFiles, unusable_seed: Option<u64>) {
@@ -297,7 +287,7 @@ impl Store {
         });
         self.replace_run(setup, timeline);
         self.run.has_user_moved = true;
-        let (path_position, step) = self.path_step_for(&files.id).unzip();
+        let (path_position, step) = self.study.path_step_for(&files.id).unzip();
         let mut lesson = Lesson {
             id: files.id.clone(),
             kind: files.kind,
@@ -338,5 +328,16 @@ impl Store {
         self.study.lesson = Some(lesson);
         self.show_card(0);
         Ok(())
+    }
+}
+
+impl StudyState {
+    /// Closes the lesson but keeps its run, and shows a notice with a button that returns to the
+    /// lesson.
+    fn leave_lesson(&mut self, notices: &mut Notices) -> bool {
+        self.left_lesson = self.lesson.take();
+        let back = Offer::new(keys::NOTICE_RETURN, Study::Return);
+        notices.show_offer(keys::NOTICE_LEFT_LESSON, Vec::new(), back);
+        self.left_lesson.is_some()
     }
 }

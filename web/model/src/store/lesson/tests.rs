@@ -288,7 +288,7 @@ fn the_goal_can_be_reached_after_the_leader_changes() {
     store.reduce(Input::Node(2, NodeInput::Crash));
     let leader = (0..1_000).find_map(|_| {
         store.reduce(Time::Step);
-        store.leader()
+        store.run.leader()
     });
     let leader = leader.expect("n1 and n3 are a majority");
     let follower = 4 - leader;
@@ -360,7 +360,7 @@ fn a_chosen_view_overrides_the_one_that_the_script_implies() {
         let mut store = Store::fresh();
         store.reduce(Study::Start(Box::new(files)));
         assert!(store.study.lesson.is_some());
-        assert_eq!(store.depth(), expected, "{id} with {line:?}");
+        assert_eq!(store.screen().depth(), expected, "{id} with {line:?}");
     }
 }
 
@@ -381,8 +381,8 @@ fn lesson_7_starts_with_three_nodes_and_uses_the_etcd_view_only_with_a_tab() {
         store.show_card(number - 1);
         let lesson = store.study.lesson.as_ref().expect("the lesson is open");
         assert_eq!(lesson.anchor().name, name);
-        assert!(store.node(nodes).is_some() && store.node(nodes + 1).is_none());
-        assert_eq!(store.depth(), depth, "{name}");
+        assert!(store.run.node(nodes).is_some() && store.run.node(nodes + 1).is_none());
+        assert_eq!(store.screen().depth(), depth, "{name}");
     }
 }
 
@@ -423,7 +423,7 @@ fn a_set_is_selected_node_by_node_and_survives_a_reload() {
     let record = store.study.lesson_progress.get("quiz");
     assert_eq!(record.map(|record| record.answers["q"]), Some(true));
     let mut after = Store::fresh();
-    assert!(after.resume(&store.serialize_run().expect("the run is short")));
+    assert!(after.resume(&store.work().serialize_run().expect("the run is short")));
     assert_eq!(verdict(&after), verdict(&store));
 }
 

@@ -60,7 +60,7 @@ fn press(store: &mut Store, direction: Direction) -> String {
 
 /// Returns the store after a page reload with the same options.
 fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
-    let saved = store.text_for_reload().expect("the run is short");
+    let saved = store.work().text_for_reload().expect("the run is short");
     let mut again =
         Store::with_options(options).with_saved_state(Default::default(), Vec::new(), saved);
     let effects = again.take_effects();
@@ -177,6 +177,7 @@ fn a_learner_resumes_a_path_at_the_last_step() {
     fetch(&mut store, effects);
     assert_eq!(card(&store), "02/start");
     let saved = store
+        .work()
         .serialize_run()
         .expect("the run is short enough to save");
     let progress = LessonProgress::parse(&store.study.lesson_progress.serialize());
@@ -190,7 +191,8 @@ fn a_learner_resumes_a_path_at_the_last_step() {
     let effects = reloaded.take_effects();
     fetch(&mut reloaded, effects);
     let next = reloaded
-        .next_path_step()
+        .study
+        .next_path_step(false)
         .expect("the path has a next step")
         .1;
     assert_eq!(next.target, "04-the-life-of-an-entry");

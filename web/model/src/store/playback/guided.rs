@@ -1,8 +1,12 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
 use super::{INPUTS_PER_FRAME, Speed};
+use crate::i18n::Locale;
 use crate::i18n::Sentence;
-use crate::store::Store;
+use crate::store::Playback;
+use crate::store::RunState;
+use crate::store::player::Player;
+use crate::store::prefs::Depth;
 use cluster::event::{Event, LogEvent};
 use cluster::input::Input;
 use std::collections::VecDeque;
@@ -84,7 +88,7 @@ fn applies_one_entry(events: &[Event]) -> bool {
     events.iter().filter(is_applied).count() == 1
 }
 
-impl Store {
+impl Player<'_> {
     /// Starts guided playback until `is_done` holds, and returns the position at which it will
     /// stop. No user input may be recorded after the current position.
     pub(in crate::store) fn play_guided(
@@ -92,26 +96,31 @@ impl Store {
         focus: Focus,
         is_done: &dyn Fn(&Lab) -> bool,
     ) -> usize {
-        let description = self.explain_step();
+        let description = self.run.explain_step(self.depth);
         let hold_ms = match focus {
-            Focus::Everything => self.reading_ms(&description),
+            Focus::Everything => self.playback.reading_ms(self.locale, &description),
             Focus::Rejection => GLANCE_MS * slowdown(self.playback.speed),
         };
-        self.start_itinerary(self.find_itinerary(focus, is_done), description, hold_ms)
+        self.start_itinerary(
+            self.run.find_itinerary(self.depth, focus, is_done),
+            description,
+            hold_ms,
+        )
     }
 
     /// Starts guided playback that waits only at `waypoints`, the first of which is the current
     /// step. Returns the position at which it will stop.
     pub(in crate::store) fn play_waypoints(&mut self, waypoints: &[Waypoint]) -> usize {
         let stops = waypoints.windows(2).map(|pair| GuidedStop {
-            position: self.position() + pair[1].steps,
+            position: self.run.position() + pair[1].steps,
             travel_ms: (pair[1].at_ms - pair[0].at_ms) as f64,
             subject: pair[1].subject.clone(),
         });
         let subject = waypoints.first().and_then(|first| first.subject.as_ref());
-        let description = self.describe_subject(subject);
+        let description = self.run.describe_subject(self.depth, self.locale, subject);
         // The user also needs time to read how the run got here.
-        let hold_ms = self.reading_ms(&description) + INTRO_MS * slowdown(self.playback.speed);
+        let hold_ms = self.playback.reading_ms(self.locale, &description)
+            + INTRO_MS * slowdown(self.playback.speed);
         self.start_itinerary(Itinerary(stops.collect()), description, hold_ms)
     }
 
@@ -122,7 +131,7 @@ impl Store {
         description: StepDescription,
         hold_ms: f64,
     ) -> usize {
-        self.pause();
+        self.playback.pause();
         let end = itinerary.0.back().map(|stop| stop.position);
         self.playback.itinerary = itinerary;
         self.playback.playing = end.is_some();
@@ -131,54 +140,80 @@ impl Store {
         self.playback.hold_remaining_ms = hold_ms;
         self.run.has_user_moved = true;
         self.show_position();
-        end.unwrap_or(self.position())
+        end.unwrap_or(self.run.position())
     }
 
+    /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
+    /// is the last stop.
+    pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) {
+        let Some(stop) = self.playback.itinerary.0.front().cloned() else {
+            return;
+        };
+        let target_ms = self.playback.display_ms + virtual_ms;
+        for _ in 0..INPUTS_PER_FRAME {
+            let is_early = self.run.next_step_ms().is_some_and(|at| at > target_ms);
+            if is_early || self.run.position() >= stop.position {
+                break;
+            }
+            if !self.run.timeline.step() {
+                self.notify_nothing_found();
+                self.pause_here();
+                return;
+            }
+            self.record_step();
+        }
+        if self.run.position() < stop.position {
+            self.playback.display_ms = target_ms.max(self.run.now_ms());
+            return;
+        }
+        self.playback.itinerary.0.pop_front();
+        self.playback.display_ms = self.run.now_ms();
+        if self.playback.itinerary.is_empty() {
+            self.pause_here();
+        } else {
+            let description =
+                self.run
+                    .describe_subject(self.depth, self.locale, stop.subject.as_ref());
+            self.playback.hold_remaining_ms = self.playback.reading_ms(self.locale, &description);
+            self.playback.last_stop = Some(description);
+        }
+    }
+}
+
+impl RunState {
     /// Describes the current step with a headline about `subject`, if there is one.
-    fn describe_subject(&self, subject: Option<&Event>) -> StepDescription {
-        let whole = self.explain_step();
-        let headline = |description: &StepDescription| description.headline_text(self.locale());
+    fn describe_subject(
+        &self,
+        depth: Depth,
+        locale: Locale,
+        subject: Option<&Event>,
+    ) -> StepDescription {
+        let whole = self.explain_step(depth);
+        let headline = |description: &StepDescription| description.headline_text(locale);
         // The whole step gives more reasons, so prefer it if it has the same headline.
         subject
-            .map(|event| story::describe_step(self.lab(), slice::from_ref(event), self.depth()))
+            .map(|event| story::describe_step(self.lab(), slice::from_ref(event), depth))
             .filter(|alone| headline(alone) != headline(&whole))
             .unwrap_or(whole)
     }
 
-    /// Returns the description to show. During an animated step and between two stops of guided
-    /// playback it is that of the last stop, because the steps in between pass too quickly to read.
-    /// For the same reason, steps that playback does not hold get no forecasts.
-    pub fn narrated_step(&self) -> StepDescription {
-        let playback = &self.playback;
-        let is_in_transit = playback.target.is_some() || !playback.itinerary.is_empty();
-        match &playback.last_stop {
-            Some(last_stop) if playback.playing && is_in_transit => last_stop.clone(),
-            _ if !playback.playing || playback.is_holding() => self.explain_step(),
-            _ => (self.run.recent)
-                .cached_explanation(&self.run.timeline, self.depth())
-                .unwrap_or_else(|| self.describe_step()),
-        }
-    }
-
-    /// Pauses if playback is guided, because its stops no longer apply after a user's input.
-    pub(in crate::store) fn cancel_guided_playback(&mut self) {
-        if !self.playback.itinerary.is_empty() {
-            self.pause();
-        }
-    }
-
     /// Finds the stops on a copy of the simulator. Recording the steps instead would turn an input
     /// during playback into a new branch.
-    fn find_itinerary(&self, focus: Focus, is_done: &dyn Fn(&Lab) -> bool) -> Itinerary {
+    fn find_itinerary(
+        &self,
+        depth: Depth,
+        focus: Focus,
+        is_done: &dyn Fn(&Lab) -> bool,
+    ) -> Itinerary {
         let (mut lab, mut stops) = (self.lab().clone(), VecDeque::new());
-        let (mut previous, mut previous_ms) = (self.notable_headline(), lab.now_ms());
+        let (mut previous, mut previous_ms) = (self.notable_headline(depth), lab.now_ms());
         let mut is_in_focus = focus == Focus::Everything;
         for steps in 1..=MAX_STEPS {
             if lab.peek().is_none() {
                 break;
             }
             let events = lab.apply(&Input::Next);
-            let description = story::describe_step(&lab, &events, self.depth());
+            let description = story::describe_step(&lab, &events, depth);
             let headline = description.notable_headline();
             let is_new = headline.is_some() && headline != previous;
             let is_last = is_done(&lab) || steps == MAX_STEPS;
@@ -201,68 +236,35 @@ impl Store {
         }
         Itinerary(stops)
     }
+}
 
-    /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
-    /// is the last stop.
-    pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) -> bool {
-        let Some(stop) = self.playback.itinerary.0.front().cloned() else {
-            return false;
-        };
-        let target_ms = self.playback.display_ms + virtual_ms;
-        for _ in 0..INPUTS_PER_FRAME {
-            let is_early = self.next_step_ms().is_some_and(|at| at > target_ms);
-            if is_early || self.position() >= stop.position {
-                break;
-            }
-            if !self.run.timeline.step() {
-                self.notify_nothing_found();
-                self.pause_and_redraw();
-                return true;
-            }
-            self.record_step();
+impl Playback {
+    /// Returns the description to show. During an animated step and between two stops of guided
+    /// playback it is that of the last stop, because the steps in between pass too quickly to read.
+    /// For the same reason, steps that playback does not hold get no forecasts.
+    pub fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
+        let is_in_transit = self.target.is_some() || !self.itinerary.is_empty();
+        match &self.last_stop {
+            Some(last_stop) if self.playing && is_in_transit => last_stop.clone(),
+            _ if !self.playing || self.is_holding() => run.explain_step(depth),
+            _ => (run.recent)
+                .cached_explanation(&run.timeline, depth)
+                .unwrap_or_else(|| run.describe_step(depth)),
         }
-        if self.position() < stop.position {
-            self.playback.display_ms = target_ms.max(self.now_ms());
-            return true;
+    }
+
+    /// Pauses if playback is guided, because its stops no longer apply after a user's input.
+    pub(in crate::store) fn cancel_guided(&mut self) {
+        if !self.itinerary.is_empty() {
+            self.pause();
         }
-        self.playback.itinerary.0.pop_front();
-        self.playback.display_ms = self.now_ms();
-        if self.playback.itinerary.is_empty() {
-            self.pause_and_redraw();
-        } else {
-            let description = self.describe_subject(stop.subject.as_ref());
-            self.playback.hold_remaining_ms = self.reading_ms(&description);
-            self.playback.last_stop = Some(description);
-        }
-        true
     }
 
     /// Returns the real time for reading a step's headline and its reasons.
-    fn reading_ms(&self, description: &StepDescription) -> f64 {
-        let reasons = plain(&description.render_reasons(self.locale()));
-        let bytes = description.headline_text(self.locale()).len() + reasons.len();
+    fn reading_ms(&self, locale: Locale, description: &StepDescription) -> f64 {
+        let reasons = plain(&description.render_reasons(locale));
+        let bytes = description.headline_text(locale).len() + reasons.len();
         let ms = (bytes as f64 * READING_MS_PER_BYTE).clamp(MIN_READING_MS, MAX_READING_MS);
-        ms * slowdown(self.playback.speed)
-    }
-}
-
-#[cfg(any(test, feature = "fixtures"))]
-impl Store {
-    /// Lets real time pass until playback pauses by itself. Returns the headlines that it held, and
-    /// the last one.
-    pub fn watch_playback(&mut self) -> Vec<String> {
-        let mut seen: Vec<(usize, String)> = Vec::new();
-        for _ in 0..20_000 {
-            let is_resting = self.playback.is_holding() || !self.is_playing();
-            if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
-                let headline = self.narrated_step().headline_text(self.locale());
-                seen.push((self.position(), headline));
-            }
-            if !self.is_playing() {
-                return seen.into_iter().map(|(_, headline)| headline).collect();
-            }
-            self.reduce(crate::action::Time::Elapsed(100.0));
-        }
-        panic!("playback does not stop: {seen:#?}");
+        ms * slowdown(self.speed)
     }
 }

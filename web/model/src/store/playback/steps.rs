@@ -1,8 +1,11 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::keys;
+use crate::store::RunState;
 use crate::store::Store;
 use crate::store::commands::rejection_notice;
+use crate::store::player::Player;
+use crate::store::prefs::Depth;
 use crate::store::prefs::StopAt;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, InputError};
@@ -10,21 +13,24 @@ use cluster::view::HostStage;
 use timeline::{Direction, INPUT_LIMIT, Stop};
 use trace::recording::Recording;
 
-impl Store {
+impl Player<'_> {
     /// Animates forward to the next new headline, or to the next stop during a tour. If an
     /// animation is in progress, jumps to its end. Shows a notice if no step is left.
-    pub(super) fn step_to_headline(&mut self) -> bool {
+    pub(super) fn step_to_headline(&mut self) {
         if let Some(target) = self.playback.target {
             return self.seek(target.position);
         }
-        if let Some(changed) = self.play_to_next_tour_stop() {
-            return changed;
+        if let Some(next) = self.run.next_tour_stop() {
+            return self.play_to_tour_stop(next);
         }
-        self.pause();
+        self.playback.pause();
         self.run.has_user_moved = true;
-        let (start, end) = (self.position(), self.next_headline_position());
-        let narration = self.explain_step();
-        while self.position() < end && self.run.timeline.step() {}
+        let (start, end) = (
+            self.run.position(),
+            self.run.next_headline_position(self.depth),
+        );
+        let narration = self.run.explain_step(self.depth);
+        while self.run.position() < end && self.run.timeline.step() {}
         if end == start {
             self.notify_nothing_found();
         }
@@ -35,39 +41,15 @@ impl Store {
             self.play_until(end, MAX_STEP_ANIMATION_MS);
             self.playback.last_stop = Some(narration);
         }
-        true
-    }
-
-    /// Returns the position of the next new headline. If none comes soon, returns that of the first
-    /// event after [`IDLE_STEP_MS`], so that a cluster that only waits does not run far ahead.
-    /// Searches a copy of the timeline, because the steps after that position must not be recorded.
-    fn next_headline_position(&self) -> usize {
-        let before = self.notable_headline();
-        let idle_end_ms = self.lab().now_ms() + IDLE_STEP_MS;
-        let (mut ahead, mut idle_stop) = (self.run.timeline.clone(), None);
-        for _ in 0..MAX_EVENTS_PER_STEP {
-            if !ahead.step_until(Stop::Event) {
-                return ahead.position();
-            }
-            let description = story::describe_step(ahead.lab(), ahead.events(), self.depth());
-            let headline = description.notable_headline();
-            if headline.is_some() && headline != before {
-                return ahead.position();
-            }
-            if ahead.lab().now_ms() >= idle_end_ms {
-                idle_stop = idle_stop.or(Some(ahead.position()));
-            }
-        }
-        idle_stop.unwrap_or(ahead.position())
     }
 
     /// Steps back to the position at which the previous headline first appeared, or to the previous
     /// stop during a tour. Right after a user's input, steps back over only that input.
-    pub(super) fn back_to_headline(&mut self) -> bool {
-        if let Some(changed) = self.seek_previous_tour_stop() {
-            return changed;
+    pub(super) fn back_to_headline(&mut self) {
+        if let Some(previous) = self.run.previous_tour_stop() {
+            return self.seek(previous);
         }
-        self.pause();
+        self.playback.pause();
         self.run.has_user_moved = true;
         // Step back over a user's input on its own.
         let is_user_input =
@@ -75,11 +57,12 @@ impl Store {
         if is_user_input {
             return self.step_back(Stop::Input);
         }
-        let current = self.notable_headline();
+        let current = self.run.notable_headline(self.depth);
         let (mut found, mut target) = (None, 0);
         while self.run.timeline.back_until(Stop::Event) {
             let headline = self
-                .notable_headline()
+                .run
+                .notable_headline(self.depth)
                 .filter(|headline| Some(headline) != current.as_ref());
             match (&found, headline) {
                 (None, Some(headline)) => found = Some(headline),
@@ -91,36 +74,26 @@ impl Store {
         }
         self.run.timeline.seek(target);
         self.show_position();
-        true
-    }
-
-    /// Returns whether the virtual clock is off at the end of a run to which the user has applied
-    /// an input. Without the clock, nothing would happen in response to that input.
-    pub(in crate::store) fn waits_for_clock(&self) -> bool {
-        let timeline = &self.run.timeline;
-        let is_at_end = timeline.position() == timeline.len();
-        let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
-        self.run.has_user_input && is_at_end && is_off
     }
 
     /// Turns the virtual clock on, as an undoable command, if the run waits for it.
     pub(in crate::store) fn start_clock(&mut self) {
-        if self.waits_for_clock() {
+        if self.run.waits_for_clock() {
             self.apply_input(Input::SetClock { on: true });
         }
     }
 
     /// Steps forward by the preferred step size, and can turn the virtual clock on. At the end of a
     /// scenario that has just opened, starts the tour instead.
-    pub(in crate::store) fn step_by_preference(&mut self) -> bool {
-        if self.can_start_tour() {
+    pub(in crate::store) fn step_by_preference(&mut self) {
+        if self.run.can_start_tour() {
             return self.start_tour();
         }
         self.start_clock();
-        if self.view.prefs.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
+        if self.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
             return self.step_to_headline();
         }
-        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
+        if matches!(self.stop, StopAt::Command | StopAt::Headline) {
             let here = self.run.timeline.position();
             if self.run.timeline.lab().is_script() {
                 return self.step_to_output();
@@ -133,15 +106,15 @@ impl Store {
                 return self.seek(command.min(self.run.setup.notes_valid_until));
             }
         }
-        self.step_forward(self.view.prefs.stop.to_stop())
+        self.step_forward(self.stop.to_stop());
     }
 
     /// Steps back by the preferred step size.
-    pub(in crate::store) fn back_by_preference(&mut self) -> bool {
-        if self.view.prefs.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
+    pub(in crate::store) fn back_by_preference(&mut self) {
+        if self.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
             return self.back_to_headline();
         }
-        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
+        if matches!(self.stop, StopAt::Command | StopAt::Headline) {
             let here = self.run.timeline.position();
             if self.run.timeline.lab().is_script() {
                 return self.back_to_output();
@@ -151,13 +124,13 @@ impl Store {
                 return self.seek(before.unwrap_or(0));
             }
         }
-        self.step_back(self.view.prefs.stop.to_stop())
+        self.step_back(self.stop.to_stop());
     }
 
     /// Pauses and steps through an etcd test script until a command prints output. Shows a notice
     /// if none does.
-    pub(super) fn step_to_output(&mut self) -> bool {
-        self.pause();
+    pub(super) fn step_to_output(&mut self) {
+        self.playback.pause();
         self.run.has_user_moved = true;
         let mut found = false;
         while !found && self.run.timeline.step() {
@@ -168,37 +141,34 @@ impl Store {
             self.notify_nothing_found();
         }
         self.show_position();
-        true
     }
 
     /// Rewinds an etcd test script to the previous command's output.
-    pub(super) fn back_to_output(&mut self) -> bool {
-        self.pause();
+    pub(super) fn back_to_output(&mut self) {
+        self.playback.pause();
         self.run.has_user_moved = true;
         while self.run.timeline.back() && !has_output(self.run.timeline.events()) {}
         self.show_position();
-        true
     }
 
     /// Pauses and steps forward to the next `stop`. Shows a notice if there is none.
-    pub fn step_forward(&mut self, stop: Stop) -> bool {
-        self.pause();
+    pub fn step_forward(&mut self, stop: Stop) {
+        self.playback.pause();
         self.run.has_user_moved = true;
         let found = self.run.timeline.step_until(stop);
         if !found {
             self.notify_nothing_found();
         }
         self.show_position();
-        true
     }
 
     /// Pauses and runs until the node's host has completed the stage. If user inputs are recorded
     /// ahead, starts a new branch so that they are not replayed. If the host never completes the
     /// stage, keeps the position and shows a notice.
-    pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) -> bool {
-        self.pause();
+    pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) {
+        self.playback.pause();
         self.run.has_user_moved = true;
-        let forked = self.next_recorded_input().is_some() && self.fork();
+        let forked = self.run.next_recorded_input().is_some() && self.fork();
         let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { node: at, stage: completed, .. }) if *at == node && *completed == stage);
         let is_done = |events: &[Event]| events.iter().any(done);
         let start = self.run.timeline.position();
@@ -209,17 +179,108 @@ impl Store {
         }
         if found || self.run.timeline.search(is_done) {
             self.show_position();
-            return true;
+            return;
         }
         self.run.timeline.seek(start);
         if forked {
-            self.undo();
+            self.undo_command();
         }
         self.show_position();
         let args = vec![("node", node.to_string())];
-        self.notify(keys::NOTICE_STAGE_FAR, args)
+        self.notices.inform(keys::NOTICE_STAGE_FAR, args);
     }
 
+    /// Shows a notice that explains why a step forward found nothing to stop at.
+    pub(super) fn notify_nothing_found(&mut self) {
+        if self.run.timeline.position() >= INPUT_LIMIT {
+            self.notices.show(rejection_notice(&InputError::RunIsFull {
+                limit: INPUT_LIMIT,
+            }));
+            return;
+        }
+        let lab = self.run.timeline.lab();
+        let key = if lab.is_script() {
+            keys::NOTICE_SCRIPT_ENDED
+        } else if lab.recording().is_some() {
+            keys::NOTICE_TRACE_ENDED
+        } else if lab.peek().is_none() {
+            keys::REFUSAL_NOTHING_SCHEDULED
+        } else {
+            keys::NOTICE_NOTHING_FOUND
+        };
+        self.notices.inform(key, Vec::new());
+    }
+
+    /// Pauses and steps back to the previous `stop`.
+    pub fn step_back(&mut self, stop: Stop) {
+        self.playback.pause();
+        self.run.has_user_moved = true;
+        self.run.timeline.back_until(stop);
+        self.show_position();
+    }
+
+    /// Pauses and jumps to `position`, clamped to the end of the run. A trace is played beyond its
+    /// recorded steps if necessary.
+    pub(in crate::store) fn seek(&mut self, position: usize) {
+        self.playback.pause();
+        self.run.has_user_moved = true;
+        let timeline = &mut self.run.timeline;
+        // Only the first part of a long trace is played when it is opened.
+        let steps = timeline.lab().recording().map(Recording::steps);
+        match steps {
+            Some(steps) if position > timeline.len() => timeline.play_to(position.min(steps)),
+            _ => timeline.seek(position),
+        }
+        self.show_position();
+    }
+
+    /// Jumps back to the position at which the run opened, or from there to position 0.
+    pub(in crate::store) fn seek_home(&mut self) {
+        let opening = self.run.setup.start_position;
+        let target = if self.run.timeline.position() > opening {
+            opening
+        } else {
+            0
+        };
+        self.seek(target);
+    }
+}
+
+impl RunState {
+    /// Returns the position of the next new headline. If none comes soon, returns that of the first
+    /// event after [`IDLE_STEP_MS`], so that a cluster that only waits does not run far ahead.
+    /// Searches a copy of the timeline, because the steps after that position must not be recorded.
+    fn next_headline_position(&self, depth: Depth) -> usize {
+        let before = self.notable_headline(depth);
+        let idle_end_ms = self.lab().now_ms() + IDLE_STEP_MS;
+        let (mut ahead, mut idle_stop) = (self.timeline.clone(), None);
+        for _ in 0..MAX_EVENTS_PER_STEP {
+            if !ahead.step_until(Stop::Event) {
+                return ahead.position();
+            }
+            let description = story::describe_step(ahead.lab(), ahead.events(), depth);
+            let headline = description.notable_headline();
+            if headline.is_some() && headline != before {
+                return ahead.position();
+            }
+            if ahead.lab().now_ms() >= idle_end_ms {
+                idle_stop = idle_stop.or(Some(ahead.position()));
+            }
+        }
+        idle_stop.unwrap_or(ahead.position())
+    }
+
+    /// Returns whether the virtual clock is off at the end of a run to which the user has applied
+    /// an input. Without the clock, nothing would happen in response to that input.
+    pub(in crate::store) fn waits_for_clock(&self) -> bool {
+        let timeline = &self.timeline;
+        let is_at_end = timeline.position() == timeline.len();
+        let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
+        self.has_user_input && is_at_end && is_off
+    }
+}
+
+impl Store {
     /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
     /// path or steps. If a panel is open, it only closes the panel. If the user has moved away from
     /// the current card, it only returns there.
@@ -236,67 +297,18 @@ impl Store {
             (Some(_), Direction::Previous) => {
                 self.hide_revealed_answer() || self.turn_card(Direction::Previous)
             }
-            (None, Direction::Next) => self.advance_path() || self.step_by_preference(),
-            (None, Direction::Previous) => self.rewind_path() || self.back_by_preference(),
+            (None, Direction::Next) => {
+                if !self.advance_path() {
+                    self.player().step_by_preference();
+                }
+                true
+            }
+            (None, Direction::Previous) => {
+                if !self.rewind_path() {
+                    self.player().back_by_preference();
+                }
+                true
+            }
         }
-    }
-
-    /// Shows a notice that explains why a step forward found nothing to stop at.
-    pub(super) fn notify_nothing_found(&mut self) {
-        if self.run.timeline.position() >= INPUT_LIMIT {
-            self.view
-                .notices
-                .show(rejection_notice(&InputError::RunIsFull {
-                    limit: INPUT_LIMIT,
-                }));
-            return;
-        }
-        let lab = self.run.timeline.lab();
-        let key = if lab.is_script() {
-            keys::NOTICE_SCRIPT_ENDED
-        } else if lab.recording().is_some() {
-            keys::NOTICE_TRACE_ENDED
-        } else if lab.peek().is_none() {
-            keys::REFUSAL_NOTHING_SCHEDULED
-        } else {
-            keys::NOTICE_NOTHING_FOUND
-        };
-        self.notify(key, Vec::new());
-    }
-
-    /// Pauses and steps back to the previous `stop`.
-    pub fn step_back(&mut self, stop: Stop) -> bool {
-        self.pause();
-        self.run.has_user_moved = true;
-        self.run.timeline.back_until(stop);
-        self.show_position();
-        true
-    }
-
-    /// Pauses and jumps to `position`, clamped to the end of the run. A trace is played beyond its
-    /// recorded steps if necessary.
-    pub(in crate::store) fn seek(&mut self, position: usize) -> bool {
-        self.pause();
-        self.run.has_user_moved = true;
-        let timeline = &mut self.run.timeline;
-        // Only the first part of a long trace is played when it is opened.
-        let steps = timeline.lab().recording().map(Recording::steps);
-        match steps {
-            Some(steps) if position > timeline.len() => timeline.play_to(position.min(steps)),
-            _ => timeline.seek(position),
-        }
-        self.show_position();
-        true
-    }
-
-    /// Jumps back to the position at which the run opened, or from there to position 0.
-    pub(in crate::store) fn seek_home(&mut self) -> bool {
-        let opening = self.run.setup.start_position;
-        let target = if self.run.timeline.position() > opening {
-            opening
-        } else {
-            0
-        };
-        self.seek(target)
     }
 }

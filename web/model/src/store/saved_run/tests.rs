@@ -18,6 +18,7 @@ fn store_with_commands() -> Store {
 
 fn text(store: &Store) -> String {
     store
+        .work()
         .serialize_run()
         .expect("the run is short enough to save")
 }
@@ -41,7 +42,7 @@ fn a_reload_restores_the_run_and_its_position() {
     assert_eq!(text(&after), text(&before));
     after.reduce(Run::Undo);
     assert!(
-        after.node(2).is_some_and(|node| node.up),
+        after.run.node(2).is_some_and(|node| node.up),
         "the crash can still be undone"
     );
 }
@@ -59,7 +60,12 @@ fn a_long_run_is_saved_and_shared() {
     assert!(before.run.timeline.len() > 25_000);
     let after = reloaded(&before);
     assert!(after.lab() == before.lab());
-    assert!(before.share_fragment().is_ok_and(|link| link.len() < 300));
+    assert!(
+        before
+            .run
+            .share_fragment()
+            .is_ok_and(|link| link.len() < 300)
+    );
 }
 
 #[test]
@@ -112,7 +118,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     after.reduce(Study::TurnCard(Direction::Previous));
     after.reduce(Study::TurnCard(Direction::Next));
     assert!(
-        after.node(1).is_some_and(|node| node.up),
+        after.run.node(1).is_some_and(|node| node.up),
         "turning cards returns to the lesson's run"
     );
 }
@@ -192,10 +198,11 @@ fn a_restored_scenario_can_be_restarted() {
 #[test]
 fn a_reload_restores_presentation_mode_and_the_open_run() {
     let mut before = Store::fresh();
-    assert_eq!(before.text_for_reload(), Ok(None));
+    assert_eq!(before.work().text_for_reload(), Ok(None));
     before.reduce(Run::LoadScenario("two-leaders".to_owned()));
     before.reduce(View::TogglePresentation);
     let saved = before
+        .work()
         .text_for_reload()
         .ok()
         .flatten()
@@ -204,11 +211,12 @@ fn a_reload_restores_presentation_mode_and_the_open_run() {
     assert!(after.resume(&saved));
     assert!(after.view.presentation.presenting);
     assert!(after.run.setup == before.run.setup);
-    assert!(after.can_start_tour() && after.view.notices.list().is_empty());
+    assert!(after.run.can_start_tour() && after.view.notices.list().is_empty());
     before.reduce(Study::Start(Box::new(lesson())));
     let mut after = Store::fresh();
     after.resume(
         &before
+            .work()
             .text_for_reload()
             .ok()
             .flatten()
@@ -240,7 +248,7 @@ fn a_run_of_version_1_keeps_its_version_across_reloads() {
     for store in [&store, &reloaded(&store)] {
         assert_eq!(store.position(), expected.position());
         assert!(store.lab() == expected.lab());
-        let role = store.node(1).map(|node| node.role);
+        let role = store.run.node(1).map(|node| node.role);
         assert_ne!(role, Some(raft_core::StateType::Leader));
     }
 }
@@ -295,6 +303,6 @@ fn a_lesson_saved_before_its_script_changed_reopens_at_its_card() {
         store.reduce(Study::Start(Box::new(files)));
         let lesson = store.study.lesson.as_ref().expect("the lesson is open");
         assert_eq!(lesson.anchor().name, card);
-        assert!(!store.has_left_card(), "{id}/{card}");
+        assert!(!store.study.has_left_card(&store.run), "{id}/{card}");
     }
 }

@@ -64,7 +64,7 @@ fn reloading_neither_adds_nor_deletes_a_saved_run() {
 #[test]
 fn a_tab_from_an_earlier_release_continues_its_saved_run() {
     let (browser, tab) = browser_with_runs(1);
-    let text = tab.store.serialize_run().expect("the run is short");
+    let text = tab.store.work().serialize_run().expect("the run is short");
     tab.session
         .set("raftglass.here.1", &format!("seed=1\n{text}"))
         .expect("there is room");

@@ -32,7 +32,13 @@ fn at_backoff() -> Store {
 }
 
 fn selected_name(store: &Store) -> &'static str {
-    call_name(store.selected_call().expect("the step has calls").call())
+    call_name(
+        store
+            .playback
+            .selected_call(&store.run)
+            .expect("the step has calls")
+            .call(),
+    )
 }
 
 fn tree(store: &Store) -> String {
@@ -175,12 +181,20 @@ fn the_diagram_highlights_a_progress_in_the_followers_lane_while_the_tab_is_open
     );
     assert!(lanes[0].inspected.is_empty() && !lanes[2].inspected.is_empty());
 
-    assert!(store.select_named_call("findConflictByTerm", Some(1), 0));
+    assert!(
+        store
+            .inspector()
+            .select_named_call("findConflictByTerm", Some(1), 0)
+    );
     assert_eq!(
         Vec::from_iter(Inspected::from_store(&store).entries(1)),
         [(4, 4), (2, 2)]
     );
-    assert!(!store.select_named_call("findConflictByTerm", None, 1));
+    assert!(
+        !store
+            .inspector()
+            .select_named_call("findConflictByTerm", None, 1)
+    );
     store.reduce(View::OpenTab(Tab::Safety));
     assert_eq!(Inspected::from_store(&store), Inspected::default());
 }
@@ -189,8 +203,13 @@ fn the_diagram_highlights_a_progress_in_the_followers_lane_while_the_tab_is_open
 fn the_arrow_keys_visit_every_call_in_both_directions() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    store.select_call(0);
-    let place = |store: &Store| (store.position(), store.selected_call().map(|it| it.index));
+    store.inspector().select_call(0);
+    let place = |store: &Store| {
+        (
+            store.position(),
+            store.playback.selected_call(&store.run).map(|it| it.index),
+        )
+    };
     let (mut visited, mut names) = (Vec::new(), Vec::new());
     for _ in 0..150 {
         visited.push(place(&store));
@@ -236,20 +255,21 @@ fn an_earlier_step_is_listed_and_selecting_it_goes_there() {
 #[test]
 fn fast_playback_records_nothing_until_it_pauses() {
     let mut store = at_backoff();
-    let before = store.step_calls();
+    let before = store.run.step_calls();
     store.repeat(4, Time::Faster);
     store.reduce(Time::TogglePlay);
     store.repeat(5, Time::Elapsed(100.0));
     assert!(store.position() > before.position);
     assert!(
         store
-            .shown_calls()
+            .playback
+            .shown_calls(&store.run)
             .is_some_and(|shown| Rc::ptr_eq(&shown, &before))
     );
     assert_eq!(Inspected::from_store(&store), Inspected::default());
     store.reduce(Time::TogglePlay);
     assert_eq!(
-        store.shown_calls().map(|it| it.position),
+        store.playback.shown_calls(&store.run).map(|it| it.position),
         Some(store.position())
     );
 }
@@ -261,7 +281,12 @@ fn a_trace_has_no_calls_and_an_etcd_script_has() {
     let mut names = BTreeSet::new();
     for _ in 0..20 {
         store.reduce(Select::Call(CallChoice::Adjacent(Direction::Next)));
-        names.extend(store.selected_call().map(|it| call_name(it.call())));
+        names.extend(
+            store
+                .playback
+                .selected_call(&store.run)
+                .map(|it| call_name(it.call())),
+        );
     }
     assert!(
         names.contains("newRaft") && names.contains("becomeCandidate"),

@@ -120,7 +120,7 @@ impl Columns {
 
 /// Builds the section from the last comparison.
 pub(super) fn strategies(store: &Store) -> StrategiesVm {
-    let can_cause = store.can_cause_rejection();
+    let can_cause = store.screen().can_cause_rejection();
     let Some(comparison) = &store.run.comparison.backoff else {
         let is_simulated = store.lab().is_interactive();
         return StrategiesVm {

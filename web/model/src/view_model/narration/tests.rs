@@ -167,7 +167,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
 #[test]
 fn distinguishes_an_isolated_leader_from_the_new_one() {
     let mut store = store(&[("nodes", "5")]);
-    let leader = store.leader();
+    let leader = store.run.leader();
     store.reduce(Select::Node(leader));
     store.reduce(Command::OnSelected(Shortcut::Isolate));
     let mut lines = vec![sentences(&store)];
@@ -220,7 +220,7 @@ fn a_caption_belongs_to_its_own_events() {
 fn a_user_input_becomes_the_headline() {
     use cluster::input::Setting;
     let mut store = store(&[("depth", "paper")]);
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.run.leader().expect("the page opens with a leader");
     store.reduce(Client::ProposeDraft);
     while store.run.timeline.lab().messages().is_empty() {
         store.reduce(Time::Step);
@@ -254,7 +254,7 @@ fn a_user_input_becomes_the_headline() {
 #[test]
 fn a_proposal_forwarded_to_a_former_leader_may_be_lost() {
     let mut store = store(&[]);
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.run.leader().expect("the page opens with a leader");
     for input in [NodeInput::Crash, NodeInput::Restart] {
         store.reduce(Input::Node(leader, input));
     }
@@ -279,7 +279,7 @@ fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
         for _ in 0..10 {
             store.reduce(Time::Elapsed(100.0));
         }
-        store.pause();
+        store.playback.pause();
     }
     let past: Vec<_> = details(&store)
         .past
@@ -389,7 +389,7 @@ fn warns_about_a_proposal_that_cannot_be_committed() {
         (false, "but cannot reach it"),
     ] {
         let mut store = store(&[]);
-        let leader = store.leader().expect("the page opens with a leader");
+        let leader = store.run.leader().expect("the page opens with a leader");
         let node = if is_leader { leader } else { leader % 3 + 1 };
         store.reduce(Input::Network(NetworkInput::Isolate { node }));
         store.reduce(Client::Propose {
@@ -405,7 +405,7 @@ fn warns_about_a_proposal_that_cannot_be_committed() {
 fn a_membership_change_is_rejected_while_another_is_pending() {
     let mut store = store(&[]);
     store.reduce(Input::AddNode);
-    let machine = store.node(4).expect("it was added");
+    let machine = store.run.node(4).expect("it was added");
     assert_eq!(labels::role(Locale::EN, &machine), "Non-member");
     for change in ["v4", "r1"] {
         store.reduce(Command::ChangeMembership(change.to_owned()));

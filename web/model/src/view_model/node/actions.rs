@@ -52,7 +52,11 @@ impl ActionBuilder<'_> {
             changes,
             ..ConfChangeV2::default()
         };
-        let node = self.store.default_via().unwrap_or(self.node);
+        let node = self
+            .store
+            .selection
+            .default_via(&self.store.run)
+            .unwrap_or(self.node);
         let input = Input::Node(node, NodeInput::ProposeConfChange { change });
         self.action(button, input.into())
     }
@@ -71,7 +75,7 @@ impl ActionBuilder<'_> {
 pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
     let builder = ActionBuilder { store, node };
-    if !store.accepts_input() {
+    if !store.screen().accepts_input() {
         return Vec::new();
     }
     if !view.up {
@@ -106,7 +110,7 @@ pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let builder = ActionBuilder { store, node };
     let propose = Client::Propose {
         via: Some(node),
-        text: store.proposal(),
+        text: store.client.proposal(&store.run),
     };
     let mut actions = Vec::new();
     if view.up {
@@ -126,7 +130,7 @@ pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
         if view.role == StateType::Follower && view.lead != 0 {
             actions.push(builder.input(&buttons::FORGET_LEADER, NodeInput::ForgetLeader));
         }
-        let leader = store.leader().filter(|leader| *leader != node);
+        let leader = store.run.leader().filter(|leader| *leader != node);
         if let Some(leader) = leader {
             let input = Input::Node(leader, NodeInput::TransferLeader { to: node });
             actions.push(builder.action(&buttons::TRANSFER_HERE, input.into()));
@@ -143,7 +147,7 @@ pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm
         store,
         node: view.id,
     };
-    let leader = store.leader().and_then(|id| store.node(id));
+    let leader = store.run.leader().and_then(|id| store.run.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let is_voter = config.voters.contains(&view.id);
     let is_learner = config.learners.contains(&view.id);
@@ -173,7 +177,7 @@ pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm
 
 /// Describes the node's role in the leader's configuration, or in its own if there is no leader.
 pub(super) fn describe_membership(store: &Store, view: &NodeView) -> String {
-    let leader = store.leader().and_then(|id| store.node(id));
+    let leader = store.run.leader().and_then(|id| store.run.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let key = if config.voters.contains(&view.id) {
         keys::NODE_IS_VOTER
@@ -196,7 +200,7 @@ mod tests {
         for (torn_tail, expected) in [(false, "loses all data"), (true, "can survive")] {
             let mut store = Store::fresh();
             store.open_script_text(&format!("cluster nodes=3 torn-tail={torn_tail}"));
-            let crash = primary(&store, &store.node(1).expect("n1 exists")).remove(0);
+            let crash = primary(&store, &store.run.node(1).expect("n1 exists")).remove(0);
             let tooltip = crash.title.expect("Crash has a tooltip");
             assert!(tooltip.contains(expected), "{tooltip}");
         }

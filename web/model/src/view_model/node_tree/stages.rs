@@ -40,7 +40,7 @@ pub(super) fn stage(store: &Store, view: &NodeView, stage: HostStage) -> StageVm
     let run = Time::RunToStage { node, stage }.into();
     let crash = Input::Node(node, NodeInput::CrashAfter { stage }).into();
     StageVm {
-        buttons: store.accepts_input().then(|| {
+        buttons: store.screen().accepts_input().then(|| {
             [
                 button("stage", keys::NODE_STAGE_RUN, run),
                 button("crash-after", keys::NODE_STAGE_CRASH, crash),

@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Client, Command, Time, View};
 use crate::i18n::Locale;
+use crate::store::fields::vocabulary;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::HostStage;
@@ -14,8 +15,8 @@ const INTERACTION: &str = "add-nodes 2 voters=(1,2) index=2 async-storage-writes
 
 /// Returns every row of the tab, after expanding all branches.
 fn all_rows(store: &mut Store) -> Vec<RowVm> {
-    let node = store.inspected_node().expect("there is a node");
-    for field in store.fields_of(store.lab(), node) {
+    let node = store.screen().inspected_node().expect("there is a node");
+    for field in fields::tree(store.lab(), node, vocabulary(store.screen().depth())) {
         let (path, expand) = (field.path, Some(true));
         store.reduce(Select::FieldRow { path, expand });
     }
@@ -54,7 +55,7 @@ fn roots(store: &Store) -> Vec<String> {
 fn proposed() -> (Store, u64) {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    let leader = store.leader().expect("there is a leader");
+    let leader = store.run.leader().expect("there is a leader");
     (store, leader)
 }
 
@@ -228,7 +229,7 @@ fn storage_threads_have_their_own_stages_and_queues() {
 #[test]
 fn a_membership_change_in_the_wal_has_its_name_in_the_diagram() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("there is a leader");
+    let leader = store.run.leader().expect("there is a leader");
     store.reduce(Command::ChangeMembership(format!("r{}", leader % 3 + 1)));
     run_to(&mut store, leader, HostStage::WalSave);
     let rows = all_rows(&mut store);

@@ -56,7 +56,7 @@ pub(super) fn note(store: &Store, node: &NodeView) -> Option<String> {
         keys::NODE_NOTE_TRACE
     } else if !node.up {
         keys::NODE_NOTE_DOWN
-    } else if lab.is_script() && store.depth() == Depth::Etcd {
+    } else if lab.is_script() && store.screen().depth() == Depth::Etcd {
         keys::NODE_NOTE_SCRIPT
     } else {
         return None;

@@ -66,21 +66,26 @@ fn homework_is_told_apart_from_scripts() {
 #[test]
 fn only_custom_logs_are_checked_and_once_per_language() {
     assert_eq!(
-        Store::with_scenario("stale-tail").take_unchecked_logs(),
+        Store::with_scenario("stale-tail")
+            .run
+            .take_unchecked_logs(Locale::EN),
         None
     );
-    assert_eq!(page_with("cluster").take_unchecked_logs(), None);
+    assert_eq!(
+        page_with("cluster").run.take_unchecked_logs(Locale::EN),
+        None
+    );
     let mut store = page_with(FALSE_COMMIT);
-    assert!(store.take_unchecked_logs().is_some());
-    assert_eq!(store.take_unchecked_logs(), None);
+    assert!(store.run.take_unchecked_logs(store.locale()).is_some());
+    assert_eq!(store.run.take_unchecked_logs(store.locale()), None);
     store.reduce(View::Locale(Locale::from_tag("zh").unwrap()));
-    assert!(store.take_unchecked_logs().is_some());
+    assert!(store.run.take_unchecked_logs(store.locale()).is_some());
 }
 
 #[test]
 fn impossible_logs_replace_the_all_clear_with_a_warning() {
     let mut store = page_with(FALSE_COMMIT);
-    let logs = store.take_unchecked_logs().unwrap();
+    let logs = store.run.take_unchecked_logs(store.locale()).unwrap();
     answer(&mut store, "n1: 1".to_owned());
     assert_eq!(warning(&store), None, "the answer is for another run");
     answer(&mut store, logs);
@@ -92,7 +97,7 @@ fn impossible_logs_replace_the_all_clear_with_a_warning() {
 #[test]
 fn a_violation_after_impossible_logs_is_not_blamed_on_raft() {
     let mut store = page_with(&format!("{FALSE_COMMIT}campaign 4\nstabilize"));
-    let logs = store.take_unchecked_logs().unwrap();
+    let logs = store.run.take_unchecked_logs(store.locale()).unwrap();
     answer(&mut store, logs);
     assert!(
         warning(&store)

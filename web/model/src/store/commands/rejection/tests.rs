@@ -138,7 +138,7 @@ fn it_works_repeatedly_and_after_faults() {
 fn the_start_page_only_needs_its_partition_healed() {
     let mut store = Store::with_scenario("stale-tail");
     assert_eq!(longest_backoff(&mut store), 3);
-    let caused = store.caused_rejection().expect("the backoff is shown");
+    let caused = store.run.caused_rejection().expect("the backoff is shown");
     assert_eq!(caused.sentences, [keys::REJECTION_REPAIRED]);
     assert_eq!(store.notice_keys(), []);
 }
@@ -149,7 +149,8 @@ fn crashing_the_leader_of_the_start_page_is_no_dead_end() {
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert!(
         store
-            .describe_step()
+            .run
+            .describe_step(store.screen().depth())
             .reasons
             .contains(&story::Sentence::CrashBlocksElection)
     );
@@ -194,10 +195,13 @@ fn one_undo_reverts_it_and_links_and_saved_runs_replay_it() {
     let mut store = Store::fresh();
     let before = store.lab().clone();
     longest_backoff(&mut store);
-    let link = store.share_fragment().expect("the run fits into a link");
+    let link = store
+        .run
+        .share_fragment()
+        .expect("the run fits into a link");
     assert!(Store::with_options(&[("link", &link)]).lab().nodes() == store.lab().nodes());
     let mut reloaded = Store::fresh();
-    assert!(reloaded.resume(&store.serialize_run().expect("the run is short")));
+    assert!(reloaded.resume(&store.work().serialize_run().expect("the run is short")));
     assert!(reloaded.lab().nodes() == store.lab().nodes());
     store.reduce(Run::Undo);
     assert!(*store.lab() == before);
@@ -240,6 +244,6 @@ fn an_impossible_rejection_is_explained_and_changes_nothing() {
         store.reduce(Command::CauseRejection);
         assert_eq!(store.notice_keys(), [notice]);
         assert!(*store.lab() == before && store.run.timeline.len() == length);
-        assert!(!store.is_playing());
+        assert!(!store.playback.playing);
     }
 }

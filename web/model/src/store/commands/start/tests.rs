@@ -15,20 +15,27 @@ fn start_page() -> Store {
 fn watch(store: &mut Store, action: StartAction) -> String {
     store.reduce(Command::Start(action));
     let headlines = store.watch_playback().join("\n");
-    assert_eq!(store.finished_start_action(), Some(action));
+    assert_eq!(store.run.finished_start_action(), Some(action));
     headlines
 }
 
 /// Returns the headline and the reasons of the current step.
 fn narration(store: &Store) -> String {
-    let (step, locale) = (store.describe_step(), store.locale());
+    let (step, locale) = (
+        store.run.describe_step(store.screen().depth()),
+        store.locale(),
+    );
     let reasons = story::rich_text::plain(&step.render_reasons(locale));
     format!("{} | {reasons}", step.headline_text(locale))
 }
 
 #[test]
 fn only_a_page_without_released_parameters_opens_the_start_run() {
-    let opens = |option| Store::with_options(&[("keys", "page"), option]).is_start_run();
+    let opens = |option| {
+        Store::with_options(&[("keys", "page"), option])
+            .run
+            .is_start_run()
+    };
     for option in [
         ("locale", "zh"),
         ("theme", "dark"),
@@ -50,8 +57,8 @@ fn only_a_page_without_released_parameters_opens_the_start_run() {
     for option in others {
         assert!(!opens(option), "{option:?}");
     }
-    assert!(!Store::fresh().is_start_run());
-    assert_eq!(start_page().suggested_proposal(), "x=2");
+    assert!(!Store::fresh().run.is_start_run());
+    assert_eq!(start_page().run.suggested_proposal(), "x=2");
 }
 
 #[test]
@@ -135,13 +142,13 @@ fn playback_resumes_after_a_pause_and_ends_at_an_input_without_a_branch() {
     store.repeat(40, Time::Elapsed(100.0));
     store.repeat(2, Time::TogglePlay);
     store.watch_playback();
-    assert!(store.finished_start_action().is_some());
+    assert!(store.run.finished_start_action().is_some());
 
     let mut store = start_page();
     store.reduce(Command::Start(StartAction::FollowProposal));
     store.repeat(40, Time::Elapsed(100.0));
     store.reduce(Client::ProposeDraft);
-    assert!(!store.is_playing() && store.run.timeline.branches().is_empty());
+    assert!(!store.playback.playing && store.run.timeline.branches().is_empty());
 }
 
 #[test]
@@ -156,7 +163,7 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         let mut stops = Vec::new();
         for _ in 0..4 {
             store.reduce(Time::Step);
-            assert!(store.offers_comparison());
+            assert!(store.run.offers_comparison(store.screen().depth()));
             stops.push(store.position());
             text.push(narration(&store));
         }
@@ -185,7 +192,7 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
          stabilize 1\ndrop to=3\nstabilize 1 2\ndeliver to=3 type=MsgApp\n",
     );
     expect!["n3 rejects the MsgApp: its log ends at index 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches its log backward for a term of at most 1 and finds term 1 at index 1. That index becomes the RejectHint."].assert_eq(&narration(&store));
-    let step = store.describe_step();
+    let step = store.run.describe_step(store.screen().depth());
     let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
     assert_eq!(also, [Sentence::Follows]);
     let vm = crate::view_model::narration::narration(&store);
@@ -204,7 +211,7 @@ fn ordinary_playback_holds_the_four_headlines_of_a_rejection() {
             store
                 .playback
                 .is_holding()
-                .then(|| store.describe_step().headline),
+                .then(|| store.run.describe_step(store.screen().depth()).headline),
         );
     }
     held.dedup();
@@ -229,7 +236,11 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
     let explanations = faults.map(|fault| {
         let mut store = start_page();
         store.open_script_text(&format!("{elected}{fault}\n"));
-        let has_tip = |store: &Store| store.has_missed_hint(&store.describe_step());
+        let has_tip = |store: &Store| {
+            store
+                .run
+                .has_missed_hint(&store.run.describe_step(store.screen().depth()))
+        };
         store.run.has_user_input = true;
         let found = (0..500).any(|_| store.run.timeline.step() && has_tip(&store));
         assert!(found, "{fault}");
@@ -250,9 +261,14 @@ fn the_narration_changes_only_at_the_stops_of_guided_playback() {
     let mut store = start_page();
     store.reduce(Command::Start(StartAction::Reconnect));
     let mut shown = Vec::new();
-    while store.is_playing() {
+    while store.playback.playing {
         store.reduce(Time::Elapsed(16.0));
-        shown.push(store.narrated_step().headline_text(store.locale()));
+        shown.push(
+            store
+                .playback
+                .narrated_step(&store.run, store.screen().depth())
+                .headline_text(store.locale()),
+        );
     }
     shown.dedup();
     assert_eq!(

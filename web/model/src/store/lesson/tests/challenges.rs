@@ -124,7 +124,7 @@ fn a_reload_does_not_turn_the_solution_into_a_result() {
     store.playback.motion = Motion::Full;
     store.reduce(Study::ShowSolution);
     let mut after = Store::fresh();
-    assert!(after.resume(&store.serialize_run().expect("the run is short")));
+    assert!(after.resume(&store.work().serialize_run().expect("the run is short")));
     after.reduce(Study::Start(Box::new(challenge())));
     after.repeat(400, Time::Step);
     let lesson = after.study.lesson.as_ref().expect("a lesson is open");

@@ -62,11 +62,14 @@ fn a_step_leaves_the_card_until_the_lecturer_returns_to_it() {
     let files = crate::store::fixture::lesson_files("02-an-election");
     store.reduce(Study::Start(Box::new(files)));
     let position = store.position();
-    assert!(!store.has_left_card());
+    assert!(!store.study.has_left_card(&store.run));
     store.reduce(crate::action::Time::Step);
-    assert!(store.has_left_card());
+    assert!(store.study.has_left_card(&store.run));
     store.reduce(Study::ReturnToCard);
-    assert_eq!((store.has_left_card(), store.position()), (false, position));
+    assert_eq!(
+        (store.study.has_left_card(&store.run), store.position()),
+        (false, position)
+    );
 }
 
 #[test]

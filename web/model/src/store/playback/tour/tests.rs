@@ -28,7 +28,7 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
     loop {
         stops.push(store.run.timeline.position());
         captions.extend(view_model::script::caption(store));
-        if store.next_tour_stop().is_none() {
+        if store.run.next_tour_stop().is_none() {
             return (stops, captions);
         }
         store.reduce(Time::Step);
@@ -39,7 +39,7 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
 fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
     for id in script::library::ALL {
         let mut store = Store::with_options(&[("scenario", id)]);
-        if !store.can_start_tour() {
+        if !store.run.can_start_tour() {
             continue;
         }
         let (stops, captions) = run_tour(&mut store);
@@ -82,5 +82,8 @@ fn figure_7_becomes_quiet_within_45_clicks_after_switching_to_the_etcd_view() {
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
     store.repeat(45, Time::Clicker(Direction::Next));
-    assert_eq!(store.describe_step().headline, Sentence::Quiet);
+    assert_eq!(
+        store.run.describe_step(store.screen().depth()).headline,
+        Sentence::Quiet
+    );
 }

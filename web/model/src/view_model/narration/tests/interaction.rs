@@ -5,7 +5,7 @@ use crate::store::prefs::{Motion, StopAt};
 #[test]
 fn a_shortcut_that_would_hit_another_node_comes_with_an_instruction_to_select() {
     let mut store = store(&[]);
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.run.leader().expect("the page opens with a leader");
     store.reduce(Select::Node(Some(leader % 3 + 1)));
     store.reduce(Client::ProposeDraft);
     let instruction = format!("Select n{leader} before you press C.");
@@ -20,7 +20,7 @@ fn press_step(store: &mut Store) -> Vec<RichText> {
     store.playback.motion = Motion::Full;
     store.reduce(Time::Step);
     let mut shown = Vec::new();
-    while store.is_playing() {
+    while store.playback.playing {
         shown.push(narration(store).headline);
         store.reduce(Time::Elapsed(16.0));
     }
@@ -30,7 +30,7 @@ fn press_step(store: &mut Store) -> Vec<RichText> {
 #[test]
 fn a_step_does_not_run_on_while_the_cluster_waits() {
     let mut store = store(&[]);
-    let follower = store.leader().expect("the page opens with a leader") % 3 + 1;
+    let follower = store.run.leader().expect("the page opens with a leader") % 3 + 1;
     store.reduce(Input::Node(follower, NodeInput::StallDisk { on: true }));
     store.reduce(Client::ProposeDraft);
     for _ in 0..25 {
@@ -72,7 +72,9 @@ fn the_other_reports_of_a_step_follow_the_headline() {
 #[test]
 fn the_details_list_a_cause_before_its_effect() {
     let mut store = store(&[("scenario", "figure-7")]);
-    let is_rejection = |store: &Store| store.describe_step().headline == Sentence::TooShort;
+    let is_rejection = |store: &Store| {
+        store.run.describe_step(store.screen().depth()).headline == Sentence::TooShort
+    };
     assert!((0..2_000).any(|_| {
         store.reduce(Time::Step);
         is_rejection(&store)
@@ -90,7 +92,9 @@ fn the_details_of_a_rejection_name_the_terms_as_the_view_does() {
         ("paper", ["prevLogTerm", "hint term"]),
     ] {
         let mut store = store(&[("scenario", "follower-into-snapshot"), ("depth", depth)]);
-        let is_rejection = |store: &Store| store.describe_step().headline == Sentence::TooShort;
+        let is_rejection = |store: &Store| {
+            store.run.describe_step(store.screen().depth()).headline == Sentence::TooShort
+        };
         assert!(seek_until(&mut store, is_rejection));
         let fields = details(&store).fields;
         assert_eq!([&fields[1].name, &fields[3].name], expected);

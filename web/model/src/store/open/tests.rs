@@ -3,6 +3,7 @@
 use super::*;
 use crate::action::{Time, View};
 use crate::i18n::keys;
+use raft_core::ProbeStrategy;
 
 #[test]
 fn the_number_of_nodes_is_clamped() {
@@ -11,7 +12,7 @@ fn the_number_of_nodes_is_clamped() {
     assert_eq!(store.lab().nodes().len(), 9);
     store.reduce(Run::SetNodes(0));
     assert_eq!(store.lab().nodes().len(), 1);
-    assert_eq!(store.leader(), Some(1));
+    assert_eq!(store.run.leader(), Some(1));
 }
 
 #[test]
@@ -19,7 +20,7 @@ fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
     let sizes = |store: &Store| crate::view_model::menu::menu(store).nodes;
     let mut store = Store::with_scenario(START_SCENARIO);
     store.reduce(Time::Step);
-    let before = store.run_text();
+    let before = store.run.to_script();
     // The browser reports no change for a selected option, so the current size must not be one.
     assert!(sizes(&store).iter().all(|size| !size.selected));
     store.reduce(sizes(&store).swap_remove(6).action);
@@ -27,7 +28,7 @@ fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
     assert!(sizes(&store)[6].selected);
     assert_eq!(store.notice_keys(), [keys::NOTICE_NEW_RUN]);
     store.reduce(Run::Undo);
-    assert_eq!(store.run_text(), before);
+    assert_eq!(store.run.to_script(), before);
 }
 
 #[test]
@@ -35,7 +36,7 @@ fn the_seed_determines_the_run() {
     let leaders = |seed| {
         let mut store = Store::fresh();
         store.reduce(Run::SetSeed(seed));
-        (store.leader(), store.now_ms())
+        (store.run.leader(), store.run.now_ms())
     };
     assert_eq!(leaders(4), leaders(4));
     assert!((1..12).any(|seed| leaders(seed) != leaders(0)));

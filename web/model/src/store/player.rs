@@ -1,0 +1,50 @@
+//! Moves through a run and changes it, while keeping playback and the derived state in step.
+//!
+//! The methods are in the modules of their topics: [`playback`](super::playback),
+//! [`history`](super::history) and `commands`.
+
+use super::history::RunHistory;
+use super::lesson::StudyState;
+use super::notice::Notices;
+use super::playback::Playback;
+use super::prefs::{Depth, StopAt};
+use super::run::RunState;
+use crate::action::Panel;
+use crate::i18n::Locale;
+
+/// The parts of the store that a move in the run changes, and the preferences that affect it.
+pub struct Player<'a> {
+    pub(super) run: &'a mut RunState,
+    pub(super) playback: &'a mut Playback,
+    pub(super) history: &'a mut RunHistory,
+    pub(super) notices: &'a mut Notices,
+    /// Closed if it would hide the result of a move.
+    pub(super) panel: &'a mut Option<Panel>,
+    /// Any step can reach the goal of the open lesson.
+    pub(super) study: &'a mut StudyState,
+    pub(super) depth: Depth,
+    pub(super) stop: StopAt,
+    pub(super) locale: Locale,
+    pub(super) is_readonly: bool,
+    pub(super) is_presenting: bool,
+}
+
+impl Player<'_> {
+    /// Updates everything that depends on the step that led to the current position: the recent
+    /// steps, the Progress changes, the calls, the compared branch and the lesson's goal.
+    pub(super) fn record_step(&mut self) {
+        self.run.record_step(self.depth);
+        self.playback.forget_fast_forward();
+        if self.study.check_goal(self.run) {
+            // The panel that the learner used would hide the card.
+            *self.panel = None;
+        }
+    }
+
+    /// Sets the displayed time to the current position's and calls [`Self::record_step`]. Call this
+    /// after the position changed by any means other than playback.
+    pub(super) fn show_position(&mut self) {
+        self.playback.display_ms = self.run.now_ms();
+        self.record_step();
+    }
+}

@@ -1,0 +1,122 @@
+//! What is on screen, and what the user may do there. These answers depend on several parts of the
+//! store at once, so they are derived here instead of being stored.
+use super::embedding::Pane;
+use super::lesson::StudyState;
+use super::prefs::{Depth, Tab};
+use super::run::RunState;
+use super::selection::Selection;
+use super::setup::{DEFAULT_SCENARIO, Source};
+use super::view::ViewState;
+use crate::action::Panel;
+
+/// The minimum width at which an embed shows the network next to the logs.
+const MIN_NETWORK_WIDTH: f64 = 740.0;
+
+/// Answers questions about the screen, without giving access to the state behind them.
+#[derive(Clone, Copy)]
+pub struct Screen<'a> {
+    pub(super) run: &'a RunState,
+    pub(super) selection: &'a Selection,
+    pub(super) study: &'a StudyState,
+    pub(super) view: &'a ViewState,
+}
+
+impl Screen<'_> {
+    /// Returns whether the user may send inputs to the simulator.
+    pub fn accepts_input(&self) -> bool {
+        self.run.lab().is_interactive() && !self.view.embed.readonly
+    }
+
+    /// Returns whether the tabs are on screen.
+    pub fn shows_tabs(&self) -> bool {
+        let view = &self.view;
+        match &self.study.lesson {
+            Some(lesson) => lesson.shows_tabs && view.panel.is_none(),
+            None if view.presentation.presenting => false,
+            None if view.embed.is_embedded => view.shows_embedded_tabs,
+            None => view.panel.is_none() && !self.is_on_start_page(),
+        }
+    }
+
+    /// Returns whether the full app shows the default scenario, accepts input, and the user has not
+    /// moved in the run yet.
+    pub fn is_first_visit(&self) -> bool {
+        let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+        opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
+    }
+
+    /// Returns whether the start page takes the place of the narration and the tabs.
+    pub fn is_on_start_page(&self) -> bool {
+        let has_start_page =
+            (self.has_start_actions() && !self.run.has_user_moved) || self.is_first_visit();
+        has_start_page && self.selection.message.is_none()
+    }
+
+    /// Returns the level of detail: the one that the open lesson needs, else the etcd view if the
+    /// `panes` option selects the Progress pane, else the preferred one.
+    pub fn depth(&self) -> Depth {
+        match &self.study.lesson {
+            Some(lesson) => lesson.depth(),
+            // The Paper view has nothing to show in the Progress pane.
+            None if self.view.embed.panes.contains(&Pane::Progress) => Depth::Etcd,
+            None => self.view.prefs.depth,
+        }
+    }
+
+    /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
+    /// there is room, or if the network panel is open.
+    pub fn shows_network(&self) -> bool {
+        let view = &self.view;
+        let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.embed.shows(Pane::Logs);
+        let is_wanted = view.embed.panes.contains(&Pane::Network) && !view.presentation.presenting;
+        (is_wanted && has_room) || view.panel == Some(Panel::Network)
+    }
+
+    /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
+    /// appear only when the user selects a node.
+    pub fn has_node_toolbar(&self) -> bool {
+        let lesson = self.study.lesson.as_ref();
+        let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
+        is_exploring && !self.view.embed.is_embedded && !self.view.presentation.presenting
+    }
+
+    /// Returns whether the Calls tab is on screen.
+    pub fn shows_calls(&self) -> bool {
+        self.shows_tabs() && self.view.prefs.tab == Tab::Calls
+    }
+
+    /// Returns the node that the user or a lesson has selected, to which the Node tab then keeps.
+    pub fn pinned_node(&self) -> Option<u64> {
+        let is_chosen = self.selection.is_user_selected || self.study.lesson.is_some();
+        let selected = self.selection.node.filter(|_| is_chosen);
+        selected.filter(|id| self.run.node(*id).is_some())
+    }
+
+    /// Returns the node that the Node tab shows: the pinned one, or else the one that acted in this
+    /// step, the leader or the first node. Returns `None` if there are no nodes.
+    pub fn inspected_node(&self) -> Option<u64> {
+        let acted = self.run.timeline.summary_at(self.run.position()).node;
+        let nodes = self.run.lab().nodes();
+        let existing = |id: u64| nodes.iter().any(|node| node.id == id).then_some(id);
+        (self.pinned_node().or_else(|| existing(acted)))
+            .or_else(|| self.run.leader())
+            .or_else(|| Some(nodes.first()?.id))
+    }
+
+    /// Returns the node that the diagrams highlight as selected. A node that the app selected is
+    /// highlighted only while the toolbar shows its commands.
+    pub fn highlighted_node(&self) -> Option<u64> {
+        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar();
+        self.selection.node.filter(|_| is_highlighted)
+    }
+
+    /// Returns whether the start page's actions are available.
+    pub fn has_start_actions(&self) -> bool {
+        self.run.is_start_run() && !self.view.embed.is_embedded && self.accepts_input()
+    }
+
+    /// Returns whether to offer the command. In a lesson it would do the learner's task.
+    pub fn can_cause_rejection(&self) -> bool {
+        self.accepts_input() && self.study.lesson.is_none()
+    }
+}
