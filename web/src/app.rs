@@ -12,13 +12,11 @@ mod staged_redraw;
 use crate::clock::Clock;
 use crate::components::deferred::Redraw;
 use crate::crash_report;
+use crate::effects::dropped::Dropped;
+use crate::effects::key_events::{self, KeyScope};
 use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
-use crate::effects::{
-    self,
-    dropped::Dropped,
-    key_events::{self, KeyScope},
-    storage::{self, WebStorage},
-};
+use crate::effects::storage::{self, WebStorage};
+use crate::effects::{self};
 use crate::frame_turns::FrameTurn;
 use crate::host::api::{self, ApiError, Call};
 use crate::host::events::HostEvents;
@@ -27,14 +25,13 @@ use autosave::Autosave;
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Function;
 use model::action::{Action, Time, View};
-use model::assets;
-use model::keyboard;
 use model::store::Store;
 use model::store::effect::Effect;
 use model::store::options::Options;
 use model::store::prefs::{Motion, Prefs};
 use model::store::storage::{progress, saved_runs};
 use model::view_model::logs::{LogsVm, logs};
+use model::{assets, keyboard};
 use pending_fetch::PendingFetch;
 use redraw_throttle::RedrawThrottle;
 use staged_redraw::StagedRedraw;

@@ -29,6 +29,7 @@ pub mod puzzle;
 pub mod quorum;
 pub mod requests;
 pub mod run_to;
+mod scene;
 pub mod script;
 pub mod settings;
 pub mod share;
@@ -44,3 +45,4 @@ pub mod trace;
 pub mod fixture;
 
 pub use ::story::rich_text;
+pub use scene::Scene;

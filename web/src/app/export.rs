@@ -13,7 +13,13 @@ impl App {
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), Key> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or(keys::NOTICE_NO_PICTURE)?;
-        let svg = || image::svg(&root, &text::caption(store)).ok_or(keys::NOTICE_NO_PICTURE);
+        let svg = || {
+            image::svg(
+                &root,
+                &text::caption(store.scene(), &store.study, &store.view),
+            )
+            .ok_or(keys::NOTICE_NO_PICTURE)
+        };
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
@@ -25,7 +31,10 @@ impl App {
                     files::download(&root, "raftglass.png", &url);
                 });
             }
-            Export::Text => self.copy(ctx, text::describe_state(store)),
+            Export::Text => self.copy(
+                ctx,
+                text::describe_state(store.scene(), &store.study, &store.view),
+            ),
             Export::Script => download("raftglass.raft", &store.view.script.text),
             Export::Run => download("raftglass.raft", &store.run.to_script()),
             Export::LessonProgress => {

@@ -20,7 +20,8 @@ use crate::components::{
     client, header, legend, logs, network_diagram, node, notices, playback_controls, puzzle, start,
     timeline_pane,
 };
-use crate::effects::{self, dropped::Dropped};
+use crate::effects::dropped::Dropped;
+use crate::effects::{self};
 use model::action::{Action, Panel, View};
 use model::i18n::{Locale, keys};
 use model::store::Store;
@@ -29,11 +30,11 @@ use model::store::prefs::Depth;
 use model::store::sizes::MeasuredPane;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::logs::LogsVm;
-use model::view_model::menu;
 use model::view_model::narration::NarrationVm;
 use model::view_model::playback_controls::ControlOptions;
 use model::view_model::rich_text::plain;
-use model::view_model::{self, timeline_pane::tracks};
+use model::view_model::timeline_pane::tracks;
+use model::view_model::{self, menu};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -74,8 +75,20 @@ pub(crate) fn render(
     let layout = Layout {
         store,
         logs,
-        narration: Rc::new(view_model::narration::narration(store)),
-        card: lesson::card(store).map(Rc::new),
+        narration: Rc::new(view_model::narration::narration(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+        )),
+        card: lesson::card(
+            store.scene(),
+            &store.playback,
+            &store.study,
+            &store.view,
+            store.pending.is_some(),
+        )
+        .map(Rc::new),
         dispatch,
         dropped: &dropped,
         locale: prefs.locale,
@@ -172,7 +185,9 @@ impl Layout<'_> {
             headline = format!("{headline} {others}");
         }
         match &self.card {
-            Some(card) => lesson::announcement(self.store, card, headline),
+            Some(card) => {
+                lesson::announcement(self.store.scene(), &self.store.study, card, headline)
+            }
             None => headline,
         }
     }
@@ -205,18 +220,25 @@ impl Layout<'_> {
         }
         let subject = Subject::SidePanel {
             panel: view.panel,
-            is_start_page: view_model::start::start(self.store).is_some(),
+            is_start_page: view_model::start::start(
+                self.store.scene(),
+                self.store.screen(),
+                &self.store.study,
+                &self.store.saved_runs,
+            )
+            .is_some(),
         };
         html! { <Reveal {subject} /> }
     }
 
     fn disabled_rules_warning(&self) -> Html {
-        let warning = view_model::settings::disabled_rules_warning(self.store);
+        let warning = view_model::settings::disabled_rules_warning(self.store.scene());
         header::disabled_rules_warning(warning.as_deref(), self.locale)
     }
 
     fn impossible_logs_warning(&self) -> Html {
-        let warning = view_model::puzzle::warning(self.store);
+        let warning =
+            view_model::puzzle::warning(self.store.scene(), &self.store.study, &self.store.view);
         warning.map_or_else(Html::default, |vm| puzzle::warning(vm, self.locale))
     }
 
@@ -224,11 +246,12 @@ impl Layout<'_> {
     fn edit_logs(&self) -> Html {
         let text = self.store.text(keys::PUZZLE_EDIT);
         let link = |url| puzzle::link("button edit-logs", "edit-logs", url, text);
-        view_model::puzzle::edit_url(self.store).map_or_else(Html::default, link)
+        view_model::puzzle::edit_url(self.store.scene(), &self.store.study, &self.store.view)
+            .map_or_else(Html::default, link)
     }
 
     fn notices(&self) -> Html {
-        let vm = view_model::notices::notices(self.store);
+        let vm = view_model::notices::notices(self.store.scene(), &self.store.view);
         memo(self.props(vm), notices::notices)
     }
 
@@ -247,7 +270,13 @@ impl Layout<'_> {
 
     /// Renders the selected node and its commands.
     fn node(&self) -> Html {
-        memo(self.props(view_model::node::node(self.store)), node::node)
+        memo(
+            self.props(view_model::node::node(
+                self.store.scene(),
+                self.store.screen(),
+            )),
+            node::node,
+        )
     }
 
     /// Renders the logs with the toolbar above them and the legend below.
@@ -265,7 +294,7 @@ impl Layout<'_> {
                     <div class={self.toolbar_classes()}>
                         { self.node() }
                         if self.has_editor_in_toolbar() { { self.edit_logs() } }
-                        { memo(self.props(view_model::client::client(self.store)), client::client) }
+                        { memo(self.props(view_model::client::client(self.store.scene(), self.store.screen(), &self.store.selection, &self.store.client)), client::client) }
                     </div>
                 }
                 { self.impossible_logs_warning() }
@@ -286,7 +315,7 @@ impl Layout<'_> {
                     if !self.has_editor_in_toolbar() { { self.edit_logs() } }
                     // A lesson chooses its own view.
                     if self.card.is_none() && !self.is_legend_crowded() {
-                        { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store), self.dispatch) }
+                        { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store.scene()), self.dispatch) }
                     }
                     <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
                         <u>{ store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
@@ -335,9 +364,10 @@ impl Layout<'_> {
 
     /// Builds the header, which has the choice of view if that does not fit beside the legend.
     fn header(&self) -> view_model::header::HeaderVm {
-        let mut vm = view_model::header::header(self.store);
+        let mut vm =
+            view_model::header::header(self.store.scene(), &self.store.study, &self.store.view);
         if self.is_legend_crowded() && self.store.view.panel != Some(Panel::Library) {
-            vm.view_choices = menu::view_choices(self.store);
+            vm.view_choices = menu::view_choices(self.store.scene());
         }
         vm
     }
@@ -359,7 +389,13 @@ impl Layout<'_> {
 
     /// Renders the start page, if it is shown.
     fn start_page(&self) -> Option<Html> {
-        view_model::start::start(self.store).map(|vm| start::page(&self.props(vm)))
+        view_model::start::start(
+            self.store.scene(),
+            self.store.screen(),
+            &self.store.study,
+            &self.store.saved_runs,
+        )
+        .map(|vm| start::page(&self.props(vm)))
     }
 
     /// Renders the footer with the playback controls and the timeline.
@@ -367,7 +403,7 @@ impl Layout<'_> {
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
-                { memo(self.props(view_model::playback_controls::pace(self.store)), playback_controls::pace) }
+                { memo(self.props(view_model::playback_controls::pace(self.store.scene(), &self.store.playback, &self.store.view)), playback_controls::pace) }
                 { self.timeline() }
             </footer>
         }
@@ -381,20 +417,39 @@ impl Layout<'_> {
             shows_clock,
             step_is_primary: shows_clock
                 && self.narration.suggests_step
-                && view_model::start::start(self.store).is_none(),
+                && view_model::start::start(
+                    self.store.scene(),
+                    self.store.screen(),
+                    &self.store.study,
+                    &self.store.saved_runs,
+                )
+                .is_none(),
         };
-        let vm = view_model::playback_controls::playback_controls(self.store, options);
+        let vm = view_model::playback_controls::playback_controls(
+            self.store.scene(),
+            &self.store.playback,
+            self.store.view.prefs,
+            options,
+        );
         memo(self.props(vm), playback_controls::playback_controls)
     }
 
     /// Renders the timeline.
     fn timeline(&self) -> Html {
         let size = self.store.view.sizes.timeline;
-        let vm = view_model::timeline_pane::timeline(self.store, size.width, size.height);
+        let vm = view_model::timeline_pane::timeline(
+            self.store.scene(),
+            &self.store.playback,
+            &self.store.selection,
+            &self.store.study,
+            &self.store.view,
+            size.width,
+            size.height,
+        );
         html! {
             <Measured pane={MeasuredPane::Timeline} class="timeline-pane" dispatch={self.dispatch.clone()}>
                 { memo(self.props(vm), timeline_pane::pane) }
-                if let Some(vm) = tracks::tracks(self.store, size.width) {
+                if let Some(vm) = tracks::tracks(self.store.scene(), &self.store.view, size.width) {
                     { memo(self.props(vm), timeline_pane::tracks) }
                 }
             </Measured>
@@ -443,7 +498,7 @@ mod tests {
                             Callback::noop(),
                         );
                     }
-                    view_model::text::describe_state(&store);
+                    view_model::text::describe_state(store.scene(), &store.study, &store.view);
                 }
             }
             assert!(store.run.timeline.len() > 100);

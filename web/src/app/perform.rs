@@ -213,7 +213,7 @@ impl App {
             let svg = self.root.cast().and_then(|root| image::svg(&root, &[]));
             window.update(&SpeakerVm {
                 picture: svg.map_or_else(String::new, |svg| svg.text),
-                ..speaker::speaker(&self.store)
+                ..speaker::speaker(self.store.scene(), &self.store.study)
             });
         }
     }

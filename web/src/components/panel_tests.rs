@@ -36,8 +36,13 @@ fn props<T: PartialEq>(vm: T) -> Props<T> {
 #[tokio::test]
 async fn the_headline_has_its_paper_section() {
     let store = store_after(&[Action::Client(Client::ProposeDraft)]);
-    let vm = narration::narration(&store);
-    let facts = super::details::details(&props(model::view_model::details::details(&store)));
+    let vm = narration::narration(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+    );
+    let facts = super::details::details(&props(model::view_model::details::details(store.scene())));
     let html =
         memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
     assert!(
@@ -50,7 +55,14 @@ async fn the_headline_has_its_paper_section() {
 #[tokio::test]
 async fn the_node_tab_is_a_tree_with_one_tab_stop_and_marks_the_next_stage() {
     let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into()]);
-    let vm = model::view_model::node_tree::node_tree(&store).expect("there is a node");
+    let vm = model::view_model::node_tree::node_tree(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+        &store.view,
+    )
+    .expect("there is a node");
     let html = memo::markup(html! { <super::node_tree::NodeTree ..props(vm) /> }).await;
     assert_eq!(html.matches("tabindex=\"0\"").count(), 1, "{html}");
     assert_eq!(html.matches("is-next").count(), 1, "{html}");
@@ -77,9 +89,15 @@ fn the_arrow_keys_expand_enter_leave_and_collapse_a_branch() {
         ("Enter", "raft", true),
     ] {
         let rows = |store: &Store| {
-            model::view_model::node_tree::node_tree(store)
-                .map(|vm| vm.rows)
-                .unwrap_or_default()
+            model::view_model::node_tree::node_tree(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+                &store.view,
+            )
+            .map(|vm| vm.rows)
+            .unwrap_or_default()
         };
         let (next, action) =
             super::node_tree::navigate(&rows(&store), at, key).expect("the tree uses the key");
@@ -101,7 +119,7 @@ async fn a_crashed_node_offers_a_restart_and_no_crash() {
         Action::from(Input::Node(1, NodeInput::Crash)),
         Action::Select(Select::Node(Some(1))),
     ]);
-    let html = markup(node::node(&store), super::node::node).await;
+    let html = markup(node::node(store.scene(), store.screen()), super::node::node).await;
     let restart = html.contains("data-name=\"restart\"") && !html.contains("data-name=\"crash\"");
     assert!(restart, "{html}");
 }
@@ -109,7 +127,11 @@ async fn a_crashed_node_offers_a_restart_and_no_crash() {
 #[tokio::test]
 async fn a_probed_follower_is_paused_with_a_cause() {
     let store = Store::with_scenario("figure-7");
-    let html = markup(progress::progress(&store), super::progress::panel).await;
+    let html = markup(
+        progress::progress(store.scene(), &store.selection),
+        super::progress::panel,
+    )
+    .await;
     let paused = "aria-label=\"paused: waiting for the response to a probe\"";
     for part in ["n1’s Progress", "class=\"chip probe\"", paused] {
         assert!(html.contains(part), "{html}");
@@ -120,7 +142,10 @@ async fn a_probed_follower_is_paused_with_a_cause() {
 async fn the_invalid_line_of_a_script_is_highlighted() {
     let mut store = Store::fresh();
     store.open_script_text("cluster nodes=3\n\nfly\n");
-    let panel = super::script::panel(&props(script::panel(&store)), &Callback::noop());
+    let panel = super::script::panel(
+        &props(script::panel(store.scene(), &store.view)),
+        &Callback::noop(),
+    );
     let html = memo::markup(panel).await;
     let line = "<li class=\"has-error\"><span class=\"line-number\">3</span><code>fly</code></li>";
     assert!(html.contains(line), "{html}");
@@ -135,7 +160,7 @@ async fn the_output_of_a_script_is_compared_with_the_recorded_one() {
         store.reduce(Run::ScriptText(script));
         store.reduce(Run::OpenScript);
         store.reduce(Time::Step);
-        let vm = script::output(&store).expect("a script is played");
+        let vm = script::output(store.scene()).expect("a script is played");
         let html = markup(vm, super::script::output).await;
         assert!(html.contains(verdict) && html.contains(recorded), "{html}");
     }
@@ -153,7 +178,11 @@ async fn the_shortcuts_panel_has_a_row_for_every_binding() {
 #[tokio::test]
 async fn a_notice_with_an_offer_has_a_button() {
     let store = store_after(&[Client::ProposeDraft.into(), Run::SetNodes(5).into()]);
-    let html = markup(notices::notices(&store), super::notices::notices).await;
+    let html = markup(
+        notices::notices(store.scene(), &store.view),
+        super::notices::notices,
+    )
+    .await;
     assert!(html.contains("data-name=\"offer\""), "{html}");
 }
 
@@ -169,7 +198,16 @@ async fn an_answered_card_has_question_answer_and_explanation() {
         store.reduce(Time::Clicker(Direction::Next));
     }
     store.reduce(Time::Clicker(Direction::Next));
-    let card = props(lesson::card(&store).expect("a lesson is open"));
+    let card = props(
+        lesson::card(
+            store.scene(),
+            &store.playback,
+            &store.study,
+            &store.view,
+            store.pending.is_some(),
+        )
+        .expect("a lesson is open"),
+    );
     let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
     let parts = ["In which term", "Answer: 2", "increments its"];
     let offsets = parts.map(|part| html.find(part));
@@ -179,7 +217,8 @@ async fn an_answered_card_has_question_answer_and_explanation() {
 #[tokio::test]
 async fn the_membership_field_explains_its_syntax_and_how_to_submit() {
     let store = store_after(&[Select::Node(Some(1)).into()]);
-    let vm = node::node_panel(&store).expect("a node is selected");
+    let vm = node::node_panel(store.scene(), &store.selection, &store.client)
+        .expect("a node is selected");
     let html = markup(vm, super::node::panel).await;
     assert!(html.contains("type them and press Enter"), "{html}");
     assert!(html.contains("title=\"v4 makes n4 a voter, l4"), "{html}");

@@ -210,8 +210,20 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
             return link.map(Output::Text);
         }
         Call::ExportScript => return Ok(Output::Text(store.run.to_script())),
-        Call::ExportText => return Ok(Output::Text(text::describe_state(store))),
-        Call::ExportSvg => return Ok(Output::Svg(text::caption(store))),
+        Call::ExportText => {
+            return Ok(Output::Text(text::describe_state(
+                store.scene(),
+                &store.study,
+                &store.view,
+            )));
+        }
+        Call::ExportSvg => {
+            return Ok(Output::Svg(text::caption(
+                store.scene(),
+                &store.study,
+                &store.view,
+            )));
+        }
     }
     Ok(Output::Done)
 }

@@ -7,9 +7,8 @@ mod ranking;
 
 use super::prefs::{StopAt, Tab};
 use crate::action::Direction;
-use crate::store::Playback;
-use crate::store::RunState;
 use crate::store::inspection::Inspector;
+use crate::store::{Playback, RunState};
 pub use inspector::text::name as call_name;
 use raft_core::NodeId;
 use raft_core::calls::{self, Call};

@@ -4,9 +4,8 @@ use super::commands::rejection_notice;
 use super::selection::current_leader;
 use crate::action::Client;
 use crate::i18n::keys;
-use crate::store::RunState;
-use crate::store::Selection;
 use crate::store::commands::Commands;
+use crate::store::{RunState, Selection};
 use cluster::input::{Input, InputError, NodeInput, ReadMode, Request};
 use raft_core::StateType;
 

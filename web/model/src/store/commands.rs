@@ -4,10 +4,9 @@ mod rehearsal;
 mod rejection;
 mod start;
 use crate::i18n::Key;
-use crate::store::RunState;
-use crate::store::Selection;
 use crate::store::notice::Args;
 use crate::store::player::Player;
+use crate::store::{RunState, Selection};
 pub(super) use rejection::CausedRejection;
 
 use super::history::Cursor;

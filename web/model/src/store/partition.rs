@@ -1,8 +1,7 @@
 //! The partition editor, in which the user assigns each node to a side.
 use crate::i18n::keys;
-use crate::store::RunState;
-use crate::store::Selection;
 use crate::store::commands::Commands;
+use crate::store::{RunState, Selection};
 use cluster::input::{Input, NetworkInput};
 use std::collections::BTreeMap;
 

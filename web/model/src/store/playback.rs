@@ -5,8 +5,7 @@ mod tour;
 
 use super::Store;
 use super::options::Options;
-use super::prefs::Depth;
-use super::prefs::Motion;
+use super::prefs::{Depth, Motion};
 use super::run_to::Breakpoint;
 use crate::action::Time;
 use crate::store::RunState;

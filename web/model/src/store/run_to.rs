@@ -1,11 +1,9 @@
 //! *Run to a function*: moves to the nearest step in which a chosen function runs.
 use super::notice::Offer;
 use crate::action::{Direction, Time};
-use crate::i18n::Locale;
-use crate::i18n::{args, keys};
-use crate::store::Playback;
-use crate::store::RunState;
+use crate::i18n::{Locale, args, keys};
 use crate::store::inspection::Inspector;
+use crate::store::{Playback, RunState};
 use cluster::input::Input;
 use inspector::catalogue::FUNCTIONS;
 use raft_core::NodeId;

@@ -6,7 +6,6 @@ mod branches;
 #[cfg(test)]
 mod tests;
 
-use super::Store;
 use super::effect::Effect;
 use super::lesson::{Answer, GoalResult, Lesson, LessonFiles};
 use super::notice::Offer;
@@ -14,12 +13,11 @@ use super::path::PathPosition;
 use super::run::RunState;
 use super::setup::{NODE_COUNTS, ScriptDraft, Setup, Source, is_built_in_scenario};
 use super::storage::{Digest, NotSaved, SaveProblem};
-use super::thumbnail;
+use super::{Store, thumbnail};
 use crate::action::{Run, Study};
 use crate::i18n::keys;
-use crate::store::StudyState;
-use crate::store::ViewState;
 use crate::store::player::Player;
+use crate::store::{StudyState, ViewState};
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
 use script::{self, OpenOptions};

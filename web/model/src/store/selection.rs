@@ -5,9 +5,8 @@ use super::prefs::Tab;
 use super::{Store, replace};
 use crate::action::{Hover, Select};
 use crate::i18n::keys;
-use crate::store::RunState;
-use crate::store::StudyState;
 use crate::store::inspection::Inspector;
+use crate::store::{RunState, StudyState};
 use cluster::view::NodeView;
 use raft_core::StateType;
 

@@ -1,7 +1,6 @@
 //! Tests how actions change the store.
 use super::*;
-use crate::action::Time;
-use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, View};
+use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, Time, View};
 use crate::i18n::{Locale, keys};
 use crate::store::client::RequestEdit;
 use crate::store::playback::Speed;
@@ -290,7 +289,7 @@ fn actions_on_known_and_unknown_ids_do_not_panic() {
 fn stepping_by_headline_has_the_same_stops_both_ways() {
     let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
     store.reduce(Client::ProposeDraft);
-    let headline = |store: &Store| crate::view_model::narration::headline(store);
+    let headline = |store: &Store| crate::view_model::narration::headline(store.scene());
     let mut stops = vec![(store.position(), headline(&store))];
     while !stops.iter().any(|(_, text)| text.contains("The client")) {
         store.reduce(Time::Step);

@@ -1,8 +1,7 @@
 //! Builds the URLs that lead back to the current step.
 use super::Store;
 use super::catalogue::{self, LessonLocation};
-use crate::store::RunState;
-use crate::store::StudyState;
+use crate::store::{RunState, StudyState};
 use course::link::{Link, LinkError};
 
 impl StudyState {

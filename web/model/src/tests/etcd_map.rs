@@ -184,7 +184,14 @@ fn check_field(row: &Row) -> Result<String, String> {
     };
     ensure(store.notice_keys().is_empty(), "its link shows a notice")?;
     let is_open = store.screen().shows_tabs() && store.view.prefs.tab == Tab::Node;
-    let tab = node_tree(&store).filter(|_| is_open);
+    let tab = node_tree(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+        &store.view,
+    )
+    .filter(|_| is_open);
     let is_visible = tab.is_some_and(|tab| tab.rows.iter().any(|row| row.is_selected));
     ensure(is_visible, "its link does not show it in the Node tab")?;
     // The elements of a list are listed under the name of their type.

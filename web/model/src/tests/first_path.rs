@@ -175,6 +175,9 @@ fn the_header_names_the_path_in_every_lesson_and_in_the_exam() {
     let count = path::steps(PATH).expect("the path is valid").len();
     follow(Locale::EN, |store, index| {
         let expected = format!("Raft in an hour {}/{count}", index + 1);
-        assert_eq!(crate::view_model::header::header(store).subtitle, expected);
+        assert_eq!(
+            crate::view_model::header::header(store.scene(), &store.study, &store.view).subtitle,
+            expected
+        );
     });
 }

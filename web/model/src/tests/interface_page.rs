@@ -80,7 +80,8 @@ fn topic_row(topic: &library::TopicVm) -> String {
 fn library_lists() -> String {
     let (lessons, challenges) = (numbered_items(LESSONS), numbered_items(CHALLENGES));
     let paths: Vec<String> = path::names().map(path_row).collect();
-    let topics = library::library(&Store::fresh()).topics;
+    let store = Store::fresh();
+    let topics = library::library(store.scene(), &store.study, &[]).topics;
     let scenarios: usize = topics.iter().map(|topic| topic.scenarios.len()).sum();
     let topics: Vec<String> = topics.iter().map(topic_row).collect();
     [

@@ -10,8 +10,10 @@ use super::inspected::Inspected;
 use super::{inspector_texts, labels};
 use crate::action::Table;
 use crate::i18n::{args, keys};
-use crate::store::Store;
 use crate::store::calls::{SelectedCall, StepCalls, call_name};
+use crate::store::playback::Playback;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use inspector::catalogue;
 use raft_core::calls::{Call, NoteKind, Value};
 use source::{FunctionText, SourceVm};
@@ -69,48 +71,48 @@ pub struct SelectedCallVm {
 }
 
 /// Builds the Calls tab.
-pub fn calls(store: &Store) -> CallsVm {
-    if store.lab().recording().is_some() {
+pub fn calls(scene: Scene, playback: &Playback, view: &ViewState) -> CallsVm {
+    if scene.lab().recording().is_some() {
         return CallsVm {
             is_trace: true,
-            note: Some(store.text(keys::CALLS_TRACE)),
+            note: Some(scene.text(keys::CALLS_TRACE)),
             ..CallsVm::default()
         };
     }
-    let selected = store.playback.selected_call(&store.run);
-    let earlier = store.view.shows_earlier_calls.then(|| {
+    let selected = playback.selected_call(scene.run);
+    let earlier = view.shows_earlier_calls.then(|| {
         // The list would change in every frame.
-        let steps = if store.playback.is_between_stops() {
+        let steps = if playback.is_between_stops() {
             &[]
         } else {
-            store.run.earlier_calls(store.view.prefs.stop)
+            scene.run.earlier_calls(view.prefs.stop)
         };
-        steps.iter().map(|step| earlier_row(store, step)).collect()
+        steps.iter().map(|step| earlier_row(scene, step)).collect()
     });
     CallsVm {
         is_trace: false,
-        note: note(store, selected.as_ref()),
+        note: note(scene, playback, selected.as_ref()),
         earlier,
         rows: selected
             .as_ref()
-            .map_or_else(Vec::new, |it| rows(store, it)),
-        selected: selected.map(|it| Rc::new(details(store, &it))),
+            .map_or_else(Vec::new, |it| rows(scene, it)),
+        selected: selected.map(|it| Rc::new(details(scene, &it))),
     }
 }
 
-fn note(store: &Store, selected: Option<&SelectedCall>) -> Option<String> {
-    if store.playback.is_between_stops() && store.playback.is_playing_on() {
-        return Some(store.text(match selected {
+fn note(scene: Scene, playback: &Playback, selected: Option<&SelectedCall>) -> Option<String> {
+    if playback.is_between_stops() && playback.is_playing_on() {
+        return Some(scene.text(match selected {
             Some(_) => keys::CALLS_LAST_STOP,
             None => keys::CALLS_PLAYING,
         }));
     }
     let Some(selected) = selected else {
-        return (!store.playback.is_between_stops()).then(|| store.text(keys::CALLS_NONE));
+        return (!playback.is_between_stops()).then(|| scene.text(keys::CALLS_NONE));
     };
     let (page, count) = (page(selected), selected.step.calls.len());
     let (first, last) = (page.start + 1, page.end);
-    (count > MAX_ROWS).then(|| store.fill(keys::CALLS_PAGE, args![first, last, count]))
+    (count > MAX_ROWS).then(|| scene.fill(keys::CALLS_PAGE, args![first, last, count]))
 }
 
 /// Returns the indexes of the calls on the page of the selected call.
@@ -119,11 +121,11 @@ fn page(selected: &SelectedCall) -> std::ops::Range<usize> {
     start..selected.step.calls.len().min(start + MAX_ROWS)
 }
 
-fn rows(store: &Store, selected: &SelectedCall) -> Vec<CallRowVm> {
+fn rows(scene: Scene, selected: &SelectedCall) -> Vec<CallRowVm> {
     let (step, mut node, mut message) = (&selected.step, None, None);
     let row = |index: usize| {
         let call = &step.calls[index];
-        let mut row = row(store, step, index);
+        let mut row = row(scene, step, index);
         row.is_selected = index == selected.index;
         if node.replace(call.node) == Some(call.node) {
             row.node.clear();
@@ -141,15 +143,15 @@ fn rows(store: &Store, selected: &SelectedCall) -> Vec<CallRowVm> {
 }
 
 /// Returns the row that stands for an earlier step: its first call, or the stage of a Ready.
-fn earlier_row(store: &Store, step: &StepCalls) -> CallRowVm {
+fn earlier_row(scene: Scene, step: &StepCalls) -> CallRowVm {
     let is_stage = step.calls.len() > 1 && step.calls[0].function.etcd == "serveChannels";
     CallRowVm {
         depth: 0,
-        ..row(store, step, usize::from(is_stage))
+        ..row(scene, step, usize::from(is_stage))
     }
 }
 
-fn row(store: &Store, step: &StepCalls, index: usize) -> CallRowVm {
+fn row(scene: Scene, step: &StepCalls, index: usize) -> CallRowVm {
     let call = &step.calls[index];
     let name = call_name(call);
     CallRowVm {
@@ -165,7 +167,7 @@ fn row(store: &Store, step: &StepCalls, index: usize) -> CallRowVm {
         is_part: call.function.etcd.is_empty(),
         arguments: arguments(call),
         result: call.result().map(value_text),
-        explanation: inspector_texts::get(Table::Functions, store.locale(), name),
+        explanation: inspector_texts::get(Table::Functions, scene.locale, name),
         is_selected: false,
     }
 }
@@ -196,17 +198,17 @@ fn arguments(call: &Call) -> String {
     }
 }
 
-fn details(store: &Store, selected: &SelectedCall) -> SelectedCallVm {
+fn details(scene: Scene, selected: &SelectedCall) -> SelectedCallVm {
     let name = call_name(selected.call());
-    let targets = Inspected::for_call(store, selected).describe(store.locale());
+    let targets = Inspected::for_call(scene, selected).describe(scene.locale);
     SelectedCallVm {
         link: catalogue::find(name).map(|go| {
             // The directory is left out, so that the function's name fits beside the link.
             let file = go.file.rsplit('/').next().unwrap_or_default();
             (format!("{file}:{}", go.line), go.url())
         }),
-        explanation: inspector_texts::get(Table::Functions, store.locale(), name),
-        highlights: (!targets.is_empty()).then(|| store.fill(keys::CALLS_USES, args![targets])),
+        explanation: inspector_texts::get(Table::Functions, scene.locale, name),
+        highlights: (!targets.is_empty()).then(|| scene.fill(keys::CALLS_USES, args![targets])),
         source: source::source(selected.call()),
     }
 }

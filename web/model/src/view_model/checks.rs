@@ -1,5 +1,5 @@
 //! The safety properties of the paper's Figure 3, which are checked after every input.
-use crate::store::Store;
+use crate::view_model::Scene;
 use ::story::invariant_key;
 use cluster::event::Violation;
 
@@ -15,28 +15,28 @@ pub struct ChecksVm {
 }
 
 /// Returns the translated name of an invariant, or `name` itself if there is no translation.
-pub fn invariant_label(store: &Store, name: &str) -> String {
-    invariant_key(name).map_or_else(|| name.to_owned(), |key| store.text(key))
+pub fn invariant_label(scene: Scene, name: &str) -> String {
+    invariant_key(name).map_or_else(|| name.to_owned(), |key| scene.text(key))
 }
 
 /// Returns the checked invariants and their violations at the current position.
-pub fn checks(store: &Store) -> ChecksVm {
-    let lab = store.lab();
-    let name = |invariant| invariant_label(store, invariant);
+pub fn checks(scene: Scene) -> ChecksVm {
+    let lab = scene.lab();
+    let name = |invariant| invariant_label(scene, invariant);
     let violations = lab
         .violations()
         .iter()
-        .map(|each| describe_violation(store, each));
+        .map(|each| describe_violation(scene, each));
     ChecksVm {
         violations: violations.collect(),
-        has_initial_logs: store.run.log_check.logs != ::script::InitialLogs::Empty,
+        has_initial_logs: scene.run.log_check.logs != ::script::InitialLogs::Empty,
         checked: lab.checked_invariants().into_iter().map(name).collect(),
     }
 }
 
 /// Returns the name of the violated invariant, followed by the evidence.
-pub fn describe_violation(store: &Store, violation: &Violation) -> String {
-    let name = invariant_label(store, violation.invariant);
+pub fn describe_violation(scene: Scene, violation: &Violation) -> String {
+    let name = invariant_label(scene, violation.invariant);
     format!("{name}: {}", violation.evidence)
 }
 

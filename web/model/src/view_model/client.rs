@@ -3,8 +3,10 @@ use super::labels::{self, Choice};
 use super::style::Tone;
 use crate::action::{Action, Client};
 use crate::i18n::{args, keys};
-use crate::store::Store;
-use crate::store::client::RequestEdit;
+use crate::store::client::{ClientState, RequestEdit};
+use crate::store::screen::Screen;
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 use cluster::input::Request;
 use cluster::view::{RequestOutcome, RequestView};
 
@@ -36,8 +38,8 @@ pub struct OutcomeVm {
 
 /// Returns the outcome of the most recent write among the pending requests and the last
 /// [`MAX_FINISHED_REQUESTS`] finished ones.
-fn last_write_outcome(store: &Store) -> Option<OutcomeVm> {
-    let lab = store.lab();
+fn last_write_outcome(scene: Scene) -> Option<OutcomeVm> {
+    let lab = scene.lab();
     let is_write = |request: &&RequestView| !matches!(request.request, Request::Get { .. });
     let (open, finished) = (
         lab.open_requests(),
@@ -62,7 +64,7 @@ fn last_write_outcome(store: &Store) -> Option<OutcomeVm> {
         .collect();
     let args = args![value, count = waiting];
     Some(OutcomeVm {
-        text: store.fill(key, args),
+        text: scene.fill(key, args),
         tone,
     })
 }
@@ -73,45 +75,53 @@ const MAX_VALUE_CHARS: usize = 20;
 const MAX_FINISHED_REQUESTS: usize = 8;
 
 /// Builds the proposal field.
-pub fn client(store: &Store) -> ClientVm {
-    let button = match store.selection.default_via(&store.run) {
-        Some(node) => store.fill(keys::CLIENT_PROPOSE_TO, args![node = labels::node(node)]),
-        None => store.text(keys::CLIENT_PROPOSE),
+pub fn client(
+    scene: Scene,
+    screen: Screen,
+    selection: &Selection,
+    client: &ClientState,
+) -> ClientVm {
+    let button = match selection.default_via(scene.run) {
+        Some(node) => scene.fill(keys::CLIENT_PROPOSE_TO, args![node = labels::node(node)]),
+        None => scene.text(keys::CLIENT_PROPOSE),
     };
     ClientVm {
-        draft: store.client.draft.clone(),
-        suggestion: store.run.suggested_proposal(),
+        draft: client.draft.clone(),
+        suggestion: scene.run.suggested_proposal(),
         button,
-        last_write_outcome: last_write_outcome(store),
-        accepts_input: store.screen().accepts_input(),
-        can_cause_rejection: store.screen().can_cause_rejection(),
+        last_write_outcome: last_write_outcome(scene),
+        accepts_input: scene.accepts_input,
+        can_cause_rejection: screen.can_cause_rejection(),
     }
 }
 
 /// Returns the choices for the node that receives a request: automatic, or a specific node.
-pub fn target_node_choices(store: &Store) -> Vec<Choice> {
-    let default = store
-        .selection
-        .default_via(&store.run)
+pub fn target_node_choices(
+    scene: Scene,
+    selection: &Selection,
+    client: &ClientState,
+) -> Vec<Choice> {
+    let default = selection
+        .default_via(scene.run)
         .map_or_else(|| "–".to_owned(), labels::node);
-    let key = if store.run.leader().is_some() {
+    let key = if scene.run.leader().is_some() {
         keys::CLIENT_VIA_LEADER
     } else {
         keys::CLIENT_VIA_ANY
     };
     let automatic = Choice {
-        label: store.fill(key, args![node = default]),
-        selected: store.client.request.via.is_none(),
+        label: scene.fill(key, args![node = default]),
+        selected: client.request.via.is_none(),
         action: Action::Client(Client::Edit(RequestEdit::Via(None))),
     };
-    let nodes = store.lab().nodes();
+    let nodes = scene.lab().nodes();
     let by_id = nodes.iter().map(|node| Choice {
         label: format!(
             "{} · {}",
             labels::node(node.id),
-            labels::role(store.locale(), node)
+            labels::role(scene.locale, node)
         ),
-        selected: store.client.request.via == Some(node.id),
+        selected: client.request.via == Some(node.id),
         action: Action::Client(Client::Edit(RequestEdit::Via(Some(node.id)))),
     });
     std::iter::once(automatic).chain(by_id).collect()

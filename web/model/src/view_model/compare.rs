@@ -6,14 +6,14 @@ pub mod strategies;
 use super::labels::{self, Choice, time};
 use crate::action::{Action, Run, Time};
 use crate::i18n::{Locale, args, keys};
-use crate::store::Store;
+use crate::store::screen::Screen;
+use crate::view_model::Scene;
 use crate::view_model::menu::branch_name;
 use ::story::narration;
 use cluster::view::NodeView;
 use mini_log::{IndexWindow, MiniLogVm};
 use strategies::StrategiesVm;
-use timeline::Timeline;
-use timeline::diff;
+use timeline::{Timeline, diff};
 
 /// The content of the comparison panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,32 +54,32 @@ pub struct NodeComparisonVm {
 }
 
 /// Builds the comparison panel.
-pub fn compare(store: &Store) -> CompareVm {
-    let comparison = &store.run.comparison;
+pub fn compare(scene: Scene, screen: Screen) -> CompareVm {
+    let comparison = &scene.run.comparison;
     let compared = comparison.branch.as_ref();
     let selected_branch = compared.map(|branch| branch.index);
     let none = Choice {
-        label: store.text(keys::COMPARE_NONE),
+        label: scene.text(keys::COMPARE_NONE),
         selected: selected_branch.is_none(),
         action: Action::Run(Run::CompareBranch(None)),
     };
-    let branches = store.run.timeline.branches().iter().enumerate();
+    let branches = scene.run.timeline.branches().iter().enumerate();
     let branches = branches.map(|(number, branch)| Choice {
-        label: branch_name(store, branch),
+        label: branch_name(scene, branch),
         selected: selected_branch == Some(number),
         action: Action::Run(Run::CompareBranch(Some(number))),
     });
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
-        branch: compared.map(|branch| compare_with_branch(store, &branch.timeline)),
-        strategies: strategies::strategies(store),
+        branch: compared.map(|branch| compare_with_branch(scene, &branch.timeline)),
+        strategies: strategies::strategies(scene, screen),
     }
 }
 
 /// Compares the current run with `branch`, node by node.
-fn compare_with_branch(store: &Store, branch: &Timeline) -> BranchVm {
-    let locale = store.locale();
-    let (current, other_run) = (store.lab(), branch.lab());
+fn compare_with_branch(scene: Scene, branch: &Timeline) -> BranchVm {
+    let locale = scene.locale;
+    let (current, other_run) = (scene.lab(), branch.lab());
     let mut rows: Vec<NodeComparisonVm> = Vec::new();
     let (nodes, others) = (current.nodes(), other_run.nodes());
     let window = IndexWindow::covering(nodes.iter().chain(&others));
@@ -95,7 +95,7 @@ fn compare_with_branch(store: &Store, branch: &Timeline) -> BranchVm {
             logs: mini_log::mini_logs([(current, Some(&node)), (other_run, other)], window),
         });
     }
-    let first = diff::first_difference(&store.run.timeline, branch);
+    let first = diff::first_difference(&scene.run.timeline, branch);
     let sentence = |events: &[cluster::event::Event]| {
         let sentence = narration::describe_events(locale, events)
             .into_iter()
@@ -103,11 +103,11 @@ fn compare_with_branch(store: &Store, branch: &Timeline) -> BranchVm {
         sentence.map_or_else(|| "–".to_owned(), |sentence| sentence.text)
     };
     let divergence = match &first {
-        None => store.text(keys::COMPARE_SAME),
+        None => scene.text(keys::COMPARE_SAME),
         Some(first) => {
-            let event = store.run.timeline.summary_at(first.position).ordinal;
+            let event = scene.run.timeline.summary_at(first.position).ordinal;
             let (current, other_run) = (sentence(&first.left), sentence(&first.right));
-            store.fill(
+            scene.fill(
                 keys::COMPARE_PARTS,
                 args![event, here = current, there = other_run],
             )
@@ -140,6 +140,7 @@ fn describe_node(locale: Locale, node: &NodeView) -> String {
 mod tests {
     use super::*;
     use crate::action::Client;
+    use crate::store::Store;
     use cluster::input::{Input, NodeInput};
 
     #[test]
@@ -151,7 +152,9 @@ mod tests {
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));
         store.reduce(Run::CompareBranch(Some(0)));
-        let shown = compare(&store).branch.expect("a branch is being compared");
+        let shown = compare(store.scene(), store.screen())
+            .branch
+            .expect("a branch is being compared");
         assert!(
             shown.divergence.contains("n2 crashes"),
             "{}",
@@ -160,7 +163,9 @@ mod tests {
         assert_eq!(shown.seek, Some(Action::Time(Time::Seek(fork + 1))));
         assert!(shown.rows[1].differs, "{:?}", shown.rows);
         store.repeat(30, Time::Step);
-        let shown = compare(&store).branch.expect("a branch is being compared");
+        let shown = compare(store.scene(), store.screen())
+            .branch
+            .expect("a branch is being compared");
         let mut logs = shown
             .rows
             .into_iter()

@@ -4,8 +4,8 @@ use super::labels::{self, Field, time};
 use super::message;
 use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
-use crate::store::Store;
 use crate::store::prefs::Depth;
+use crate::view_model::Scene;
 use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
 
 /// Number of earlier steps that are listed.
@@ -37,11 +37,11 @@ pub struct RecentStepVm {
 }
 
 /// Builds the details. Only the etcd view has the minor events.
-pub fn details(store: &Store) -> DetailsVm {
-    let locale = store.locale();
-    let is_etcd_view = store.screen().depth() == Depth::Etcd;
-    let past = recent_steps(store);
-    let timeline = &store.run.timeline;
+pub fn details(scene: Scene) -> DetailsVm {
+    let locale = scene.locale;
+    let is_etcd_view = scene.depth == Depth::Etcd;
+    let past = recent_steps(scene);
+    let timeline = &scene.run.timeline;
     // The events that separate two runs in a trace file did not happen in either run.
     let boundary = timeline.lab().recording().and_then(|it| it.run_boundary());
     let recorded = timeline
@@ -62,12 +62,12 @@ pub fn details(store: &Store) -> DetailsVm {
     let section = main_description.source.map_or("", |source| source.section);
     DetailsVm {
         events: listed
-            .map(|(_, event)| labels::event_text(locale, store.screen().depth(), &event.text))
+            .map(|(_, event)| labels::event_text(locale, scene.depth, &event.text))
             .collect(),
         fields: if is_etcd_view {
             main_description.fields
         } else {
-            with_paper_names(store, main_description.fields)
+            with_paper_names(scene, main_description.fields)
         },
         section: (!section.is_empty())
             .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),
@@ -76,37 +76,37 @@ pub fn details(store: &Store) -> DetailsVm {
 }
 
 /// Gives the fields of an event the names that the paper's Figure 2 has for them.
-fn with_paper_names(store: &Store, fields: Vec<Field>) -> Vec<Field> {
+fn with_paper_names(scene: Scene, fields: Vec<Field>) -> Vec<Field> {
     let rename = |field: Field| match field.name.as_str() {
         "Match" => Field::new("matchIndex", field.value),
         "Next" => Field::new("nextIndex", field.value),
         "Commit" => Field::new("commitIndex", field.value),
         "MsgApp.LogTerm" => Field::new("prevLogTerm", field.value),
         // Figure 2 has no hint.
-        "MsgAppResp.LogTerm" => Field::new(store.text(keys::FIELD_HINT_TERM), field.value),
+        "MsgAppResp.LogTerm" => Field::new(scene.text(keys::FIELD_HINT_TERM), field.value),
         _ => field,
     };
     // In a message, the paper's name for a field depends on the message type.
-    message::renamed_fields(store, &fields)
+    message::renamed_fields(scene, &fields)
         .unwrap_or_else(|| fields.into_iter().map(rename).collect())
 }
 
 /// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
 /// last is kept.
-pub fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
+pub fn recent_steps(scene: Scene) -> Vec<RecentStepVm> {
     let mut later_headline = None;
-    let steps = store.run.recent.headlines.iter().rev();
+    let steps = scene.run.recent.headlines.iter().rev();
     steps
-        .filter(|(position, _)| *position < store.position())
+        .filter(|(position, _)| *position < scene.position())
         .filter(|(_, description)| {
             later_headline.replace(description.headline) != Some(description.headline)
         })
         .take(MAX_PAST)
         .map(|(position, description)| {
-            let at = time(store.run.timeline.summary_at(*position).at_ms);
+            let at = time(scene.run.timeline.summary_at(*position).at_ms);
             RecentStepVm {
                 time: at.trim_end_matches(" s").to_owned(),
-                text: description.headline_text(store.locale()),
+                text: description.headline_text(scene.locale),
                 action: Action::Time(Time::Seek(*position)),
             }
         })

@@ -141,8 +141,14 @@ impl<'a> DiagramContext<'a> {
             presenting: store.view.presentation.presenting,
             in_lesson: store.study.lesson.is_some(),
             is_embedded: store.view.embed.is_embedded,
-            highlights: LessonHighlights::from_store(store),
-            inspected: Inspected::from_store(store),
+            highlights: LessonHighlights::new(&store.study),
+            inspected: Inspected::new(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+                store.view.prefs,
+            ),
         }
     }
 

@@ -3,9 +3,11 @@
 use super::labels::Choice;
 use crate::action::Panel;
 use crate::i18n::{self, Key, Locale, args, keys};
-use crate::store::Store;
+use crate::store::lesson::StudyState;
 use crate::store::setup::{DEFAULT_SCENARIO, Source};
+use crate::store::view::ViewState;
 use crate::store::{catalogue, path};
+use crate::view_model::Scene;
 use course::lesson::Kind;
 
 /// The content of the header.
@@ -27,30 +29,30 @@ pub struct HeaderVm {
 }
 
 /// Builds the header.
-pub fn header(store: &Store) -> HeaderVm {
-    let lesson = store.study.lesson.as_ref();
+pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
+    let lesson = study.lesson.as_ref();
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
-    let position = position.map(|position| path_progress(store.locale(), position));
+    let position = position.map(|position| path_progress(scene.locale, position));
     HeaderVm {
-        title: title(store),
+        title: title(scene, study),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
             _ if position.is_some() => position.unwrap_or_default(),
-            (Some(number), Some(Kind::Lesson)) => store.fill(keys::HEADER_LESSON, args![number]),
-            (Some(_), Some(_)) => store.text(keys::HEADER_CHALLENGE),
+            (Some(number), Some(Kind::Lesson)) => scene.fill(keys::HEADER_LESSON, args![number]),
+            (Some(_), Some(_)) => scene.text(keys::HEADER_CHALLENGE),
             _ => String::new(),
         },
-        disabled_rules_warning: super::settings::disabled_rules_warning(store),
+        disabled_rules_warning: super::settings::disabled_rules_warning(scene),
         leave: lesson.map(|lesson| match lesson.kind {
             Kind::Challenge => keys::LESSON_LEAVE_CHALLENGE,
             Kind::Lesson => keys::LESSON_LEAVE,
         }),
-        open_panel: store.view.panel,
+        open_panel: view.panel,
         other_locale: Locale::all()
-            .find(|locale| *locale != store.locale())
+            .find(|locale| *locale != scene.locale)
             .unwrap_or_default(),
-        view_choices: if store.view.is_small() && lesson.is_none() {
-            super::menu::view_choices(store)
+        view_choices: if view.is_small() && lesson.is_none() {
+            super::menu::view_choices(scene)
         } else {
             Vec::new()
         },
@@ -70,15 +72,15 @@ fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
 }
 
 /// Returns the title of the open lesson or scenario, or the size of the default cluster.
-pub fn title(store: &Store) -> String {
-    let locale = store.locale();
-    let lesson = store.study.lesson.as_ref();
+pub fn title(scene: Scene, study: &StudyState) -> String {
+    let locale = scene.locale;
+    let lesson = study.lesson.as_ref();
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
         return text.title.clone();
     }
-    match &store.run.setup.source {
-        Source::Custom(_) if store.lab().recording().is_some() => store.text(keys::SCENARIO_TRACE),
-        source => run_name(locale, source, store.lab().nodes().len()),
+    match &scene.run.setup.source {
+        Source::Custom(_) if scene.lab().recording().is_some() => scene.text(keys::SCENARIO_TRACE),
+        source => run_name(locale, source, scene.lab().nodes().len()),
     }
 }
 
@@ -99,15 +101,22 @@ pub fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
 mod tests {
     use super::*;
     use crate::action::Study;
+    use crate::store::Store;
     use crate::store::fixture::lesson_files;
 
     #[test]
     fn the_leave_button_names_a_lesson_or_a_challenge() {
         let mut store = Store::fresh();
-        assert_eq!(header(&store).leave, None);
+        assert_eq!(header(store.scene(), &store.study, &store.view).leave, None);
         store.reduce(Study::Start(Box::new(lesson_files("02-an-election"))));
-        assert_eq!(header(&store).leave, Some(keys::LESSON_LEAVE));
+        assert_eq!(
+            header(store.scene(), &store.study, &store.view).leave,
+            Some(keys::LESSON_LEAVE)
+        );
         store.study.lesson.as_mut().expect("it is open").kind = Kind::Challenge;
-        assert_eq!(header(&store).leave, Some(keys::LESSON_LEAVE_CHALLENGE));
+        assert_eq!(
+            header(store.scene(), &store.study, &store.view).leave,
+            Some(keys::LESSON_LEAVE_CHALLENGE)
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
 //! question.
-use crate::store::Store;
+use crate::store::lesson::StudyState;
 use raft_core::{Index, NodeId};
 use script::{AnswerKind, Datum};
 
@@ -52,9 +52,9 @@ pub struct LessonHighlights {
 
 impl LessonHighlights {
     /// Returns the highlights of the current card; empty outside a lesson.
-    pub fn from_store(store: &Store) -> Self {
+    pub fn new(study: &StudyState) -> Self {
         let mut highlights = LessonHighlights::default();
-        let Some(lesson) = &store.study.lesson else {
+        let Some(lesson) = &study.lesson else {
             return highlights;
         };
         highlights.focus = lesson

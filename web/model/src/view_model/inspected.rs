@@ -5,9 +5,12 @@ use super::calls::source::FunctionText;
 use super::calls::syntax::{self, TokenKind};
 use super::{labels, node_tree};
 use crate::i18n::Locale;
-use crate::store::Store;
 use crate::store::calls::{SelectedCall, call_name};
-use crate::store::prefs::{Depth, Tab};
+use crate::store::playback::Playback;
+use crate::store::prefs::{Depth, Prefs, Tab};
+use crate::store::screen::Screen;
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 use inspector::fields;
 use raft_core::calls::{Call, Value};
 use raft_core::{Index, NONE, NodeId};
@@ -54,26 +57,31 @@ pub struct Inspected(Vec<(NodeId, Target)>);
 impl Inspected {
     /// Returns the highlights of the open tab. To stay simple, the Paper view has none for a call
     /// that nobody chose.
-    pub fn from_store(store: &Store) -> Self {
-        if store.view.prefs.tab == Tab::Node && store.screen().shows_tabs() {
-            return Self::for_field(store).unwrap_or_default();
+    pub fn new(
+        scene: Scene,
+        screen: Screen,
+        playback: &Playback,
+        selection: &Selection,
+        prefs: Prefs,
+    ) -> Self {
+        if prefs.tab == Tab::Node && screen.shows_tabs() {
+            return Self::for_field(scene, screen, selection).unwrap_or_default();
         }
-        let is_shown = store.screen().shows_calls()
-            && !store.playback.is_between_stops()
-            && !store.playback.is_playing_freely(&store.run);
+        let is_shown = screen.shows_calls()
+            && !playback.is_between_stops()
+            && !playback.is_playing_freely(scene.run);
         let selected = is_shown
-            .then(|| store.playback.selected_call(&store.run))
+            .then(|| playback.selected_call(scene.run))
             .flatten();
-        let selected =
-            selected.filter(|call| call.is_chosen || store.screen().depth() == Depth::Etcd);
+        let selected = selected.filter(|call| call.is_chosen || scene.depth == Depth::Etcd);
         selected
-            .map(|call| Self::for_call(store, &call))
+            .map(|call| Self::for_call(scene, &call))
             .unwrap_or_default()
     }
 
     /// Returns the marker or the entries that show the field selected in the Node tab, if any do.
-    fn for_field(store: &Store) -> Option<Self> {
-        let (node, target) = node_tree::selected_target(store)?;
+    fn for_field(scene: Scene, screen: Screen, selection: &Selection) -> Option<Self> {
+        let (node, target) = node_tree::selected_target(scene, screen, selection)?;
         Some(Self(vec![match target {
             fields::Target::Committed => (node, Target::Committed),
             fields::Target::Applied => (node, Target::Applied),
@@ -87,7 +95,7 @@ impl Inspected {
     }
 
     /// Returns the entries in a call's arguments and result, and the markers that its lines use.
-    pub fn for_call(store: &Store, selected: &SelectedCall) -> Self {
+    pub fn for_call(scene: Scene, selected: &SelectedCall) -> Self {
         let (call, mut inspected) = (selected.call(), Self::default());
         let peer = std::iter::once(call)
             .chain(selected.callers())
@@ -95,7 +103,7 @@ impl Inspected {
         // The indexes that a `Progress` works with refer to the follower's log.
         let is_progress = call.function.file.ends_with("progress.rs");
         let log = peer.filter(|_| is_progress).unwrap_or(call.node);
-        let last_index = store.run.node(log).map_or(0, |node| node.log.last);
+        let last_index = scene.run.node(log).map_or(0, |node| node.log.last);
         for value in call.arguments().chain(call.result()) {
             inspected.add_entries(log, last_index, value);
         }

@@ -3,13 +3,15 @@ mod question;
 
 use super::labels;
 use crate::i18n::{self, Locale, args, keys};
+use crate::store::catalogue;
 use crate::store::embedding::{Controls, Pane};
-use crate::store::lesson::Lesson;
+use crate::store::lesson::{Lesson, StudyState};
+use crate::store::playback::Playback;
 use crate::store::setup::is_built_in_scenario;
-use crate::store::{Store, catalogue};
-use course::lesson::Kind;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 pub use course::lesson::{Block, Inline};
-use course::lesson::{Card, Text};
+use course::lesson::{Card, Kind, Text};
 pub use question::{OptionVm, QuestionVm, right_answer};
 use question::{datum_text, question_vm};
 use script::{AnswerKind, Datum};
@@ -89,9 +91,15 @@ pub struct GoalDoneVm {
 }
 
 /// Builds the current card. Returns `None` if no lesson is open.
-pub fn card(store: &Store) -> Option<CardVm> {
-    let lesson = store.study.lesson.as_ref()?;
-    let locale = store.view.prefs.locale;
+pub fn card(
+    scene: Scene,
+    playback: &Playback,
+    study: &StudyState,
+    view: &ViewState,
+    is_loading: bool,
+) -> Option<CardVm> {
+    let lesson = study.lesson.as_ref()?;
+    let locale = scene.locale;
     let text = lesson.text(locale)?;
     let card = lesson.card(locale)?;
     let (at, count) = (lesson.card_index + 1, lesson.card_count());
@@ -99,29 +107,26 @@ pub fn card(store: &Store) -> Option<CardVm> {
     // A lesson without a summary can end with a question, whose answer comes before the score.
     let is_last = at == count && !is_open;
     // A presentation does not end with a button to the library.
-    let is_last_slide = store.view.presentation.presenting
+    let is_last_slide = view.presentation.presenting
         && lesson.is_on_last_card()
-        && store
-            .study
-            .next_path_step(store.pending.is_some())
-            .is_none()
+        && study.next_path_step(is_loading).is_none()
         && lesson.next_lesson_id().is_none();
     Some(CardVm {
         lesson: text.title.clone(),
         number: at,
         card_count: count,
-        progress_text: progress_text(store, lesson, text),
-        title: card_title(store, lesson, card),
+        progress_text: progress_text(scene, view, lesson, text),
+        title: card_title(scene, lesson, card),
         can_show_solution: is_open || lesson.is_on_goal_card() && lesson.goal_result.is_none(),
         seed_warning: (lesson.unusable_seed)
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
         body: card.body.clone(),
         question: lesson
             .question()
-            .map(|question| question_vm(store, lesson, question, card)),
-        lane: focused_lane(store, lesson),
+            .map(|question| question_vm(scene, lesson, question, card)),
+        lane: focused_lane(scene, lesson),
         goal: lesson.is_on_goal_card().then(|| GoalVm {
-            status: goal_status(store, lesson),
+            status: goal_status(scene, playback, view, lesson),
             done: lesson.goal_result.as_ref().map(|_| {
                 let key = if lesson.solution_shown {
                     keys::LESSON_SHOWN
@@ -133,7 +138,7 @@ pub fn card(store: &Store) -> Option<CardVm> {
                     text: card.done.clone(),
                 }
             }),
-            count: input_count_text(store, lesson),
+            count: input_count_text(scene, lesson),
             forbidden: lesson
                 .forbidden_input
                 .as_ref()
@@ -156,10 +161,10 @@ pub fn card(store: &Store) -> Option<CardVm> {
                 };
                 locale.get(key).into_owned()
             }),
-            propose_label: embedded_propose_label(store),
+            propose_label: embedded_propose_label(scene, study, view),
         }),
         can_go_back: lesson.card_index > 0,
-        next: (!is_open && !is_last_slide).then(|| next_label(store, lesson)),
+        next: (!is_open && !is_last_slide).then(|| next_label(scene, study, is_loading, lesson)),
         is_turning: lesson.pending_card.is_some(),
         left_out: card.left_out.clone(),
         exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
@@ -172,14 +177,14 @@ pub fn card(store: &Store) -> Option<CardVm> {
 ///
 /// The text is empty in all other cases, and during and just after a card change, because the new
 /// card takes the focus and is read anyway.
-pub fn announcement(store: &Store, card: &CardVm, headline: String) -> String {
+pub fn announcement(scene: Scene, study: &StudyState, card: &CardVm, headline: String) -> String {
     let explanation = card
         .question
         .as_ref()
         .and_then(|question| question.explanation.as_ref());
-    let anchor = store.study.lesson.as_ref().map(Lesson::anchor);
+    let anchor = study.lesson.as_ref().map(Lesson::anchor);
     let is_at_card_start =
-        anchor.is_some_and(|anchor| anchor.position == store.run.timeline.position());
+        anchor.is_some_and(|anchor| anchor.position == scene.run.timeline.position());
     match (&card.goal, explanation) {
         _ if card.is_turning => String::new(),
         (_, Some(explanation)) => format!("{}. {}", card.title, plain_text(explanation)),
@@ -203,19 +208,23 @@ pub fn announcement(store: &Store, card: &CardVm, headline: String) -> String {
 }
 
 /// Returns the label of an embed's Propose button, or `None` if the app does not show that button.
-pub fn embedded_propose_label(store: &Store) -> Option<String> {
-    let embed = &store.view.embed;
-    let is_embed_layout = embed.is_embedded && !store.view.presentation.presenting;
+pub fn embedded_propose_label(
+    scene: Scene,
+    study: &StudyState,
+    view: &ViewState,
+) -> Option<String> {
+    let embed = &view.embed;
+    let is_embed_layout = embed.is_embedded && !view.presentation.presenting;
     let has_button = match embed.controls {
         Controls::Full => true,
         // Without a keyboard, a goal that needs a proposal could not be reached otherwise.
-        Controls::Mini => store.study.lesson.is_some(),
+        Controls::Mini => study.lesson.is_some(),
         Controls::None => false,
     };
     let is_enabled = has_button && embed.shows(Pane::Client);
-    (is_embed_layout && is_enabled && store.screen().accepts_input()).then(|| {
-        let value = store.run.suggested_proposal();
-        store.fill(keys::WELCOME_PROPOSE, args![value])
+    (is_embed_layout && is_enabled && scene.accepts_input).then(|| {
+        let value = scene.run.suggested_proposal();
+        scene.fill(keys::WELCOME_PROPOSE, args![value])
     })
 }
 
@@ -283,8 +292,8 @@ fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
 }
 
 /// Returns the label of the button that leads to the next card, the next lesson or the library.
-fn next_label(store: &Store, lesson: &Lesson) -> String {
-    let locale = store.view.prefs.locale;
+fn next_label(scene: Scene, study: &StudyState, is_loading: bool, lesson: &Lesson) -> String {
+    let locale = scene.locale;
     let title = |what: &str| {
         let file = what
             .trim_end_matches('/')
@@ -296,7 +305,7 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
             name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
         }
     };
-    let after = match store.study.next_path_step(store.pending.is_some()) {
+    let after = match study.next_path_step(is_loading) {
         _ if !lesson.is_on_last_card() => None,
         Some((_, step)) => Some(title(&step.target)),
         None => lesson.next_lesson_id().map(title),
@@ -311,16 +320,21 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
 /// Returns the status of an unreached goal. Before the learner's first input this is a prompt to
 /// act, which is only shown while playback is paused. Afterwards it lists the unmet conditions, and
 /// mentions if playback is paused.
-fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
-    let locale = store.view.prefs.locale;
-    let timeline = &store.run.timeline;
-    let is_paused = !store.playback.playing;
+fn goal_status(
+    scene: Scene,
+    playback: &Playback,
+    view: &ViewState,
+    lesson: &Lesson,
+) -> Option<String> {
+    let locale = scene.locale;
+    let timeline = &scene.run.timeline;
+    let is_paused = !playback.playing;
     // No status is shown once the goal is reached or while the solution is playing.
     if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {
         return None;
     }
     // The audience of a presentation might not see the play button, so name the key instead.
-    let play = if store.view.presentation.presenting {
+    let play = if view.presentation.presenting {
         "Space"
     } else {
         "▶"
@@ -332,20 +346,20 @@ fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
     Some(if is_paused {
         locale.format(keys::LESSON_MISSING_PAUSED, args![missing, play])
     } else {
-        let speed = store.playback.speed.label();
+        let speed = playback.speed.label();
         locale.format(keys::LESSON_MISSING, args![speed, missing])
     })
 }
 
 /// Returns the number of the card and the estimated time left in the lesson or excerpt. The
 /// estimate is for a learner who reads alone, so a presentation does not show it.
-fn progress_text(store: &Store, lesson: &Lesson, text: &Text) -> String {
-    let locale = store.view.prefs.locale;
+fn progress_text(scene: Scene, view: &ViewState, lesson: &Lesson, text: &Text) -> String {
+    let locale = scene.locale;
     let (at, count) = (lesson.card_index + 1, lesson.card_count());
     let minutes = catalogue::minutes(&lesson.id).unwrap_or(0) as usize;
     // The minutes are those of the whole lesson, which has more cards than an excerpt.
     let left = minutes * (count - at) / text.cards.len().max(count);
-    if left == 0 || store.view.presentation.presenting {
+    if left == 0 || view.presentation.presenting {
         locale.format(keys::LESSON_STEP, args![at, all = count])
     } else {
         locale.format(keys::LESSON_STEP_LEFT, args![at, all = count, left])
@@ -354,8 +368,8 @@ fn progress_text(store: &Store, lesson: &Lesson, text: &Text) -> String {
 
 /// Returns the title of the card or, once the learner has answered its question, a text that says
 /// whether the answer is correct. A revealed answer keeps the title.
-fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
-    let locale = store.view.prefs.locale;
+fn card_title(scene: Scene, lesson: &Lesson, card: &Card) -> String {
+    let locale = scene.locale;
     let Some((question, given)) = lesson.question().zip(lesson.given_answer()) else {
         return card.title.clone();
     };
@@ -379,8 +393,8 @@ fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
 
 /// Returns a text that compares the number of inputs used in a challenge with the par; `None` in a
 /// lesson.
-fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
-    let locale = store.view.prefs.locale;
+fn input_count_text(scene: Scene, lesson: &Lesson) -> Option<String> {
+    let locale = scene.locale;
     let par = lesson.solution_inputs;
     match (&lesson.goal_result, lesson.kind) {
         (_, Kind::Lesson) => None,
@@ -389,17 +403,17 @@ fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
         }
         (None, _) => Some(locale.format(
             keys::LESSON_SO_FAR,
-            args![inputs = lesson.inputs_used(&store.run.timeline), par],
+            args![inputs = lesson.inputs_used(&scene.run.timeline), par],
         )),
     }
 }
 
 /// Returns the lane that the card is about: that of its follower if it names one, or else that of
 /// its node.
-fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
+fn focused_lane(scene: Scene, lesson: &Lesson) -> Option<u32> {
     let look = lesson.anchor().look?;
     let id = look.follower.unwrap_or(look.node);
-    let nodes = store.run.timeline.lab().nodes();
+    let nodes = scene.run.timeline.lab().nodes();
     let position = nodes.iter().position(|node| node.id == id)?;
     u32::try_from(position).ok()
 }

@@ -3,12 +3,13 @@ pub mod thumbnail;
 
 use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
+use crate::store::lesson::StudyState;
 use crate::store::lesson_progress::LessonRecord;
+use crate::store::path;
 use crate::store::saved_run::{SavedRun, SavedText};
 use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::storage::saved_runs::MAX_RUNS;
-use crate::store::{Store, path};
-use crate::view_model::header;
+use crate::view_model::{Scene, header};
 
 /// The title of each topic, with the ids of its scenarios.
 const TOPICS: [(Key, &[&str]); 9] = [
@@ -164,15 +165,15 @@ const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 /// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
 /// prefers the one being followed, then one that was started, then the first. If all are finished,
 /// it returns the first path and the first lesson of the course.
-pub fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
-    let progress = &store.study.lesson_progress;
+pub fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static CatalogueEntry>) {
+    let progress = &study.lesson_progress;
     let unfinished = path::names().filter_map(|name| {
         let steps = path::steps(name).ok()?;
         let step = &steps[path::next_step(progress, name, &steps)?];
         Some((name, LESSONS.iter().find(|entry| entry.id == step.target)))
     });
     let unfinished: Vec<_> = unfinished.collect();
-    let position = store.study.path_position.as_ref();
+    let position = study.path_position.as_ref();
     let is_current = |name| position.is_some_and(|position| position.path == name);
     let is_started = |name| progress.get(&path::record_name(name)).is_some();
     let found = unfinished.iter().find(|(name, _)| is_current(*name));
@@ -182,7 +183,7 @@ pub fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEnt
 }
 
 /// Builds the list item for a saved run.
-pub fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
+pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
     let saved = SavedText::parse(&run.text);
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
@@ -199,38 +200,38 @@ pub fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
     });
     RunVm {
         name: run.name.clone(),
-        title: header::run_name(store.locale(), &source, nodes.unwrap_or(0)),
-        note: age.map_or_else(String::new, |(key, count)| store.fill(key, args![count])),
+        title: header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
+        note: age.map_or_else(String::new, |(key, count)| scene.fill(key, args![count])),
         // Runs saved by the first release have no thumbnail.
         thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
     }
 }
 
 /// Builds the library.
-pub fn library(store: &Store) -> LibraryVm {
-    let done = |entry: &&CatalogueEntry| is_done(store, entry.id);
-    let (path, next) = next_lesson(store);
+pub fn library(scene: Scene, study: &StudyState, saved_runs: &[SavedRun]) -> LibraryVm {
+    let done = |entry: &&CatalogueEntry| is_done(study, entry.id);
+    let (path, next) = next_lesson(study);
     let count = LESSONS.iter().filter(done).count();
-    let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(store.locale(), entry));
+    let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(scene.locale, entry));
     let minutes = next.map_or(0, |entry| entry.minutes);
     let topic = |(key, ids): &(Key, &[&str])| TopicVm {
-        title: store.text(*key),
-        scenarios: ids.iter().map(|id| scenario_item(store, id)).collect(),
+        title: scene.text(*key),
+        scenarios: ids.iter().map(|id| scenario_item(scene, id)).collect(),
     };
     let headline = match count {
-        0 => store.fill(keys::LIBRARY_FIRST, args![title]),
-        1 => store.fill(keys::LIBRARY_ONE_DONE, args![title]),
-        _ if count == LESSONS.len() => store.text(keys::LIBRARY_ALL_DONE),
-        _ => store.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
+        0 => scene.fill(keys::LIBRARY_FIRST, args![title]),
+        1 => scene.fill(keys::LIBRARY_ONE_DONE, args![title]),
+        _ if count == LESSONS.len() => scene.text(keys::LIBRARY_ALL_DONE),
+        _ => scene.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
     };
-    let delete_key = if store.study.is_confirming_delete {
+    let delete_key = if study.is_confirming_delete {
         keys::LIBRARY_FORGET_SURE
     } else {
         keys::LIBRARY_FORGET
     };
     let paths: Vec<PathVm> = path::names()
         .zip(PATH_THUMBNAILS)
-        .map(|(name, thumbnail)| self::path(store, name, thumbnail))
+        .map(|(name, thumbnail)| self::path(scene, study, name, thumbnail))
         .collect();
     let is_on_path = |entry: &CatalogueEntry| {
         let mut steps = paths.iter().flat_map(|path| &path.steps);
@@ -241,45 +242,50 @@ pub fn library(store: &Store) -> LibraryVm {
         headline,
         watch: watch.to_owned(),
         start_path: path,
-        start_label: if store.study.lesson_progress.is_empty() {
-            store.fill(keys::LIBRARY_START, args![minutes])
+        start_label: if study.lesson_progress.is_empty() {
+            scene.fill(keys::LIBRARY_START, args![minutes])
         } else {
-            store.fill(keys::LIBRARY_CONTINUE, args![minutes])
+            scene.fill(keys::LIBRARY_CONTINUE, args![minutes])
         },
-        lessons: others.map(|entry| lesson_item(store, entry)).collect(),
-        paths,
-        runs: store
-            .saved_runs
-            .iter()
-            .map(|saved| saved_run(store, saved))
+        lessons: others
+            .map(|entry| lesson_item(scene, study, entry))
             .collect(),
-        runs_note: store.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
+        paths,
+        runs: saved_runs
+            .iter()
+            .map(|saved| saved_run(scene, saved))
+            .collect(),
+        runs_note: scene.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
         challenges: CHALLENGES
             .iter()
-            .map(|entry| lesson_item(store, entry))
+            .map(|entry| lesson_item(scene, study, entry))
             .collect(),
         topics: TOPICS.iter().map(topic).collect(),
-        has_saved_data: !store.study.lesson_progress.is_empty() || !store.saved_runs.is_empty(),
-        delete_label: store.text(delete_key),
+        has_saved_data: !study.lesson_progress.is_empty() || !saved_runs.is_empty(),
+        delete_label: scene.text(delete_key),
     }
 }
 
 /// Builds a learning path. A step is done if its lesson is finished, or if the step is an excerpt
 /// and the learner has opened a later step.
-fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
+fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = path::steps(name).unwrap_or_default();
-    let record = store.study.lesson_progress.get(&path::record_name(name));
+    let record = study.lesson_progress.get(&path::record_name(name));
     let opened = record.map_or(0, |record| record.furthest_card);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
-        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.id == step.target)?);
+        let item = lesson_item(
+            scene,
+            study,
+            LESSONS.iter().find(|entry| entry.id == step.target)?,
+        );
         let done = item.done || !step.cards.is_empty() && at + 1 < opened;
         let note = if done { String::new() } else { item.note };
         Some(ItemVm { done, note, ..item })
     });
     PathVm {
         name,
-        title: i18n::path_title(store.locale(), name),
-        description: i18n::path_description(store.locale(), name),
+        title: i18n::path_title(scene.locale, name),
+        description: i18n::path_description(scene.locale, name),
         thumbnail: thumbnail::parse(thumbnail),
         steps: steps.collect(),
     }
@@ -292,30 +298,30 @@ fn title_and_watch(locale: Locale, entry: &CatalogueEntry) -> (&'static str, &'s
     summary.map_or(("", ""), |summary| (summary.title, summary.watch))
 }
 
-fn is_done(store: &Store, id: &str) -> bool {
-    let record = store.study.lesson_progress.get(id);
+fn is_done(study: &StudyState, id: &str) -> bool {
+    let record = study.lesson_progress.get(id);
     record.is_some_and(LessonRecord::is_finished)
 }
 
-fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
+fn lesson_item(scene: Scene, study: &StudyState, entry: &CatalogueEntry) -> ItemVm {
     let CatalogueEntry { id, minutes, .. } = entry;
-    let (title, watch) = title_and_watch(store.locale(), entry);
-    let record = store.study.lesson_progress.get(id);
-    let done = is_done(store, id);
+    let (title, watch) = title_and_watch(scene.locale, entry);
+    let record = study.lesson_progress.get(id);
+    let done = is_done(study, id);
     let is_challenge =
         id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.id == *id);
     let note = match record {
         Some(LessonRecord {
             fewest_inputs: Some(inputs),
             ..
-        }) if is_challenge => store.fill(keys::LIBRARY_REACHED, args![inputs]),
+        }) if is_challenge => scene.fill(keys::LIBRARY_REACHED, args![inputs]),
         _ if done => watch.to_owned(),
         Some(LessonRecord {
             furthest_card: at @ 1..,
             card_count: all,
             ..
-        }) => store.fill(keys::LESSON_STEP, args![at, all]),
-        _ => store.fill(keys::LESSON_MINUTES, args![minutes]),
+        }) => scene.fill(keys::LESSON_STEP, args![at, all]),
+        _ => scene.fill(keys::LESSON_MINUTES, args![minutes]),
     };
     ItemVm {
         id: (*id).to_owned(),
@@ -325,18 +331,19 @@ fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
     }
 }
 
-fn scenario_item(store: &Store, id: &str) -> ItemVm {
+fn scenario_item(scene: Scene, id: &str) -> ItemVm {
     ItemVm {
         id: id.to_owned(),
-        title: i18n::scenario_title(store.locale(), id),
-        note: i18n::scenario_hint(store.locale(), id),
-        done: store.run.setup.source == Source::BuiltIn(id.to_owned()),
+        title: i18n::scenario_title(scene.locale, id),
+        note: i18n::scenario_hint(scene.locale, id),
+        done: scene.run.setup.source == Source::BuiltIn(id.to_owned()),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
     use crate::store::catalogue::{LessonLocation, locate};
     use crate::test_support::{for_each_method, sources};
     use std::collections::{BTreeMap, BTreeSet};
@@ -360,7 +367,7 @@ mod tests {
     #[test]
     fn every_lesson_and_challenge_is_listed_in_every_language() {
         let store = Store::fresh();
-        let library = library(&store);
+        let library = library(store.scene(), &store.study, &store.saved_runs);
         for (name, listed) in [
             ("lessons", {
                 let on_paths = library.paths.into_iter().flat_map(|path| path.steps);

@@ -24,6 +24,8 @@ mod step_effects;
 mod tests;
 mod vm;
 
+use crate::store::playback::Playback;
+use crate::view_model::Scene;
 pub use cell_size::CellText;
 pub use geometry::{BarMetrics, CELL_GAP, Geometry};
 pub use label::{Align, LABEL_PADDING, LabelStyle, LabelVm};
@@ -89,16 +91,16 @@ impl Layout<'_> {
 impl AnimationTiming {
     /// Returns the timing for the current step. Nothing is animated after a seek or if the user
     /// prefers reduced motion.
-    pub fn from_store(store: &Store) -> Self {
-        let duration_ms = match store.playback.rate() {
-            _ if store.playback.has_reduced_motion() => 0.0,
-            None if store.playback.seek_target == Some(store.position()) => 0.0,
+    pub fn new(scene: Scene, playback: &Playback) -> Self {
+        let duration_ms = match playback.rate() {
+            _ if playback.has_reduced_motion() => 0.0,
+            None if playback.seek_target == Some(scene.position()) => 0.0,
             None => MAX_ANIMATION_MS,
             Some(rate) => MAX_ANIMATION_MS.min(MAX_ANIMATION_VIRTUAL_MS / rate),
         };
         AnimationTiming {
-            position: store.position(),
-            now_ms: store.lab().now_ms(),
+            position: scene.position(),
+            now_ms: scene.lab().now_ms(),
             duration_ms: duration_ms as u32,
         }
     }
@@ -107,7 +109,7 @@ impl AnimationTiming {
 /// Builds the logs pane for the current position, including the timing of its animations.
 pub fn logs(store: &Store, size: PaneSize) -> LogsVm {
     LogsVm {
-        timing: AnimationTiming::from_store(store),
+        timing: AnimationTiming::new(store.scene(), &store.playback),
         ..from_context(&DiagramContext::from_store(store), size)
     }
 }

@@ -3,9 +3,10 @@
 use super::labels::Choice;
 use crate::action::{Action, Run, View};
 use crate::i18n::{Key, Locale, args, keys};
-use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use raft_core::ProbeStrategy;
 use timeline::Branch;
 
@@ -23,18 +24,17 @@ pub struct MenuVm {
 }
 
 /// Builds the menu panel.
-pub fn menu(store: &Store) -> MenuVm {
-    let prefs = store.view.prefs;
-    let locale = prefs.locale;
+pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
+    let locale = view.prefs.locale;
     MenuVm {
-        nodes: node_count_choices(store),
-        seed: store.run.setup.seed,
-        probes: probe_choices(store, |probe| Run::SetProbe(probe).into()),
-        is_small: store.view.is_small(),
+        nodes: node_count_choices(scene),
+        seed: scene.run.setup.seed,
+        probes: probe_choices(scene, |probe| Run::SetProbe(probe).into()),
+        is_small: view.is_small(),
         themes: Theme::ALL
             .map(|theme| Choice {
                 label: locale.get(theme_key(theme)).into_owned(),
-                selected: theme == prefs.theme,
+                selected: theme == view.prefs.theme,
                 action: Action::View(View::Theme(theme)),
             })
             .to_vec(),
@@ -49,10 +49,10 @@ pub fn menu(store: &Store) -> MenuVm {
 }
 
 /// Returns the choices between the Paper view and the etcd view.
-pub fn view_choices(store: &Store) -> Vec<Choice> {
+pub fn view_choices(scene: Scene) -> Vec<Choice> {
     let choice = |depth, key| Choice {
-        label: store.text(key),
-        selected: depth == store.screen().depth(),
+        label: scene.text(key),
+        selected: depth == scene.depth,
         action: View::Depth(depth).into(),
     };
     vec![
@@ -61,10 +61,10 @@ pub fn view_choices(store: &Store) -> Vec<Choice> {
     ]
 }
 
-fn node_count_choices(store: &Store) -> Vec<Choice> {
-    let current = store.lab().nodes().len() as u64;
+fn node_count_choices(scene: Scene) -> Vec<Choice> {
+    let current = scene.lab().nodes().len() as u64;
     let is_new_cluster =
-        matches!(&store.run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
+        matches!(&scene.run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
     let count = |nodes: u64| {
         let key = if nodes == 1 {
             keys::MENU_ONE_NODE
@@ -72,7 +72,7 @@ fn node_count_choices(store: &Store) -> Vec<Choice> {
             keys::MENU_NODES
         };
         Choice {
-            label: store.fill(key, args![count = nodes]),
+            label: scene.fill(key, args![count = nodes]),
             selected: is_new_cluster && nodes == current,
             action: Action::Run(Run::SetNodes(nodes)),
         }
@@ -81,20 +81,20 @@ fn node_count_choices(store: &Store) -> Vec<Choice> {
 }
 
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.
-pub fn probe_choices(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
+pub fn probe_choices(scene: Scene, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
-        label: store.text(::story::probe_strategy_key(probe)),
-        selected: probe == store.lab().probe(),
+        label: scene.text(::story::probe_strategy_key(probe)),
+        selected: probe == scene.lab().probe(),
         action: choose(probe),
     };
     ProbeStrategy::ALL.map(choice).to_vec()
 }
 
 /// Returns a choice for each branch that the user can switch to.
-pub fn branch_choices(store: &Store) -> Vec<Choice> {
-    let branches = store.run.timeline.branches().iter().enumerate();
+pub fn branch_choices(scene: Scene) -> Vec<Choice> {
+    let branches = scene.run.timeline.branches().iter().enumerate();
     let choice = |(number, branch): (usize, &Branch)| Choice {
-        label: branch_name(store, branch),
+        label: branch_name(scene, branch),
         selected: false,
         action: Action::Run(Run::SwitchBranch(number)),
     };
@@ -102,14 +102,14 @@ pub fn branch_choices(store: &Store) -> Vec<Choice> {
 }
 
 /// Names a branch after the event at which it forks and after its first input.
-pub fn branch_name(store: &Store, branch: &Branch) -> String {
-    let at = store.run.timeline.summary_at(branch.at).ordinal;
+pub fn branch_name(scene: Scene, branch: &Branch) -> String {
+    let at = scene.run.timeline.summary_at(branch.at).ordinal;
     match branch.first_action() {
-        Some(input) => store.fill(
+        Some(input) => scene.fill(
             keys::TIME_BRANCH,
             args![at, input = script::command_text(input)],
         ),
-        None => store.fill(keys::TIME_BRANCH_QUIET, args![at]),
+        None => scene.fill(keys::TIME_BRANCH_QUIET, args![at]),
     }
 }
 

@@ -3,13 +3,14 @@ mod fields;
 #[cfg(test)]
 mod tests;
 
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 pub use fields::FieldVm;
 
 use super::labels::{self, Field, node, time};
 use super::node::ActionVm;
 use crate::action::Action;
 use crate::i18n::{Key, keys};
-use crate::store::Store;
 use ::story::narration::message_fields;
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput};
@@ -70,37 +71,38 @@ enum Status {
 }
 
 /// Builds the Message tab.
-pub fn messages(store: &Store) -> MessagesVm {
-    let mut in_flight = store.lab().messages();
+pub fn messages(scene: Scene, selection: &Selection) -> MessagesVm {
+    let mut in_flight = scene.lab().messages();
     cluster::insertion_sort_by_key(&mut in_flight, |message| message.id);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
-        label: label(store.screen().depth(), message),
-        selected: store.selection.message == Some(message.id.0),
+        label: label(scene.depth, message),
+        selected: selection.message == Some(message.id.0),
         held: message.held,
     });
-    let shown = find_selected(store, &in_flight)
-        .or_else(|| step_messages(store).min_by_key(|(_, status)| *status));
+    let shown = find_selected(scene, selection, &in_flight)
+        .or_else(|| step_messages(scene).min_by_key(|(_, status)| *status));
     MessagesVm {
-        shown: shown.map(|(message, status)| inspector(store, message, status)),
+        shown: shown.map(|(message, status)| inspector(scene, selection, message, status)),
         more: in_flight.len().saturating_sub(MAX_LISTED),
         list: listed.collect(),
     }
 }
 
 /// Returns the details of the selected message, while it is in flight or part of this step.
-pub fn selected(store: &Store) -> Option<InspectorVm> {
-    store.selection.message?;
-    let in_flight = store.lab().messages();
-    find_selected(store, &in_flight).map(|(message, status)| inspector(store, message, status))
+pub fn selected(scene: Scene, selection: &Selection) -> Option<InspectorVm> {
+    selection.message?;
+    let in_flight = scene.lab().messages();
+    find_selected(scene, selection, &in_flight)
+        .map(|(message, status)| inspector(scene, selection, message, status))
 }
 
 /// If `event_fields` describe a message of this step, returns that message's fields with the names
 /// of the current view.
-pub(super) fn renamed_fields(store: &Store, event_fields: &[Field]) -> Option<Vec<Field>> {
+pub(super) fn renamed_fields(scene: Scene, event_fields: &[Field]) -> Option<Vec<Field>> {
     let (message, _) =
-        step_messages(store).find(|(message, _)| message_fields(message) == event_fields)?;
-    let fields = fields::fields(store.locale(), store.screen().depth(), message).into_iter();
+        step_messages(scene).find(|(message, _)| message_fields(message) == event_fields)?;
+    let fields = fields::fields(scene.locale, scene.depth, message).into_iter();
     Some(
         fields
             .map(|field| Field::new(field.name, field.value))
@@ -109,19 +111,20 @@ pub(super) fn renamed_fields(store: &Store, event_fields: &[Field]) -> Option<Ve
 }
 
 fn find_selected<'a>(
-    store: &'a Store,
+    scene: Scene<'a>,
+    selection: &'a Selection,
     in_flight: &'a [MessageView],
 ) -> Option<(&'a MessageView, Status)> {
-    let id = store.selection.message?;
+    let id = selection.message?;
     let in_flight = in_flight.iter().map(|message| (message, Status::InFlight));
-    let all = in_flight.chain(step_messages(store));
+    let all = in_flight.chain(step_messages(scene));
     all.filter(|(message, _)| message.id.0 == id)
         .min_by_key(|(_, status)| *status)
 }
 
 /// Returns the messages that the current step sent, delivered or otherwise affected.
-fn step_messages(store: &Store) -> impl Iterator<Item = (&MessageView, Status)> {
-    store.run.timeline.events().iter().filter_map(|event| {
+fn step_messages(scene: Scene<'_>) -> impl Iterator<Item = (&MessageView, Status)> {
+    scene.run.timeline.events().iter().filter_map(|event| {
         let Event::Network(event) = event else {
             return None;
         };
@@ -139,23 +142,28 @@ fn step_messages(store: &Store) -> impl Iterator<Item = (&MessageView, Status)> 
     })
 }
 
-fn inspector(store: &Store, message: &MessageView, status: Status) -> InspectorVm {
+fn inspector(
+    scene: Scene,
+    selection: &Selection,
+    message: &MessageView,
+    status: Status,
+) -> InspectorVm {
     let is_in_flight = status == Status::InFlight;
     InspectorVm {
-        label: label(store.screen().depth(), message),
-        status: store.text(match status {
+        label: label(scene.depth, message),
+        status: scene.text(match status {
             Status::Delivered => keys::MESSAGES_DELIVERED,
             Status::Lost => keys::MESSAGES_LOST,
             Status::Queued => keys::MESSAGES_QUEUED,
             Status::InFlight if message.held => keys::MESSAGES_HELD,
             Status::InFlight => keys::MESSAGES_IN_FLIGHT,
         }),
-        fields: fields::fields(store.locale(), store.screen().depth(), message),
+        fields: fields::fields(scene.locale, scene.depth, message),
         sent: time(message.sent_ms),
         due: (is_in_flight && !message.held).then(|| time(message.due_ms)),
         text: message.text.to_string(),
-        actions: if is_in_flight && store.screen().accepts_input() {
-            actions(store, message)
+        actions: if is_in_flight && scene.accepts_input {
+            actions(scene, selection, message)
         } else {
             Vec::new()
         },
@@ -163,13 +171,13 @@ fn inspector(store: &Store, message: &MessageView, status: Status) -> InspectorV
 }
 
 /// Returns the actions that can be applied to a message in flight.
-fn actions(store: &Store, view: &MessageView) -> Vec<ActionVm> {
+fn actions(scene: Scene, selection: &Selection, view: &MessageView) -> Vec<ActionVm> {
     use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
     // The keyboard shortcuts only act on the selected message.
-    let is_selected = store.selection.message == Some(view.id.0);
+    let is_selected = selection.message == Some(view.id.0);
     let action = |name, label: Key, shortcut, input| ActionVm {
         name,
-        label: store.text(label),
+        label: scene.text(label),
         title: None,
         shortcut: if is_selected { shortcut } else { "" },
         action: Action::from(Input::Message(view.id, input)),

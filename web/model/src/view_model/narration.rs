@@ -5,7 +5,10 @@
 mod tests;
 
 use crate::i18n::{Sentence, args, keys};
-use crate::store::Store;
+use crate::store::playback::Playback;
+use crate::store::screen::Screen;
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment};
 
@@ -29,47 +32,47 @@ pub struct NarrationVm {
 }
 
 /// Builds the narration for the current position.
-pub fn narration(store: &Store) -> NarrationVm {
-    let (mut description, locale) = (
-        store
-            .playback
-            .narrated_step(&store.run, store.screen().depth()),
-        store.view.prefs.locale,
-    );
-    let is_at_end = store.run.timeline.position() == store.run.timeline.len();
-    if store.run.can_start_tour() {
+pub fn narration(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    selection: &Selection,
+) -> NarrationVm {
+    let (mut description, locale) = (playback.narrated_step(scene.run, scene.depth), scene.locale);
+    let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
+    if scene.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
-    } else if store.run.next_tour_stop().is_some() {
+    } else if scene.run.next_tour_stop().is_some() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
     } else if description.suggests_step
         && is_at_end
-        && !store.run.has_user_input
-        && store.run.timeline.lab().peek().is_none()
+        && !scene.run.has_user_input
+        && scene.run.timeline.lab().peek().is_none()
     {
         (description.suggests_step, description.suggestion) = (false, None);
     }
     let render = |sentence| description.render(locale, sentence);
     let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
-    let is_running = store.playback.playing;
+    let is_running = playback.playing;
     let next = description
         .suggestion
         .filter(|sentence| !is_running || !starts_time(*sentence))
-        .filter(|_| !(description.suggests_step && store.playback.is_playing_on()));
+        .filter(|_| !(description.suggests_step && playback.is_playing_on()));
     let mut next = next.map(render).unwrap_or_default();
-    if let Some(note) = selection_note(store, &description, &next) {
+    if let Some(note) = selection_note(scene, selection, &description, &next) {
         next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
     }
-    if description.suggests_step && store.playback.is_paused_after_input(&store.run) {
+    if description.suggests_step && playback.is_paused_after_input(scene.run) {
         next.extend([
             ::story::rich_text::space(locale),
-            Segment::Plain(store.text(keys::STORY_PAUSED)),
+            Segment::Plain(scene.text(keys::STORY_PAUSED)),
         ]);
     }
     // A scenario's caption replaces the generated explanation, unless an invariant is violated.
-    let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
+    let explanation = match super::script::caption(scene).filter(|_| !description.is_violation) {
         Some(caption) => vec![Segment::Plain(caption)],
-        None if store.screen().can_cause_rejection() && store.run.has_missed_hint(&description) => {
-            let tip = Segment::Plain(store.text(keys::REJECTION_TIP));
+        None if screen.can_cause_rejection() && scene.run.has_missed_hint(&description) => {
+            let tip = Segment::Plain(scene.text(keys::REJECTION_TIP));
             let tip = vec![::story::rich_text::space(locale), tip];
             [description.render_reasons(locale), tip].concat()
         }
@@ -84,7 +87,7 @@ pub fn narration(store: &Store) -> NarrationVm {
         explanation,
         next,
         suggests_step: description.suggests_step,
-        next_input_note: store
+        next_input_note: scene
             .run
             .next_recorded_input()
             .map(|input| locale.format(keys::STORY_REPEATS, args![input])),
@@ -95,24 +98,25 @@ pub fn narration(store: &Store) -> NarrationVm {
 /// Returns an instruction to select a node, if `suggestion` names a shortcut that would otherwise
 /// act on a different node than the one in the sentence.
 fn selection_note(
-    store: &Store,
+    scene: Scene,
+    selection: &Selection,
     description: &StepDescription,
     suggestion: &RichText,
 ) -> Option<String> {
     let (key, target) = suggestion.iter().find_map(|segment| match segment {
-        Segment::Key(key) if key == "C" => Some((key, store.selection.node)),
-        Segment::Key(key) if key == "R" => Some((key, store.selection.node_to_restart(&store.run))),
+        Segment::Key(key) if key == "C" => Some((key, selection.node)),
+        Segment::Key(key) if key == "R" => Some((key, selection.node_to_restart(scene.run))),
         _ => None,
     })?;
-    let named = description.suggested_node(store.locale())?;
+    let named = description.suggested_node(scene.locale)?;
     let args = args![node = super::labels::node(named), key];
-    (target != Some(named)).then(|| store.locale().format(keys::STORY_SELECT_FIRST, args))
+    (target != Some(named)).then(|| scene.locale.format(keys::STORY_SELECT_FIRST, args))
 }
 
 /// Returns the headline as plain text, for the speaker window and for exports.
-pub fn headline(store: &Store) -> String {
-    store
+pub fn headline(scene: Scene) -> String {
+    scene
         .run
-        .describe_step(store.screen().depth())
-        .headline_text(store.view.prefs.locale)
+        .describe_step(scene.depth)
+        .headline_text(scene.locale)
 }

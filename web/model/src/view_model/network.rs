@@ -1,11 +1,12 @@
 //! The network panel: a partition editor, every directed link, and all network faults.
-use super::diagram_context::DiagramContext;
 use super::labels;
-use super::network_diagram::partition_sides;
+use super::network_diagram::connected_groups;
 use super::settings::SettingRowVm;
 use crate::action::{Action, Select};
 use crate::i18n::{Locale, args, keys};
-use crate::store::Store;
+use crate::store::selection::Selection;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::view::{LinkView, NetworkFault};
 
@@ -73,34 +74,31 @@ pub struct FaultVm {
 }
 
 /// Builds the network panel.
-pub fn network(store: &Store) -> NetworkVm {
-    let locale = store.locale();
-    let lab = store.lab();
+pub fn network(scene: Scene, selection: &Selection, view: &ViewState) -> NetworkVm {
+    let locale = scene.locale;
+    let lab = scene.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
     let side = |id: &u64| {
-        let (node, side) = (
-            labels::node(*id),
-            side_letter(store.selection.sides.side_of(*id)),
-        );
+        let (node, side) = (labels::node(*id), side_letter(selection.sides.side_of(*id)));
         SideVm {
-            title: store.fill(keys::NETWORK_SIDE, args![node, side]),
+            title: scene.fill(keys::NETWORK_SIDE, args![node, side]),
             node,
             side,
             action: Action::Select(Select::CycleSide(*id)),
         }
     };
-    let groups = store.selection.sides.groups(ids.iter().copied());
+    let groups = selection.sides.groups(ids.iter().copied());
     let names: Vec<String> = groups
         .iter()
         .map(|group| labels::nodes(locale, group))
         .collect();
-    let settings = super::settings::settings(store).into_iter();
+    let settings = super::settings::settings(scene, view).into_iter();
     NetworkVm {
-        accepts_input: store.screen().accepts_input(),
+        accepts_input: scene.accepts_input,
         sides: ids.iter().map(side).collect(),
         partition_text: names.join(" | "),
         rows: link_rows(locale, &ids, &lab.links()),
-        faults: faults(store),
+        faults: faults(scene),
         settings: settings
             .flat_map(|group| group.rows)
             .filter(|row| LINK_SETTINGS.contains(&row.name))
@@ -227,54 +225,55 @@ fn describe_link_settings(
 }
 
 /// Returns the faults in the network. All cut links are combined into one fault.
-fn faults(store: &Store) -> Vec<FaultVm> {
-    let locale = store.locale();
-    let faults = store.lab().network_faults();
+fn faults(scene: Scene) -> Vec<FaultVm> {
+    let locale = scene.locale;
+    let faults = scene.lab().network_faults();
     let (links, others): (Vec<_>, Vec<_>) = faults
         .iter()
         .partition(|fault| matches!(fault, NetworkFault::Cut { .. }));
     let cuts = match links[..] {
         [link] => Some(fault_vm(locale, link)),
-        _ => describe_cuts(store).map(|text| FaultVm { text, repair: None }),
+        _ => describe_cuts(scene).map(|text| FaultVm { text, repair: None }),
     };
     let others = others.into_iter().map(|fault| fault_vm(locale, fault));
     cuts.into_iter().chain(others).collect()
 }
 
 /// Returns all faults as one line of text, or `None` if the network is healthy.
-pub fn fault_summary(store: &Store) -> Option<String> {
-    let texts: Vec<String> = faults(store).into_iter().map(|fault| fault.text).collect();
+pub fn fault_summary(scene: Scene) -> Option<String> {
+    let texts: Vec<String> = faults(scene).into_iter().map(|fault| fault.text).collect();
     (!texts.is_empty()).then(|| texts.join(" · "))
 }
 
 /// Names the sides of a partition, such as `Partitioned: n1, n3 | n2`, followed by the cut links
 /// within a side. Returns `None` if no link is cut.
-fn describe_cuts(store: &Store) -> Option<String> {
-    if store.lab().cuts().is_empty() {
+fn describe_cuts(scene: Scene) -> Option<String> {
+    let cuts = scene.lab().cuts();
+    if cuts.is_empty() {
         return None;
     }
-    let context = DiagramContext::from_store(store);
-    let groups = partition_sides(&context);
-    let side = |id| {
-        let has_node = |group: &Vec<usize>| group.iter().any(|at| context.nodes[*at].id == id);
-        groups.iter().position(has_node)
-    };
+    let ids: Vec<u64> = scene.lab().nodes().iter().map(|node| node.id).collect();
+    let members = |group: Vec<usize>| group.into_iter().map(|at| ids[at]).collect();
+    let groups: Vec<Vec<u64>> = connected_groups(&ids, &cuts)
+        .into_iter()
+        .map(members)
+        .collect();
+    let side = |id| groups.iter().position(|group| group.contains(&id));
     let mut parts = Vec::new();
     if groups.len() > 1 {
-        let sides: Vec<String> = groups
-            .iter()
-            .map(|group| context.node_names(group))
-            .collect();
-        parts.push(store.fill(keys::CUTS_SPLIT, args![sides = sides.join(" | ")]));
+        let names = |group: &Vec<u64>| labels::nodes(scene.locale, group);
+        let sides: Vec<String> = groups.iter().map(names).collect();
+        parts.push(scene.fill(keys::CUTS_SPLIT, args![sides = sides.join(" | ")]));
     }
     // No-break spaces keep each pair on one line.
-    let links: Vec<String> = (context.cuts.iter())
+    let links: Vec<String> = cuts
+        .iter()
         .filter(|(from, to)| side(*from) == side(*to))
         .map(|(from, to)| format!("{}\u{a0}↛\u{a0}{}", labels::node(*from), labels::node(*to)))
         .collect();
     if !links.is_empty() {
-        let links = links.join(&store.text(keys::WORD_LIST));
-        parts.push(store.fill(keys::CUTS_LINKS, args![links]));
+        let links = links.join(&scene.text(keys::WORD_LIST));
+        parts.push(scene.fill(keys::CUTS_LINKS, args![links]));
     }
     Some(parts.join(" · "))
 }
@@ -282,24 +281,35 @@ fn describe_cuts(store: &Store) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
 
     #[test]
     fn each_direction_can_be_cut_held_and_repaired_separately() {
         let mut store = Store::fresh();
-        let link = |store: &Store| network(store).rows[0].links[2].clone().expect("n1 to n3");
+        let link = |store: &Store| {
+            network(store.scene(), &store.selection, &store.view).rows[0].links[2]
+                .clone()
+                .expect("n1 to n3")
+        };
         assert_eq!(link(&store).symbol, "→");
         store.reduce(link(&store).cut);
         assert_eq!(link(&store).symbol, "✕");
         assert_eq!(
-            network(&store).rows[2].links[0].as_ref().map(|l| l.symbol),
+            network(store.scene(), &store.selection, &store.view).rows[2].links[0]
+                .as_ref()
+                .map(|l| l.symbol),
             Some("→")
         );
         store.reduce(link(&store).cut);
         store.reduce(link(&store).hold);
         assert_eq!(link(&store).symbol, "‖");
-        let fault = network(&store).faults[0].clone();
+        let fault = network(store.scene(), &store.selection, &store.view).faults[0].clone();
         store.reduce(fault.repair.expect("a held link can be released"));
-        assert!(network(&store).faults.is_empty());
+        assert!(
+            network(store.scene(), &store.selection, &store.view)
+                .faults
+                .is_empty()
+        );
         assert_eq!(link(&store).symbol, "→");
     }
 
@@ -311,10 +321,10 @@ mod tests {
             store.reduce(Input::Network(NetworkInput::Isolate { node }));
         }
         let sides = "Partitioned: n1, n3, n4 | n2 | n5";
-        assert_eq!(fault_summary(&store).as_deref(), Some(sides));
+        assert_eq!(fault_summary(store.scene()).as_deref(), Some(sides));
         store.reduce(Input::Network(NetworkInput::Cut { from: 1, to: 3 }));
         assert_eq!(
-            fault_summary(&store),
+            fault_summary(store.scene()),
             Some(format!("{sides} · Cut: n1\u{a0}↛\u{a0}n3"))
         );
     }
@@ -329,11 +339,15 @@ mod tests {
         let link = Some((1, 2));
         store.reduce(Input::Set(cluster::input::Setting::Link { link, settings }));
         store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
-        let shown = network(&store);
+        let shown = network(store.scene(), &store.selection, &store.view);
         assert_eq!(shown.faults.len(), 2, "{:?}", shown.faults);
-        assert!(fault_summary(&store).is_some_and(|text| text.contains("250")));
+        assert!(fault_summary(store.scene()).is_some_and(|text| text.contains("250")));
         store.reduce(Input::Network(NetworkInput::Heal));
-        assert!(network(&store).faults.is_empty());
-        assert_eq!(fault_summary(&store), None);
+        assert!(
+            network(store.scene(), &store.selection, &store.view)
+                .faults
+                .is_empty()
+        );
+        assert_eq!(fault_summary(store.scene()), None);
     }
 }

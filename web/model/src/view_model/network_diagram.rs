@@ -2,7 +2,7 @@
 //! only if the logs pane is hidden.
 mod layout;
 mod sides;
-pub use sides::partition_sides;
+pub(super) use sides::{connected_groups, partition_sides};
 #[cfg(test)]
 mod tests;
 
@@ -139,7 +139,7 @@ pub fn network_diagram(store: &Store, size: Size) -> NetworkDiagramVm {
     let mut vm = from_context(&context, size);
     if !store.view.embed.shows(Pane::Logs) {
         vm.messages = Rc::new(message_dots(&context, size));
-        vm.timing = AnimationTiming::from_store(store);
+        vm.timing = AnimationTiming::new(store.scene(), &store.playback);
     }
     vm
 }

@@ -2,11 +2,14 @@
 mod actions;
 mod buttons;
 
+use crate::store::client::ClientState;
+use crate::store::screen::Screen;
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 pub use actions::ActionVm;
 
 use super::labels;
 use crate::i18n::{Locale, args, keys};
-use crate::store::Store;
 use cluster::view::NodeView;
 
 /// The bar that names the selected node and offers its most common actions.
@@ -35,30 +38,26 @@ pub struct NodePanelVm {
 }
 
 /// Builds the action bar for the highlighted node.
-pub fn node(store: &Store) -> NodeVm {
+pub fn node(scene: Scene, screen: Screen) -> NodeVm {
     let no_selection = NodeVm {
         title: None,
         actions: Vec::new(),
         has_more: false,
-        help: store.text(if store.screen().accepts_input() {
+        help: scene.text(if scene.accepts_input {
             keys::NODE_NONE
         } else {
             keys::NODE_NONE_READ_ONLY
         }),
     };
-    match store
-        .screen()
-        .highlighted_node()
-        .and_then(|id| store.run.node(id))
-    {
+    match screen.highlighted_node().and_then(|id| scene.run.node(id)) {
         None => no_selection,
         Some(view) => NodeVm {
             title: Some((
                 labels::node(view.id),
-                inactivity_reason(store.locale(), &view),
+                inactivity_reason(scene.locale, &view),
             )),
-            actions: actions::primary(store, &view),
-            has_more: store.screen().accepts_input() && store.screen().has_node_toolbar(),
+            actions: actions::primary(scene, &view),
+            has_more: scene.accepts_input && screen.has_node_toolbar(),
             ..no_selection
         },
     }
@@ -75,12 +74,16 @@ fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
 }
 
 /// Builds the node panel. Returns `None` if no node is selected.
-pub fn node_panel(store: &Store) -> Option<NodePanelVm> {
-    let view = store.selection.node.and_then(|id| store.run.node(id))?;
+pub fn node_panel(
+    scene: Scene,
+    selection: &Selection,
+    client: &ClientState,
+) -> Option<NodePanelVm> {
+    let view = selection.node.and_then(|id| scene.run.node(id))?;
     Some(NodePanelVm {
         name: labels::node(view.id),
-        machine: actions::secondary(store, &view),
-        membership: actions::describe_membership(store, &view),
-        members: actions::membership_changes(store, &view),
+        machine: actions::secondary(scene, client, &view),
+        membership: actions::describe_membership(scene, &view),
+        members: actions::membership_changes(scene, selection, &view),
     })
 }

@@ -5,13 +5,17 @@ mod tests;
 mod texts;
 
 use crate::store::fields::vocabulary;
+use crate::store::playback::Playback;
+use crate::store::screen::Screen;
+use crate::store::selection::Selection;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 pub use stages::{StageButtonVm, StageVm};
 
 use super::inspector_texts;
 use super::labels::{self, Choice};
 use crate::action::{Select, Table};
 use crate::i18n::keys;
-use crate::store::Store;
 use crate::store::prefs::Depth;
 use cluster::view::NodeView;
 use inspector::fields::{self, Change, Field, Kind, Status, Target, Value};
@@ -69,56 +73,71 @@ pub enum RowChange {
 }
 
 /// Builds the Node tab. Returns `None` if the run has no nodes yet.
-pub fn node_tree(store: &Store) -> Option<NodeTreeVm> {
-    let node = store.run.node(store.screen().inspected_node()?)?;
-    let mut fields = fields::tree(store.lab(), node.id, vocabulary(store.screen().depth()));
+pub fn node_tree(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    selection: &Selection,
+    view: &ViewState,
+) -> Option<NodeTreeVm> {
+    let node = scene.run.node(screen.inspected_node()?)?;
+    let mut fields = fields::tree(scene.lab(), node.id, vocabulary(scene.depth));
     // Between the stops of playback, a change would only flicker, and replaying is too slow.
-    let timeline = &store.run.timeline;
-    if !store.playback.is_between_stops()
-        && !store.screen().is_first_visit()
+    let timeline = &scene.run.timeline;
+    if !playback.is_between_stops()
+        && !screen.is_first_visit()
         && let Some(before) = timeline.previous_lab()
     {
-        let before = fields::tree(&before, node.id, vocabulary(store.screen().depth()));
+        let before = fields::tree(&before, node.id, vocabulary(scene.depth));
         fields::mark_changes(&mut fields, &before, node.id, timeline.events());
     }
-    let has_host = store.screen().depth() == Depth::Etcd && store.lab().is_interactive();
+    let has_host = scene.depth == Depth::Etcd && scene.lab().is_interactive();
     Some(NodeTreeVm {
         node: labels::node(node.id),
         summary: if has_host {
-            store.text(texts::host_state_key(&node))
+            scene.text(texts::host_state_key(&node))
         } else {
-            labels::role(store.locale(), &node)
+            labels::role(scene.locale, &node)
         },
-        choices: choices(store),
-        note: texts::note(store, &node),
-        selected: store.selection.fields.selected.clone(),
-        rows: visible_rows(store, &node, &fields),
-        logs_width: store.view.sizes.logs.width,
+        choices: choices(scene, screen),
+        note: texts::note(scene, &node),
+        selected: selection.fields.selected.clone(),
+        rows: visible_rows(scene, selection, &node, &fields),
+        logs_width: view.sizes.logs.width,
     })
 }
 
 /// Returns the shown node and the part of the diagram that shows the selected field, if any does.
-pub fn selected_target(store: &Store) -> Option<(u64, Target)> {
-    let path = store.selection.fields.selected.as_ref()?;
-    let node = store.screen().inspected_node()?;
-    let fields = fields::tree(store.lab(), node, vocabulary(store.screen().depth()));
+pub fn selected_target(
+    scene: Scene,
+    screen: Screen,
+    selection: &Selection,
+) -> Option<(u64, Target)> {
+    let path = selection.fields.selected.as_ref()?;
+    let node = screen.inspected_node()?;
+    let fields = fields::tree(scene.lab(), node, vocabulary(scene.depth));
     let field = fields.iter().find(|field| field.path == *path)?;
     Some((node, field.target?))
 }
 
-fn choices(store: &Store) -> Vec<Choice> {
-    let pinned = store.screen().pinned_node();
+fn choices(scene: Scene, screen: Screen) -> Vec<Choice> {
+    let pinned = screen.pinned_node();
     let choice = |node: Option<u64>| Choice {
-        label: node.map_or_else(|| store.text(keys::NODE_FOLLOW), labels::node),
+        label: node.map_or_else(|| scene.text(keys::NODE_FOLLOW), labels::node),
         selected: node == pinned,
         action: Select::Inspect(node).into(),
     };
     let mut choices = vec![choice(None)];
-    choices.extend(store.lab().nodes().iter().map(|node| choice(Some(node.id))));
+    choices.extend(scene.lab().nodes().iter().map(|node| choice(Some(node.id))));
     choices
 }
 
-fn visible_rows(store: &Store, node: &NodeView, fields: &[Field]) -> Vec<RowVm> {
+fn visible_rows(
+    scene: Scene,
+    selection: &Selection,
+    node: &NodeView,
+    fields: &[Field],
+) -> Vec<RowVm> {
     let mut rows = Vec::new();
     let mut collapsed_depth = None;
     for (at, field) in fields.iter().enumerate() {
@@ -128,33 +147,39 @@ fn visible_rows(store: &Store, node: &NodeView, fields: &[Field]) -> Vec<RowVm> 
         let has_children = fields
             .get(at + 1)
             .is_some_and(|next| next.depth > field.depth);
-        let is_expanded = has_children.then(|| store.selection.fields.is_expanded(field));
+        let is_expanded = has_children.then(|| selection.fields.is_expanded(field));
         collapsed_depth = (is_expanded == Some(false)).then_some(field.depth);
-        rows.push(row(store, node, field, is_expanded));
+        rows.push(row(scene, selection, node, field, is_expanded));
     }
     rows
 }
 
-fn row(store: &Store, node: &NodeView, field: &Field, is_expanded: Option<bool>) -> RowVm {
+fn row(
+    scene: Scene,
+    selection: &Selection,
+    node: &NodeView,
+    field: &Field,
+    is_expanded: Option<bool>,
+) -> RowVm {
     // The children of an expanded struct show its values and its changes themselves.
     let is_open_struct = is_expanded == Some(true) && field.kind == Kind::Summary;
     let is_code = matches!(field.value, Value::Code(_));
     let value = match &field.value {
         Value::Code(_) if is_open_struct => String::new(),
-        value => texts::value(store, value),
+        value => texts::value(scene, value),
     };
     let change = match &field.change {
         Change::None => RowChange::None,
-        Change::From(old) => RowChange::From(texts::value(store, old)),
+        Change::From(old) => RowChange::From(texts::value(scene, old)),
         Change::New if !value.is_empty() && (is_code || !is_open_struct) => RowChange::New,
         _ if is_expanded == Some(false) => RowChange::Hidden,
         _ => RowChange::None,
     };
-    let explanation = inspector_texts::get(Table::Fields, store.locale(), &field.explanation);
+    let explanation = inspector_texts::get(Table::Fields, scene.locale, &field.explanation);
     RowVm {
         path: field.path.clone(),
         depth: field.depth,
-        name: texts::name(store, field),
+        name: texts::name(scene, field),
         detail: field.detail.clone(),
         value,
         class: match field.value {
@@ -167,10 +192,10 @@ fn row(store: &Store, node: &NodeView, field: &Field, is_expanded: Option<bool>)
         },
         change,
         is_expanded,
-        is_selected: store.selection.fields.selected.as_ref() == Some(&field.path),
+        is_selected: selection.fields.selected.as_ref() == Some(&field.path),
         explanation: explanation.unwrap_or_default(),
         stage: match field.kind {
-            Kind::Stage(stage) => Some(stages::stage(store, node, stage)),
+            Kind::Stage(stage) => Some(stages::stage(scene, node, stage)),
             _ => None,
         },
     }

@@ -1,6 +1,7 @@
 //! The notices, which report errors and the results of commands to the user.
 use crate::action::Action;
-use crate::store::Store;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 
 /// A notice.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,13 +13,13 @@ pub struct NoticeVm {
 }
 
 /// Returns the current notices, oldest first.
-pub fn notices(store: &Store) -> Vec<NoticeVm> {
-    let notices = store.view.notices.list().iter();
+pub fn notices(scene: Scene, view: &ViewState) -> Vec<NoticeVm> {
+    let notices = view.notices.list().iter();
     let vms = notices.map(|notice| {
-        let mut text = store.fill(notice.key, &notice.args);
+        let mut text = scene.fill(notice.key, &notice.args);
         for extra in &notice.extra_texts {
             text.push_str(" · ");
-            text.push_str(&store.fill(extra.key, &extra.args));
+            text.push_str(&scene.fill(extra.key, &extra.args));
         }
         if notice.count > 1 {
             text.push_str(&format!(" (×{})", notice.count));
@@ -27,7 +28,7 @@ pub fn notices(store: &Store) -> Vec<NoticeVm> {
         NoticeVm {
             id: notice.id,
             text,
-            offer: offer.map(|offer| (store.text(offer.label_key), offer.action)),
+            offer: offer.map(|offer| (scene.text(offer.label_key), offer.action)),
         }
     });
     vms.collect()

@@ -2,10 +2,11 @@
 use super::labels::{Choice, time};
 use crate::action::{Action, Time, View};
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
 use crate::store::event_filter::EVENT_FILTERS;
-use crate::store::playback::Speed;
-use crate::store::prefs::StopAt;
+use crate::store::playback::{Playback, Speed};
+use crate::store::prefs::{Prefs, StopAt};
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use timeline::EventFilter;
 
 /// The state of the playback controls.
@@ -53,20 +54,25 @@ pub struct ControlOptions {
 }
 
 /// Builds the playback controls.
-pub fn playback_controls(store: &Store, options: ControlOptions) -> PlaybackControlsVm {
-    let timeline = &store.run.timeline;
+pub fn playback_controls(
+    scene: Scene,
+    playback: &Playback,
+    prefs: Prefs,
+    options: ControlOptions,
+) -> PlaybackControlsVm {
+    let timeline = &scene.run.timeline;
     let position = timeline.position();
-    let (key, shown) = match store.view.prefs.stop {
+    let (key, shown) = match prefs.stop {
         StopAt::Input => (keys::TIME_STEP_NUMBER, position),
         _ => (keys::TIME_EVENT, timeline.summary_at(position).ordinal),
     };
     PlaybackControlsVm {
-        playing: store.playback.playing,
+        playing: playback.playing,
         can_go_back: position > 0,
         step_is_primary: options.step_is_primary,
         shows_clock: options.shows_clock,
-        position: store.fill(key, args![position = shown]),
-        title: store.fill(keys::TIME_STEP_TITLE, args![position]),
+        position: scene.fill(key, args![position = shown]),
+        title: scene.fill(keys::TIME_STEP_TITLE, args![position]),
         time: match timeline.lab().now_ms() {
             0 if position > 0 => String::new(),
             now => time(now),
@@ -75,39 +81,39 @@ pub fn playback_controls(store: &Store, options: ControlOptions) -> PlaybackCont
 }
 
 /// Builds the controls for speed, step size and the sequence diagram.
-pub fn pace(store: &Store) -> PaceVm {
+pub fn pace(scene: Scene, playback: &Playback, view: &ViewState) -> PaceVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
     PaceVm {
         speeds: speeds
             .map(|speed| Choice {
                 label: speed.label(),
-                selected: speed == store.playback.speed,
+                selected: speed == playback.speed,
                 action: Action::Time(Time::SetSpeed(speed)),
             })
             .collect(),
         step_sizes: StopAt::ALL
             .map(|stop| Choice {
-                label: store.fill(keys::STOP_CHOICE, args![size = store.text(stop_key(stop))]),
-                selected: stop == store.view.prefs.stop,
+                label: scene.fill(keys::STOP_CHOICE, args![size = scene.text(stop_key(stop))]),
+                selected: stop == view.prefs.stop,
                 action: Action::View(View::StepSize(stop)),
             })
             .to_vec(),
-        shows_sequence_diagram: store.view.presentation.tall_timeline,
+        shows_sequence_diagram: view.presentation.tall_timeline,
     }
 }
 
 /// Builds the playback panel.
-pub fn playback_panel(store: &Store) -> PlaybackPanelVm {
+pub fn playback_panel(scene: Scene, playback: &Playback) -> PlaybackPanelVm {
     PlaybackPanelVm {
-        event_filter: event_filter_choices(store),
-        branches: super::menu::branch_choices(store),
+        event_filter: event_filter_choices(scene, playback),
+        branches: super::menu::branch_choices(scene),
     }
 }
 
-fn event_filter_choices(store: &Store) -> Vec<Choice> {
+fn event_filter_choices(scene: Scene, playback: &Playback) -> Vec<Choice> {
     let choice = |filter: Option<EventFilter>, key: Key| Choice {
-        label: store.text(key),
-        selected: store.playback.event_filter == filter,
+        label: scene.text(key),
+        selected: playback.event_filter == filter,
         action: Action::Time(Time::SetEventFilter(filter)),
     };
     let all = std::iter::once(choice(None, keys::SOUGHT_ALL));
@@ -131,6 +137,7 @@ fn stop_key(stop: StopAt) -> Key {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
 
     #[test]
     fn the_position_text_changes_with_every_step_when_stepping_by_input() {
@@ -141,9 +148,15 @@ mod tests {
                 shows_clock: true,
                 step_is_primary: false,
             };
-            let before = playback_controls(&store, options).position;
+            let before =
+                playback_controls(store.scene(), &store.playback, store.view.prefs, options)
+                    .position;
             store.reduce(Time::Step);
-            assert_ne!(playback_controls(&store, options).position, before);
+            assert_ne!(
+                playback_controls(store.scene(), &store.playback, store.view.prefs, options)
+                    .position,
+                before
+            );
         }
     }
 
@@ -155,10 +168,13 @@ mod tests {
         };
         let url = [("scenario", "follower-into-snapshot"), ("step", "119")];
         let mut store = Store::with_options(&url);
-        let shown = playback_controls(&store, options);
+        let shown = playback_controls(store.scene(), &store.playback, store.view.prefs, options);
         assert_eq!(shown.position, "event 118");
         assert!(shown.title.contains("step 119"), "{}", shown.title);
         store.reduce(View::StepSize(StopAt::Input));
-        assert_eq!(playback_controls(&store, options).position, "step 119");
+        assert_eq!(
+            playback_controls(store.scene(), &store.playback, store.view.prefs, options).position,
+            "step 119"
+        );
     }
 }

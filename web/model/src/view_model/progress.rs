@@ -2,8 +2,9 @@
 use super::labels::{self, Field};
 use crate::action::{Action, Select};
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
 use crate::store::prefs::Depth;
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{ProgressState, StateType};
@@ -90,32 +91,35 @@ pub fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
 }
 
 /// Returns a panel for each running leader: the selected one first, then by descending term.
-pub fn progress(store: &Store) -> Vec<ProgressVm> {
-    let nodes = store.lab().nodes();
+pub fn progress(scene: Scene, selection: &Selection) -> Vec<ProgressVm> {
+    let nodes = scene.lab().nodes();
     let mut leaders = running_nodes_by_term(&nodes, |role| role == StateType::Leader);
     let selected = leaders
         .iter()
-        .position(|node| store.selection.node == Some(node.id));
+        .position(|node| selection.node == Some(node.id));
     if let Some(at) = selected {
         leaders[..=at].rotate_right(1);
     }
-    leaders.iter().map(|node| panel(store, node)).collect()
+    leaders
+        .iter()
+        .map(|node| panel(scene, selection, node))
+        .collect()
 }
 
-fn panel(store: &Store, node: &NodeView) -> ProgressVm {
-    let probe = store.lab().probe();
-    let rows = followers(node).map(|row| follower_row(store, node.id, row));
-    let (title, summary) = match store.screen().depth() {
+fn panel(scene: Scene, selection: &Selection, node: &NodeView) -> ProgressVm {
+    let probe = scene.lab().probe();
+    let rows = followers(node).map(|row| follower_row(scene, selection, node.id, row));
+    let (title, summary) = match scene.depth {
         Depth::Etcd => (keys::TAB_PROGRESS_OF, progress_summary(node)),
         Depth::Paper => (keys::TAB_FOLLOWERS_OF, String::new()),
     };
     ProgressVm {
-        title: store.fill(title, args![node = labels::node(node.id)]),
+        title: scene.fill(title, args![node = labels::node(node.id)]),
         summary,
-        depth: store.screen().depth(),
+        depth: scene.depth,
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
-        strategy: store.text(::story::probe_strategy_key(probe)),
+        strategy: scene.text(::story::probe_strategy_key(probe)),
     }
 }
 
@@ -135,8 +139,13 @@ fn progress_summary(leader: &NodeView) -> String {
     parts.collect::<Vec<_>>().join(" · ")
 }
 
-fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> FollowerRowVm {
-    let is_open = store.selection.follower == Some(row.follower);
+fn follower_row(
+    scene: Scene,
+    selection: &Selection,
+    leader: u64,
+    row: &ProgressView,
+) -> FollowerRowVm {
+    let is_open = selection.follower == Some(row.follower);
     let used = row.inflights.slots.len() as u64;
     FollowerRowVm {
         node: labels::node(row.follower),
@@ -147,17 +156,17 @@ fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> FollowerRowVm
         filled: (used * FILL_LEVELS)
             .checked_div(row.inflights.limit)
             .unwrap_or(0),
-        paused: row.paused.then(|| store.text(sending_key(row))),
+        paused: row.paused.then(|| scene.text(sending_key(row))),
         rejections: row.rejections,
         active: row.recent_active,
         toggle: Action::Select(Select::Follower((!is_open).then_some(row.follower))),
-        detail: is_open.then(|| detail(store, leader, row)),
+        detail: is_open.then(|| detail(scene, leader, row)),
     }
 }
 
 /// Builds the expanded part of a follower's row.
-fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
-    let change = store.run.progress_changes.last(leader, row.follower);
+fn detail(scene: Scene, leader: u64, row: &ProgressView) -> DetailVm {
+    let change = scene.run.progress_changes.last(leader, row.follower);
     let change = change.filter(|change| change.to == row.state);
     let index = |state| STATES.iter().position(|candidate| *candidate == state);
     let last_transition = change.and_then(|change| index(change.from).zip(index(change.to)));
@@ -175,19 +184,19 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
         Field::new("Next", row.next),
         Field::new("sentCommit", row.sent_commit),
         Field::new("PendingSnapshot", row.pending_snapshot),
-        Field::new("RecentActive", store.text(active)),
-        Field::new("Inflights", store.fill(keys::PROGRESS_WINDOW, inflights)),
+        Field::new("RecentActive", scene.text(active)),
+        Field::new("Inflights", scene.fill(keys::PROGRESS_WINDOW, inflights)),
     ];
     DetailVm {
         states: STATES.map(labels::progress_state),
         current: labels::progress_state(row.state),
         last_transition,
-        cause: store.text(change.map_or(keys::PROGRESS_CAUSE_UNSEEN, |change| change.cause_key)),
+        cause: scene.text(change.map_or(keys::PROGRESS_CAUSE_UNSEEN, |change| change.cause_key)),
         slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
         more: window.limit.max(used).saturating_sub(drawn),
         fields,
-        sending: store.text(sending_key(row)),
+        sending: scene.text(sending_key(row)),
     }
 }
 
@@ -206,6 +215,7 @@ fn sending_key(row: &ProgressView) -> Key {
 mod tests {
     use super::*;
     use crate::action::{Client, Run, Time};
+    use crate::store::Store;
 
     #[test]
     fn a_responding_follower_enters_replicate_with_a_cause() {
@@ -215,14 +225,17 @@ mod tests {
         let mut seen = Vec::new();
         for _ in 0..600 {
             store.reduce(Time::Step);
-            let row = progress(&store).remove(0).rows.remove(0);
+            let row = progress(store.scene(), &store.selection)
+                .remove(0)
+                .rows
+                .remove(0);
             let detail = row.detail.expect("the chosen follower is shown in full");
             assert!(detail.current == row.state && detail.states.contains(&row.state));
             seen.push(detail.cause);
         }
         let expected = store.text(keys::CAUSE_ACKNOWLEDGED);
         assert!(seen.contains(&expected), "never: {expected}");
-        assert_eq!(progress(&store)[0].rejections, 4);
+        assert_eq!(progress(store.scene(), &store.selection)[0].rejections, 4);
     }
 
     #[test]
@@ -233,7 +246,7 @@ mod tests {
         store.selection.follower = (1..=3).find(|id| *id != leader);
         for _ in 0..60 {
             store.reduce(Time::Step);
-            let shown = progress(&store);
+            let shown = progress(store.scene(), &store.selection);
             let row = shown[0].rows.iter().find(|row| row.detail.is_some());
             let detail = row.and_then(|row| row.detail.clone()).expect("shown");
             assert_eq!(detail.slots.len() as u64 + detail.free, 8);

@@ -3,7 +3,9 @@
 mod tests;
 
 use crate::i18n::{args, keys};
-use crate::store::Store;
+use crate::store::lesson::StudyState;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use ::script::InitialLogs;
 use raft_core::Index;
 use std::fmt::Write;
@@ -23,45 +25,45 @@ pub struct WarningVm {
 }
 
 /// Returns the warning, if it is known that Raft cannot produce the initial logs.
-pub fn warning(store: &Store) -> Option<WarningVm> {
-    let check = &store.run.log_check;
-    let has_violation = !store.lab().violations().is_empty();
+pub fn warning(scene: Scene, study: &StudyState, view: &ViewState) -> Option<WarningVm> {
+    let check = &scene.run.log_check;
+    let has_violation = !scene.lab().violations().is_empty();
     // A lesson can ask whether its logs are possible, and the warning would give the answer away.
-    if store.study.lesson.is_some() && !has_violation {
+    if study.lesson.is_some() && !has_violation {
         return None;
     }
     let (mut text, url) = match &check.logs {
         InitialLogs::Empty | InitialLogs::Unsupported => return None,
-        InitialLogs::Puzzle(logs) => (check.reason.clone()?, url(store, logs)),
+        InitialLogs::Puzzle(logs) => (check.reason.clone()?, url(scene, view, logs)),
         InitialLogs::DifferentCommands { nodes, index, term } => {
             let args = args![a = nodes[0], b = nodes[1], index, term];
-            (store.fill(keys::PUZZLE_DIFFERENT_COMMANDS, args), None)
+            (scene.fill(keys::PUZZLE_DIFFERENT_COMMANDS, args), None)
         }
     };
     if has_violation {
-        text = store.fill(keys::PUZZLE_NOT_RAFT, args![reason = text]);
+        text = scene.fill(keys::PUZZLE_NOT_RAFT, args![reason = text]);
     }
     Some(WarningVm { text, url })
 }
 
 /// Returns the URL that opens the current logs in the editor. Lessons and embeds have none.
-pub fn edit_url(store: &Store) -> Option<String> {
-    if store.study.lesson.is_some() {
+pub fn edit_url(scene: Scene, study: &StudyState, view: &ViewState) -> Option<String> {
+    if study.lesson.is_some() {
         return None;
     }
-    url(store, &current_logs(store))
+    url(scene, view, &current_logs(scene))
 }
 
 /// Returns the URL that opens the text of the script panel as a puzzle, if it looks like logs.
-pub fn draft_url(store: &Store) -> Option<String> {
-    let text = &store.view.script.text;
-    url(store, looks_like_logs(text).then_some(text)?)
+pub fn draft_url(scene: Scene, view: &ViewState) -> Option<String> {
+    let text = &view.script.text;
+    url(scene, view, looks_like_logs(text).then_some(text)?)
 }
 
 /// Formats the voters' logs as a puzzle. It states no terms or commit indexes, because most edits
 /// would contradict them. If a log is compacted or too long, all logs start at a later index.
-fn current_logs(store: &Store) -> String {
-    let lab = store.lab();
+fn current_logs(scene: Scene) -> String {
+    let lab = scene.lab();
     let mut nodes = lab.nodes();
     let voters = Vec::from_iter(nodes.iter().flat_map(|it| &it.config.voters).copied());
     // A trace need not record the membership.
@@ -73,7 +75,7 @@ fn current_logs(store: &Store) -> String {
     let first = starts.fold(1, Index::max);
     let mut text = String::new();
     if first > 1 {
-        text = store.fill(keys::PUZZLE_SHORTENED, args![index = first]) + "\n";
+        text = scene.fill(keys::PUZZLE_SHORTENED, args![index = first]) + "\n";
     }
     for node in &nodes {
         let entries = lab.entries(node.id, first..=node.log.last);
@@ -108,11 +110,11 @@ fn looks_like_logs(text: &str) -> bool {
 }
 
 /// Returns the relative URL of a puzzle, or `None` if the app is part of another page.
-fn url(store: &Store, logs: &str) -> Option<String> {
-    if !store.view.is_standalone || store.view.embed.is_embedded {
+fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
+    if !view.is_standalone || view.embed.is_embedded {
         return None;
     }
-    let (locale, theme) = (store.locale().tag(), store.view.prefs.theme.as_str());
+    let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());
     let mut url = format!("puzzle.html?locale={locale}&theme={theme}#logs=");
     for byte in logs.trim_end().bytes() {
         if byte.is_ascii_alphanumeric() || matches!(byte, b':' | b'-') {

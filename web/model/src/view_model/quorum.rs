@@ -3,7 +3,7 @@
 use super::diagram_context::DiagramContext;
 use super::labels;
 use crate::i18n::{Locale, args, keys};
-use crate::store::Store;
+use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use cluster::view::NodeView;
 use raft_core::{ConfState, Index, NodeId, StateType};
@@ -67,9 +67,9 @@ pub enum Response {
 }
 
 /// Builds the quorum panel.
-pub fn quorum(store: &Store) -> QuorumVm {
-    let locale = store.locale();
-    let lab = store.lab();
+pub fn quorum(scene: Scene) -> QuorumVm {
+    let locale = scene.locale;
+    let lab = scene.lab();
     let nodes = lab.nodes();
     let leaders_and_candidates = running_nodes_by_term(&nodes, |role| role != StateType::Follower);
     let running = nodes.iter().find(|node| node.up);
@@ -262,6 +262,7 @@ fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
 mod tests {
     use super::*;
     use crate::action::{Client, Time};
+    use crate::store::Store;
     use crate::store::prefs::Tab;
     use crate::view_model::tabs::summaries;
 
@@ -270,7 +271,7 @@ mod tests {
         let mut store = Store::with_scenario(scenario);
         store.reduce(Time::Seek(0));
         for _ in 0..20_000 {
-            let shown = quorum(&store);
+            let shown = quorum(store.scene());
             if shown.meters.iter().any(&predicate) {
                 return shown;
             }
@@ -283,19 +284,19 @@ mod tests {
     fn a_proposal_fills_the_meter_until_a_majority_has_it() {
         let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
-        let shown = quorum(&store);
+        let shown = quorum(store.scene());
         let meter = &shown.meters[0];
         assert!(!meter.reached, "{meter:?}");
         assert_eq!(meter.majorities[0].needed, 2);
         assert!(meter.majorities[0].have < 2);
-        let summary = |store: &Store| summaries(store, Tab::Quorum).remove(0).text;
+        let summary = |store: &Store| summaries(store.scene(), Tab::Quorum).remove(0).text;
         assert_eq!(summary(&store), "waiting for acknowledgements");
         assert!(shown.config.contains("n1, n2, n3"), "{}", shown.config);
         assert_eq!(shown.change, None, "no membership change is pending");
         for _ in 0..200 {
             store.run.timeline.step();
         }
-        let meter = &quorum(&store).meters[0];
+        let meter = &quorum(store.scene()).meters[0];
         assert!(meter.reached && meter.majorities[0].have >= 2, "{meter:?}");
         assert_eq!(summary(&store), "committed up to 2");
     }
@@ -331,9 +332,9 @@ mod tests {
     fn an_entry_that_is_committed_before_the_leader_knows_is_not_called_uncommitted() {
         let mut store = Store::with_scenario("joint-auto-leave");
         store.reduce(Time::Seek(97));
-        let headline = crate::view_model::narration::headline(&store);
+        let headline = crate::view_model::narration::headline(store.scene());
         assert!(headline.contains("index 3 is committed"), "{headline}");
-        let meter = &quorum(&store).meters[0];
+        let meter = &quorum(store.scene()).meters[0];
         let expected = "n1 does not consider entry 3 committed until";
         assert!(meter.status.starts_with(expected), "{meter:?}");
         assert_eq!(meter.majorities[0].label, "new voters");

@@ -4,8 +4,9 @@ use super::client;
 use super::labels::{self, Choice};
 use crate::action::{Action, Client};
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
-use crate::store::client::{Operation, RequestEdit};
+use crate::store::client::{ClientState, Operation, RequestEdit};
+use crate::store::selection::Selection;
+use crate::view_model::Scene;
 use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
 use cluster::observe::escape_control_chars;
@@ -67,10 +68,10 @@ pub enum Status {
 }
 
 /// Builds the requests panel.
-pub fn requests(store: &Store) -> RequestsVm {
-    let draft = &store.client.request;
+pub fn requests(scene: Scene, selection: &Selection, client: &ClientState) -> RequestsVm {
+    let draft = &client.request;
     let operation = draft.operation;
-    let lab = store.lab();
+    let lab = scene.lab();
     let mut list = lab.finished_requests(MAX_LISTED);
     list.extend(lab.open_requests());
     cluster::insertion_sort_by_key(&mut list, |request| request.id);
@@ -79,42 +80,42 @@ pub fn requests(store: &Store) -> RequestsVm {
     let writes = matches!(operation, Operation::Put | Operation::Cas);
     let (modes, guarantee) = match operation {
         Operation::Get => (
-            read_mode_choices(store),
-            store.text(guarantee_key(draft.mode)),
+            read_mode_choices(scene, client),
+            scene.text(guarantee_key(draft.mode)),
         ),
         _ => Default::default(),
     };
     RequestsVm {
-        accepts_input: store.screen().accepts_input(),
-        operations: operation_choices(store),
-        via: client::target_node_choices(store),
+        accepts_input: scene.accepts_input,
+        operations: operation_choices(scene, client),
+        via: client::target_node_choices(scene, selection, client),
         modes,
         guarantee,
         key: draft.key.clone(),
         value: writes.then(|| draft.value.clone()),
         expected: (operation == Operation::Cas).then(|| draft.expected.clone()),
         request_text: draft.request().to_string(),
-        list: list.iter().map(|request| row(store, request)).collect(),
+        list: list.iter().map(|request| row(scene, request)).collect(),
         unchecked_note: Some(lab.unchecked_answers())
             .filter(|count| *count > 0)
-            .map(|count| store.fill(keys::REQUESTS_NOT_JUDGED, args![count])),
+            .map(|count| scene.fill(keys::REQUESTS_NOT_JUDGED, args![count])),
     }
 }
 
-fn operation_choices(store: &Store) -> Vec<Choice> {
+fn operation_choices(scene: Scene, client: &ClientState) -> Vec<Choice> {
     let choice = |operation: Operation| Choice {
-        label: store.text(operation_key(operation)),
-        selected: operation == store.client.request.operation,
+        label: scene.text(operation_key(operation)),
+        selected: operation == client.request.operation,
         action: Client::Edit(RequestEdit::Operation(operation)).into(),
     };
     Operation::ALL.map(choice).to_vec()
 }
 
-fn read_mode_choices(store: &Store) -> Vec<Choice> {
+fn read_mode_choices(scene: Scene, client: &ClientState) -> Vec<Choice> {
     [ReadMode::Index, ReadMode::Lease, ReadMode::Local]
         .map(|mode| Choice {
-            label: store.text(read_mode_key(mode)),
-            selected: mode == store.client.request.mode,
+            label: scene.text(read_mode_key(mode)),
+            selected: mode == client.request.mode,
             action: Action::Client(Client::Edit(RequestEdit::Mode(mode))),
         })
         .to_vec()
@@ -156,18 +157,18 @@ fn violates_linearizability(lab: &Lab, request: &RequestView) -> bool {
         .any(|violation| violation.evidence.starts_with(&prefix))
 }
 
-fn row(store: &Store, request: &RequestView) -> RequestVm {
+fn row(scene: Scene, request: &RequestView) -> RequestVm {
     let ending = request.ending.as_ref();
-    let ms = ending.map_or(store.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
-    let (status, outcome) = status_and_outcome(store, request);
+    let ms = ending.map_or(scene.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
+    let (status, outcome) = status_and_outcome(scene, request);
     let mut timing = Vec::new();
     if ms > 0 {
-        timing.push(store.fill(keys::REQUESTS_TOOK, args![ms]));
+        timing.push(scene.fill(keys::REQUESTS_TOOK, args![ms]));
     }
     if request.attempts > 1 {
-        timing.push(store.fill(keys::REQUESTS_ATTEMPTS, args![count = request.attempts]));
+        timing.push(scene.fill(keys::REQUESTS_ATTEMPTS, args![count = request.attempts]));
     }
-    let name = story::narration::request_text(store.locale(), &request.request.to_string());
+    let name = story::narration::request_text(scene.locale, &request.request.to_string());
     RequestVm {
         id: request.id.0,
         text: format!("{name} · {}", labels::node(request.node)),
@@ -177,35 +178,35 @@ fn row(store: &Store, request: &RequestView) -> RequestVm {
     }
 }
 
-fn status_and_outcome(store: &Store, request: &RequestView) -> (Status, String) {
-    if violates_linearizability(store.lab(), request) {
-        return (Status::Stale, store.text(keys::REQUESTS_BROKEN));
+fn status_and_outcome(scene: Scene, request: &RequestView) -> (Status, String) {
+    if violates_linearizability(scene.lab(), request) {
+        return (Status::Stale, scene.text(keys::REQUESTS_BROKEN));
     }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
     match outcome {
-        None => (Status::Pending, store.text(keys::REQUESTS_OPEN)),
+        None => (Status::Pending, scene.text(keys::REQUESTS_OPEN)),
         Some(RequestOutcome::Answered {
             reply,
             index,
             stale,
         }) => {
             let Some(stale) = stale else {
-                let outcome = store.fill(keys::REQUESTS_ANSWERED, args![reply, index]);
+                let outcome = scene.fill(keys::REQUESTS_ANSWERED, args![reply, index]);
                 return (Status::Answered, outcome);
             };
-            let none = store.text(keys::REQUESTS_NO_VALUE);
+            let none = scene.text(keys::REQUESTS_NO_VALUE);
             let newest = stale.newest.clone().map(escape_control_chars);
             let newest = newest.as_deref().unwrap_or(&none).to_owned();
             let args = args![reply, index, newest, committed = stale.committed];
-            (Status::Stale, store.fill(keys::REQUESTS_STALE, args))
+            (Status::Stale, scene.fill(keys::REQUESTS_STALE, args))
         }
-        Some(RequestOutcome::Failed) => (Status::Failed, store.text(keys::REQUESTS_FAILED)),
+        Some(RequestOutcome::Failed) => (Status::Failed, scene.text(keys::REQUESTS_FAILED)),
         Some(RequestOutcome::Unknown { reason }) => {
             let key = match reason {
                 UnknownReason::TimedOut => keys::REQUESTS_TIMED_OUT,
                 UnknownReason::Crashed => keys::REQUESTS_NODE_DIED,
             };
-            (Status::Unknown, store.text(key))
+            (Status::Unknown, scene.text(key))
         }
     }
 }
@@ -213,18 +214,19 @@ fn status_and_outcome(store: &Store, request: &RequestView) -> (Status, String) 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
     use cluster::input::{Input, NetworkInput};
 
     #[test]
     fn a_request_is_pending_and_then_answered() {
         let mut store = Store::fresh();
         store.reduce(Client::SendRequest);
-        let shown = requests(&store);
+        let shown = requests(store.scene(), &store.selection, &store.client);
         assert_eq!(shown.list[0].status, Status::Pending);
         for _ in 0..400 {
             store.run.timeline.step();
         }
-        let shown = requests(&store);
+        let shown = requests(store.scene(), &store.selection, &store.client);
         assert_eq!(shown.list[0].status, Status::Answered);
         assert!(shown.list[0].outcome.contains("ok"), "{:?}", shown.list[0]);
     }
@@ -243,7 +245,7 @@ mod tests {
         store.reduce(Client::Edit(RequestEdit::Mode(ReadMode::Local)));
         store.reduce(Client::Edit(RequestEdit::Via(Some(other))));
         store.reduce(Client::SendRequest);
-        let read = &requests(&store).list[0];
+        let read = &requests(store.scene(), &store.selection, &store.client).list[0];
         assert_eq!(read.status, Status::Stale);
         assert!(read.outcome.starts_with("Stale read"), "{read:?}");
     }
@@ -253,8 +255,15 @@ mod tests {
         let mut store = Store::fresh();
         store.reduce(Client::Edit(RequestEdit::Key("a=b".to_owned())));
         store.reduce(Client::SendRequest);
-        assert!(requests(&store).list.is_empty());
-        assert_eq!(requests(&store).key, "a=b");
+        assert!(
+            requests(store.scene(), &store.selection, &store.client)
+                .list
+                .is_empty()
+        );
+        assert_eq!(
+            requests(store.scene(), &store.selection, &store.client).key,
+            "a=b"
+        );
         assert_eq!(store.notice_keys(), [keys::REFUSAL_BAD_KEY]);
     }
 
@@ -264,7 +273,7 @@ mod tests {
         let mut store = Store::fresh();
         for operation in Operation::ALL {
             store.reduce(Client::Edit(RequestEdit::Operation(operation)));
-            let shown = requests(&store);
+            let shown = requests(store.scene(), &store.selection, &store.client);
             assert_eq!(shown.value.is_some(), matches!(operation, Put | Cas));
             assert_eq!(shown.expected.is_some(), operation == Cas);
             assert_eq!(shown.modes.is_empty(), operation != Get);
@@ -279,7 +288,7 @@ mod tests {
             text: script.to_owned(),
             open_now: true,
         });
-        let shown = requests(&store).list;
+        let shown = requests(store.scene(), &store.selection, &store.client).list;
         let is_stale = |request: &RequestVm| request.status == Status::Stale;
         assert!(shown.iter().any(is_stale), "{shown:?}");
     }

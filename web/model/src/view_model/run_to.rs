@@ -2,8 +2,9 @@
 use super::labels::{self, Choice};
 use crate::action::Time;
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
+use crate::store::playback::Playback;
 use crate::store::run_to::Breakpoint;
+use crate::view_model::Scene;
 use inspector::catalogue::{FUNCTIONS, Group};
 
 /// The content of the control.
@@ -18,23 +19,18 @@ pub struct RunToVm {
 }
 
 /// Builds the control.
-pub fn run_to(store: &Store) -> RunToVm {
-    let breakpoint = store.playback.breakpoint(&store.run);
+pub fn run_to(scene: Scene, playback: &Playback) -> RunToVm {
+    let breakpoint = playback.breakpoint(scene.run);
     let choice = |node: Option<u64>| Choice {
-        label: node.map_or_else(|| store.text(keys::RUN_TO_ANY_NODE), labels::node),
+        label: node.map_or_else(|| scene.text(keys::RUN_TO_ANY_NODE), labels::node),
         selected: node == breakpoint.node,
         action: Time::SetBreakpoint(Breakpoint { node, ..breakpoint }).into(),
     };
-    let ids = store.lab().nodes().into_iter().map(|node| Some(node.id));
+    let ids = scene.lab().nodes().into_iter().map(|node| Some(node.id));
     let label = |key| {
-        store.fill(
+        scene.fill(
             key,
-            args![
-                function = store
-                    .playback
-                    .breakpoint(&store.run)
-                    .describe(store.locale())
-            ],
+            args![function = playback.breakpoint(scene.run).describe(scene.locale)],
         )
     };
     RunToVm {

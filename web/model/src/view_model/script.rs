@@ -1,8 +1,9 @@
 //! The output of the running script next to etcd's expected output, and the panel that opens a
 //! script.
 use crate::i18n::{args, keys};
-use crate::store::Store;
 use crate::store::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
@@ -51,16 +52,16 @@ pub struct SourceLineVm {
 
 /// Returns the most recent command of the script or scenario that is playing, with its caption and
 /// output. Returns `None` for a trace, for the default scenario and past the end of a scenario.
-pub fn output(store: &Store) -> Option<OutputVm> {
-    if store.lab().is_interactive() {
-        return scenario_output(store);
+pub fn output(scene: Scene) -> Option<OutputVm> {
+    if scene.lab().is_interactive() {
+        return scenario_output(scene);
     }
-    etcd_output(store, &store.run.timeline)
+    etcd_output(scene, &scene.run.timeline)
 }
 
 /// Returns the command of an etcd test script to which the current step belongs, and its output if
 /// the step finished it.
-fn etcd_output(store: &Store, timeline: &Timeline) -> Option<OutputVm> {
+fn etcd_output(scene: Scene, timeline: &Timeline) -> Option<OutputVm> {
     let Lab::Interaction(interaction) = timeline.lab() else {
         return None;
     };
@@ -72,7 +73,7 @@ fn etcd_output(store: &Store, timeline: &Timeline) -> Option<OutputVm> {
         Some(_) => {
             let mut earlier = timeline.clone();
             while earlier.last_input().is_some_and(|it| it != Input::Next) && earlier.back() {}
-            return etcd_output(store, &earlier);
+            return etcd_output(scene, &earlier);
         }
     }
     let mut command = interaction.current();
@@ -93,7 +94,7 @@ fn etcd_output(store: &Store, timeline: &Timeline) -> Option<OutputVm> {
         }
     }
     let command = command?;
-    output.location = store.fill(keys::SCRIPT_LINE, args![line = command.line]);
+    output.location = scene.fill(keys::SCRIPT_LINE, args![line = command.line]);
     output.command = command.text.to_string();
     output.caption = command.caption.to_string();
     Some(output)
@@ -101,26 +102,26 @@ fn etcd_output(store: &Store, timeline: &Timeline) -> Option<OutputVm> {
 
 /// Returns the author's caption for the current position. A caption is shown only until the first
 /// stop after it begins. Before the tour of a scenario starts, this is the opening caption.
-pub fn caption(store: &Store) -> Option<String> {
-    let caption = output(store)?.caption;
-    let notes = &store.run.setup.notes;
-    if store.run.can_start_tour() {
+pub fn caption(scene: Scene) -> Option<String> {
+    let caption = output(scene)?.caption;
+    let notes = &scene.run.setup.notes;
+    if scene.run.can_start_tour() {
         return notes
             .caption_at(0)
-            .map(|caption| caption_text(store, caption));
+            .map(|caption| caption_text(scene, caption));
     }
-    let position = store.position();
+    let position = scene.position();
     let begin = notes.caption_at(position);
     let begin = begin.map_or(position, |caption| caption.position);
-    let mut stops = store.run.tour_stops.iter();
+    let mut stops = scene.run.tour_stops.iter();
     let is_new = !stops.any(|stop| begin < *stop && *stop < position);
     (is_new && !caption.is_empty()).then_some(caption)
 }
 
 /// Returns the command and caption of a scenario at the current position. Returns `None` past the
 /// end of the scenario and for the default scenario, which has no captions.
-fn scenario_output(store: &Store) -> Option<OutputVm> {
-    let (setup, position) = (&store.run.setup, store.position());
+fn scenario_output(scene: Scene) -> Option<OutputVm> {
+    let (setup, position) = (&scene.run.setup, scene.position());
     if position > setup.notes_valid_until
         || setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned())
     {
@@ -130,34 +131,34 @@ fn scenario_output(store: &Store) -> Option<OutputVm> {
     let caption = setup.notes.caption_at(position);
     Some(OutputVm {
         location: if line > 0 {
-            store.fill(keys::SCRIPT_LINE, args![line = line])
+            scene.fill(keys::SCRIPT_LINE, args![line = line])
         } else {
             String::new()
         },
         command: command.to_owned(),
-        caption: caption.map_or_else(String::new, |caption| caption_text(store, caption)),
+        caption: caption.map_or_else(String::new, |caption| caption_text(scene, caption)),
         ..OutputVm::default()
     })
 }
 
-fn caption_text(store: &Store, caption: &Caption) -> String {
-    let text = caption.text_in(store.locale().tag());
+fn caption_text(scene: Scene, caption: &Caption) -> String {
+    let text = caption.text_in(scene.locale.tag());
     text.replace('\n', " ")
 }
 
 /// Builds the script panel.
-pub fn panel(store: &Store) -> ScriptPanelVm {
-    let ScriptDraft { text, error, .. } = &store.view.script;
+pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
+    let ScriptDraft { text, error, .. } = &view.script;
     let error = error.as_ref();
     ScriptPanelVm {
         text: text.clone(),
-        puzzle_url: super::puzzle::draft_url(store),
+        puzzle_url: super::puzzle::draft_url(scene, view),
         lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
-        problem: error.map(|error| describe_error(store, error)),
+        problem: error.map(|error| describe_error(scene, error)),
     }
 }
 
-fn describe_error(store: &Store, error: &ScriptError) -> String {
+fn describe_error(scene: Scene, error: &ScriptError) -> String {
     let (line, column) = (error.line(), error.column().unwrap_or(0));
     let key = match (line, column) {
         (0, _) => keys::SCRIPT_PROBLEM,
@@ -165,7 +166,7 @@ fn describe_error(store: &Store, error: &ScriptError) -> String {
         _ => keys::SCRIPT_PROBLEM_COLUMN,
     };
     let args = args![line, column, message = error.reason()];
-    store.fill(key, args)
+    scene.fill(key, args)
 }
 
 /// Returns the lines near `error_line`, or none if the error has no line (0).
@@ -186,6 +187,7 @@ fn lines_around(text: &str, error_line: usize) -> Vec<SourceLineVm> {
 mod tests {
     use super::*;
     use crate::action::Time;
+    use crate::store::Store;
     use cluster::input::Setting;
     use raft_core::ProbeStrategy;
 
@@ -215,9 +217,9 @@ mod tests {
         assert!(expected.iter().any(|(.., result)| result.is_none()));
         for (position, command, result) in expected {
             store.reduce(Time::Seek(0));
-            assert_eq!(output(&store), Some(OutputVm::default()));
+            assert_eq!(output(store.scene()), Some(OutputVm::default()));
             store.reduce(Time::Seek(position));
-            let shown = output(&store).expect("a script is played");
+            let shown = output(store.scene()).expect("a script is played");
             assert_eq!((shown.command, shown.actual), (command, result));
         }
     }
@@ -226,9 +228,9 @@ mod tests {
     fn changing_the_probe_strategy_keeps_the_command() {
         let mut store = opened();
         store.reduce(Time::Step);
-        let before = output(&store);
+        let before = output(store.scene());
         let change = Input::Set(Setting::Probe(ProbeStrategy::ALL[0]));
         assert_eq!(store.run.timeline.push(change), Ok(()));
-        assert_eq!(output(&store), before);
+        assert_eq!(output(store.scene()), before);
     }
 }

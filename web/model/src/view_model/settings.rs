@@ -3,8 +3,9 @@ use super::labels::Choice;
 use super::menu::probe_choices;
 use crate::action::{Action, Run};
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
 use crate::store::settings::{ControlKind, SettingControl, SettingInfo};
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use cluster::input::{Input, Setting};
 use cluster::rule::Rule;
 
@@ -48,24 +49,24 @@ pub enum Control {
 
 /// Builds the groups of settings, followed by the group of Raft rules. There are none for an etcd
 /// test script or a trace.
-pub fn settings(store: &Store) -> Vec<GroupVm> {
+pub fn settings(scene: Scene, view: &ViewState) -> Vec<GroupVm> {
     let group = |title: Key, note: Option<Key>, rows| GroupVm {
-        title: store.text(title),
-        note: note.map(|note| store.text(note)),
+        title: scene.text(title),
+        note: note.map(|note| scene.text(note)),
         rows,
     };
-    let mut groups: Vec<GroupVm> = (store.run.settings().into_iter().flatten())
+    let mut groups: Vec<GroupVm> = (scene.run.settings().into_iter().flatten())
         .map(|settings_group| {
             let rows = settings_group
                 .controls
                 .into_iter()
-                .map(|setting| row(store, setting));
+                .map(|setting| row(scene, setting));
             group(settings_group.title, settings_group.note, rows.collect())
         })
         .collect();
     if !groups.is_empty() {
-        let rules = store.lab().rules();
-        let rows = Rule::ALL.map(|rule| rule_row(store, rule, rules.holds(rule)));
+        let rules = scene.lab().rules();
+        let rows = Rule::ALL.map(|rule| rule_row(scene, view, rule, rules.holds(rule)));
         let note = Some(keys::SETTINGS_RULES_NOTE);
         groups.push(group(keys::SETTINGS_RULES, note, rows.to_vec()));
     }
@@ -73,29 +74,29 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
 }
 
 /// Returns a warning that lists the disabled rules, or `None` if Raft is unmodified.
-pub fn disabled_rules_warning(store: &Store) -> Option<String> {
-    let disabled: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
-    let rules = disabled.join(&store.text(keys::WORD_LIST));
-    (!disabled.is_empty()).then(|| store.fill(keys::SETTINGS_MODIFIED, args![rules]))
+pub fn disabled_rules_warning(scene: Scene) -> Option<String> {
+    let disabled: Vec<&str> = scene.lab().rules().off().map(Rule::name).collect();
+    let rules = disabled.join(&scene.text(keys::WORD_LIST));
+    (!disabled.is_empty()).then(|| scene.fill(keys::SETTINGS_MODIFIED, args![rules]))
 }
 
-fn row(store: &Store, setting: SettingControl) -> SettingRowVm {
+fn row(scene: Scene, setting: SettingControl) -> SettingRowVm {
     let info = setting.info;
     let control = match setting.kind {
         ControlKind::Switch { on, toggle } => Control::Switch {
             on,
             action: Action::from(Input::Set(toggle)),
         },
-        ControlKind::Probe => Control::Choice(probe_choices(store, |to| {
+        ControlKind::Probe => Control::Choice(probe_choices(scene, |to| {
             Input::Set(Setting::Probe(to)).into()
         })),
         ControlKind::Field(field) => Control::Text {
             value: field.text,
-            unit: store.text(field.unit),
+            unit: scene.text(field.unit),
             placeholder: match info {
-                SettingInfo::MAX_SIZE_PER_MSG => store.text(keys::SETTINGS_NO_LIMIT),
+                SettingInfo::MAX_SIZE_PER_MSG => scene.text(keys::SETTINGS_NO_LIMIT),
                 SettingInfo::DELAY | SettingInfo::LOSS | SettingInfo::DUPLICATION => {
-                    store.text(keys::SETTINGS_DIFFER)
+                    scene.text(keys::SETTINGS_DIFFER)
                 }
                 _ => String::new(),
             },
@@ -103,20 +104,20 @@ fn row(store: &Store, setting: SettingControl) -> SettingRowVm {
     };
     SettingRowVm {
         name: info.name,
-        label: store.text(info.label),
-        help: store.text(info.help),
+        label: scene.text(info.label),
+        help: scene.text(info.help),
         control,
         example: None,
     }
 }
 
-fn rule_row(store: &Store, rule: Rule, on: bool) -> SettingRowVm {
-    let (name, locale) = (rule.name(), store.locale());
-    let script = format!("{}scenarios/modified/{name}.raft", store.view.base_url);
+fn rule_row(scene: Scene, view: &ViewState, rule: Rule, on: bool) -> SettingRowVm {
+    let (name, locale) = (rule.name(), scene.locale);
+    let script = format!("{}scenarios/modified/{name}.raft", view.base_url);
     SettingRowVm {
         name,
         label: name.to_owned(),
-        help: ::story::rule_key(rule).map_or_else(String::new, |key| store.text(key)),
+        help: ::story::rule_key(rule).map_or_else(String::new, |key| scene.text(key)),
         control: Control::Switch {
             on,
             action: Action::from(Input::Set(Setting::Rule { rule, on: !on })),
@@ -132,10 +133,11 @@ fn rule_row(store: &Store, rule: Rule, on: bool) -> SettingRowVm {
 mod tests {
     use super::*;
     use crate::i18n::Locale;
+    use crate::store::Store;
     use ::story::setting_text;
 
     fn rows(store: &Store) -> Vec<SettingRowVm> {
-        let groups = settings(store);
+        let groups = settings(store.scene(), &store.view);
         groups.into_iter().flat_map(|group| group.rows).collect()
     }
 
@@ -177,21 +179,23 @@ mod tests {
             store.reduce(action);
             assert_eq!(control(&store, name).map(|(on, _)| on), Some(!on), "{name}");
         }
-        assert!(disabled_rules_warning(&store).is_some());
+        assert!(disabled_rules_warning(store.scene()).is_some());
     }
 
     #[test]
     fn names_the_rules_that_are_off() {
         let mut store = Store::fresh();
-        assert_eq!(disabled_rules_warning(&store), None);
+        assert_eq!(disabled_rules_warning(store.scene()), None);
         let set = |store: &mut Store, on| {
             let rule = Rule::PersistVote;
             store.reduce(Input::Set(Setting::Rule { rule, on }));
         };
         set(&mut store, false);
-        assert!(disabled_rules_warning(&store).is_some_and(|text| text.contains("persist-vote")));
+        assert!(
+            disabled_rules_warning(store.scene()).is_some_and(|text| text.contains("persist-vote"))
+        );
         set(&mut store, true);
-        assert_eq!(disabled_rules_warning(&store), None);
+        assert_eq!(disabled_rules_warning(store.scene()), None);
     }
 
     #[test]

@@ -2,7 +2,8 @@
 use super::labels::time;
 use super::script;
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
+use crate::store::lesson::StudyState;
+use crate::view_model::Scene;
 use course::lesson::Block;
 use timeline::Stop;
 
@@ -57,38 +58,38 @@ const LESSON_BUTTONS: [(&str, Key); 6] = [
 ];
 
 /// Builds the content of the speaker window, except for the diagram.
-pub fn speaker(store: &Store) -> SpeakerVm {
-    let notes = lesson_notes(store).or_else(|| {
-        let output = script::output(store)?;
+pub fn speaker(scene: Scene, study: &StudyState) -> SpeakerVm {
+    let notes = lesson_notes(scene, study).or_else(|| {
+        let output = script::output(scene)?;
         let mut parts = vec![output.caption, output.command];
         parts.retain(|part| !part.is_empty());
         Some(parts.join("\n"))
     });
     let notes = notes.filter(|notes| !notes.is_empty());
     SpeakerVm {
-        title: store.text(keys::PRESENT_SPEAKER_TITLE),
-        lang: store.locale().lang(),
-        place: super::text::position_text(store),
-        now: super::narration::headline(store),
-        notes_title: store.text(keys::PRESENT_NOTES),
-        notes: notes.unwrap_or_else(|| store.text(keys::PRESENT_NO_NOTES)),
-        next_title: store.text(keys::PRESENT_NEXT),
-        next: upcoming(store),
-        clock_title: store.text(keys::PRESENT_CLOCK),
-        buttons: match store.study.lesson {
+        title: scene.text(keys::PRESENT_SPEAKER_TITLE),
+        lang: scene.locale.lang(),
+        place: super::text::position_text(scene),
+        now: super::narration::headline(scene),
+        notes_title: scene.text(keys::PRESENT_NOTES),
+        notes: notes.unwrap_or_else(|| scene.text(keys::PRESENT_NO_NOTES)),
+        next_title: scene.text(keys::PRESENT_NEXT),
+        next: upcoming(scene, study),
+        clock_title: scene.text(keys::PRESENT_CLOCK),
+        buttons: match study.lesson {
             Some(_) => LESSON_BUTTONS,
             None => BUTTONS,
         }
-        .map(|(name, key)| (name, store.text(key)))
+        .map(|(name, key)| (name, scene.text(key)))
         .to_vec(),
-        lost: store.text(keys::PRESENT_LOST),
+        lost: scene.text(keys::PRESENT_LOST),
         picture: String::new(),
     }
 }
 
 /// Returns the title of the current card, the answer to its question, and its speaker notes.
-fn lesson_notes(store: &Store) -> Option<String> {
-    let (lesson, locale) = (store.study.lesson.as_ref()?, store.locale());
+fn lesson_notes(scene: Scene, study: &StudyState) -> Option<String> {
+    let (lesson, locale) = (study.lesson.as_ref()?, scene.locale);
     let card = lesson.card(locale)?;
     let answer = super::lesson::right_answer(locale, lesson, card);
     let answer = answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer]));
@@ -102,22 +103,19 @@ fn lesson_notes(store: &Store) -> Option<String> {
 /// Returns the virtual time and the text of the next headlines. They are found by stepping a copy
 /// of the run, first through its recorded inputs and then without input. In a lesson it returns the
 /// titles of the next cards instead, with empty times.
-fn upcoming(store: &Store) -> Vec<(String, String)> {
-    let locale = store.locale();
-    if let Some(lesson) = &store.study.lesson {
+fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
+    let locale = scene.locale;
+    if let Some(lesson) = &study.lesson {
         let titles = lesson.upcoming_titles(locale).take(MAX_EVENTS);
         return titles.map(|title| (String::new(), title)).collect();
     }
-    let mut ahead = store.run.timeline.clone();
-    let (mut events, mut last) = (
-        Vec::new(),
-        store.run.notable_headline(store.screen().depth()),
-    );
+    let mut ahead = scene.run.timeline.clone();
+    let (mut events, mut last) = (Vec::new(), scene.run.notable_headline(scene.depth));
     for _ in 0..MAX_STEPS {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;
         }
-        let description = story::describe_step(ahead.lab(), ahead.events(), store.screen().depth());
+        let description = story::describe_step(ahead.lab(), ahead.events(), scene.depth);
         if description.notable_headline().is_some() && description.notable_headline() != last {
             events.push((
                 time(ahead.lab().now_ms()),
@@ -149,13 +147,14 @@ pub fn action(name: &str) -> Option<crate::action::Action> {
 mod tests {
     use super::*;
     use crate::action::{Client, Run, Time};
+    use crate::store::Store;
 
     #[test]
     fn upcoming_events_come_true_and_looking_ahead_changes_nothing() {
         let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
         let before = store.lab().clone();
-        let shown = speaker(&store);
+        let shown = speaker(store.scene(), &store.study);
         assert_eq!(shown.next.len(), MAX_EVENTS);
         assert!(store.lab() == &before, "looking ahead changes nothing");
         store.view.prefs.stop = crate::store::prefs::StopAt::Headline;
@@ -175,7 +174,7 @@ mod tests {
     fn the_notes_of_a_scenario_are_not_empty() {
         let mut store = Store::fresh();
         store.reduce(Run::LoadScenario("split-vote".to_owned()));
-        let notes = speaker(&store).notes;
+        let notes = speaker(store.scene(), &store.study).notes;
         assert!(notes.len() > 20, "{notes}");
     }
 

@@ -4,8 +4,12 @@
 use super::library;
 use crate::action::{Action, Client, Command, Panel, Run, StartAction, Study, View};
 use crate::i18n::{Key, args, keys};
+use crate::store::catalogue;
+use crate::store::lesson::StudyState;
 use crate::store::prefs::Depth;
-use crate::store::{Store, catalogue};
+use crate::store::saved_run::SavedRun;
+use crate::store::screen::Screen;
+use crate::view_model::Scene;
 use ::script::library::DEFAULT_NODES;
 
 /// The content of the start page.
@@ -64,37 +68,41 @@ pub struct PreparationVm {
 
 /// Builds the start page. Returns `None` once the user has done anything, in an embed, and in any
 /// scenario other than the start scenario and the default one.
-pub fn start(store: &Store) -> Option<StartVm> {
-    let (title, text, actions) = if store.screen().has_start_actions() && !store.run.has_user_moved
-    {
-        (keys::START_TITLE, keys::START_TEXT, start_actions(store))
-    } else if store.screen().is_first_visit() {
-        let title = match store.run.setup.nodes {
+pub fn start(
+    scene: Scene,
+    screen: Screen,
+    study: &StudyState,
+    saved_runs: &[SavedRun],
+) -> Option<StartVm> {
+    let (title, text, actions) = if screen.has_start_actions() && !scene.run.has_user_moved {
+        (keys::START_TITLE, keys::START_TEXT, start_actions(scene))
+    } else if screen.is_first_visit() {
+        let title = match scene.run.setup.nodes {
             DEFAULT_NODES => keys::WELCOME_TITLE,
             _ => keys::WELCOME_TITLE_ANY,
         };
-        (title, keys::WELCOME_TEXT, vec![propose_action(store)])
+        (title, keys::WELCOME_TEXT, vec![propose_action(scene)])
     } else {
         return None;
     };
     Some(StartVm {
-        title: store.text(title),
-        text: store.text(text),
+        title: scene.text(title),
+        text: scene.text(text),
         actions,
-        links: links(store),
+        links: links(scene, study, saved_runs),
     })
 }
 
 /// Builds the actions below the narration. Returns `None` if there are none.
-pub fn next_actions(store: &Store) -> Option<NextActionsVm> {
+pub fn next_actions(scene: Scene, screen: Screen) -> Option<NextActionsVm> {
     let (has_actions, offers_comparison) = (
-        store.screen().has_start_actions(),
-        store.run.offers_comparison(store.screen().depth()),
+        screen.has_start_actions(),
+        scene.run.offers_comparison(scene.depth),
     );
     (has_actions || offers_comparison).then(|| NextActionsVm {
         offers_comparison,
         start_actions: if has_actions {
-            start_actions(store)
+            start_actions(scene)
         } else {
             Vec::new()
         },
@@ -102,25 +110,25 @@ pub fn next_actions(store: &Store) -> Option<NextActionsVm> {
 }
 
 /// Builds the note about *Cause a rejection*. Returns `None` outside the backoff that it caused.
-pub fn preparation(store: &Store) -> Option<PreparationVm> {
-    let caused = store.run.caused_rejection()?;
+pub fn preparation(scene: Scene) -> Option<PreparationVm> {
+    let caused = scene.run.caused_rejection()?;
     let sentences = caused.sentences.iter();
     let sentences: Vec<String> = sentences
-        .map(|key| store.fill(*key, &caused.args))
+        .map(|key| scene.fill(*key, &caused.args))
         .collect();
     Some(PreparationVm {
         text: sentences.join(" "),
-        is_first_stop: store.position() == *caused.positions.start(),
+        is_first_stop: scene.position() == *caused.positions.start(),
     })
 }
 
 /// Returns the result of the start action or the caused rejection that has just finished.
-pub fn outcome(store: &Store) -> Option<String> {
-    if let Some(caused) = store.run.caused_rejection() {
-        let is_done = store.position() == *caused.positions.end();
-        return is_done.then(|| store.fill(keys::REJECTION_DONE, &caused.args));
+pub fn outcome(scene: Scene) -> Option<String> {
+    if let Some(caused) = scene.run.caused_rejection() {
+        let is_done = scene.position() == *caused.positions.end();
+        return is_done.then(|| scene.fill(keys::REJECTION_DONE, &caused.args));
     }
-    Some(store.text(match store.run.finished_start_action()? {
+    Some(scene.text(match scene.run.finished_start_action()? {
         StartAction::FollowProposal => keys::START_FOLLOW_DONE,
         StartAction::Reconnect => keys::START_REJECT_DONE,
         StartAction::CrashLeader => keys::START_CRASH_DONE,
@@ -128,11 +136,11 @@ pub fn outcome(store: &Store) -> Option<String> {
 }
 
 /// Returns the three actions of the start scenario, described in the vocabulary of the view.
-fn start_actions(store: &Store) -> Vec<StartActionVm> {
+fn start_actions(scene: Scene) -> Vec<StartActionVm> {
     let button = |name, action, title: Key, [etcd, paper]: [Key; 2]| StartActionVm {
         name,
-        title: store.text(title),
-        details: store.text(match store.screen().depth() {
+        title: scene.text(title),
+        details: scene.text(match scene.depth {
             Depth::Etcd => etcd,
             Depth::Paper => paper,
         }),
@@ -162,56 +170,58 @@ fn start_actions(store: &Store) -> Vec<StartActionVm> {
 }
 
 /// Returns the only action of the default scenario, whose logs are still empty.
-fn propose_action(store: &Store) -> StartActionVm {
+fn propose_action(scene: Scene) -> StartActionVm {
     StartActionVm {
         name: "begin-propose",
-        title: store.fill(
+        title: scene.fill(
             keys::WELCOME_PROPOSE,
-            args![value = store.run.suggested_proposal()],
+            args![value = scene.run.suggested_proposal()],
         ),
-        details: store.text(keys::WELCOME_PROPOSE_MORE),
+        details: scene.text(keys::WELCOME_PROPOSE_MORE),
         shortcut: "P",
         action: Client::ProposeDraft.into(),
     }
 }
 
 /// Returns the links to the last saved run, to a lesson, and to the panel that opens traces.
-fn links(store: &Store) -> Vec<StartLinkVm> {
-    let run = store.saved_runs.first().map(|run| StartLinkVm {
+fn links(scene: Scene, study: &StudyState, saved_runs: &[SavedRun]) -> Vec<StartLinkVm> {
+    let run = saved_runs.first().map(|run| StartLinkVm {
         name: "begin-run",
         question: None,
-        label: store.text(keys::WELCOME_RUN),
-        details: Some(library::saved_run(store, run).title),
+        label: scene.text(keys::WELCOME_RUN),
+        details: Some(library::saved_run(scene, run).title),
         action: Run::Reopen(run.name.clone()).into(),
     });
     let trace = StartLinkVm {
         name: "begin-trace",
-        question: Some(store.text(keys::START_ASK_TRACE)),
-        label: store.text(keys::START_TRACE),
+        question: Some(scene.text(keys::START_ASK_TRACE)),
+        label: scene.text(keys::START_TRACE),
         details: None,
         action: View::Open(Panel::Script).into(),
     };
-    run.into_iter().chain([lesson_link(store), trace]).collect()
+    run.into_iter()
+        .chain([lesson_link(scene, study), trace])
+        .collect()
 }
 
 /// Returns the link to the first lesson or to the one that the learner should continue with.
-fn lesson_link(store: &Store) -> StartLinkVm {
-    let (path, next) = library::next_lesson(store);
+fn lesson_link(scene: Scene, study: &StudyState) -> StartLinkVm {
+    let (path, next) = library::next_lesson(study);
     let (id, minutes) = next.map_or(("", 0), |entry| (entry.id, entry.minutes));
-    let title = catalogue::title(id, store.locale()).unwrap_or_default();
-    let progress = &store.study.lesson_progress;
+    let title = catalogue::title(id, scene.locale).unwrap_or_default();
+    let progress = &study.lesson_progress;
     let (label, details) = match progress.get(id) {
         Some(record) if record.furthest_card < record.card_count => (
-            store.fill(keys::WELCOME_GO_ON, args![title]),
-            Some(store.fill(
+            scene.fill(keys::WELCOME_GO_ON, args![title]),
+            Some(scene.fill(
                 keys::LESSON_STEP,
                 args![at = record.furthest_card, all = record.card_count],
             )),
         ),
-        _ if progress.is_empty() => (store.text(keys::WELCOME_LEARN), None),
+        _ if progress.is_empty() => (scene.text(keys::WELCOME_LEARN), None),
         _ => (
-            store.fill(keys::WELCOME_NEXT, args![title]),
-            Some(store.fill(keys::LESSON_MINUTES, args![minutes])),
+            scene.fill(keys::WELCOME_NEXT, args![title]),
+            Some(scene.fill(keys::LESSON_MINUTES, args![minutes])),
         ),
     };
     let path = path.to_owned();
@@ -219,7 +229,7 @@ fn lesson_link(store: &Store) -> StartLinkVm {
         name: "begin-learn",
         question: progress
             .is_empty()
-            .then(|| store.text(keys::START_ASK_LEARN)),
+            .then(|| scene.text(keys::START_ASK_LEARN)),
         label,
         details,
         action: Study::OpenPath { path, step: None }.into(),
@@ -230,6 +240,7 @@ fn lesson_link(store: &Store) -> StartLinkVm {
 mod tests {
     use super::*;
     use crate::action::Time;
+    use crate::store::Store;
 
     fn names(actions: &[StartActionVm]) -> Vec<&'static str> {
         actions.iter().map(|action| action.name).collect()
@@ -238,18 +249,33 @@ mod tests {
     #[test]
     fn the_three_actions_stay_available_after_one_has_finished() {
         let mut store = Store::with_options(&[("keys", "page")]);
-        let actions = start(&store).expect("the start page is shown").actions;
+        let actions = start(
+            store.scene(),
+            store.screen(),
+            &store.study,
+            &store.saved_runs,
+        )
+        .expect("the start page is shown")
+        .actions;
         assert_eq!(
             names(&actions),
             ["start-follow", "start-reject", "start-crash"]
         );
         store.reduce(actions[1].action.clone());
-        assert_eq!(start(&store), None);
-        let playing = next_actions(&store).expect("the actions are shown");
-        assert!(outcome(&store).is_none() && !playing.offers_comparison);
+        assert_eq!(
+            start(
+                store.scene(),
+                store.screen(),
+                &store.study,
+                &store.saved_runs
+            ),
+            None
+        );
+        let playing = next_actions(store.scene(), store.screen()).expect("the actions are shown");
+        assert!(outcome(store.scene()).is_none() && !playing.offers_comparison);
         store.watch_playback();
-        let finished = next_actions(&store).expect("the actions are shown");
-        assert!(outcome(&store).is_some() && finished.offers_comparison);
+        let finished = next_actions(store.scene(), store.screen()).expect("the actions are shown");
+        assert!(outcome(store.scene()).is_some() && finished.offers_comparison);
         assert_eq!(finished.start_actions, actions);
     }
 
@@ -257,21 +283,27 @@ mod tests {
     fn a_caused_rejection_is_explained_until_the_user_moves_on() {
         let mut store = Store::fresh();
         store.reduce(Command::CauseRejection);
-        let note = preparation(&store).expect("the note is shown");
+        let note = preparation(store.scene()).expect("the note is shown");
         assert_eq!(
             note.text,
             "To set this up, Raftglass crashed n3 with two unreplicated entries, held an election, \
              proposed three values, transferred leadership to n2 and restarted n3."
         );
-        assert!(note.is_first_stop && outcome(&store).is_none());
+        assert!(note.is_first_stop && outcome(store.scene()).is_none());
         store.watch_playback();
-        assert_eq!(preparation(&store).map(|last| last.text), Some(note.text));
-        let done = outcome(&store).expect("the result is shown");
+        assert_eq!(
+            preparation(store.scene()).map(|last| last.text),
+            Some(note.text)
+        );
+        let done = outcome(store.scene()).expect("the result is shown");
         assert_eq!(done, "n3’s log now matches the leader’s.");
         store.reduce(Time::Step);
-        assert_eq!((preparation(&store), outcome(&store)), (None, None));
+        assert_eq!(
+            (preparation(store.scene()), outcome(store.scene())),
+            (None, None)
+        );
         store.reduce(Time::Back);
-        assert!(preparation(&store).is_some());
+        assert!(preparation(store.scene()).is_some());
         store.reduce(Run::Undo);
         assert!(store.run.caused_rejection.is_none());
     }
@@ -279,11 +311,31 @@ mod tests {
     #[test]
     fn the_default_scenario_offers_a_proposal_and_an_embed_nothing() {
         let mut store = Store::with_options(&[("keys", "page"), ("nodes", "5")]);
-        let actions = start(&store).expect("the start page is shown").actions;
+        let actions = start(
+            store.scene(),
+            store.screen(),
+            &store.study,
+            &store.saved_runs,
+        )
+        .expect("the start page is shown")
+        .actions;
         assert_eq!(names(&actions), ["begin-propose"]);
         store.reduce(Time::Step);
-        assert_eq!((start(&store), next_actions(&store)), (None, None));
+        assert_eq!(
+            (
+                start(
+                    store.scene(),
+                    store.screen(),
+                    &store.study,
+                    &store.saved_runs
+                ),
+                next_actions(store.scene(), store.screen())
+            ),
+            (None, None)
+        );
         let embed = Store::with_options(&[("scenario", "stale-tail"), ("controls", "none")]);
-        assert_eq!((start(&embed), next_actions(&embed)), (None, None));
+        let (scene, screen) = (embed.scene(), embed.screen());
+        assert_eq!(start(scene, screen, &embed.study, &[]), None);
+        assert_eq!(next_actions(scene, screen), None);
     }
 }

@@ -3,8 +3,8 @@
 use super::labels;
 use super::style::Tone;
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
-use crate::store::prefs::{Depth, Tab};
+use crate::store::prefs::{Depth, Prefs, Tab};
+use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use ::trace::recording::Liveness;
 use cluster::view::{NodeView, RequestOutcome, RequestView};
@@ -41,12 +41,12 @@ impl SummaryVm {
 }
 
 /// Builds the tab list, which has the same tabs at every step.
-pub fn tabs(store: &Store) -> Vec<TabVm> {
+pub fn tabs(scene: Scene, prefs: Prefs) -> Vec<TabVm> {
     let tab = |tab| TabVm {
         tab,
-        label: store.text(label_key(tab, store.screen().depth())),
-        is_open: tab == store.view.prefs.tab,
-        has_alert: tab == Tab::Safety && !store.lab().violations().is_empty(),
+        label: scene.text(label_key(tab, scene.depth)),
+        is_open: tab == prefs.tab,
+        has_alert: tab == Tab::Safety && !scene.lab().violations().is_empty(),
     };
     Tab::ALL.into_iter().map(tab).collect()
 }
@@ -67,41 +67,41 @@ fn label_key(tab: Tab, depth: Depth) -> Key {
 
 /// Returns the lines at the top of a tab. The Progress and Node tabs have their own, and the Calls
 /// and Message tabs need none.
-pub fn summaries(store: &Store, tab: Tab) -> Vec<SummaryVm> {
+pub fn summaries(scene: Scene, tab: Tab) -> Vec<SummaryVm> {
     match tab {
         Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => Vec::new(),
-        Tab::Quorum => quorum_summaries(store),
+        Tab::Quorum => quorum_summaries(scene),
         Tab::Clients
-            if store.lab().finished_request_count() == 0
-                && store.lab().open_requests().is_empty() =>
+            if scene.lab().finished_request_count() == 0
+                && scene.lab().open_requests().is_empty() =>
         {
             Vec::new()
         }
         Tab::Clients => {
-            let text = clients_summary(store, &store.lab().open_requests());
-            vec![SummaryVm::neutral(store.text(keys::FOLD_CLIENTS), text)]
+            let text = clients_summary(scene, &scene.lab().open_requests());
+            vec![SummaryVm::neutral(scene.text(keys::FOLD_CLIENTS), text)]
         }
-        Tab::Safety => vec![safety_summary(store)],
+        Tab::Safety => vec![safety_summary(scene)],
     }
 }
 
 /// Returns a line for each leader and candidate.
-fn quorum_summaries(store: &Store) -> Vec<SummaryVm> {
-    let key = match store.screen().depth() {
+fn quorum_summaries(scene: Scene) -> Vec<SummaryVm> {
+    let key = match scene.depth {
         Depth::Etcd => keys::TAB_QUORUM_OF,
         Depth::Paper => keys::FOLD_MAJORITY_OF,
     };
     let line = |node: &NodeView| {
-        let title = store.fill(key, args![node = labels::node(node.id)]);
-        SummaryVm::neutral(title, quorum_summary(store, node))
+        let title = scene.fill(key, args![node = labels::node(node.id)]);
+        SummaryVm::neutral(title, quorum_summary(scene, node))
     };
-    let nodes = store.lab().nodes();
+    let nodes = scene.lab().nodes();
     let leaders_and_candidates = running_nodes_by_term(&nodes, |role| role != StateType::Follower);
     leaders_and_candidates.into_iter().map(line).collect()
 }
 
-fn safety_summary(store: &Store) -> SummaryVm {
-    let lab = store.lab();
+fn safety_summary(scene: Scene) -> SummaryVm {
+    let lab = scene.lab();
     let is_doubtful = lab
         .recording()
         .is_some_and(|trace| trace.has_likely_typos());
@@ -109,7 +109,7 @@ fn safety_summary(store: &Store) -> SummaryVm {
         .recording()
         .is_some_and(|trace| trace.liveness() != Liveness::Live);
     let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
-        (0, _) if store.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
+        (0, _) if scene.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
         (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
         (0, _) if is_stalled => (keys::FOLD_NO_PROGRESS, 0, Tone::Neutral),
         (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
@@ -117,40 +117,40 @@ fn safety_summary(store: &Store) -> SummaryVm {
         (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),
     };
     SummaryVm {
-        title: store.text(keys::FOLD_RULES),
-        text: store.fill(key, args![count]),
+        title: scene.text(keys::FOLD_RULES),
+        text: scene.fill(key, args![count]),
         tone,
     }
 }
 
 /// Counts a candidate's votes, or says whether a leader is waiting for acknowledgements. Like the
 /// rest of the tab, it uses only the node's own state, and not the disks of other nodes.
-fn quorum_summary(store: &Store, node: &NodeView) -> String {
+fn quorum_summary(scene: Scene, node: &NodeView) -> String {
     if node.role != StateType::Leader {
-        return labels::votes(store.locale(), node);
+        return labels::votes(scene.locale, node);
     }
     let log = &node.log;
     if log.last == log.committed {
-        return store.fill(keys::FOLD_ALL_COMMITTED, args![index = log.last]);
+        return scene.fill(keys::FOLD_ALL_COMMITTED, args![index = log.last]);
     }
-    store.text(keys::FOLD_ACKNOWLEDGEMENTS)
+    scene.text(keys::FOLD_ACKNOWLEDGEMENTS)
 }
 
 /// Summarizes the pending requests or, if there are none, the finished ones.
-fn clients_summary(store: &Store, open: &[RequestView]) -> String {
+fn clients_summary(scene: Scene, open: &[RequestView]) -> String {
     match open {
-        [] => match unanswered_count(store) {
-            0 => store.text(keys::FOLD_ANSWERED),
-            count => store.fill(keys::FOLD_UNANSWERED, args![count]),
+        [] => match unanswered_count(scene) {
+            0 => scene.text(keys::FOLD_ANSWERED),
+            count => scene.fill(keys::FOLD_UNANSWERED, args![count]),
         },
-        [one] => store.fill(keys::FOLD_ONE_WAITS, args![request = one.request]),
-        _ => store.fill(keys::FOLD_WAITING, args![count = open.len()]),
+        [one] => scene.fill(keys::FOLD_ONE_WAITS, args![request = one.request]),
+        _ => scene.fill(keys::FOLD_WAITING, args![count = open.len()]),
     }
 }
 
 /// Counts the requests that timed out or whose node crashed before it responded.
-fn unanswered_count(store: &Store) -> usize {
-    let finished = store.lab().finished_requests(usize::MAX);
+fn unanswered_count(scene: Scene) -> usize {
+    let finished = scene.lab().finished_requests(usize::MAX);
     let outcomes = finished
         .iter()
         .filter_map(|request| request.ending.as_ref());
@@ -163,12 +163,13 @@ fn unanswered_count(store: &Store) -> usize {
 mod tests {
     use super::*;
     use crate::action::View;
+    use crate::store::Store;
 
     #[test]
     fn the_paper_view_has_the_same_tabs_under_the_papers_names() {
         let mut store = Store::fresh();
         let labels = |store: &Store| {
-            tabs(store)
+            tabs(store.scene(), store.view.prefs)
                 .into_iter()
                 .map(|tab| tab.label)
                 .collect::<Vec<_>>()
@@ -184,7 +185,9 @@ mod tests {
             labels(&store),
             "Calls Message Followers Node Majority Clients Safety"
         );
-        let open = tabs(&store).into_iter().filter(|tab| tab.is_open);
+        let open = tabs(store.scene(), store.view.prefs)
+            .into_iter()
+            .filter(|tab| tab.is_open);
         assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);
     }
 }

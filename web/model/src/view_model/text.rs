@@ -1,7 +1,9 @@
 //! The current state as plain text, for an email, a bug report or a note.
 use super::{labels, narration};
 use crate::i18n::{args, keys};
-use crate::store::Store;
+use crate::store::lesson::StudyState;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use cluster::view::{Durability, NodeView};
 use raft_core::Index;
 
@@ -10,24 +12,24 @@ const MAX_ENTRIES: Index = 24;
 
 /// Returns the caption lines for an exported diagram: the run and its position, any warning about
 /// disabled rules, and the headline.
-pub fn caption(store: &Store) -> Vec<String> {
-    let text = describe_state(store);
+pub fn caption(scene: Scene, study: &StudyState, view: &ViewState) -> Vec<String> {
+    let text = describe_state(scene, study, view);
     let lines = text.lines().take_while(|line| !line.is_empty());
     lines.map(str::to_owned).collect()
 }
 
 /// Describes the run, its position, the last step, every log and every `Progress`.
-pub fn describe_state(store: &Store) -> String {
-    let lab = store.lab();
-    let mut text = format!("Raftglass · {}\n", heading(store));
-    if let Some(warning) = super::settings::disabled_rules_warning(store) {
+pub fn describe_state(scene: Scene, study: &StudyState, view: &ViewState) -> String {
+    let lab = scene.lab();
+    let mut text = format!("Raftglass · {}\n", heading(scene, study));
+    if let Some(warning) = super::settings::disabled_rules_warning(scene) {
         text.push_str(&format!("{warning}\n"));
     }
-    if let Some(warning) = super::puzzle::warning(store) {
-        let title = store.text(keys::PUZZLE_IMPOSSIBLE);
+    if let Some(warning) = super::puzzle::warning(scene, study, view) {
+        let title = scene.text(keys::PUZZLE_IMPOSSIBLE);
         text.push_str(&format!("{title} {}\n", warning.text));
     }
-    let headline = narration::headline(store);
+    let headline = narration::headline(scene);
     if !headline.is_empty() {
         text.push_str(&format!("{headline}\n"));
     }
@@ -36,12 +38,12 @@ pub fn describe_state(store: &Store) -> String {
         text.push_str(&format!(
             "{} {} t{}  {}\n    {} {}  {} {}\n",
             labels::node(node.id),
-            labels::role(store.locale(), node),
+            labels::role(scene.locale, node),
             node.term,
-            format_log(store, node),
-            store.text(keys::TEXT_COMMITTED),
+            format_log(scene, node),
+            scene.text(keys::TEXT_COMMITTED),
             node.log.committed,
-            store.text(keys::TEXT_APPLIED),
+            scene.text(keys::TEXT_APPLIED),
             node.log.machine,
         ));
         for progress in super::progress::followers(node).filter(|_| node.up) {
@@ -59,25 +61,25 @@ pub fn describe_state(store: &Store) -> String {
 }
 
 /// Returns the name of the run, its seed and its position.
-fn heading(store: &Store) -> String {
-    let (name, seed) = (super::header::title(store), store.run.setup.seed);
-    let label = store.text(keys::MENU_SEED);
-    format!("{name} · {label} {seed} · {}", position_text(store))
+fn heading(scene: Scene, study: &StudyState) -> String {
+    let (name, seed) = (super::header::title(scene, study), scene.run.setup.seed);
+    let label = scene.text(keys::MENU_SEED);
+    format!("{name} · {label} {seed} · {}", position_text(scene))
 }
 
 /// Returns the position, such as `event 12 of 40`, and the virtual time.
-pub fn position_text(store: &Store) -> String {
-    let timeline = &store.run.timeline;
+pub fn position_text(scene: Scene) -> String {
+    let timeline = &scene.run.timeline;
     let ordinal = |position| timeline.summary_at(position).ordinal;
     let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
-    let event = store.fill(keys::TIME_POSITION, args![position, len]);
+    let event = scene.fill(keys::TIME_POSITION, args![position, len]);
     format!("{event} · {}", labels::time(timeline.lab().now_ms()))
 }
 
 /// Formats a log as in `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, then each entry's index and term.
 /// `~` means that the entry is not durable yet.
-fn format_log(store: &Store, node: &NodeView) -> String {
-    let lab = store.lab();
+fn format_log(scene: Scene, node: &NodeView) -> String {
+    let lab = scene.lab();
     let (snapshot, last) = (node.log.snapshot, node.log.last);
     let first = node.log.first.max(last.saturating_sub(MAX_ENTRIES - 1));
     let mut parts = Vec::new();
@@ -104,12 +106,13 @@ fn format_log(store: &Store, node: &NodeView) -> String {
 mod tests {
     use super::*;
     use crate::action::Client;
+    use crate::store::Store;
 
     #[test]
     fn contains_every_log_and_every_progress() {
         let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
-        let text = describe_state(&store);
+        let text = describe_state(store.scene(), &store.study, &store.view);
         for node in ["n1 ", "n2 ", "n3 "] {
             assert!(text.lines().any(|line| line.starts_with(node)), "{text}");
         }
@@ -124,6 +127,6 @@ mod tests {
         let rule = cluster::rule::Rule::PersistVote;
         let setting = Setting::Rule { rule, on: false };
         store.reduce(Input::Set(setting));
-        assert!(describe_state(&store).contains("persist-vote"));
+        assert!(describe_state(store.scene(), &store.study, &store.view).contains("persist-vote"));
     }
 }

@@ -11,8 +11,12 @@ pub mod tracks;
 
 use super::style::{Hue, RoleStyle};
 use crate::i18n::{Locale, args, keys};
-use crate::store::Store;
+use crate::store::lesson::StudyState;
+use crate::store::playback::Playback;
 use crate::store::prefs::Depth;
+use crate::store::selection::Selection;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use axis::Axis;
 use std::rc::Rc;
 pub use targets::MessageTarget;
@@ -121,23 +125,31 @@ pub struct LaneVm {
 }
 
 /// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the branch tracks.
-pub fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
-    let presentation = &store.view.presentation;
+pub fn timeline(
+    scene: Scene,
+    playback: &Playback,
+    selection: &Selection,
+    study: &StudyState,
+    view: &ViewState,
+    width: f64,
+    height: f64,
+) -> TimelineVm {
+    let presentation = &view.presentation;
     let options = TimelineOptions {
         zoom: presentation.timeline_zoom,
-        event_filter: store.playback.event_filter,
+        event_filter: playback.event_filter,
         tall: presentation.tall_timeline,
-        depth: store.screen().depth(),
-        visible_to: store.study.lesson.as_ref().map(|lesson| {
-            let position = store.position();
+        depth: scene.depth,
+        visible_to: study.lesson.as_ref().map(|lesson| {
+            let position = scene.position();
             position.max(lesson.anchor().position)
         }),
     };
-    let height = height as i32 - tracks::height(store);
+    let height = height as i32 - tracks::height(scene, view);
     let size = (width as i32, height.max(MIN_HEIGHT));
-    let vm = from_timeline(&store.run.timeline, size, store.locale(), options);
+    let vm = from_timeline(&scene.run.timeline, size, scene.locale, options);
     let mut targets = vm.drawing.message_targets.iter();
-    let selected = targets.find(|target| store.selection.message == Some(target.id));
+    let selected = targets.find(|target| selection.message == Some(target.id));
     TimelineVm {
         selected_line: selected.map(MessageTarget::path),
         ..vm

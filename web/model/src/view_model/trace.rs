@@ -3,7 +3,7 @@ use super::checks;
 use super::style::Tone;
 use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
-use crate::store::Store;
+use crate::view_model::Scene;
 use ::trace::recording::{CHECKED_INVARIANTS, Liveness, Recording};
 
 /// Maximum number of findings, and of skipped lines, that are listed.
@@ -46,35 +46,35 @@ pub struct FindingVm {
 }
 
 /// Builds the trace panel. Returns `None` unless a trace is playing.
-pub fn trace(store: &Store) -> Option<TraceVm> {
-    let recording = store.lab().recording()?;
-    let position = store.position();
+pub fn trace(scene: Scene) -> Option<TraceVm> {
+    let recording = scene.lab().recording()?;
+    let position = scene.position();
     let records = recording.last_step();
     let findings = recording.findings();
     let more_text = |all: usize, shown: usize| {
         if all > shown {
-            store.fill(keys::TRACE_MORE, args![count = all - shown])
+            scene.fill(keys::TRACE_MORE, args![count = all - shown])
         } else {
             String::new()
         }
     };
     let verdict = match findings.len() {
-        0 if recording.has_likely_typos() => store.text(keys::TRACE_DOUBTFUL),
-        0 => store.fill(
+        0 if recording.has_likely_typos() => scene.text(keys::TRACE_DOUBTFUL),
+        0 => scene.fill(
             keys::TRACE_SOUND,
             args![count = recording.checked_invariants().len()],
         ),
-        1 => store.text(keys::TRACE_ONE_FINDING),
-        count => store.fill(keys::TRACE_FINDINGS, args![count]),
+        1 => scene.text(keys::TRACE_ONE_FINDING),
+        count => scene.fill(keys::TRACE_FINDINGS, args![count]),
     };
-    let location = |line: usize| store.fill(keys::SCRIPT_LINE, args![line]);
+    let location = |line: usize| scene.fill(keys::SCRIPT_LINE, args![line]);
     let listed = findings.iter().take(MAX_FINDINGS).map(|finding| FindingVm {
         location: location(finding.line),
-        text: checks::describe_violation(store, &finding.violation),
+        text: checks::describe_violation(scene, &finding.violation),
         is_current: finding.position == position,
         action: Time::Seek(finding.position).into(),
     });
-    let mut notes = scope_notes(store, recording);
+    let mut notes = scope_notes(scene, recording);
     for warning in recording.warnings().iter().take(MAX_FINDINGS) {
         notes.push(format!(
             "{}: {}",
@@ -88,7 +88,7 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
         _ => Tone::Neutral,
     };
     Some(TraceVm {
-        location: store.fill(
+        location: scene.fill(
             keys::TRACE_PLACE,
             args![step = position, steps = recording.steps()],
         ),
@@ -107,16 +107,16 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
 }
 
 /// Returns a note if the cluster stalled, and a note that names the unchecked invariants.
-fn scope_notes(store: &Store, recording: &Recording) -> Vec<String> {
+fn scope_notes(scene: Scene, recording: &Recording) -> Vec<String> {
     let mut notes = Vec::new();
     match recording.liveness() {
-        Liveness::NothingCommitted => notes.push(store.text(keys::TRACE_NOTHING_COMMITTED)),
+        Liveness::NothingCommitted => notes.push(scene.text(keys::TRACE_NOTHING_COMMITTED)),
         Liveness::Stalled {
             first_line,
             last_line,
             ..
         } => {
-            notes.push(store.fill(
+            notes.push(scene.fill(
                 keys::TRACE_STALLED,
                 args![first = first_line, last = last_line],
             ));
@@ -126,11 +126,11 @@ fn scope_notes(store: &Store, recording: &Recording) -> Vec<String> {
     let mut unchecked = Vec::new();
     for name in &CHECKED_INVARIANTS {
         if !recording.checked_invariants().contains(name) {
-            unchecked.push(checks::invariant_label(store, name));
+            unchecked.push(checks::invariant_label(scene, name));
         }
     }
     if !unchecked.is_empty() {
-        notes.push(store.fill(keys::TRACE_UNCHECKED, args![names = unchecked.join("; ")]));
+        notes.push(scene.fill(keys::TRACE_UNCHECKED, args![names = unchecked.join("; ")]));
     }
     notes
 }
@@ -139,6 +139,7 @@ fn scope_notes(store: &Store, recording: &Recording) -> Vec<String> {
 mod tests {
     use super::*;
     use crate::action::{Action, Client, Panel, Run, View};
+    use crate::store::Store;
     use cluster::input::{Input, MessageId, MessageInput, NodeInput};
 
     /// Returns the first example in `docs/your-raft.md`.
@@ -163,16 +164,16 @@ mod tests {
         assert_eq!(store.view.panel, None);
         assert_eq!(store.position(), 0);
         let end = store.run.timeline.len();
-        let vm = trace(&store).expect("a trace is played");
+        let vm = trace(store.scene()).expect("a trace is played");
         assert!(vm.tone == Tone::Bad && vm.records.is_empty());
         assert_eq!(vm.findings.len(), 2);
         assert_eq!(vm.findings[0].location, "line 18");
         store.reduce(vm.findings[0].action.clone());
-        let vm = trace(&store).expect("a trace is played");
+        let vm = trace(store.scene()).expect("a trace is played");
         assert!(vm.findings[0].is_current && !vm.findings[1].is_current);
         assert_eq!(vm.records[0].0, 18);
         assert_eq!(end, 19);
-        assert_eq!(checks::checks(&store).violations.len(), 1);
+        assert_eq!(checks::checks(store.scene()).violations.len(), 1);
     }
 
     #[test]
@@ -180,27 +181,30 @@ mod tests {
         let (head, rest) = example().split_once('\n').expect("it has lines");
         let quiet = "{\"node\":3,\"term\":0,\"what\":\"term\"}\n".repeat(21_000);
         let mut store = store_with_trace(&format!("{head}\n{quiet}{rest}"));
-        let finding = trace(&store).expect("a trace is played").findings.remove(0);
+        let finding = trace(store.scene())
+            .expect("a trace is played")
+            .findings
+            .remove(0);
         store.reduce(finding.action);
-        let vm = trace(&store).expect("a trace is played");
+        let vm = trace(store.scene()).expect("a trace is played");
         assert!(vm.findings[0].is_current && vm.records[0].0 > 21_000);
-        assert_eq!(checks::checks(&store).violations.len(), 1);
+        assert_eq!(checks::checks(store.scene()).violations.len(), 1);
     }
 
     #[test]
     fn a_skipped_line_is_listed_and_makes_the_verdict_doubtful() {
         let misspelt = example().replacen("\"what\":\"vote\"", "\"what\":\"Vote\"", 1);
-        let vm = trace(&store_with_trace(&misspelt)).expect("a trace is played");
+        let vm = trace(store_with_trace(&misspelt).scene()).expect("a trace is played");
         let skipped = vm.notes.last().expect("there is a note");
         assert!(skipped.starts_with("line 3: ") && skipped.contains("Vote"));
         assert_eq!(vm.tone, Tone::Bad);
         let rules = crate::view_model::tabs::summaries(
-            &store_with_trace(&misspelt),
+            store_with_trace(&misspelt).scene(),
             crate::store::prefs::Tab::Safety,
         )
         .pop();
         assert_eq!(rules.map(|rules| rules.tone), Some(Tone::Neutral));
-        let complete = trace(&store_with_trace(example())).expect("a trace is played");
+        let complete = trace(store_with_trace(example()).scene()).expect("a trace is played");
         assert_eq!(complete.notes.len(), vm.notes.len() - 1);
     }
 
@@ -212,7 +216,7 @@ mod tests {
         let mut store = store_with_trace(&run.repeat(2));
         let [first, second] = [1, 2].map(|position| {
             store.run.timeline.seek(position);
-            crate::view_model::details::details(&store).events
+            crate::view_model::details::details(store.scene()).events
         });
         assert!(!first.is_empty());
         assert_eq!(first, second);
@@ -222,9 +226,9 @@ mod tests {
     fn only_a_trace_with_progress_is_green() {
         let tones = |text: &str| {
             let store = store_with_trace(text);
-            let vm = trace(&store).expect("a trace is played");
+            let vm = trace(store.scene()).expect("a trace is played");
             let tab = crate::store::prefs::Tab::Safety;
-            let summary = crate::view_model::tabs::summaries(&store, tab).pop();
+            let summary = crate::view_model::tabs::summaries(store.scene(), tab).pop();
             assert_eq!(summary.map(|summary| summary.tone), Some(vm.tone));
             (vm.tone, vm.notes.join("\n"))
         };
@@ -245,13 +249,14 @@ mod tests {
     #[test]
     fn a_verdict_without_violations_says_that_no_majority_is_counted() {
         let elected = example().lines().take(15).collect::<Vec<_>>().join("\n");
-        let vm = trace(&store_with_trace(&elected)).expect("a trace is played");
+        let vm = trace(store_with_trace(&elected).scene()).expect("a trace is played");
         assert!(vm.verdict.contains("not counted"), "{}", vm.verdict);
     }
 
     #[test]
     fn the_node_bar_of_a_trace_does_not_mention_actions() {
-        let help = |store: &Store| crate::view_model::node::node(store).help;
+        let help =
+            |store: &Store| crate::view_model::node::node(store.scene(), store.screen()).help;
         assert!(help(&Store::fresh()).contains("actions"));
         assert!(!help(&store_with_trace(example())).contains("actions"));
     }

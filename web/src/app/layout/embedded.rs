@@ -16,7 +16,7 @@ impl Layout<'_> {
     /// Renders an embed.
     pub(super) fn embedded(&self) -> Html {
         let store = self.store;
-        let propose = embedded_propose_label(store)
+        let propose = embedded_propose_label(store.scene(), &store.study, &store.view)
             .map(|text| Button::new("propose", text, "P", Client::ProposeDraft));
         html! {
             <>

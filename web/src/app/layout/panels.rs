@@ -8,7 +8,8 @@ use crate::components::{
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
 use model::action::Panel;
-use model::view_model::{self as vm, diagram_context::DiagramContext};
+use model::view_model::diagram_context::DiagramContext;
+use model::view_model::{self as vm};
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -19,7 +20,11 @@ impl Layout<'_> {
 
     pub(super) fn library(&self) -> Html {
         library::library(
-            &self.props(vm::library::library(self.store)),
+            &self.props(vm::library::library(
+                self.store.scene(),
+                &self.store.study,
+                &self.store.saved_runs,
+            )),
             &self.on_files_chosen(),
         )
     }
@@ -29,21 +34,35 @@ impl Layout<'_> {
         let (store, view) = (self.store, &self.store.view);
         Some(match view.panel? {
             Panel::Library => return None,
-            Panel::Menu => menu::menu(&self.props(vm::menu::menu(store))),
-            Panel::Node => node::panel(&self.props(vm::node::node_panel(store)?)),
-            Panel::Playback => playback_controls::playback_panel(
-                &self.props(vm::playback_controls::playback_panel(store)),
-            ),
+            Panel::Menu => menu::menu(&self.props(vm::menu::menu(store.scene(), &store.view))),
+            Panel::Node => node::panel(&self.props(vm::node::node_panel(
+                store.scene(),
+                &store.selection,
+                &store.client,
+            )?)),
+            Panel::Playback => playback_controls::playback_panel(&self.props(
+                vm::playback_controls::playback_panel(store.scene(), &store.playback),
+            )),
             Panel::Legend => {
                 legend::panel(&self.props(vm::legend::all(&DiagramContext::from_store(store))))
             }
             Panel::Keys => memo(self.props(()), shortcuts::panel),
             Panel::Script => script::panel(
-                &self.props(vm::script::panel(store)),
+                &self.props(vm::script::panel(store.scene(), &store.view)),
                 &self.on_files_chosen(),
             ),
-            Panel::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
-            Panel::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),
+            Panel::Settings => memo(
+                self.props(vm::settings::settings(store.scene(), &store.view)),
+                settings::panel,
+            ),
+            Panel::Requests => memo(
+                self.props(vm::requests::requests(
+                    store.scene(),
+                    &store.selection,
+                    &store.client,
+                )),
+                requests::panel,
+            ),
             Panel::Present => {
                 let vm = present::PresentationVm {
                     is_presenting: view.presentation.presenting,
@@ -52,9 +71,19 @@ impl Layout<'_> {
                 };
                 memo(self.props(vm), present::panel)
             }
-            Panel::Compare => memo(self.props(vm::compare::compare(store)), compare::panel),
+            Panel::Compare => memo(
+                self.props(vm::compare::compare(store.scene(), store.screen())),
+                compare::panel,
+            ),
             Panel::Network => {
-                let panel = memo(self.props(vm::network::network(store)), network::panel);
+                let panel = memo(
+                    self.props(vm::network::network(
+                        store.scene(),
+                        &store.selection,
+                        &store.view,
+                    )),
+                    network::panel,
+                );
                 html! { <>{ for self.network_diagram() }{ panel }</> }
             }
             Panel::Share => memo(self.props(vm::share::share(store)), share::panel),

@@ -19,7 +19,7 @@ impl Layout<'_> {
         html! {
             <>
                 // An embed leaves the top-level heading to its host page.
-                if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store) }</h1> }
+                if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 { self.impossible_logs_warning() }
@@ -53,7 +53,7 @@ impl Layout<'_> {
             }
             None => {
                 let others = || self.narration.other_headlines.clone();
-                let explanation = script::caption(store).or_else(others);
+                let explanation = script::caption(store.scene()).or_else(others);
                 narration::caption(&self.narration, explanation, None, self.dispatch)
             }
         }

@@ -54,9 +54,10 @@ impl Layout<'_> {
     fn narration_above(&self, below: Html) -> Html {
         let has_tabs = self.store.view.panel.is_none();
         let has_output = has_tabs && self.has_output();
-        let actions = vm::start::next_actions(self.store).filter(|_| has_tabs);
+        let actions =
+            vm::start::next_actions(self.store.scene(), self.store.screen()).filter(|_| has_tabs);
         let offers_comparison = actions.as_ref().is_some_and(|it| it.offers_comparison);
-        let preparation = vm::start::preparation(self.store).filter(|_| has_tabs);
+        let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
         let class = classes!(
             "story-box",
             has_output.then_some("has-output"),
@@ -69,7 +70,7 @@ impl Layout<'_> {
                     <div class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }
-                        { for vm::start::outcome(self.store).map(start::outcome) }
+                        { for vm::start::outcome(self.store.scene()).map(start::outcome) }
                         if has_output { { self.output() } }
                     </div>
                     { for actions.map(|actions| memo(self.props(actions), start::next_actions)) }
@@ -82,13 +83,13 @@ impl Layout<'_> {
 
     /// Renders the line that lists the network faults, if there are any.
     fn faults(&self) -> Option<Html> {
-        let faults = vm::network::fault_summary(self.store)?;
+        let faults = vm::network::fault_summary(self.store.scene())?;
         Some(memo(self.props(faults), narration::faults))
     }
 
     /// Renders the selected message for a layout without tabs.
     pub(super) fn selected_message(&self) -> Option<Html> {
-        let message = vm::message::selected(self.store)?;
+        let message = vm::message::selected(self.store.scene(), &self.store.selection)?;
         Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
     }
 
@@ -103,7 +104,7 @@ impl Layout<'_> {
     /// Renders the tab list and the open tab.
     pub(super) fn tabs(&self) -> Html {
         let open = self.store.view.prefs.tab;
-        let list = vm::tabs::tabs(self.store);
+        let list = vm::tabs::tabs(self.store.scene(), self.store.view.prefs);
         let label = list
             .iter()
             .find(|tab| tab.is_open)
@@ -113,7 +114,7 @@ impl Layout<'_> {
                 { self.reveal() }
                 { memo(self.props(list), tabs::tab_list) }
                 <div key={open.as_str()} class="tab-panel scrolls" data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
-                    { memo(self.props(vm::tabs::summaries(self.store, open)), tabs::summaries) }
+                    { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
                     { self.tab_content(open) }
                 </div>
             </div>
@@ -125,25 +126,50 @@ impl Layout<'_> {
         let store = self.store;
         match tab {
             Tab::Calls => self.calls_tab(),
-            Tab::Message => memo(self.props(vm::message::messages(store)), messages::panel),
-            Tab::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
-            Tab::Node => match vm::node_tree::node_tree(store) {
+            Tab::Message => memo(
+                self.props(vm::message::messages(store.scene(), &store.selection)),
+                messages::panel,
+            ),
+            Tab::Progress => memo(
+                self.props(vm::progress::progress(store.scene(), &store.selection)),
+                progress::panel,
+            ),
+            Tab::Node => match vm::node_tree::node_tree(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+                &store.view,
+            ) {
                 Some(node) => html! { <NodeTree ..self.props(node) /> },
                 None => html! { <p class="note">{ store.text(keys::TAB_NO_NODE) }</p> },
             },
-            Tab::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
-            Tab::Clients => memo(self.props(vm::requests::requests(store)), requests::list),
-            Tab::Safety => memo(self.props(vm::checks::checks(store)), checks::checks),
+            Tab::Quorum => memo(self.props(vm::quorum::quorum(store.scene())), quorum::panel),
+            Tab::Clients => memo(
+                self.props(vm::requests::requests(
+                    store.scene(),
+                    &store.selection,
+                    &store.client,
+                )),
+                requests::list,
+            ),
+            Tab::Safety => memo(
+                self.props(vm::checks::checks(store.scene())),
+                checks::checks,
+            ),
         }
     }
 
     /// Renders the calls and the details of the step. The Paper view starts with the details,
     /// because its readers may not know etcd's source.
     fn calls_tab(&self) -> Html {
-        let run_to = memo(self.props(vm::run_to::run_to(self.store)), run_to::run_to);
+        let run_to = memo(
+            self.props(vm::run_to::run_to(self.store.scene(), &self.store.playback)),
+            run_to::run_to,
+        );
         if self.store.playback.is_playing_freely(&self.store.run) {
             // Nobody can read the calls and events of steps that pass this quickly.
-            let past = vm::details::recent_steps(self.store);
+            let past = vm::details::recent_steps(self.store.scene());
             return html! {
                 <div class="facts">
                     { run_to }
@@ -152,9 +178,16 @@ impl Layout<'_> {
                 </div>
             };
         }
-        let calls = calls::calls(self.props(vm::calls::calls(self.store)), run_to);
+        let calls = calls::calls(
+            self.props(vm::calls::calls(
+                self.store.scene(),
+                &self.store.playback,
+                &self.store.view,
+            )),
+            run_to,
+        );
         let details = memo(
-            self.props(vm::details::details(self.store)),
+            self.props(vm::details::details(self.store.scene())),
             details::details,
         );
         if self.is_etcd_view() {
@@ -174,10 +207,10 @@ impl Layout<'_> {
     fn output(&self) -> Html {
         html! {
             <>
-                if let Some(output) = vm::script::output(self.store) {
+                if let Some(output) = vm::script::output(self.store.scene()) {
                     { memo(self.props(output), script::output) }
                 }
-                if let Some(trace) = vm::trace::trace(self.store) {
+                if let Some(trace) = vm::trace::trace(self.store.scene()) {
                     { memo(self.props(trace), trace::panel) }
                 }
             </>

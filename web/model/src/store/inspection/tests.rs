@@ -1,7 +1,6 @@
 //! Tests that options, shared links and lesson cards open the right tab, call and field.
 use super::*;
-use crate::action::Select;
-use crate::action::{Action, Study, Time, View};
+use crate::action::{Action, Select, Study, Time, View};
 use crate::store::fixture::lesson_files;
 use crate::store::options::Options;
 

@@ -1,13 +1,10 @@
 //! Handles the learner's work on a card: answers, hints, the worked solution and the goal.
 use super::{GoalResult, Lesson};
 use crate::i18n::keys;
-use crate::store::RunState;
-use crate::store::Store;
-use crate::store::StudyState;
-use crate::store::notice;
 use crate::store::notice::Notices;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
+use crate::store::{RunState, Store, StudyState, notice};
 use course::challenge::{self, count_actions};
 use course::lesson::Kind;
 use script::{AnswerKind, Question};

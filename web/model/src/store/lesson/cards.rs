@@ -1,11 +1,9 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
 use crate::action::{Direction, Panel, Study};
 use crate::i18n::keys;
-use crate::store::RunState;
-use crate::store::StudyState;
 use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
-use crate::store::{PendingStart, Store};
+use crate::store::{PendingStart, RunState, Store, StudyState};
 use course::lesson::LEAVES_OUT;
 
 /// How much longer the animation between two cards may take in presentation mode, where the

@@ -59,7 +59,7 @@ fn card(store: &Store) -> String {
 /// Answers questions with `1` and turns cards until the named card is shown.
 fn next_until(store: &mut Store, name: &str) {
     for _ in 0..20 {
-        if card(store) == name {
+        if card(&store) == name {
             return;
         }
         store.reduce(Study::Answer("1".to_owned()));
@@ -308,7 +308,15 @@ fn the_goal_can_be_reached_after_the_leader_changes() {
 fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
     let mut store = store();
     next_until(&mut store, "whose-log");
-    let timeline = view_model::timeline_pane::timeline(&store, 900.0, 76.0);
+    let timeline = view_model::timeline_pane::timeline(
+        store.scene(),
+        &store.playback,
+        &store.selection,
+        &store.study,
+        &store.view,
+        900.0,
+        76.0,
+    );
     assert!(timeline.hidden_from_x.is_some() && timeline.end < store.run.timeline.len());
     store.reduce(Select::Node(Some(2)));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
@@ -319,7 +327,13 @@ fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
 fn the_goal_card_labels_the_first_hint_and_the_solution() {
     let mut store = at_the_goal(files());
     let goal = |store: &Store| {
-        let card = view_model::lesson::card(store);
+        let card = view_model::lesson::card(
+            store.scene(),
+            &store.playback,
+            &store.study,
+            &store.view,
+            store.pending.is_some(),
+        );
         card.and_then(|card| card.goal)
             .expect("the goal card is shown")
     };
@@ -402,7 +416,14 @@ fn quiz(question: &str) -> Store {
 
 /// Returns the title of the card, and the labels of its selected and its correct options.
 fn verdict(store: &Store) -> [String; 3] {
-    let card = view_model::lesson::card(store).expect("a card is shown");
+    let card = view_model::lesson::card(
+        store.scene(),
+        &store.playback,
+        &store.study,
+        &store.view,
+        store.pending.is_some(),
+    )
+    .expect("a card is shown");
     let options = card.question.expect("the card has a question").options;
     let labels = |is_listed: fn(&view_model::lesson::OptionVm) -> bool| {
         let listed = options.iter().filter(|option| is_listed(option));

@@ -17,7 +17,7 @@ fn the_number_of_nodes_is_clamped() {
 
 #[test]
 fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
-    let sizes = |store: &Store| crate::view_model::menu::menu(store).nodes;
+    let sizes = |store: &Store| crate::view_model::menu::menu(store.scene(), &store.view).nodes;
     let mut store = Store::with_scenario(START_SCENARIO);
     store.reduce(Time::Step);
     let before = store.run.to_script();
@@ -52,7 +52,9 @@ fn a_non_numeric_seed_is_rejected() {
 #[test]
 fn switching_the_probe_strategy_keeps_the_scenario() {
     let mut store = Store::with_scenario("figure-7");
-    let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
+    let mut choices = crate::view_model::menu::menu(store.scene(), &store.view)
+        .probes
+        .into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
     store.reduce(decrement.expect("the strategy is on the menu").action);
     assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);

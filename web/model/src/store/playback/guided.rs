@@ -1,12 +1,10 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
 use super::{INPUTS_PER_FRAME, Speed};
-use crate::i18n::Locale;
-use crate::i18n::Sentence;
-use crate::store::Playback;
-use crate::store::RunState;
+use crate::i18n::{Locale, Sentence};
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
+use crate::store::{Playback, RunState};
 use cluster::event::{Event, LogEvent};
 use cluster::input::Input;
 use std::collections::VecDeque;

@@ -1,12 +1,10 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::keys;
-use crate::store::RunState;
-use crate::store::Store;
 use crate::store::commands::rejection_notice;
 use crate::store::player::Player;
-use crate::store::prefs::Depth;
-use crate::store::prefs::StopAt;
+use crate::store::prefs::{Depth, StopAt};
+use crate::store::{RunState, Store};
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;

@@ -5,6 +5,7 @@ use super::syntax::{TokenKind, tokens};
 use super::*;
 use crate::action::{Client, Direction, Select, Time, View};
 use crate::i18n::Locale;
+use crate::store::Store;
 use crate::store::calls::CallChoice;
 use crate::store::prefs::Tab;
 use crate::view_model::inspected::Target;
@@ -51,13 +52,19 @@ fn tree(store: &Store) -> String {
             row.node, row.name, row.arguments
         )
     };
-    let rows: String = calls(store).rows.iter().map(line).collect();
+    let rows: String = calls(store.scene(), &store.playback, &store.view)
+        .rows
+        .iter()
+        .map(line)
+        .collect();
     rows.replace('\u{a0}', " ").replace('\u{2060}', "")
 }
 
 /// Returns the lines of the selected call that ran, with their values.
 fn lines_that_ran(store: &Store) -> String {
-    let selected = calls(store).selected.expect("a call is selected");
+    let selected = calls(store.scene(), &store.playback, &store.view)
+        .selected
+        .expect("a call is selected");
     let source = selected.source.as_ref().expect("the source is loaded");
     let ran = source
         .lines
@@ -98,7 +105,9 @@ fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
         self.msg_app_flow_paused = false; «true → false»
         true «→ true»
     "#]].assert_eq(&lines_that_ran(&store));
-    let selected = calls(&store).selected.expect("a call is selected");
+    let selected = calls(store.scene(), &store.playback, &store.view)
+        .selected
+        .expect("a call is selected");
     let source = selected.source.as_ref().expect("the source is loaded");
     assert_eq!(source.name, "Progress::maybe_decr_to");
     assert!(
@@ -167,7 +176,13 @@ fn entries_are_shown_as_an_index_an_unbreakable_range_or_a_count() {
 #[test]
 fn the_diagram_highlights_a_progress_in_the_followers_lane_while_the_tab_is_open() {
     let mut store = at_backoff();
-    let inspected = Inspected::from_store(&store);
+    let inspected = Inspected::new(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+        store.view.prefs,
+    );
     assert!(inspected.has(3, Target::Next) && !inspected.has(1, Target::Next));
     let lanes = crate::view_model::logs::logs(&store, store.view.sizes.logs).lanes;
     let labels = lanes[2]
@@ -187,7 +202,16 @@ fn the_diagram_highlights_a_progress_in_the_followers_lane_while_the_tab_is_open
             .select_named_call("findConflictByTerm", Some(1), 0)
     );
     assert_eq!(
-        Vec::from_iter(Inspected::from_store(&store).entries(1)),
+        Vec::from_iter(
+            Inspected::new(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+                store.view.prefs
+            )
+            .entries(1)
+        ),
         [(4, 4), (2, 2)]
     );
     assert!(
@@ -196,7 +220,16 @@ fn the_diagram_highlights_a_progress_in_the_followers_lane_while_the_tab_is_open
             .select_named_call("findConflictByTerm", None, 1)
     );
     store.reduce(View::OpenTab(Tab::Safety));
-    assert_eq!(Inspected::from_store(&store), Inspected::default());
+    assert_eq!(
+        Inspected::new(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+            store.view.prefs
+        ),
+        Inspected::default()
+    );
 }
 
 #[test]
@@ -240,7 +273,9 @@ fn the_arrow_keys_visit_every_call_in_both_directions() {
 fn an_earlier_step_is_listed_and_selecting_it_goes_there() {
     let mut store = at_backoff();
     store.reduce(View::ToggleEarlierCalls);
-    let earlier = calls(&store).earlier.expect("the list is open");
+    let earlier = calls(store.scene(), &store.playback, &store.view)
+        .earlier
+        .expect("the list is open");
     let is_rejected = |row: &&CallRowVm| row.node == "n3" && row.arguments.starts_with("(MsgApp ");
     let row = earlier.iter().rfind(is_rejected).expect("n3 got a MsgApp");
     let (position, index) = (row.position, row.index);
@@ -266,7 +301,16 @@ fn fast_playback_records_nothing_until_it_pauses() {
             .shown_calls(&store.run)
             .is_some_and(|shown| Rc::ptr_eq(&shown, &before))
     );
-    assert_eq!(Inspected::from_store(&store), Inspected::default());
+    assert_eq!(
+        Inspected::new(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+            store.view.prefs
+        ),
+        Inspected::default()
+    );
     store.reduce(Time::TogglePlay);
     assert_eq!(
         store.playback.shown_calls(&store.run).map(|it| it.position),
@@ -297,7 +341,7 @@ fn a_trace_has_no_calls_and_an_etcd_script_has() {
         "../../../../../tests/released/5858931/traces/elected.jsonl"
     ));
     store.reduce(Time::Step);
-    let vm = calls(&store);
+    let vm = calls(store.scene(), &store.playback, &store.view);
     assert!(vm.is_trace && vm.rows.is_empty());
     assert_eq!(vm.note, Some(store.text(keys::CALLS_TRACE)));
 }

@@ -1,8 +1,9 @@
 //! One backoff under all probe strategies: the logs, an arc for each rejection, and the counts.
 
 use crate::i18n::{args, keys};
-use crate::store::Store;
 use crate::store::compare::strategies::{BackoffComparison, Ending, Replay};
+use crate::store::screen::Screen;
+use crate::view_model::Scene;
 use crate::view_model::labels::{self, time};
 use crate::view_model::style::{Hue, hue};
 use raft_core::{Index, Term};
@@ -119,12 +120,12 @@ impl Columns {
 }
 
 /// Builds the section from the last comparison.
-pub(super) fn strategies(store: &Store) -> StrategiesVm {
-    let can_cause = store.screen().can_cause_rejection();
-    let Some(comparison) = &store.run.comparison.backoff else {
-        let is_simulated = store.lab().is_interactive();
+pub(super) fn strategies(scene: Scene, screen: Screen) -> StrategiesVm {
+    let can_cause = screen.can_cause_rejection();
+    let Some(comparison) = &scene.run.comparison.backoff else {
+        let is_simulated = scene.lab().is_interactive();
         return StrategiesVm {
-            summary: store.text(if is_simulated {
+            summary: scene.text(if is_simulated {
                 keys::COMPARE_NOTHING
             } else {
                 keys::COMPARE_NOT_SIMULATED
@@ -141,14 +142,14 @@ pub(super) fn strategies(store: &Store) -> StrategiesVm {
         labels::node(comparison.follower),
     );
     StrategiesVm {
-        summary: store.fill(keys::COMPARE_BACKOFF, args![leader, node]),
-        backoff: Some(backoff(store, comparison)),
-        remark: are_equal.then(|| store.text(keys::COMPARE_NO_DIFFERENCE)),
+        summary: scene.fill(keys::COMPARE_BACKOFF, args![leader, node]),
+        backoff: Some(backoff(scene, comparison)),
+        remark: are_equal.then(|| scene.text(keys::COMPARE_NO_DIFFERENCE)),
         offers_rejection: are_equal && can_cause,
     }
 }
 
-fn backoff(store: &Store, comparison: &BackoffComparison) -> BackoffVm {
+fn backoff(scene: Scene, comparison: &BackoffComparison) -> BackoffVm {
     let (first, last) = comparison.probed_range;
     let columns = Columns {
         first,
@@ -169,10 +170,10 @@ fn backoff(store: &Store, comparison: &BackoffComparison) -> BackoffVm {
     };
     let strategies = comparison.replays.iter().map(|replay| StrategyVm {
         is_actual: replay.probe == comparison.actual,
-        ..strategy(store, replay, columns)
+        ..strategy(scene, replay, columns)
     });
     BackoffVm {
-        replay_count: store.run.comparison.replay_count,
+        replay_count: scene.run.comparison.replay_count,
         ruler: labelled
             .map(|index| (columns.span(index, index).centre(), index))
             .collect(),
@@ -196,7 +197,7 @@ fn blocks(log: &[(Index, Term)], columns: Columns) -> Vec<BlockVm> {
     log.chunk_by(merges).map(block).collect()
 }
 
-fn strategy(store: &Store, replay: &Replay, columns: Columns) -> StrategyVm {
+fn strategy(scene: Scene, replay: &Replay, columns: Columns) -> StrategyVm {
     let column = |index| columns.span(index, index);
     let arcs = (1..).zip(&replay.rejections).take(MAX_ARCS);
     let arcs = arcs.map(|(number, (from, to))| ArcVm {
@@ -208,14 +209,14 @@ fn strategy(store: &Store, replay: &Replay, columns: Columns) -> StrategyVm {
     let is_accepted = matches!(replay.ending, Ending::Accepted { .. });
     let last_probe = replay.rejections.last().map(|(_, to)| column(*to));
     StrategyVm {
-        name: store.text(::story::probe_strategy_key(replay.probe)),
+        name: scene.text(::story::probe_strategy_key(replay.probe)),
         is_actual: false,
         rejections: replay.rejections.len(),
         round_trips: replay.rejections.len() + usize::from(is_accepted),
         outcome: match replay.ending {
             Ending::Accepted { ms } => time(ms),
-            Ending::Snapshot => store.text(keys::COMPARE_SNAPSHOT),
-            Ending::Unfinished => store.text(keys::COMPARE_UNFINISHED),
+            Ending::Snapshot => scene.text(keys::COMPARE_SNAPSHOT),
+            Ending::Unfinished => scene.text(keys::COMPARE_UNFINISHED),
         },
         arcs: arcs.collect(),
         accepted: last_probe.filter(|_| is_accepted),
@@ -226,10 +227,11 @@ fn strategy(store: &Store, replay: &Replay, columns: Columns) -> StrategyVm {
 mod tests {
     use super::*;
     use crate::action::{Command, Run, StartAction};
+    use crate::store::Store;
 
     fn compared(store: &mut Store) -> StrategiesVm {
         store.reduce(Run::CompareStrategies);
-        strategies(store)
+        strategies(store.scene(), store.screen())
     }
 
     fn counts(vm: &StrategiesVm) -> Vec<(usize, usize)> {

@@ -1,8 +1,7 @@
 //! The question on a lesson card, with its options and its answer.
 use crate::i18n::{Locale, args, keys};
-use crate::store::Store;
 use crate::store::lesson::Lesson;
-use crate::view_model::labels;
+use crate::view_model::{Scene, labels};
 use course::lesson::{Block, Card};
 use script::{AnswerKind, Datum, Question, format_node_set, parse_node_set};
 
@@ -46,12 +45,12 @@ pub struct OptionVm {
 }
 
 pub(super) fn question_vm(
-    store: &Store,
+    scene: Scene,
     lesson: &Lesson,
     question: &Question,
     card: &Card,
 ) -> QuestionVm {
-    let locale = store.view.prefs.locale;
+    let locale = scene.locale;
     let given = lesson.given_answer().unwrap_or_default();
     let option = |label: String, answer: String| OptionVm {
         label,
@@ -62,7 +61,7 @@ pub(super) fn question_vm(
     let is_picking = question.takes_set() && given.is_empty();
     let options: Vec<OptionVm> = match &question.kind {
         _ if is_picking => {
-            let nodes = store.run.timeline.lab().nodes().into_iter();
+            let nodes = scene.run.timeline.lab().nodes().into_iter();
             let toggle = |id| OptionVm {
                 selected: lesson.picked_nodes.contains(&id),
                 ..option(labels::node(id), id.to_string())
@@ -91,7 +90,7 @@ pub(super) fn question_vm(
                 .collect()
         }
         AnswerKind::Node => {
-            let nodes = store.run.timeline.lab().nodes().into_iter();
+            let nodes = scene.run.timeline.lab().nodes().into_iter();
             nodes
                 .map(|node| option(labels::node(node.id), node.id.to_string()))
                 .collect()
@@ -114,7 +113,7 @@ pub(super) fn question_vm(
             _ => None,
         },
         submit: is_picking.then(|| SubmitVm {
-            label: store.text(match lesson.picked_nodes[..] {
+            label: scene.text(match lesson.picked_nodes[..] {
                 [] => keys::LESSON_NO_NODES,
                 _ => keys::LESSON_SEND,
             }),

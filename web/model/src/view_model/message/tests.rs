@@ -1,11 +1,15 @@
 use super::*;
 use crate::action::{Client, Panel, Select, Time, View};
+use crate::store::Store;
 use crate::store::prefs::{Depth, Tab};
 
 /// Steps until the tab shows a message that satisfies `predicate`.
 fn step_until(store: &mut Store, predicate: impl Fn(&InspectorVm) -> bool) -> InspectorVm {
     for _ in 0..2_000 {
-        if let Some(shown) = messages(store).shown.filter(&predicate) {
+        if let Some(shown) = messages(store.scene(), &store.selection)
+            .shown
+            .filter(&predicate)
+        {
             return shown;
         }
         store.run.timeline.step();
@@ -32,7 +36,10 @@ fn rows(shown: &InspectorVm) -> String {
 }
 
 fn run_action(store: &mut Store, name: &str) {
-    let actions = messages(store).shown.expect("a message is shown").actions;
+    let actions = messages(store.scene(), &store.selection)
+        .shown
+        .expect("a message is shown")
+        .actions;
     let action = actions.into_iter().find(|action| action.name == name);
     store.reduce(action.expect("the action is offered").action);
 }
@@ -40,7 +47,13 @@ fn run_action(store: &mut Store, name: &str) {
 #[test]
 fn the_message_of_the_step_has_the_names_of_both_views() {
     let mut store = store_after_broadcast();
-    let shown = |store: &Store| rows(&messages(store).shown.expect("the step sent a message"));
+    let shown = |store: &Store| {
+        rows(
+            &messages(store.scene(), &store.selection)
+                .shown
+                .expect("the step sent a message"),
+        )
+    };
     assert_eq!(
         shown(&store),
         "Term/=1 Index/prevLogIndex=1 LogTerm/prevLogTerm=1 Entries/=[2] Commit/leaderCommit=1"
@@ -60,7 +73,11 @@ fn a_rejection_has_its_hint_and_is_a_failure_in_the_paper_view() {
     });
     assert!(rows(&shown).contains("RejectHint/="), "{shown:?}");
     store.reduce(View::Depth(Depth::Paper));
-    let paper = rows(&messages(&store).shown.expect("the step is the same"));
+    let paper = rows(
+        &messages(store.scene(), &store.selection)
+            .shown
+            .expect("the step is the same"),
+    );
     assert!(
         paper.contains("success/!Reject=false Index/etcd only="),
         "{paper}"
@@ -71,13 +88,18 @@ fn a_rejection_has_its_hint_and_is_a_failure_in_the_paper_view() {
 fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery() {
     let mut store = store_after_broadcast();
     store.reduce(View::Open(Panel::Menu));
-    let last = messages(&store).list.pop().expect("messages are in flight");
+    let last = messages(store.scene(), &store.selection)
+        .list
+        .pop()
+        .expect("messages are in flight");
     store.reduce(Select::Message(Some(last.id)));
     assert_eq!(
         (store.view.prefs.tab, store.view.panel),
         (Tab::Message, None)
     );
-    let status = |store: &Store| selected(store).map(|shown| (shown.label, shown.status));
+    let status = |store: &Store| {
+        selected(store.scene(), &store.selection).map(|shown| (shown.label, shown.status))
+    };
     run_action(&mut store, "hold");
     assert_eq!(
         status(&store),
@@ -89,7 +111,7 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
         Some((last.label, "delivered in this step".to_owned()))
     );
     assert_eq!(
-        selected(&store).map(|shown| shown.actions),
+        selected(store.scene(), &store.selection).map(|shown| shown.actions),
         Some(Vec::new())
     );
     store.reduce(Time::Step);
@@ -99,14 +121,19 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
 #[test]
 fn selecting_a_past_message_returns_to_the_step_that_sent_it() {
     let mut store = store_after_broadcast();
-    let (sent, id) = (store.position(), messages(&store).list[0].id);
+    let (sent, id) = (
+        store.position(),
+        messages(store.scene(), &store.selection).list[0].id,
+    );
     for _ in 0..100 {
         store.run.timeline.step();
     }
     store.reduce(Select::SentMessage { id, sent });
     assert_eq!(store.position(), sent);
     assert_eq!(
-        selected(&store).map(|shown| shown.status).as_deref(),
+        selected(store.scene(), &store.selection)
+            .map(|shown| shown.status)
+            .as_deref(),
         Some("in flight")
     );
 }

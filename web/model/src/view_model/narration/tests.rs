@@ -5,6 +5,7 @@ mod interaction;
 use super::*;
 use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
 use crate::i18n::Locale;
+use crate::store::Store;
 use crate::view_model::details::details;
 use crate::view_model::labels;
 use ::story::rich_text;
@@ -17,7 +18,12 @@ fn store(options: &[(&str, &str)]) -> Store {
 
 /// Returns the current headline, explanation and suggestion as one line.
 fn sentences(store: &Store) -> String {
-    text(&narration(store))
+    text(&narration(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+    ))
 }
 
 /// Joins the headline, the explanation and the suggestion.
@@ -205,10 +211,10 @@ fn a_caption_belongs_to_its_own_events() {
     let is_stale = |line: &String| line.contains("with a stale value");
     let stale = positions.find(|position| {
         store.reduce(Time::Seek(*position));
-        details(&store).events.iter().any(is_stale)
+        details(store.scene()).events.iter().any(is_stale)
     });
     assert!(stale.is_some(), "the scenario has a stale answer");
-    let output = crate::view_model::script::output(&store).expect("a scenario is played");
+    let output = crate::view_model::script::output(store.scene()).expect("a scenario is played");
     assert_eq!(
         output.caption,
         "A local read contacts no other node: n1 responds immediately from its own state machine."
@@ -238,7 +244,7 @@ fn a_user_input_becomes_the_headline() {
         Input::AddNode,
     ] {
         store.reduce(input);
-        lines.push(headline(&store));
+        lines.push(headline(store.scene()));
     }
     assert_text(
         lines.join("\n"),
@@ -281,7 +287,7 @@ fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
         }
         store.playback.pause();
     }
-    let past: Vec<_> = details(&store)
+    let past: Vec<_> = details(store.scene())
         .past
         .into_iter()
         .map(|step| step.text)
@@ -360,7 +366,7 @@ fn seek_until(store: &mut Store, predicate: impl Fn(&Store) -> bool) -> bool {
 #[test]
 fn reports_a_follower_that_needs_a_snapshot() {
     let mut store = store(&[("scenario", "follower-into-snapshot")]);
-    let is_reported = |store: &Store| headline(store).contains("falls back to sending");
+    let is_reported = |store: &Store| headline(store.scene()).contains("falls back to sending");
     assert!(seek_until(&mut store, is_reported));
 }
 
@@ -372,7 +378,15 @@ fn a_safety_violation_names_the_committed_entry() {
         text: script.to_owned(),
         open_now: true,
     });
-    let is_bad = |store: &Store| narration(store).is_violation;
+    let is_bad = |store: &Store| {
+        narration(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+        )
+        .is_violation
+    };
     assert!(seek_until(&mut store, is_bad));
     assert_text(
         sentences(&store),

@@ -74,14 +74,14 @@ const SIDE_PADDING: f64 = 11.0;
 
 /// Returns the nodes on each side, as indexes into `context.nodes`. A connected network has a
 /// single side.
-pub fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
+pub(crate) fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
     let ids: Vec<NodeId> = context.nodes.iter().map(|node| node.id).collect();
     connected_groups(&ids, &context.cuts)
 }
 
 /// Groups the nodes that are connected in at least one direction, directly or through other nodes.
 /// The groups contain indexes into `ids`.
-fn connected_groups(ids: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<Vec<usize>> {
+pub(crate) fn connected_groups(ids: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<Vec<usize>> {
     let connected = |a: NodeId, b: NodeId| !cuts.contains(&(a, b)) || !cuts.contains(&(b, a));
     let mut groups: Vec<Vec<usize>> = Vec::new();
     let mut seen = vec![false; ids.len()];

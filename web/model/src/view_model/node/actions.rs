@@ -2,8 +2,9 @@
 use super::buttons::{self, ButtonInfo};
 use crate::action::{Action, Client, Command, Shortcut};
 use crate::i18n::{args, keys};
-use crate::store::Store;
-use crate::view_model::labels;
+use crate::store::client::ClientState;
+use crate::store::selection::Selection;
+use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
@@ -23,17 +24,19 @@ pub struct ActionVm {
 
 /// Builds the buttons for one node.
 struct ActionBuilder<'a> {
-    store: &'a Store,
+    scene: Scene<'a>,
     node: u64,
+    /// The node through which membership changes are proposed, if any is running.
+    via: Option<u64>,
 }
 
 impl ActionBuilder<'_> {
     /// Returns a button that dispatches `action`.
     fn action(&self, button: &ButtonInfo, action: Action) -> ActionVm {
-        let tooltip = button.tooltip.map(|key| self.store.text(key));
+        let tooltip = button.tooltip.map(|key| self.scene.text(key));
         ActionVm {
             name: button.name,
-            label: self.store.text(button.label),
+            label: self.scene.text(button.label),
             title: tooltip.filter(|tooltip| !tooltip.is_empty()),
             shortcut: button.shortcut,
             action,
@@ -52,11 +55,7 @@ impl ActionBuilder<'_> {
             changes,
             ..ConfChangeV2::default()
         };
-        let node = self
-            .store
-            .selection
-            .default_via(&self.store.run)
-            .unwrap_or(self.node);
+        let node = self.via.unwrap_or(self.node);
         let input = Input::Node(node, NodeInput::ProposeConfChange { change });
         self.action(button, input.into())
     }
@@ -72,16 +71,20 @@ impl ActionBuilder<'_> {
 }
 
 /// Returns the common actions that the node's state allows.
-pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+pub(super) fn primary(scene: Scene, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
-    let builder = ActionBuilder { store, node };
-    if !store.screen().accepts_input() {
+    let builder = ActionBuilder {
+        scene,
+        node,
+        via: None,
+    };
+    if !scene.accepts_input {
         return Vec::new();
     }
     if !view.up {
         return vec![builder.input(&buttons::RESTART, NodeInput::Restart)];
     }
-    let crash = match store.lab().config() {
+    let crash = match scene.lab().config() {
         Some(config) if config.torn_tail => &buttons::CRASH_TORN,
         _ => &buttons::CRASH,
     };
@@ -89,7 +92,7 @@ pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     if view.paused {
         actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
     }
-    let has_peers = store.lab().nodes().len() > 1;
+    let has_peers = scene.lab().nodes().len() > 1;
     if has_peers {
         let button = if view.isolated {
             &buttons::RECONNECT
@@ -105,12 +108,16 @@ pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
 }
 
 /// Returns the less common actions on the node's machine and on its Raft instance.
-pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+pub(super) fn secondary(scene: Scene, client: &ClientState, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
-    let builder = ActionBuilder { store, node };
+    let builder = ActionBuilder {
+        scene,
+        node,
+        via: None,
+    };
     let propose = Client::Propose {
         via: Some(node),
-        text: store.client.proposal(&store.run),
+        text: client.proposal(scene.run),
     };
     let mut actions = Vec::new();
     if view.up {
@@ -130,7 +137,7 @@ pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
         if view.role == StateType::Follower && view.lead != 0 {
             actions.push(builder.input(&buttons::FORGET_LEADER, NodeInput::ForgetLeader));
         }
-        let leader = store.run.leader().filter(|leader| *leader != node);
+        let leader = scene.run.leader().filter(|leader| *leader != node);
         if let Some(leader) = leader {
             let input = Input::Node(leader, NodeInput::TransferLeader { to: node });
             actions.push(builder.action(&buttons::TRANSFER_HERE, input.into()));
@@ -142,12 +149,17 @@ pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
 }
 
 /// Returns the possible membership changes for the node, and the action that adds a machine.
-pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+pub(super) fn membership_changes(
+    scene: Scene,
+    selection: &Selection,
+    view: &NodeView,
+) -> Vec<ActionVm> {
     let builder = ActionBuilder {
-        store,
+        scene,
         node: view.id,
+        via: selection.default_via(scene.run),
     };
-    let leader = store.run.leader().and_then(|id| store.run.node(id));
+    let leader = scene.run.leader().and_then(|id| scene.run.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let is_voter = config.voters.contains(&view.id);
     let is_learner = config.learners.contains(&view.id);
@@ -176,8 +188,8 @@ pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm
 }
 
 /// Describes the node's role in the leader's configuration, or in its own if there is no leader.
-pub(super) fn describe_membership(store: &Store, view: &NodeView) -> String {
-    let leader = store.run.leader().and_then(|id| store.run.node(id));
+pub(super) fn describe_membership(scene: Scene, view: &NodeView) -> String {
+    let leader = scene.run.leader().and_then(|id| scene.run.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let key = if config.voters.contains(&view.id) {
         keys::NODE_IS_VOTER
@@ -188,19 +200,20 @@ pub(super) fn describe_membership(store: &Store, view: &NodeView) -> String {
     } else {
         keys::NODE_IS_NO_MEMBER
     };
-    store.fill(key, args![node = labels::node(view.id)])
+    scene.fill(key, args![node = labels::node(view.id)])
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
 
     #[test]
     fn the_tooltip_of_crash_says_whether_unsynced_writes_can_survive() {
         for (torn_tail, expected) in [(false, "loses all data"), (true, "can survive")] {
             let mut store = Store::fresh();
             store.open_script_text(&format!("cluster nodes=3 torn-tail={torn_tail}"));
-            let crash = primary(&store, &store.run.node(1).expect("n1 exists")).remove(0);
+            let crash = primary(store.scene(), &store.run.node(1).expect("n1 exists")).remove(0);
             let tooltip = crash.title.expect("Crash has a tooltip");
             assert!(tooltip.contains(expected), "{tooltip}");
         }

@@ -1,8 +1,7 @@
 //! The controls of a stage of the Ready loop: running up to it, and crashing after it.
 use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
-use crate::store::Store;
-use crate::view_model::labels;
+use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NodeInput};
 use cluster::view::{HostStage, NodeView};
 use inspector::fields::stage_name;
@@ -27,11 +26,11 @@ pub struct StageButtonVm {
     pub action: Action,
 }
 
-pub(super) fn stage(store: &Store, view: &NodeView, stage: HostStage) -> StageVm {
+pub(super) fn stage(scene: Scene, view: &NodeView, stage: HostStage) -> StageVm {
     let node = view.id;
     let button = |prefix: &str, key, action| StageButtonVm {
         name: format!("{prefix}-{stage:?}"),
-        label: store.fill(
+        label: scene.fill(
             key,
             args![node = labels::node(node), stage = stage_name(stage)],
         ),
@@ -40,7 +39,7 @@ pub(super) fn stage(store: &Store, view: &NodeView, stage: HostStage) -> StageVm
     let run = Time::RunToStage { node, stage }.into();
     let crash = Input::Node(node, NodeInput::CrashAfter { stage }).into();
     StageVm {
-        buttons: store.screen().accepts_input().then(|| {
+        buttons: scene.accepts_input.then(|| {
             [
                 button("stage", keys::NODE_STAGE_RUN, run),
                 button("crash-after", keys::NODE_STAGE_CRASH, crash),

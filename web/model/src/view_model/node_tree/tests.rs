@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Client, Command, Time, View};
 use crate::i18n::Locale;
+use crate::store::Store;
 use crate::store::fields::vocabulary;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
@@ -24,7 +25,14 @@ fn all_rows(store: &mut Store) -> Vec<RowVm> {
 }
 
 fn tab(store: &Store) -> NodeTreeVm {
-    node_tree(store).expect("there is a node")
+    node_tree(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+        &store.view,
+    )
+    .expect("there is a node")
 }
 
 /// Returns a row's value as it is shown, with `*` if it is new and `•` if it hides a change.
@@ -172,11 +180,14 @@ fn selecting_a_field_expands_its_ancestors_and_names_its_marker() {
     let selected = rows.iter().filter(|row| row.is_selected);
     assert_eq!(Vec::from_iter(selected.map(|row| &row.path)), [&path]);
     assert_eq!(
-        selected_target(&store),
+        selected_target(store.scene(), store.screen(), &store.selection),
         Some((leader, Target::Next(follower)))
     );
     store.reduce(Select::Field(Some("no.such.field".to_owned())));
-    assert_eq!(selected_target(&store), None);
+    assert_eq!(
+        selected_target(store.scene(), store.screen(), &store.selection),
+        None
+    );
 }
 
 #[test]

@@ -1,13 +1,12 @@
 //! The words of the Node tab: statuses, the names that are not identifiers, and notes.
 use crate::i18n::{Key, args, keys};
-use crate::store::Store;
 use crate::store::prefs::Depth;
-use crate::view_model::labels;
+use crate::view_model::{Scene, labels};
 use cluster::view::{HostStage, NodeView};
 use inspector::fields::{Field, Status, Value, stage_name};
 
 /// Returns the name of a field, translated if it is not an identifier from the source.
-pub(super) fn name(store: &Store, field: &Field) -> String {
+pub(super) fn name(scene: Scene, field: &Field) -> String {
     let key = match field.explanation.as_str() {
         "host" => keys::NODE_LOOP,
         "host.appendThread" => keys::NODE_THREAD_APPEND,
@@ -15,10 +14,10 @@ pub(super) fn name(store: &Store, field: &Field) -> String {
         "kvStore" | "History" => keys::NODE_STATE_MACHINE,
         _ => return field.name.clone(),
     };
-    store.text(key)
+    scene.text(key)
 }
 
-pub(super) fn value(store: &Store, value: &Value) -> String {
+pub(super) fn value(scene: Scene, value: &Value) -> String {
     let status = match value {
         Value::Code(code) => return code.clone(),
         Value::Status(status) => *status,
@@ -37,31 +36,31 @@ pub(super) fn value(store: &Store, value: &Value) -> String {
         Status::Torn => keys::NODE_TORN,
         Status::LoadedAtRestart => keys::NODE_LOADED_AT_RESTART,
         Status::Unsynced(0) => keys::NODE_ALL_FSYNCED,
-        Status::Unsynced(count) => return store.fill(keys::NODE_UNSYNCED, args![count]),
-        Status::Omitted(count) => return store.fill(keys::NODE_OMITTED, args![count]),
+        Status::Unsynced(count) => return scene.fill(keys::NODE_UNSYNCED, args![count]),
+        Status::Omitted(count) => return scene.fill(keys::NODE_OMITTED, args![count]),
         Status::NextStage(stage) => {
-            return store.fill(keys::NODE_NEXT_STAGE, args![stage = stage_name(stage)]);
+            return scene.fill(keys::NODE_NEXT_STAGE, args![stage = stage_name(stage)]);
         }
         Status::CommitLost { before, after } => {
-            return store.fill(keys::NODE_COMMIT_LOST, args![before, after]);
+            return scene.fill(keys::NODE_COMMIT_LOST, args![before, after]);
         }
     };
-    store.text(key)
+    scene.text(key)
 }
 
 /// Returns the sentence that says why the tree lacks some of its usual parts, if it does.
-pub(super) fn note(store: &Store, node: &NodeView) -> Option<String> {
-    let lab = store.lab();
+pub(super) fn note(scene: Scene, node: &NodeView) -> Option<String> {
+    let lab = scene.lab();
     let key = if lab.recording().is_some() {
         keys::NODE_NOTE_TRACE
     } else if !node.up {
         keys::NODE_NOTE_DOWN
-    } else if lab.is_script() && store.screen().depth() == Depth::Etcd {
+    } else if lab.is_script() && scene.depth == Depth::Etcd {
         keys::NODE_NOTE_SCRIPT
     } else {
         return None;
     };
-    Some(store.fill(key, args![node = labels::node(node.id)]))
+    Some(scene.fill(key, args![node = labels::node(node.id)]))
 }
 
 /// Returns the locale key that describes the next stage of a node's host, or why it is stopped.

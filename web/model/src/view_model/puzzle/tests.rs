@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Run, View};
 use crate::i18n::Locale;
+use crate::store::Store;
 use crate::store::prefs::Tab;
 use crate::view_model::tabs;
 
@@ -24,22 +25,24 @@ fn answer(store: &mut Store, logs: String) {
 fn edit_logs_opens_the_logs_of_the_voters() {
     let store = page_with("cluster voters=(1,2) learners=3\ndisk 1 1 2\ndisk 3 1");
     assert_eq!(
-        edit_url(&store).unwrap(),
+        edit_url(store.scene(), &store.study, &store.view).unwrap(),
         "puzzle.html?locale=en&theme=auto#logs=n1:%201%202%0An2:%20-"
     );
-    assert_eq!(edit_url(&Store::fresh()), None, "the app is not the page");
+    let fresh = Store::fresh();
+    let url = edit_url(fresh.scene(), &fresh.study, &fresh.view);
+    assert_eq!(url, None, "the app is not the page");
 }
 
 #[test]
 fn compacted_and_long_logs_start_at_a_later_index() {
     let store = page_with("cluster\ndisk 1 3 snapshot=2 snapshot-term=1\ndisk 2 1 1 2 2\ndisk 3 1");
     assert_eq!(
-        current_logs(&store),
+        current_logs(store.scene()),
         "# Entries before index 3 of the run are left out.\nn1: 3\nn2: 2 2\nn3: -\n"
     );
     let store = page_with(&format!("cluster nodes=1\ndisk 1{}", " 1".repeat(70)));
     let row = format!("index 7 of the run are left out.\nn1:{}\n", " 1".repeat(64));
-    assert!(current_logs(&store).ends_with(&row));
+    assert!(current_logs(store.scene()).ends_with(&row));
 }
 
 #[test]
@@ -87,10 +90,19 @@ fn impossible_logs_replace_the_all_clear_with_a_warning() {
     let mut store = page_with(FALSE_COMMIT);
     let logs = store.run.take_unchecked_logs(store.locale()).unwrap();
     answer(&mut store, "n1: 1".to_owned());
-    assert_eq!(warning(&store), None, "the answer is for another run");
+    assert_eq!(
+        warning(store.scene(), &store.study, &store.view),
+        None,
+        "the answer is for another run"
+    );
     answer(&mut store, logs);
-    assert_eq!(warning(&store).unwrap().text, "The reason.");
-    let summary = &tabs::summaries(&store, Tab::Safety)[0];
+    assert_eq!(
+        warning(store.scene(), &store.study, &store.view)
+            .unwrap()
+            .text,
+        "The reason."
+    );
+    let summary = &tabs::summaries(store.scene(), Tab::Safety)[0];
     assert_eq!(summary.text, "the initial logs are impossible");
 }
 
@@ -100,7 +112,7 @@ fn a_violation_after_impossible_logs_is_not_blamed_on_raft() {
     let logs = store.run.take_unchecked_logs(store.locale()).unwrap();
     answer(&mut store, logs);
     assert!(
-        warning(&store)
+        warning(store.scene(), &store.study, &store.view)
             .unwrap()
             .text
             .contains("not a fault in Raft")
@@ -110,7 +122,9 @@ fn a_violation_after_impossible_logs_is_not_blamed_on_raft() {
 #[test]
 fn different_commands_need_no_solver() {
     let store = page_with("cluster\ndisk 1 1:x=1\ndisk 2 1:x=2");
-    let text = warning(&store).unwrap().text;
+    let text = warning(store.scene(), &store.study, &store.view)
+        .unwrap()
+        .text;
     assert!(
         text.starts_with("n1 and n2 have different commands"),
         "{text}"

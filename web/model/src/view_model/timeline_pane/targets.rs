@@ -70,13 +70,29 @@ mod tests {
     fn only_the_sequence_diagram_has_clickable_messages() {
         let mut store = Store::fresh();
         assert!(
-            timeline(&store, 1200.0, 76.0)
-                .drawing
-                .message_targets
-                .is_empty()
+            timeline(
+                store.scene(),
+                &store.playback,
+                &store.selection,
+                &store.study,
+                &store.view,
+                1200.0,
+                76.0
+            )
+            .drawing
+            .message_targets
+            .is_empty()
         );
         store.reduce(View::ToggleTallTimeline);
-        let vm = timeline(&store, 1200.0, 320.0);
+        let vm = timeline(
+            store.scene(),
+            &store.playback,
+            &store.selection,
+            &store.study,
+            &store.view,
+            1200.0,
+            320.0,
+        );
         let mut targets = vm.drawing.message_targets.iter();
         let (target, label) = targets
             .find_map(|target| Some((target, target.label?)))
@@ -91,6 +107,18 @@ mod tests {
         );
         assert_eq!(vm.select_message_at(0, 0), None);
         store.reduce(select);
-        assert!(timeline(&store, 1200.0, 320.0).selected_line.is_some());
+        assert!(
+            timeline(
+                store.scene(),
+                &store.playback,
+                &store.selection,
+                &store.study,
+                &store.view,
+                1200.0,
+                320.0
+            )
+            .selected_line
+            .is_some()
+        );
     }
 }

@@ -4,7 +4,8 @@ use super::TimelineOptions;
 use super::axis::Axis;
 use crate::action::{Action, Run};
 use crate::i18n::keys;
-use crate::store::Store;
+use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use crate::view_model::menu::branch_name;
 use timeline::Branch;
 
@@ -50,39 +51,39 @@ pub struct TracksVm {
 }
 
 /// Returns the height of all tracks, which is 0 unless the timeline is enlarged and has branches.
-pub fn height(store: &Store) -> i32 {
-    if store.view.presentation.tall_timeline {
-        store.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT
+pub fn height(scene: Scene, view: &ViewState) -> i32 {
+    if view.presentation.tall_timeline {
+        scene.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT
     } else {
         0
     }
 }
 
 /// Builds the tracks. Returns `None` if there are none to draw.
-pub fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
-    let timeline = &store.run.timeline;
-    if height(store) == 0 {
+pub fn tracks(scene: Scene, view: &ViewState, width: f64) -> Option<TracksVm> {
+    let timeline = &scene.run.timeline;
+    if height(scene, view) == 0 {
         return None;
     }
     let options = TimelineOptions {
-        zoom: store.view.presentation.timeline_zoom,
+        zoom: view.presentation.timeline_zoom,
         tall: true,
         ..TimelineOptions::default()
     };
     let axis = Axis::new(timeline, (width as i32, TRACK_HEIGHT), options);
     let latest = timeline.branches().iter().enumerate().rev();
     let rows = (0..).zip(latest.take(MAX_TRACKS));
-    let list = rows.map(|(row, branch)| track(store, &axis, row, branch));
+    let list = rows.map(|(row, branch)| track(scene, &axis, row, branch));
     Some(TracksVm {
         width: width as i32,
-        height: height(store),
+        height: height(scene, view),
         list: list.collect(),
-        label: store.text(keys::TIME_BRANCHES),
+        label: scene.text(keys::TIME_BRANCHES),
     })
 }
 
 /// Lays out the track in `row` for the branch with index `number`.
-fn track(store: &Store, axis: &Axis, row: i32, (number, branch): (usize, &Branch)) -> TrackVm {
+fn track(scene: Scene, axis: &Axis, row: i32, (number, branch): (usize, &Branch)) -> TrackVm {
     let (from, to) = axis.position_range();
     let x1 = axis.x(branch.at.clamp(from, to));
     let length = branch.len().min(MAX_MEASURED_STEPS) as i32 * axis.step_width_hundredths() / 100;
@@ -92,9 +93,9 @@ fn track(store: &Store, axis: &Axis, row: i32, (number, branch): (usize, &Branch
         right: x2,
         y: row * TRACK_HEIGHT + TRACK_HEIGHT / 2,
         forks_before_window: branch.at < from,
-        label: branch_name(store, branch),
+        label: branch_name(scene, branch),
         is_label_left: x2 > axis.max_right - LABEL_WIDTH,
-        is_compared: matches!(&store.run.comparison.branch, Some(compared) if compared.index == number),
+        is_compared: matches!(&scene.run.comparison.branch, Some(compared) if compared.index == number),
         action: Action::Run(Run::SwitchBranch(number)),
     }
 }
@@ -103,19 +104,20 @@ fn track(store: &Store, axis: &Axis, row: i32, (number, branch): (usize, &Branch
 mod tests {
     use super::*;
     use crate::action::{Time, View};
+    use crate::store::Store;
     use cluster::input::{Input, NodeInput};
 
     #[test]
     fn a_branch_starts_at_its_fork_and_a_click_switches_to_it() {
         let mut store = Store::fresh();
         store.reduce(View::ToggleTallTimeline);
-        assert_eq!(tracks(&store, 900.0), None);
+        assert_eq!(tracks(store.scene(), &store.view, 900.0), None);
         let fork = store.position();
         store.repeat(30, Time::Step);
         let end = store.run.timeline.len();
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));
-        let shown = tracks(&store, 900.0).expect("the run has a branch");
+        let shown = tracks(store.scene(), &store.view, 900.0).expect("the run has a branch");
         let [track] = &shown.list[..] else {
             panic!("one track: {shown:?}");
         };
@@ -127,7 +129,7 @@ mod tests {
         assert_eq!(track.left, axis.x(fork));
         assert!(track.label.starts_with("from event"), "{}", track.label);
         assert!(track.right >= track.left + MIN_LENGTH);
-        assert_eq!(shown.height, height(&store));
+        assert_eq!(shown.height, height(store.scene(), &store.view));
         store.reduce(track.action.clone());
         assert_eq!(store.run.timeline.len(), end);
     }

@@ -195,7 +195,12 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
     let step = store.run.describe_step(store.screen().depth());
     let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
     assert_eq!(also, [Sentence::Follows]);
-    let vm = crate::view_model::narration::narration(&store);
+    let vm = crate::view_model::narration::narration(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+    );
     expect!["n3 follows n1 in term 2."].assert_eq(&vm.other_headlines.unwrap_or_default());
 }
 
@@ -244,7 +249,13 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         store.run.has_user_input = true;
         let found = (0..500).any(|_| store.run.timeline.step() && has_tip(&store));
         assert!(found, "{fault}");
-        let explanation = crate::view_model::narration::narration(&store).explanation;
+        let explanation = crate::view_model::narration::narration(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+        )
+        .explanation;
         assert!(story::rich_text::plain(&explanation).ends_with("click Cause a rejection."));
         store.run.has_user_input = false;
         assert!(!has_tip(&store), "a scenario gets no advice");

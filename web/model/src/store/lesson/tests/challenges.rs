@@ -141,7 +141,14 @@ fn open_with_seed(files: LessonFiles, seed: &str) -> Store {
 }
 
 fn seed_warning(store: &Store) -> Option<String> {
-    view_model::lesson::card(store)?.seed_warning
+    view_model::lesson::card(
+        store.scene(),
+        &store.playback,
+        &store.study,
+        &store.view,
+        store.pending.is_some(),
+    )?
+    .seed_warning
 }
 
 #[test]

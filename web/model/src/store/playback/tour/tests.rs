@@ -27,7 +27,7 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
     let (mut stops, mut captions) = (Vec::new(), BTreeSet::new());
     loop {
         stops.push(store.run.timeline.position());
-        captions.extend(view_model::script::caption(store));
+        captions.extend(view_model::script::caption(store.scene()));
         if store.run.next_tour_stop().is_none() {
             return (stops, captions);
         }

@@ -181,7 +181,7 @@ fn messages_are_animated_after_a_step_but_not_after_a_seek() {
     for (time, is_animated) in [(Time::Seek(20), false), (Time::Step, true)] {
         store.reduce(time);
         assert_eq!(
-            AnimationTiming::from_store(&store).duration_ms > 0,
+            AnimationTiming::new(store.scene(), &store.playback).duration_ms > 0,
             is_animated
         );
     }

@@ -1,5 +1,6 @@
 //! Properties of the narration that hold at every step of every scenario and lesson.
 use super::*;
+use crate::store::Store;
 use ::script;
 use cluster::view::NodeView;
 use raft_core::StateType;
@@ -13,10 +14,15 @@ fn every_step_of_every_scenario_has_a_sentence(locale: &str) {
         let mut store = store(&[("scenario", id), ("locale", locale)]);
         store.reduce(Time::Seek(0));
         for _ in 0..400 {
-            let narration = narration(&store);
+            let narration = narration(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+            );
             let text = text(&narration);
             assert!(!text.is_empty(), "{id}");
-            for sentence in details(&store).events.iter().chain([&text]) {
+            for sentence in details(store.scene()).events.iter().chain([&text]) {
                 let is_raw = RAW.iter().any(|raw| sentence.contains(raw));
                 assert!(!is_raw && !sentence.is_empty(), "{id}: {sentence}");
             }
@@ -102,7 +108,12 @@ fn the_headline_is_the_most_important_change() {
             let expected = expected_headline_word(&before, &after).filter(|_| is_spontaneous);
             before = after;
             let Some(word) = expected else { continue };
-            let narration = narration(&store);
+            let narration = narration(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+            );
             let headline = rich_text::plain(&narration.headline);
             checked += 1;
             // A violated invariant outranks everything.

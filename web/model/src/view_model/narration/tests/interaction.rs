@@ -1,5 +1,6 @@
 //! Tests of how the narration responds to the selection and to the Step button.
 use super::*;
+use crate::store::Store;
 use crate::store::prefs::{Motion, StopAt};
 
 #[test]
@@ -21,7 +22,15 @@ fn press_step(store: &mut Store) -> Vec<RichText> {
     store.reduce(Time::Step);
     let mut shown = Vec::new();
     while store.playback.playing {
-        shown.push(narration(store).headline);
+        shown.push(
+            narration(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+            )
+            .headline,
+        );
         store.reduce(Time::Elapsed(16.0));
     }
     shown
@@ -40,7 +49,7 @@ fn a_step_does_not_run_on_while_the_cluster_waits() {
         assert_eq!(store.position(), store.run.timeline.len());
     }
     let expected = format!("n{follower} is waiting for its stalled disk.");
-    assert_eq!(headline(&store), expected);
+    assert_eq!(headline(store.scene()), expected);
 }
 
 #[test]
@@ -48,10 +57,25 @@ fn the_narration_does_not_change_until_a_step_arrives() {
     let mut store = store(&[]);
     store.reduce(Client::ProposeDraft);
     for _ in 0..6 {
-        let before = narration(&store).headline;
+        let before = narration(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+        )
+        .headline;
         let shown = press_step(&mut store);
         assert!(!shown.is_empty() && shown.iter().all(|headline| *headline == before));
-        assert_ne!(narration(&store).headline, before);
+        assert_ne!(
+            narration(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection
+            )
+            .headline,
+            before
+        );
     }
 }
 
@@ -64,7 +88,13 @@ fn the_other_reports_of_a_step_follow_the_headline() {
     }));
     store.reduce(Client::ProposeDraft);
     store.reduce(Command::OnSelected(Shortcut::Crash));
-    let also = narration(&store).also;
+    let also = narration(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+    )
+    .also;
     assert_eq!(also.len(), 1);
     assert!(rich_text::plain(&also[0]).contains("client"));
 }
@@ -80,7 +110,7 @@ fn the_details_list_a_cause_before_its_effect() {
         is_rejection(&store)
     }));
     let cause = ::story::narration::describe_event(Locale::EN, &store.run.timeline.events()[0]);
-    let events = details(&store).events;
+    let events = details(store.scene()).events;
     assert!(events.len() > 1);
     assert_eq!(events[0], cause.text);
 }
@@ -96,7 +126,7 @@ fn the_details_of_a_rejection_name_the_terms_as_the_view_does() {
             store.run.describe_step(store.screen().depth()).headline == Sentence::TooShort
         };
         assert!(seek_until(&mut store, is_rejection));
-        let fields = details(&store).fields;
+        let fields = details(store.scene()).fields;
         assert_eq!([&fields[1].name, &fields[3].name], expected);
     }
 }

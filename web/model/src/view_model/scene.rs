@@ -1,0 +1,50 @@
+//! What nearly every view model reads.
+
+use crate::i18n::{Key, Locale};
+use crate::store::Store;
+use crate::store::prefs::Depth;
+use crate::store::run::RunState;
+use timeline::lab::Lab;
+
+/// The run at its current position, and the terms in which to describe it. A view model that needs
+/// more takes the other parts of the store as parameters.
+#[derive(Clone, Copy)]
+pub struct Scene<'a> {
+    pub run: &'a RunState,
+    pub locale: Locale,
+    pub depth: Depth,
+    /// Whether the user may send inputs to the simulator.
+    pub accepts_input: bool,
+}
+
+impl<'a> Scene<'a> {
+    /// Returns the simulator at the current position.
+    pub fn lab(self) -> &'a Lab {
+        self.run.lab()
+    }
+
+    pub fn position(self) -> usize {
+        self.run.position()
+    }
+
+    /// Returns the text for `key` in the current language.
+    pub fn text(self, key: Key) -> String {
+        self.locale.get(key).into_owned()
+    }
+
+    /// Returns the text for `key` in the current language, with its placeholders filled in.
+    pub fn fill(self, key: Key, args: &[(&str, String)]) -> String {
+        self.locale.format(key, args)
+    }
+}
+
+impl Store {
+    pub fn scene(&self) -> Scene<'_> {
+        Scene {
+            run: &self.run,
+            locale: self.locale(),
+            depth: self.screen().depth(),
+            accepts_input: self.screen().accepts_input(),
+        }
+    }
+}
