@@ -3,22 +3,22 @@
 pub use i18n::{Key, Locale, Sentence, args, keys};
 
 /// Returns the title of a built-in scenario.
-pub fn scenario_title(locale: Locale, id: &str) -> String {
+pub(crate) fn scenario_title(locale: Locale, id: &str) -> String {
     text_or_key(locale, format!("scenario.{id}"))
 }
 
 /// Returns the sentence that says what to watch for in a built-in scenario.
-pub fn scenario_hint(locale: Locale, id: &str) -> String {
+pub(crate) fn scenario_hint(locale: Locale, id: &str) -> String {
     text_or_key(locale, format!("watch.{id}"))
 }
 
 /// Returns the title of a learning path.
-pub fn path_title(locale: Locale, name: &str) -> String {
+pub(crate) fn path_title(locale: Locale, name: &str) -> String {
     text_or_key(locale, format!("path.{name}"))
 }
 
 /// Returns the audience and the duration of a learning path.
-pub fn path_description(locale: Locale, name: &str) -> String {
+pub(crate) fn path_description(locale: Locale, name: &str) -> String {
     text_or_key(locale, format!("path.{name}_about"))
 }
 

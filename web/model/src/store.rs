@@ -271,7 +271,7 @@ impl Store {
     }
 
     /// Queues an effect. Always returns `false`, because nothing visible changes.
-    pub fn queue_effect(&mut self, effect: Effect) -> bool {
+    pub(crate) fn queue_effect(&mut self, effect: Effect) -> bool {
         self.effects.push(effect);
         false
     }

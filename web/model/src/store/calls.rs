@@ -55,7 +55,7 @@ impl SelectedCall {
     }
 
     /// Returns the calls that enclose this one, innermost first.
-    pub fn callers(&self) -> impl Iterator<Item = &Call> {
+    pub(crate) fn callers(&self) -> impl Iterator<Item = &Call> {
         let mut depth = self.call().depth;
         let before = self.step.calls[..self.index].iter().rev();
         before.filter(move |call| {
@@ -89,7 +89,7 @@ impl CallsState {
 
 impl RunState {
     /// Returns the calls of the current step.
-    pub fn step_calls(&self) -> Rc<StepCalls> {
+    pub(crate) fn step_calls(&self) -> Rc<StepCalls> {
         let (state, position) = (&self.calls, self.position());
         let is_current = state.is_current.replace(true);
         let mut latest = state.latest.borrow_mut();
@@ -103,7 +103,7 @@ impl RunState {
 
     /// Returns the latest steps with calls before the current one, oldest first. A click on Step
     /// usually passes several of them.
-    pub fn earlier_calls(&self, stop: StopAt) -> &[StepCalls] {
+    pub(crate) fn earlier_calls(&self, stop: StopAt) -> &[StepCalls] {
         self.calls.earlier.get_or_init(|| {
             let (timeline, now) = (&self.timeline, self.position());
             let is_stop = |at: &usize| call_stop(stop).matches(&timeline.summary_at(*at));
@@ -122,13 +122,13 @@ impl RunState {
 
 impl Playback {
     /// Returns whether steps are passing too quickly for their calls to be read.
-    pub fn is_between_stops(&self) -> bool {
+    pub(crate) fn is_between_stops(&self) -> bool {
         self.playing && !self.is_holding()
     }
 
     /// Returns the calls to show. Between two stops of playback, these are the calls of the last
     /// stop, if they were recorded.
-    pub fn shown_calls(&self, run: &RunState) -> Option<Rc<StepCalls>> {
+    pub(crate) fn shown_calls(&self, run: &RunState) -> Option<Rc<StepCalls>> {
         if self.is_between_stops() {
             return run.calls.latest.borrow().clone();
         }
@@ -136,7 +136,7 @@ impl Playback {
     }
 
     /// Returns the selected call among the [shown](Self::shown_calls) ones, if there are any.
-    pub fn selected_call(&self, run: &RunState) -> Option<SelectedCall> {
+    pub(crate) fn selected_call(&self, run: &RunState) -> Option<SelectedCall> {
         let step = self.shown_calls(run)?;
         let chosen = run.calls.chosen.filter(|at| *at < step.calls.len());
         Some(SelectedCall {
@@ -149,14 +149,14 @@ impl Playback {
 
 impl Inspector<'_> {
     /// Opens the Calls tab and selects the call with this index in the current step.
-    pub fn select_call(&mut self, index: usize) {
+    pub(crate) fn select_call(&mut self, index: usize) {
         self.player.run.calls.chosen = Some(index);
         self.prefs.tab = Tab::Calls;
     }
 
     /// Opens the Calls tab and selects a call of the current step by its name. `occurrence` counts
     /// from 0 among the calls on `node`, or on any node. Returns whether there is such a call.
-    pub fn select_named_call(
+    pub(crate) fn select_named_call(
         &mut self,
         name: &str,
         node: Option<NodeId>,

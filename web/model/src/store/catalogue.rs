@@ -30,8 +30,9 @@ impl CatalogueEntry {
     }
 }
 
-pub const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
-pub const CHALLENGES: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
+pub(crate) const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+pub(crate) const CHALLENGES: &[CatalogueEntry] =
+    include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
 /// Where to fetch a built-in lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,6 +91,6 @@ pub fn number(id: &str) -> Option<u32> {
 }
 
 /// Returns the estimated duration of a lesson or challenge in minutes.
-pub fn minutes(id: &str) -> Option<u32> {
+pub(crate) fn minutes(id: &str) -> Option<u32> {
     Some(entry(id)?.minutes)
 }

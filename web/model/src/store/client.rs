@@ -180,7 +180,7 @@ impl ClientState {
 
 impl RunState {
     /// Returns the value to propose when the draft is empty: `x=1`, then `x=2`, and so on.
-    pub fn suggested_proposal(&self) -> String {
+    pub(crate) fn suggested_proposal(&self) -> String {
         let nodes = self.lab().nodes();
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
@@ -195,7 +195,7 @@ impl RunState {
 impl Selection {
     /// Returns the node that receives a request unless the user chooses one: the selected node if
     /// it is a leader, else the current leader, else the first running node.
-    pub fn default_via(&self, run: &RunState) -> Option<u64> {
+    pub(crate) fn default_via(&self, run: &RunState) -> Option<u64> {
         let nodes = run.lab().nodes();
         let mut running = nodes.iter().filter(|node| node.up);
         let mut leaders = running

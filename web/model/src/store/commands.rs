@@ -107,7 +107,7 @@ impl Commands<'_> {
 impl Selection {
     /// Returns the node that the restart shortcut applies to: the selected node if it is down, else
     /// the first node that is down, else the selected node.
-    pub fn node_to_restart(&self, run: &RunState) -> Option<u64> {
+    pub(crate) fn node_to_restart(&self, run: &RunState) -> Option<u64> {
         let selected = self.node;
         let nodes = run.lab().nodes();
         let mut down = nodes.iter().filter(|node| !node.up).map(|node| node.id);
@@ -203,7 +203,7 @@ impl Player<'_> {
 
 impl RunState {
     /// Returns whether all links to and from the node are cut.
-    pub fn is_isolated(&self, node: u64) -> bool {
+    pub(crate) fn is_isolated(&self, node: u64) -> bool {
         self.node(node).is_some_and(|view| view.isolated)
     }
 

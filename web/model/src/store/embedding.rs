@@ -95,7 +95,7 @@ impl EmbedOptions {
 
 /// Parses pane names separated by spaces or commas. Returns the known panes, without duplicates,
 /// and the unknown words.
-pub fn parse_panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
+pub(crate) fn parse_panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
     let words = text.split([' ', ',', '\n', '\t']);
     let (mut known, mut unknown) = (Vec::new(), Vec::new());
     for word in words.filter(|word| !word.is_empty()) {

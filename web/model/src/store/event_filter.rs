@@ -5,7 +5,7 @@ use raft_core::MessageType;
 use timeline::{Direction, EventFilter, Stop};
 
 /// Every filter with the locale key of its name, in the order that the picker lists them.
-pub const EVENT_FILTERS: &[(EventFilter, Key)] = &[
+pub(crate) const EVENT_FILTERS: &[(EventFilter, Key)] = &[
     (EventFilter::Election, keys::SOUGHT_ELECTION),
     (EventFilter::Commit, keys::SOUGHT_COMMIT),
     (EventFilter::Rejection, keys::SOUGHT_REJECTION),

@@ -45,7 +45,7 @@ impl FieldSelection {
 }
 
 /// Returns the vocabulary in which a view shows the fields of a node.
-pub fn vocabulary(depth: Depth) -> fields::View {
+pub(crate) fn vocabulary(depth: Depth) -> fields::View {
     match depth {
         Depth::Etcd => fields::View::Etcd,
         Depth::Paper => fields::View::Paper,

@@ -69,7 +69,7 @@ impl RunState {
     }
 
     /// Returns the next recorded user input as a script command. Playback will replay that input.
-    pub fn next_recorded_input(&self) -> Option<String> {
+    pub(crate) fn next_recorded_input(&self) -> Option<String> {
         let from = self.position().max(self.setup.notes_valid_until);
         let mut inputs = self.timeline.inputs().interventions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;

@@ -181,7 +181,7 @@ impl Lesson {
 
     /// Returns whether the learner answered the card's question correctly without revealing the
     /// answer.
-    pub fn answered_right(&self, name: &str) -> bool {
+    pub(crate) fn answered_right(&self, name: &str) -> bool {
         let is_right = |answer: Answer| answer.card == name && answer.is_right;
         !self.revealed_answers.contains(name) && self.answers().any(is_right)
     }
@@ -207,19 +207,19 @@ impl Lesson {
     }
 
     /// Returns whether the answer to the current question was revealed instead of given.
-    pub fn is_answer_revealed(&self) -> bool {
+    pub(crate) fn is_answer_revealed(&self) -> bool {
         self.revealed_answers.contains(&self.anchor().name)
     }
 
     /// Returns the titles of the cards after the current one.
-    pub fn upcoming_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
+    pub(crate) fn upcoming_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
         let text = self.text(locale).cloned();
         let next = self.anchors[self.card_index + 1..].iter();
         next.filter_map(move |anchor| Some(text.as_ref()?.card(&anchor.name)?.title.clone()))
     }
 
     /// Returns the answer that is recorded for the current question.
-    pub fn given_answer(&self) -> Option<&str> {
+    pub(crate) fn given_answer(&self) -> Option<&str> {
         self.given_answers
             .get(&self.anchor().name)
             .map(String::as_str)
@@ -227,7 +227,7 @@ impl Lesson {
 
     /// Counts the inputs between the current card's position and the current position, not counting
     /// the passing of time.
-    pub fn inputs_used(&self, timeline: &Timeline) -> usize {
+    pub(crate) fn inputs_used(&self, timeline: &Timeline) -> usize {
         count_actions(timeline, self.anchor().position, timeline.position())
     }
 
@@ -257,7 +257,7 @@ impl Lesson {
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.
-    pub fn asks_for_node(&self) -> bool {
+    pub(crate) fn asks_for_node(&self) -> bool {
         self.has_open_question()
             && self
                 .question()
@@ -265,17 +265,17 @@ impl Lesson {
     }
 
     /// Returns whether the current card has an unanswered question.
-    pub fn has_open_question(&self) -> bool {
+    pub(crate) fn has_open_question(&self) -> bool {
         self.question().is_some() && self.given_answer().is_none()
     }
 
-    pub fn is_on_last_card(&self) -> bool {
+    pub(crate) fn is_on_last_card(&self) -> bool {
         self.card_index + 1 == self.anchors.len()
     }
 
     /// Records an answer and returns whether it is right. Returns `None` if the named card has no
     /// question.
-    pub fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
+    pub(crate) fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
         let question = self
             .questions
             .iter()
@@ -286,13 +286,17 @@ impl Lesson {
     }
 
     /// Returns the ID of the next numbered lesson. Returns `None` if this lesson is a path step.
-    pub fn next_lesson_id(&self) -> Option<&'static str> {
+    pub(crate) fn next_lesson_id(&self) -> Option<&'static str> {
         catalogue::next(&self.id).filter(|_| self.path_position.is_none())
     }
 
     /// Describes what is still needed to reach the goal. Returns `None` unless the goal card is
     /// shown.
-    pub fn describe_unmet_goal(&self, timeline: &Timeline, locale: Locale) -> Option<String> {
+    pub(crate) fn describe_unmet_goal(
+        &self,
+        timeline: &Timeline,
+        locale: Locale,
+    ) -> Option<String> {
         let goal = self.goal.as_ref().filter(|_| self.is_on_goal_card())?;
         let card = self.card(locale)?;
         if lesson::describes_absent_leader(goal, card, timeline) {

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const HEADER: &str = "raftglass-learned 1";
 
 /// Returns whether `text` is an exported progress file of any version.
-pub fn is_progress_file(text: &str) -> bool {
+pub(crate) fn is_progress_file(text: &str) -> bool {
     text.trim_start().starts_with("raftglass-learned ")
 }
 
@@ -30,7 +30,7 @@ pub struct LessonRecord {
 
 impl LessonRecord {
     /// Returns whether the goal was reached or the last card was shown.
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         self.fewest_inputs.is_some() || self.saw_all_cards()
     }
 
@@ -76,7 +76,7 @@ impl LessonProgress {
     }
 
     /// Returns whether the learner has done more than open a lesson.
-    pub fn has_work(&self) -> bool {
+    pub(crate) fn has_work(&self) -> bool {
         self.records.values().any(|record| {
             record.furthest_card > 1 || !record.answers.is_empty() || record.fewest_inputs.is_some()
         })
@@ -84,7 +84,7 @@ impl LessonProgress {
 
     /// Records that the one-based `card` was shown. A lesson that was read to the end stays
     /// finished if it later gains cards.
-    pub fn record_card(&mut self, id: &str, card: usize, card_count: usize) {
+    pub(crate) fn record_card(&mut self, id: &str, card: usize, card_count: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         let furthest = if record.saw_all_cards() {
             card_count
@@ -96,13 +96,13 @@ impl LessonProgress {
     }
 
     /// Records whether an answer was right. Only the first answer to a question counts.
-    pub fn record_answer(&mut self, id: &str, question: &str, right: bool) {
+    pub(crate) fn record_answer(&mut self, id: &str, question: &str, right: bool) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.answers.entry(question.to_owned()).or_insert(right);
     }
 
     /// Records that the goal was reached. Only the attempt with the fewest inputs counts.
-    pub fn record_goal(&mut self, id: &str, inputs: usize) {
+    pub(crate) fn record_goal(&mut self, id: &str, inputs: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.fewest_inputs = Some(
             record

@@ -28,7 +28,7 @@ impl LogCheck {
     }
 
     /// Returns whether it is known that Raft cannot produce the logs.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.reason.is_some() || matches!(self.logs, InitialLogs::DifferentCommands { .. })
     }
 }

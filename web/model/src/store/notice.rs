@@ -131,21 +131,21 @@ impl Notices {
 
     /// Shows an informational notice with a button, and removes the earlier notices that have one.
     /// The notice survives one call of [`Notices::expire`].
-    pub fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
+    pub(crate) fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
         self.remove_offers();
         let text = NoticeText::info(key, args);
         self.add_or_replace(text, Some(offer), RemovedBy::SecondExpire);
     }
 
     /// Shows an informational notice that does not expire.
-    pub fn show_until_dismissed(&mut self, key: Key, offer: Option<Offer>) {
+    pub(crate) fn show_until_dismissed(&mut self, key: Key, offer: Option<Offer>) {
         let text = NoticeText::info(key, Vec::new());
         self.add_or_replace(text, offer, RemovedBy::Dismissal);
     }
 
     /// Shows all `texts` in a single notice, or does nothing if there are none. The notice survives
     /// one call of [`Notices::expire`], so it is still visible after a run has opened.
-    pub fn show_combined(&mut self, texts: Vec<NoticeText>) {
+    pub(crate) fn show_combined(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some(first) = texts.next() {
             self.add_or_replace(first, None, RemovedBy::SecondExpire);
@@ -175,12 +175,12 @@ impl Notices {
     }
 
     /// Removes the newest notice and returns whether there was one.
-    pub fn dismiss_last(&mut self) -> bool {
+    pub(crate) fn dismiss_last(&mut self) -> bool {
         self.list.pop().is_some()
     }
 
     /// Removes all notices that have a button.
-    pub fn remove_offers(&mut self) {
+    pub(crate) fn remove_offers(&mut self) {
         self.list.retain(|notice| notice.offer.is_none());
     }
 

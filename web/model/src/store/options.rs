@@ -259,7 +259,7 @@ impl Options {
     }
 
     /// Returns the stored preferences with these options applied on top.
-    pub fn override_prefs(&self, stored: Prefs) -> Prefs {
+    pub(crate) fn override_prefs(&self, stored: Prefs) -> Prefs {
         Prefs {
             theme: self.theme.unwrap_or(stored.theme),
             locale: self.locale.unwrap_or(stored.locale),

@@ -6,14 +6,14 @@ use cluster::input::{Input, NetworkInput};
 use std::collections::BTreeMap;
 
 /// The number of sides that a node can be assigned to.
-pub const SIDES: u8 = 3;
+pub(crate) const SIDES: u8 = 3;
 
 /// The side of each node. Nodes without an entry are on side 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sides(BTreeMap<u64, u8>);
 
 impl Sides {
-    pub fn side_of(&self, node: u64) -> u8 {
+    pub(crate) fn side_of(&self, node: u64) -> u8 {
         self.0.get(&node).copied().unwrap_or(0)
     }
 

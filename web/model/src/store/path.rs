@@ -114,7 +114,11 @@ pub fn steps(path: &str) -> Result<Vec<PathStep>, String> {
 
 /// Returns the index of the step at which a learner continues: the first unfinished one, starting
 /// at the furthest step opened. Returns `None` if all of those are finished.
-pub fn next_step(progress: &LessonProgress, path: &str, steps: &[PathStep]) -> Option<usize> {
+pub(crate) fn next_step(
+    progress: &LessonProgress,
+    path: &str,
+    steps: &[PathStep],
+) -> Option<usize> {
     let opened = progress.get(&record_name(path));
     let from = opened.map_or(0, |record| record.furthest_card.saturating_sub(1));
     let is_done = |step: &PathStep| {
@@ -126,7 +130,7 @@ pub fn next_step(progress: &LessonProgress, path: &str, steps: &[PathStep]) -> O
 }
 
 /// Returns the ID under which a path is recorded in the lesson progress.
-pub fn record_name(path: &str) -> String {
+pub(crate) fn record_name(path: &str) -> String {
     format!("path-{path}")
 }
 
@@ -292,7 +296,7 @@ impl StudyState {
     }
 
     /// Returns the position and the step that follow the current step of the path.
-    pub fn next_path_step(&self, is_loading: bool) -> Option<(PathPosition, PathStep)> {
+    pub(crate) fn next_path_step(&self, is_loading: bool) -> Option<(PathPosition, PathStep)> {
         let current = match &self.lesson {
             Some(lesson) => lesson.path_position.as_ref(),
             None => self.path_position.as_ref(),

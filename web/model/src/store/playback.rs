@@ -29,21 +29,21 @@ impl Default for Speed {
 
 impl Speed {
     /// The smallest exponent.
-    pub const SLOWEST: i8 = -6;
+    pub(crate) const SLOWEST: i8 = -6;
     /// The largest exponent.
-    pub const FASTEST: i8 = 3;
+    pub(crate) const FASTEST: i8 = 3;
 
     /// Returns the speed 2^`exponent`, clamped to the supported range.
     pub fn new(exponent: i8) -> Self {
         Speed(exponent.clamp(Self::SLOWEST, Self::FASTEST))
     }
 
-    pub fn exponent(self) -> i8 {
+    pub(crate) fn exponent(self) -> i8 {
         self.0
     }
 
     /// Returns the virtual milliseconds that pass per real millisecond.
-    pub fn factor(self) -> f64 {
+    pub(crate) fn factor(self) -> f64 {
         f64::from(self.0).exp2()
     }
 
@@ -134,7 +134,7 @@ pub struct Playback {
 }
 
 impl Playback {
-    pub fn has_reduced_motion(&self) -> bool {
+    pub(crate) fn has_reduced_motion(&self) -> bool {
         self.motion == Motion::Reduced
     }
 
@@ -144,7 +144,7 @@ impl Playback {
     }
 
     /// Creates a playback state that is paused at the given virtual time.
-    pub fn paused_at(now_ms: u64, options: &Options, motion: Motion) -> Self {
+    pub(crate) fn paused_at(now_ms: u64, options: &Options, motion: Motion) -> Self {
         Playback {
             display_ms: now_ms as f64,
             speed: options.speed.unwrap_or_default(),
@@ -354,7 +354,7 @@ impl Player<'_> {
 
 impl Playback {
     /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
-    pub fn rate(&self) -> Option<f64> {
+    pub(crate) fn rate(&self) -> Option<f64> {
         let target = self.target.map(|target| target.factor);
         let guided = self.itinerary.rate(self.speed);
         let guided = guided.filter(|_| !self.is_holding());
@@ -363,7 +363,7 @@ impl Playback {
     }
 
     /// Returns whether playback continues by itself, as opposed to animating a single step.
-    pub fn is_playing_on(&self) -> bool {
+    pub(crate) fn is_playing_on(&self) -> bool {
         self.playing && self.target.is_none()
     }
 
@@ -374,7 +374,7 @@ impl Playback {
 
     /// Returns whether the user has just applied an input, and nothing follows until they play or
     /// step.
-    pub fn is_paused_after_input(&self, run: &RunState) -> bool {
+    pub(crate) fn is_paused_after_input(&self, run: &RunState) -> bool {
         let is_input = run
             .timeline
             .last_input()
@@ -413,18 +413,18 @@ impl RunState {
     }
 
     /// Returns the narration of the current step, with the reasons that are slow to verify.
-    pub fn explain_step(&self, depth: Depth) -> story::StepDescription {
+    pub(crate) fn explain_step(&self, depth: Depth) -> story::StepDescription {
         self.recent.explain(&self.timeline, depth)
     }
 
     /// Returns the narration of the current step, without the reasons that are slow to verify.
-    pub fn describe_step(&self, depth: Depth) -> story::StepDescription {
+    pub(crate) fn describe_step(&self, depth: Depth) -> story::StepDescription {
         let timeline = &self.timeline;
         story::describe_step(timeline.lab(), timeline.events(), depth)
     }
 
     /// Returns the current step's headline if it is worth stopping for.
-    pub fn notable_headline(&self, depth: Depth) -> Option<NotableHeadline> {
+    pub(crate) fn notable_headline(&self, depth: Depth) -> Option<NotableHeadline> {
         self.describe_step(depth).notable_headline()
     }
 

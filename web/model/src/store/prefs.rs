@@ -70,7 +70,7 @@ impl StopAt {
 
     /// Converts to the timeline's [`Stop`]. The timeline knows nothing of headlines or commands, so
     /// those become the next event.
-    pub fn to_stop(self) -> Stop {
+    pub(crate) fn to_stop(self) -> Stop {
         match self {
             StopAt::Headline | StopAt::Event | StopAt::Command => Stop::Event,
             StopAt::Message => Stop::Message,
@@ -122,7 +122,7 @@ impl Tab {
     ];
 
     /// Returns the tab with this name. `details` is the former name of the Calls tab.
-    pub fn from_name(name: &str) -> Option<Tab> {
+    pub(crate) fn from_name(name: &str) -> Option<Tab> {
         match name {
             "details" => Some(Tab::Calls),
             _ => find_by_name(&Tab::ALL, Tab::as_str, name),
@@ -161,7 +161,7 @@ pub struct Prefs {
 impl Prefs {
     /// Returns preferences that step from event to event, which is how most tests count steps.
     #[cfg(any(test, feature = "fixtures"))]
-    pub fn stepping_by_event() -> Self {
+    pub(crate) fn stepping_by_event() -> Self {
         Prefs {
             stop: StopAt::Event,
             ..Self::default()

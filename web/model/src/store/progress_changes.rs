@@ -22,7 +22,7 @@ pub struct ProgressChanges(LiteMap<(u64, u64), Vec<ProgressChange>>);
 impl ProgressChanges {
     /// Records the changes in the step that led to `position`. Discards changes from that position
     /// on, because a rewind or a new branch has made them invalid.
-    pub fn record(&mut self, position: usize, events: &[Event]) {
+    pub(crate) fn record(&mut self, position: usize, events: &[Event]) {
         for (_, changes) in &mut self.0 {
             changes.retain(|change| change.position < position);
         }

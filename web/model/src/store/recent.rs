@@ -20,7 +20,7 @@ pub struct RecentSteps {
 
 impl RecentSteps {
     /// Records the step that led to the timeline's current position.
-    pub fn record(&mut self, timeline: &Timeline, depth: Depth) {
+    pub(crate) fn record(&mut self, timeline: &Timeline, depth: Depth) {
         let (position, events) = (timeline.position(), timeline.events());
         let description = (Stop::Interesting.matches(&timeline.summary_at(position)))
             .then(|| story::describe_step(timeline.lab(), events, depth));
@@ -34,14 +34,18 @@ impl RecentSteps {
     }
 
     /// Returns the explanation of the current step if it has been computed.
-    pub fn cached_explanation(&self, timeline: &Timeline, depth: Depth) -> Option<StepDescription> {
+    pub(crate) fn cached_explanation(
+        &self,
+        timeline: &Timeline,
+        depth: Depth,
+    ) -> Option<StepDescription> {
         let cached = self.explanation.borrow();
         let (at, at_depth, explanation) = cached.as_ref()?;
         ((*at, *at_depth) == (timeline.position(), depth)).then(|| explanation.clone())
     }
 
     /// Returns the description of the current step with its verified predictions and causes.
-    pub fn explain(&self, timeline: &Timeline, depth: Depth) -> StepDescription {
+    pub(crate) fn explain(&self, timeline: &Timeline, depth: Depth) -> StepDescription {
         self.cached_explanation(timeline, depth).unwrap_or_else(|| {
             let explanation = story::explain_step(timeline, depth);
             let cached = (timeline.position(), depth, explanation.clone());

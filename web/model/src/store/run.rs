@@ -111,7 +111,7 @@ impl RunState {
 
     /// Recomputes how far the scenario's captions and commands apply, which is as far as the run's
     /// inputs match the scenario's.
-    pub fn update_notes_validity(&mut self) {
+    pub(crate) fn update_notes_validity(&mut self) {
         let inputs = &self.setup.notes.inputs;
         self.setup.notes_valid_until = inputs.common_prefix(self.timeline.inputs());
     }

@@ -80,7 +80,7 @@ impl Breakpoint {
     pub fn describe(self, locale: Locale) -> String {
         let Breakpoint { function, node } = self;
         match node {
-            Some(node) => locale.format(keys::RUN_TO_ON_NODE, &args![function, node]),
+            Some(node) => locale.format(keys::RUN_TO_ON_NODE, args![function, node]),
             None => function.to_owned(),
         }
     }

@@ -104,7 +104,7 @@ impl Work<'_> {
     }
 
     /// Serializes the run. Returns `None` if the text would exceed [`MAX_BYTES`].
-    pub fn serialize_run(&self) -> Option<String> {
+    pub(crate) fn serialize_run(&self) -> Option<String> {
         let timeline = &self.run.timeline;
         let setup = &self.run.setup;
         let source = match &setup.source {
@@ -193,7 +193,7 @@ impl Store {
     /// Restores the state from before a reload, and drops the fetches that the options queued. A
     /// lesson or a path's script is requested again and restored once it has loaded. If the user
     /// had changed a run, a notice offers to restart it. Returns whether the text was valid.
-    pub fn resume(&mut self, text: &str) -> bool {
+    pub(crate) fn resume(&mut self, text: &str) -> bool {
         let Some(saved) = SavedText::parse(text) else {
             return false;
         };

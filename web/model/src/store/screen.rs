@@ -40,7 +40,7 @@ impl Screen<'_> {
 
     /// Returns whether the full app shows the default scenario, accepts input, and the user has not
     /// moved in the run yet.
-    pub fn is_first_visit(&self) -> bool {
+    pub(crate) fn is_first_visit(&self) -> bool {
         let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
         opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
     }
@@ -81,12 +81,12 @@ impl Screen<'_> {
     }
 
     /// Returns whether the Calls tab is on screen.
-    pub fn shows_calls(&self) -> bool {
+    pub(crate) fn shows_calls(&self) -> bool {
         self.shows_tabs() && self.view.prefs.tab == Tab::Calls
     }
 
     /// Returns the node that the user or a lesson has selected, to which the Node tab then keeps.
-    pub fn pinned_node(&self) -> Option<u64> {
+    pub(crate) fn pinned_node(&self) -> Option<u64> {
         let is_chosen = self.selection.is_user_selected || self.study.lesson.is_some();
         let selected = self.selection.node.filter(|_| is_chosen);
         selected.filter(|id| self.run.node(*id).is_some())
@@ -94,7 +94,7 @@ impl Screen<'_> {
 
     /// Returns the node that the Node tab shows: the pinned one, or else the one that acted in this
     /// step, the leader or the first node. Returns `None` if there are no nodes.
-    pub fn inspected_node(&self) -> Option<u64> {
+    pub(crate) fn inspected_node(&self) -> Option<u64> {
         let acted = self.run.timeline.summary_at(self.run.position()).node;
         let nodes = self.run.lab().nodes();
         let existing = |id: u64| nodes.iter().any(|node| node.id == id).then_some(id);

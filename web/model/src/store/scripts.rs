@@ -18,12 +18,12 @@ fn bundled(id: &str) -> Option<&'static str> {
 }
 
 /// Caches the fetched script of a scenario.
-pub fn insert(id: &str, text: &str) {
+pub(crate) fn insert(id: &str, text: &str) {
     FETCHED.with_borrow_mut(|all| all.insert(id.to_owned(), text.to_owned()));
 }
 
 /// Returns whether the scenario is built in and its script has not been fetched yet.
-pub fn needs_fetch(id: &str) -> bool {
+pub(crate) fn needs_fetch(id: &str) -> bool {
     is_built_in_scenario(id)
         && bundled(id).is_none()
         && !FETCHED.with_borrow(|all| all.contains_key(id))

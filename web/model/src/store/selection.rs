@@ -143,7 +143,7 @@ impl Inspector<'_> {
 }
 
 /// Returns the running leader with the highest term.
-pub fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
+pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
     let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
     nodes.iter().filter(leads).max_by_key(|node| node.term)
 }

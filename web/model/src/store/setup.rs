@@ -10,13 +10,13 @@ use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
 /// The ID of the scenario that embeds open with, and that the option `nodes` applies to.
-pub const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
+pub(crate) const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
 /// The ID of the scenario that the page opens with if its URL has no parameters.
-pub const START_SCENARIO: &str = STALE_TAIL;
+pub(crate) const START_SCENARIO: &str = STALE_TAIL;
 /// The cluster sizes that the user can choose.
-pub const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
+pub(crate) const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
 /// Maximum size of a script.
-pub const MAX_SCRIPT_BYTES: usize = 1 << 20;
+pub(crate) const MAX_SCRIPT_BYTES: usize = 1 << 20;
 /// Maximum size of a trace.
 pub const MAX_TRACE_BYTES: usize = 64 << 20;
 /// Maximum number of steps played when a trace is opened, so that the timeline can show its
@@ -68,7 +68,7 @@ pub struct ScenarioNotes {
 
 impl ScenarioNotes {
     /// Returns the line number and text of the last command that started before `position`.
-    pub fn command_at(&self, position: usize) -> Option<(usize, &str)> {
+    pub(crate) fn command_at(&self, position: usize) -> Option<(usize, &str)> {
         let after = self.commands.partition_point(|(_, at)| *at < position);
         let (line, _) = self.commands.get(after.checked_sub(1)?)?;
         let text = self.text.lines().nth(line.checked_sub(1)?)?;
@@ -77,7 +77,7 @@ impl ScenarioNotes {
 
     /// Returns the caption of the command that led to `position`. At position 0, returns the
     /// caption of the whole scenario.
-    pub fn caption_at(&self, position: usize) -> Option<&Caption> {
+    pub(crate) fn caption_at(&self, position: usize) -> Option<&Caption> {
         let first_line = self.commands.first().map_or(usize::MAX, |(line, _)| *line);
         let after = self
             .captions
@@ -88,18 +88,18 @@ impl ScenarioNotes {
     }
 
     /// Returns the starting position of the first command after `position`.
-    pub fn next_command(&self, position: usize) -> Option<usize> {
+    pub(crate) fn next_command(&self, position: usize) -> Option<usize> {
         let starts = self.commands.iter().map(|(_, at)| *at);
         starts.filter(|at| *at > position).min()
     }
 
     /// Returns the position of the first caption, or 0 if there is none.
-    pub fn first_caption_position(&self) -> usize {
+    pub(crate) fn first_caption_position(&self) -> usize {
         self.captions.first().map_or(0, |caption| caption.position)
     }
 
     /// Returns the starting position of the last command before `position`.
-    pub fn previous_command(&self, position: usize) -> Option<usize> {
+    pub(crate) fn previous_command(&self, position: usize) -> Option<usize> {
         let starts = self.commands.iter().map(|(_, at)| *at);
         starts.filter(|at| *at < position).max()
     }

@@ -81,7 +81,7 @@ impl ViewState {
 
     /// Returns the preferences on top of which changed options apply. An embed stores none, but it
     /// keeps its view unless that came from the `depth` option, which may have been removed.
-    pub fn prefs_without_options(&self) -> Prefs {
+    pub(crate) fn prefs_without_options(&self) -> Prefs {
         if self.is_standalone {
             return self.prefs;
         }
@@ -98,7 +98,7 @@ impl ViewState {
 
     /// Applies the options that do not select a run: the overrides of the `stored` preferences, the
     /// embed options and the base URL. Shows a notice if any option is invalid.
-    pub fn set_appearance(&mut self, options: &Options, stored: Prefs) {
+    pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
         // A host page that changes the theme must not close the tab that the reader has opened.
         let tab = self.prefs.tab;
         self.prefs = Prefs {
@@ -135,7 +135,7 @@ impl ViewState {
     }
 
     /// Opens a panel. This ends presentation mode, which has no room for panels.
-    pub fn show_panel(&mut self, panel: Panel) -> bool {
+    pub(crate) fn show_panel(&mut self, panel: Panel) -> bool {
         self.presentation.presenting = false;
         replace(&mut self.panel, Some(panel))
     }

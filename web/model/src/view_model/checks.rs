@@ -15,7 +15,7 @@ pub struct ChecksVm {
 }
 
 /// Returns the translated name of an invariant, or `name` itself if there is no translation.
-pub fn invariant_label(scene: Scene, name: &str) -> String {
+pub(crate) fn invariant_label(scene: Scene, name: &str) -> String {
     invariant_key(name).map_or_else(|| name.to_owned(), |key| scene.text(key))
 }
 
@@ -35,7 +35,7 @@ pub fn checks(scene: Scene) -> ChecksVm {
 }
 
 /// Returns the name of the violated invariant, followed by the evidence.
-pub fn describe_violation(scene: Scene, violation: &Violation) -> String {
+pub(crate) fn describe_violation(scene: Scene, violation: &Violation) -> String {
     let name = invariant_label(scene, violation.invariant);
     format!("{name}: {}", violation.evidence)
 }

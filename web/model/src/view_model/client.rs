@@ -96,7 +96,7 @@ pub fn client(
 }
 
 /// Returns the choices for the node that receives a request: automatic, or a specific node.
-pub fn target_node_choices(
+pub(crate) fn target_node_choices(
     scene: Scene,
     selection: &Selection,
     client: &ClientState,

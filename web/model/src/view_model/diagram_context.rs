@@ -169,18 +169,18 @@ impl<'a> DiagramContext<'a> {
 
     /// Returns whether to mark the `RejectHint` of a rejection. The paper has no hint, and a leader
     /// that goes back by one index does not use it.
-    pub fn shows_hints(&self) -> bool {
+    pub(crate) fn shows_hints(&self) -> bool {
         self.is_etcd_view() && self.probe != ProbeStrategy::Decrement
     }
 
     /// Lists the nodes at these positions in `self.nodes`, for example `n1, n3`.
-    pub fn node_names(&self, positions: &[usize]) -> String {
+    pub(crate) fn node_names(&self, positions: &[usize]) -> String {
         let ids: Vec<NodeId> = positions.iter().map(|at| self.nodes[*at].id).collect();
         super::labels::nodes(self.locale, &ids)
     }
 
     /// Returns the log events of the last step.
-    pub fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
+    pub(crate) fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
         self.events.iter().filter_map(|event| match event {
             Event::Log(event) => Some(event),
             _ => None,
@@ -193,7 +193,7 @@ impl<'a> DiagramContext<'a> {
     }
 
     /// Returns a leader's `Progress` for a follower.
-    pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
+    pub(crate) fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
         leader
             .progress
             .iter()
@@ -202,7 +202,7 @@ impl<'a> DiagramContext<'a> {
 
     /// Returns the elapsed part of a node's election timeout in percent, interpolated between
     /// ticks. Returns `None` if the node has no running election timer.
-    pub fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
+    pub(crate) fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
         let timers = node.timers;
         if !node.up || node.role == StateType::Leader || timers.randomized_election_timeout == 0 {
             return None;
@@ -218,7 +218,7 @@ impl<'a> DiagramContext<'a> {
 
     /// Returns the highest index at which a node has a committed entry without knowing that it is
     /// committed. Returns 0 if there is no such entry above the node's commit index.
-    pub fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
+    pub(crate) fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
         let last = node.log.last.min(self.entries.committed());
         let is_committed = |index: &Index| {
             let term = self.term_at(node.id, *index);
@@ -246,7 +246,7 @@ impl<'a> DiagramContext<'a> {
     }
 
     /// Returns the term of a node's entry at `index`, if it has one.
-    pub fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
+    pub(crate) fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
         Some(self.entries.in_range(node, index..=index).first()?.term)
     }
 }

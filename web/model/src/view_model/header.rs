@@ -85,7 +85,7 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
 }
 
 /// Returns the name of a run. The default scenario is named after its number of nodes.
-pub fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
+pub(crate) fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
     match source {
         Source::BuiltIn(id) if id == DEFAULT_SCENARIO => {
             let names = locale.get(keys::HEADER_CLUSTERS);

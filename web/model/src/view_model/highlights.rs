@@ -99,7 +99,10 @@ impl LessonHighlights {
     }
 
     /// Returns the highlighted indexes in a node's log.
-    pub fn in_log(&self, node: NodeId) -> impl Iterator<Item = (Index, LessonHighlight)> + '_ {
+    pub(crate) fn in_log(
+        &self,
+        node: NodeId,
+    ) -> impl Iterator<Item = (Index, LessonHighlight)> + '_ {
         let focus = self.focus.filter(|(id, _)| *id == node);
         let focus = focus.map(|(_, index)| (index, LessonHighlight::Focus));
         focus.into_iter().chain(self.columns.iter().copied())

@@ -95,7 +95,7 @@ impl Inspected {
     }
 
     /// Returns the entries in a call's arguments and result, and the markers that its lines use.
-    pub fn for_call(scene: Scene, selected: &SelectedCall) -> Self {
+    pub(crate) fn for_call(scene: Scene, selected: &SelectedCall) -> Self {
         let (call, mut inspected) = (selected.call(), Self::default());
         let peer = std::iter::once(call)
             .chain(selected.callers())

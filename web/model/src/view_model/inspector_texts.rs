@@ -26,7 +26,7 @@ pub fn file(table: Table, locale: Locale) -> String {
 }
 
 /// Returns whether a path belongs to a table.
-pub fn is_table(file: &str) -> bool {
+pub(crate) fn is_table(file: &str) -> bool {
     file.starts_with(DIRECTORY)
 }
 

@@ -16,7 +16,7 @@ pub struct Choice {
 }
 
 /// Describes the votes that a candidate has, such as `1 of 5 votes`.
-pub fn votes(locale: Locale, view: &NodeView) -> String {
+pub(crate) fn votes(locale: Locale, view: &NodeView) -> String {
     let have = view.votes.iter().filter(|(_, granted)| *granted).count();
     locale.format(
         keys::FOLD_VOTES,
@@ -48,6 +48,6 @@ pub fn role(locale: Locale, view: &NodeView) -> String {
 }
 
 /// Formats a range of log indexes as a list, so that it is not mistaken for a count: `[5–7]`.
-pub fn index_list(indexes: Option<(u64, u64)>) -> String {
+pub(crate) fn index_list(indexes: Option<(u64, u64)>) -> String {
     format!("[{}]", indexes.map(range).unwrap_or_default())
 }

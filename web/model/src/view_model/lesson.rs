@@ -12,7 +12,8 @@ use crate::store::view::ViewState;
 use crate::view_model::Scene;
 pub use course::lesson::{Block, Inline};
 use course::lesson::{Card, Kind, Text};
-pub use question::{OptionVm, QuestionVm, right_answer};
+pub(crate) use question::right_answer;
+pub use question::{OptionVm, QuestionVm};
 use question::{datum_text, question_vm};
 use script::{AnswerKind, Datum};
 

@@ -165,7 +165,7 @@ const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 /// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
 /// prefers the one being followed, then one that was started, then the first. If all are finished,
 /// it returns the first path and the first lesson of the course.
-pub fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static CatalogueEntry>) {
+pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static CatalogueEntry>) {
     let progress = &study.lesson_progress;
     let unfinished = path::names().filter_map(|name| {
         let steps = path::steps(name).ok()?;

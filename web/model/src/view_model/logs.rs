@@ -30,9 +30,10 @@ pub use cell_size::CellText;
 pub use geometry::{BarMetrics, CELL_GAP, Geometry};
 pub use label::{Align, LABEL_PADDING, LabelStyle, LabelVm};
 pub use lane::NO_OP;
-pub use markers::marker_names;
-pub use messages::HEARTBEAT_SIZE;
-pub use progress::{CARET_REACH, caret_names};
+pub(crate) use markers::marker_names;
+pub(crate) use messages::HEARTBEAT_SIZE;
+pub use progress::CARET_REACH;
+pub(crate) use progress::caret_names;
 pub use vm::{
     AnimationTiming, ArcVm, BracketVm, CellVm, ConnectorVm, Durability, Extent, FoldLabelVm,
     FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm, MessageStyle,

@@ -81,7 +81,7 @@ fn node_count_choices(scene: Scene) -> Vec<Choice> {
 }
 
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.
-pub fn probe_choices(scene: Scene, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
+pub(crate) fn probe_choices(scene: Scene, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
         label: scene.text(::story::probe_strategy_key(probe)),
         selected: probe == scene.lab().probe(),
@@ -91,7 +91,7 @@ pub fn probe_choices(scene: Scene, choose: fn(ProbeStrategy) -> Action) -> Vec<C
 }
 
 /// Returns a choice for each branch that the user can switch to.
-pub fn branch_choices(scene: Scene) -> Vec<Choice> {
+pub(crate) fn branch_choices(scene: Scene) -> Vec<Choice> {
     let branches = scene.run.timeline.branches().iter().enumerate();
     let choice = |(number, branch): (usize, &Branch)| Choice {
         label: branch_name(scene, branch),
@@ -102,7 +102,7 @@ pub fn branch_choices(scene: Scene) -> Vec<Choice> {
 }
 
 /// Names a branch after the event at which it forks and after its first input.
-pub fn branch_name(scene: Scene, branch: &Branch) -> String {
+pub(crate) fn branch_name(scene: Scene, branch: &Branch) -> String {
     let at = scene.run.timeline.summary_at(branch.at).ordinal;
     match branch.first_action() {
         Some(input) => scene.fill(

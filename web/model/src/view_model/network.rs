@@ -153,7 +153,7 @@ fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
 }
 
 /// Returns the action that restores a link if it `is_cut`, and otherwise cuts it.
-pub fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
+pub(crate) fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
     if is_cut {
         Input::Network(NetworkInput::Uncut { from, to }).into()
     } else {

@@ -108,7 +108,7 @@ pub fn node_tree(
 }
 
 /// Returns the shown node and the part of the diagram that shows the selected field, if any does.
-pub fn selected_target(
+pub(crate) fn selected_target(
     scene: Scene,
     screen: Screen,
     selection: &Selection,

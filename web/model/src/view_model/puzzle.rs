@@ -55,7 +55,7 @@ pub fn edit_url(scene: Scene, study: &StudyState, view: &ViewState) -> Option<St
 }
 
 /// Returns the URL that opens the text of the script panel as a puzzle, if it looks like logs.
-pub fn draft_url(scene: Scene, view: &ViewState) -> Option<String> {
+pub(crate) fn draft_url(scene: Scene, view: &ViewState) -> Option<String> {
     let text = &view.script.text;
     url(scene, view, looks_like_logs(text).then_some(text)?)
 }

@@ -84,7 +84,7 @@ impl RoleStyle {
 
 /// Estimates the width of a text in pixels at font size `size`. The diagrams have to place labels
 /// before the browser can measure them.
-pub fn text_width(text: &str, size: i32) -> i32 {
+pub(crate) fn text_width(text: &str, size: i32) -> i32 {
     let ems = text
         .chars()
         .map(|c| if is_wide(c) { 1.0 } else { NARROW_CHAR_EMS });

@@ -68,7 +68,7 @@ fn heading(scene: Scene, study: &StudyState) -> String {
 }
 
 /// Returns the position, such as `event 12 of 40`, and the virtual time.
-pub fn position_text(scene: Scene) -> String {
+pub(crate) fn position_text(scene: Scene) -> String {
     let timeline = &scene.run.timeline;
     let ordinal = |position| timeline.summary_at(position).ordinal;
     let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));

@@ -29,7 +29,7 @@ pub struct CausedRejection {
 
 impl RunState {
     /// Returns what *Cause a rejection* did, if the current position is within its backoff.
-    pub fn caused_rejection(&self) -> Option<&CausedRejection> {
+    pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
         let caused = self.caused_rejection.as_ref();
         caused.filter(|caused| caused.positions.contains(&self.position()))
     }
@@ -37,7 +37,7 @@ impl RunState {
     /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
     /// the narration should say what would. It does not while another follower's backoff is in
     /// progress, because a hint may be at work there.
-    pub fn has_missed_hint(&self, step: &StepDescription) -> bool {
+    pub(crate) fn has_missed_hint(&self, step: &StepDescription) -> bool {
         let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
             Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),
             Sentence::DropsWithoutBackoff => Some(0),

@@ -23,12 +23,12 @@ const PROPOSAL_INDEX: Index = 7;
 
 impl RunState {
     /// Returns whether the current run is that of the start scenario.
-    pub fn is_start_run(&self) -> bool {
+    pub(crate) fn is_start_run(&self) -> bool {
         matches!(&self.setup.source, Source::BuiltIn(id) if id == START_SCENARIO)
     }
 
     /// Returns the start action whose playback ends at the current position.
-    pub fn finished_start_action(&self) -> Option<StartAction> {
+    pub(crate) fn finished_start_action(&self) -> Option<StartAction> {
         let (action, end) = self.start_action?;
         (end == self.position()).then_some(action)
     }

@@ -59,7 +59,7 @@ fn card(store: &Store) -> String {
 /// Answers questions with `1` and turns cards until the named card is shown.
 fn next_until(store: &mut Store, name: &str) {
     for _ in 0..20 {
-        if card(&store) == name {
+        if card(store) == name {
             return;
         }
         store.reduce(Study::Answer("1".to_owned()));

@@ -55,7 +55,7 @@ fn card(store: &Store) -> String {
 fn press(store: &mut Store, direction: Direction) -> String {
     let effects = store.reduce(Time::Clicker(direction));
     fetch(store, effects);
-    card(&store)
+    card(store)
 }
 
 /// Returns the store after a page reload with the same options.

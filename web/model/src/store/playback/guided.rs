@@ -240,7 +240,7 @@ impl Playback {
     /// Returns the description to show. During an animated step and between two stops of guided
     /// playback it is that of the last stop, because the steps in between pass too quickly to read.
     /// For the same reason, steps that playback does not hold get no forecasts.
-    pub fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
+    pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
         let is_in_transit = self.target.is_some() || !self.itinerary.is_empty();
         match &self.last_stop {
             Some(last_stop) if self.playing && is_in_transit => last_stop.clone(),

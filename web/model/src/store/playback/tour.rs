@@ -10,7 +10,7 @@ use crate::store::prefs::Depth;
 impl RunState {
     /// Returns whether stepping forward should start the tour. That is the case if a scenario with
     /// captions opened at its end, the user has not moved, and nothing more is scheduled.
-    pub fn can_start_tour(&self) -> bool {
+    pub(crate) fn can_start_tour(&self) -> bool {
         let is_at_end = self.position() == self.timeline.len();
         let is_untouched_with_captions =
             !self.setup.notes.captions.is_empty() && !self.has_user_moved;
@@ -54,7 +54,7 @@ impl RunState {
     }
 
     /// Returns the position of the tour's next stop, or `None` if no tour is in progress.
-    pub fn next_tour_stop(&self) -> Option<usize> {
+    pub(crate) fn next_tour_stop(&self) -> Option<usize> {
         let here = self.timeline.position();
         let is_next = |stop: &usize| (here + 1..=self.setup.notes_valid_until).contains(stop);
         self.tour_stops.iter().copied().find(is_next)

@@ -11,66 +11,69 @@ pub struct SettingInfo {
 }
 
 impl SettingInfo {
-    pub const PRE_VOTE: Self = Self::new(
+    pub(crate) const PRE_VOTE: Self = Self::new(
         "pre_vote",
         keys::SETTING_PRE_VOTE,
         keys::SETTING_HELP_PRE_VOTE,
     );
-    pub const CHECK_QUORUM: Self = Self::new(
+    pub(crate) const CHECK_QUORUM: Self = Self::new(
         "check_quorum",
         keys::SETTING_CHECK_QUORUM,
         keys::SETTING_HELP_CHECK_QUORUM,
     );
-    pub const LEASE_READS: Self = Self::new(
+    pub(crate) const LEASE_READS: Self = Self::new(
         "lease_reads",
         keys::SETTING_LEASE_READS,
         keys::SETTING_HELP_LEASE_READS,
     );
-    pub const ASYNC_WRITES: Self = Self::new(
+    pub(crate) const ASYNC_WRITES: Self = Self::new(
         "async_writes",
         keys::SETTING_ASYNC_WRITES,
         keys::SETTING_HELP_ASYNC_WRITES,
     );
-    pub const PROBE: Self = Self::new("probe", keys::SETTING_PROBE, keys::SETTING_HELP_PROBE);
-    pub const MAX_INFLIGHT_MSGS: Self = Self::new(
+    pub(crate) const PROBE: Self =
+        Self::new("probe", keys::SETTING_PROBE, keys::SETTING_HELP_PROBE);
+    pub(crate) const MAX_INFLIGHT_MSGS: Self = Self::new(
         "max_inflight_msgs",
         keys::SETTING_MAX_INFLIGHT_MSGS,
         keys::SETTING_HELP_MAX_INFLIGHT_MSGS,
     );
-    pub const MAX_SIZE_PER_MSG: Self = Self::new(
+    pub(crate) const MAX_SIZE_PER_MSG: Self = Self::new(
         "max_size_per_msg",
         keys::SETTING_MAX_SIZE_PER_MSG,
         keys::SETTING_HELP_MAX_SIZE_PER_MSG,
     );
-    pub const TICK: Self = Self::new("tick", keys::SETTING_TICK, keys::SETTING_HELP_TICK);
-    pub const FSYNC: Self = Self::new("fsync", keys::SETTING_FSYNC, keys::SETTING_HELP_FSYNC);
-    pub const SNAPSHOT_EVERY: Self = Self::new(
+    pub(crate) const TICK: Self = Self::new("tick", keys::SETTING_TICK, keys::SETTING_HELP_TICK);
+    pub(crate) const FSYNC: Self =
+        Self::new("fsync", keys::SETTING_FSYNC, keys::SETTING_HELP_FSYNC);
+    pub(crate) const SNAPSHOT_EVERY: Self = Self::new(
         "snapshot_every",
         keys::SETTING_SNAPSHOT_EVERY,
         keys::SETTING_HELP_SNAPSHOT_EVERY,
     );
-    pub const SNAPSHOT_KEEP: Self = Self::new(
+    pub(crate) const SNAPSHOT_KEEP: Self = Self::new(
         "snapshot_keep",
         keys::SETTING_SNAPSHOT_KEEP,
         keys::SETTING_HELP_SNAPSHOT_KEEP,
     );
-    pub const SUPERVISOR: Self = Self::new(
+    pub(crate) const SUPERVISOR: Self = Self::new(
         "supervisor",
         keys::SETTING_SUPERVISOR,
         keys::SETTING_HELP_SUPERVISOR,
     );
-    pub const DELAY: Self = Self::new("delay", keys::SETTING_DELAY, keys::SETTING_HELP_DELAY);
-    pub const LOSS: Self = Self::new("loss", keys::SETTING_LOSS, keys::SETTING_HELP_LOSS);
-    pub const DUPLICATION: Self = Self::new(
+    pub(crate) const DELAY: Self =
+        Self::new("delay", keys::SETTING_DELAY, keys::SETTING_HELP_DELAY);
+    pub(crate) const LOSS: Self = Self::new("loss", keys::SETTING_LOSS, keys::SETTING_HELP_LOSS);
+    pub(crate) const DUPLICATION: Self = Self::new(
         "duplication",
         keys::SETTING_DUPLICATION,
         keys::SETTING_HELP_DUPLICATION,
     );
-    pub const REORDER: Self =
+    pub(crate) const REORDER: Self =
         Self::new("reorder", keys::SETTING_REORDER, keys::SETTING_HELP_REORDER);
-    pub const TIMEOUT: Self =
+    pub(crate) const TIMEOUT: Self =
         Self::new("timeout", keys::SETTING_TIMEOUT, keys::SETTING_HELP_TIMEOUT);
-    pub const RETRIES: Self =
+    pub(crate) const RETRIES: Self =
         Self::new("retries", keys::SETTING_RETRIES, keys::SETTING_HELP_RETRIES);
 
     const fn new(name: &'static str, label: Key, help: Key) -> Self {

@@ -13,7 +13,7 @@ const LEGACY_NAME: &str = "1";
 /// Starts the second line of an entry, which has the time of its last change.
 const TIME_PREFIX: &str = "saved ";
 /// Maximum number of saved runs. A new run takes the place of the oldest one.
-pub const MAX_RUNS: usize = 12;
+pub(crate) const MAX_RUNS: usize = 12;
 const MS_PER_MINUTE: u64 = 60_000;
 
 /// A saved run as it is stored.

@@ -23,7 +23,7 @@ pub struct FunctionText {
 
 impl FunctionText {
     /// Returns the text of the called function, or `None` if the source has not been fetched yet.
-    pub fn for_call(call: &Call) -> Option<Self> {
+    pub(crate) fn for_call(call: &Call) -> Option<Self> {
         let first_line = call.function.first_line;
         let key = format!("{}:{first_line}", call.function.file.replace('\\', "/"));
         let (name, text) =

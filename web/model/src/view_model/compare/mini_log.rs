@@ -15,7 +15,7 @@ pub struct IndexWindow {
 
 impl IndexWindow {
     /// Returns the window that ends at the last entry of the longest log.
-    pub fn covering<'a>(nodes: impl Iterator<Item = &'a NodeView>) -> Self {
+    pub(crate) fn covering<'a>(nodes: impl Iterator<Item = &'a NodeView>) -> Self {
         let last = nodes.map(|node| node.log.last).max().unwrap_or(0).max(1);
         Self {
             first: last.saturating_sub(MAX_COLUMNS - 1).max(1),
@@ -45,7 +45,10 @@ pub struct MiniCellVm {
 }
 
 /// Builds a node's miniature log in each run. The node is `None` in a run that does not have it.
-pub fn mini_logs(runs: [(&Lab, Option<&NodeView>); 2], window: IndexWindow) -> [MiniLogVm; 2] {
+pub(crate) fn mini_logs(
+    runs: [(&Lab, Option<&NodeView>); 2],
+    window: IndexWindow,
+) -> [MiniLogVm; 2] {
     let logs = runs.map(|(lab, node)| match node {
         Some(node) => lab.entries(node.id, window.first..=window.last),
         None => Vec::new(),

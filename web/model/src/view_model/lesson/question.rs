@@ -127,7 +127,7 @@ pub(super) fn question_vm(
 }
 
 /// Returns the correct answer to a card's question, as the card words it.
-pub fn right_answer(locale: Locale, lesson: &Lesson, card: &Card) -> Option<String> {
+pub(crate) fn right_answer(locale: Locale, lesson: &Lesson, card: &Card) -> Option<String> {
     let question = lesson.question()?;
     let own = card.answer_to(question, &question.right_answer()?);
     let label = own.and_then(|answer| answer.label.clone());

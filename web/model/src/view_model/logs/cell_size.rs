@@ -86,7 +86,7 @@ impl Geometry {
     }
 
     /// Returns the width of one character of a value.
-    pub fn char_width(&self) -> i32 {
+    pub(crate) fn char_width(&self) -> i32 {
         match self.text {
             CellText::Stacked => CHAR_WIDTH_STACKED,
             _ => CHAR_WIDTH,
@@ -101,7 +101,7 @@ impl Geometry {
     }
 
     /// Returns the width available for the value in a column of width `column`.
-    pub fn value_width(&self, column: i32) -> i32 {
+    pub(crate) fn value_width(&self, column: i32) -> i32 {
         match self.text {
             CellText::TermOnly => 0,
             CellText::SideBySide => column - CELL_GAP - TERM_WIDTH,

@@ -55,16 +55,16 @@ pub struct ZoomRange {
 }
 
 impl ZoomRange {
-    pub const NORMAL: Self = Self {
+    pub(crate) const NORMAL: Self = Self {
         wanted: NO_ZOOM,
         max: 140,
     };
     /// Enlarges 12 px labels to more than 16 px.
-    pub const PRESENTING: Self = Self {
+    pub(crate) const PRESENTING: Self = Self {
         wanted: 140,
         max: 200,
     };
-    pub const LARGE_TYPE: Self = Self {
+    pub(crate) const LARGE_TYPE: Self = Self {
         wanted: 120,
         max: 200,
     };

@@ -21,7 +21,7 @@ const NONE: &str = "–";
 const BRACKET_LABEL_RISE: i32 = 14;
 
 /// Returns the names of the markers in a view.
-pub fn marker_names(depth: Depth) -> &'static [&'static str] {
+pub(crate) fn marker_names(depth: Depth) -> &'static [&'static str] {
     match depth {
         Depth::Etcd => &["Storage", "unstable", "committed", "applied"],
         Depth::Paper => &["commitIndex", "lastApplied"],

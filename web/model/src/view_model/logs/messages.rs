@@ -17,7 +17,7 @@ use raft_core::{Index, MessageType, ProgressState, StateType};
 /// Maximum number of messages that are laid out, because more would be illegible.
 const MAX_MESSAGES: usize = 120;
 /// The diameter of a heartbeat's dot.
-pub const HEARTBEAT_SIZE: i32 = 9;
+pub(crate) const HEARTBEAT_SIZE: i32 = 9;
 /// How far a heartbeat's dot moves when it appears.
 const HEARTBEAT_TRAVEL: i32 = 14;
 /// The space on each side of the text in a marker.

@@ -297,7 +297,7 @@ fn caret_labels(layout: &Layout, carets: &ProgressCaretsVm) -> Vec<LabelVm> {
 }
 
 /// Returns the names of the two carets in the current view.
-pub fn caret_names(context: &DiagramContext) -> [&'static str; 2] {
+pub(crate) fn caret_names(context: &DiagramContext) -> [&'static str; 2] {
     if context.is_etcd_view() {
         ["Match", "Next"]
     } else {

@@ -38,7 +38,7 @@ impl Extent {
         self.x + self.width
     }
 
-    pub fn overlaps(self, other: Extent) -> bool {
+    pub(crate) fn overlaps(self, other: Extent) -> bool {
         self.x < other.right() && other.x < self.right()
     }
 

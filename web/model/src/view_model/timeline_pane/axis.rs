@@ -121,13 +121,13 @@ impl Axis {
     }
 
     /// Returns the average width of a step in hundredths of a pixel, at least 1.
-    pub fn step_width_hundredths(&self) -> i32 {
+    pub(crate) fn step_width_hundredths(&self) -> i32 {
         let steps = self.ordinals.len().max(1) as i32;
         ((self.right - self.left) * 100 / steps).max(1)
     }
 
     /// Returns the first and the last position in the window.
-    pub fn position_range(&self) -> (usize, usize) {
+    pub(crate) fn position_range(&self) -> (usize, usize) {
         (self.from, self.from + self.ordinals.len().saturating_sub(1))
     }
 

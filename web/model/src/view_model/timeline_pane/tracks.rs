@@ -12,7 +12,7 @@ use timeline::Branch;
 /// The height of a track.
 pub const TRACK_HEIGHT: i32 = 22;
 /// Maximum number of tracks, latest first. The playback panel lists all branches.
-pub const MAX_TRACKS: usize = 3;
+pub(crate) const MAX_TRACKS: usize = 3;
 /// Minimum length of a track, so that it can be clicked.
 const MIN_LENGTH: i32 = 28;
 /// The space that a label needs after the end of its track.
