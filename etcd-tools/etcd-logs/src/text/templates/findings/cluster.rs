@@ -87,8 +87,8 @@ finding_table! {
             zh: "短暂的丢包或卡顿可能引发选举而不留下日志。选举超时小于成员间往返时间的十倍时也会如此。",
         },
         advice: {
-            en: "Add the logs of all members, including rotated files. If a container restarted, use `kubectl logs --previous`.",
-            zh: "补充所有成员的日志，包括已轮转的文件。容器重启过时用 `kubectl logs --previous`。",
+            en: "Add the logs of all members, including rotated files. If a container restarted, use `kubectl logs -n NAMESPACE POD --previous`.",
+            zh: "补充所有成员的日志，包括已轮转的文件。容器重启过时用 `kubectl logs -n NAMESPACE POD --previous`。",
         },
     }
 }

@@ -105,8 +105,8 @@ finding_table! {
             zh: "在跟随者看来，网络故障、磁盘卡住、进程暂停和主机故障表现相同。",
         },
         advice: {
-            en: "Add the log of **{member}** for this period (`kubectl logs --previous` if its container restarted). Check that its host was up and reachable on the peer port (2380 by default).",
-            zh: "补充 **{member}** 这段时间的日志（容器重启过时用 `kubectl logs --previous`）。确认它的主机当时在运行，且 peer 端口（默认 2380）可以连通。",
+            en: "Add the log of **{member}** for this period (`kubectl logs -n NAMESPACE POD --previous` if its container restarted). Check that its host was up and reachable on the peer port (2380 by default).",
+            zh: "补充 **{member}** 这段时间的日志（容器重启过时用 `kubectl logs -n NAMESPACE POD --previous`）。确认它的主机当时在运行，且 peer 端口（默认 2380）可以连通。",
         },
     }
     MUTE {
