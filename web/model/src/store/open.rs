@@ -150,10 +150,15 @@ impl Store {
         // A dropped trace always opens at once, because traces are not edited.
         let is_dropped = !open_now && trace::is_trace(&text);
         let open_now = open_now || is_dropped;
+        let previous = std::mem::take(&mut self.view.script);
         self.set_script_draft(text);
         if open_now {
             self.open_script();
             self.run.is_user_script = is_dropped;
+            // Typed text exists nowhere else, so a script that opens by itself leaves it alone.
+            if previous.is_edited && self.view.script.error.is_none() {
+                self.view.script = previous;
+            }
         }
         if let (Some(error), true) = (&self.view.script.error, self.view.embed.is_embedded) {
             let args = vec![("why", error.to_string())];

@@ -77,6 +77,18 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
 }
 
 #[test]
+fn a_fetched_script_does_not_replace_typed_text() {
+    let mut store = Store::fresh();
+    store.reduce(Run::ScriptText("cluster nodes=2".to_owned()));
+    store.reduce(Run::ScriptLoaded {
+        text: "cluster nodes=5".to_owned(),
+        open_now: true,
+    });
+    assert_eq!(store.lab().nodes().len(), 5);
+    assert_eq!(store.view.script.text, "cluster nodes=2");
+}
+
+#[test]
 fn scenarios_and_etcd_test_scripts_open() {
     let mut store = Store::fresh();
     store.open_script_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
