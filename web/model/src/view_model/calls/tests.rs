@@ -96,7 +96,7 @@ fn a_backoff_selects_maybe_decr_to_and_shows_how_next_moved() {
     "#]]
     .assert_eq(&tree(&store));
     expect![[r#"
-        pub(crate) fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool { «rejected = 5» «match_hint = 2»
+        pub fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool { «rejected = 5» «match_hint = 2»
         if self.state == ProgressState::Replicate { «false»
         if self.next - 1 != rejected { «false»
         let next = min(rejected, match_hint + 1); «next = 3»
