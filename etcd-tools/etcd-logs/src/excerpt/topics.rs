@@ -192,9 +192,9 @@ etcd_text::templates! {
     pub(super) const NEEDED_LINES = {
         en: "These lines are not enough to find a cause. Add the logs of all members at level \
              `info`, from a few minutes before the problem. If a member exits, include its last \
-             lines (`kubectl logs --previous`).",
+             lines (`kubectl logs -n NAMESPACE POD --previous`).",
         zh: "仅凭这些行无法确定原因。请补充所有成员从问题发生前几分钟开始的 `info` 级别日志。\
-             如果有成员退出，请包含它的最后几行日志（`kubectl logs --previous`）。",
+             如果有成员退出，请包含它的最后几行日志（`kubectl logs -n NAMESPACE POD --previous`）。",
     };
     const QUOTA = {
         en: "The database reached its quota, so etcd rejects writes. Check `etcdctl alarm list` \
