@@ -13,6 +13,8 @@
 
 #[doc(hidden)]
 pub mod probe;
+#[doc(hidden)]
+pub mod source;
 #[cfg(test)]
 mod tests;
 mod value;
@@ -41,6 +43,15 @@ pub struct Function {
     pub last_line: u32,
 }
 
+impl Function {
+    /// Returns whether a set of this function's lines includes a line of the file.
+    fn includes(&self, lines: u128, line: u32) -> bool {
+        let offset = line.checked_sub(self.first_line);
+        let shifted = offset.and_then(|offset| lines.checked_shr(offset));
+        shifted.is_some_and(|lines| lines & 1 == 1)
+    }
+}
+
 /// One call of a traced function.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
@@ -56,15 +67,14 @@ pub struct Call {
     pub notes: Vec<Note>,
     /// Bit `n` is set if line `function.first_line + n` ran.
     lines: u128,
+    details: source::Details,
 }
 
 impl Call {
     /// Returns whether a line of the function's file ran in this call. Comments and blank lines
     /// never run.
     pub fn ran(&self, line: u32) -> bool {
-        let offset = line.checked_sub(self.function.first_line);
-        let shifted = offset.and_then(|offset| self.lines.checked_shr(offset));
-        shifted.is_some_and(|lines| lines & 1 == 1)
+        self.function.includes(self.lines, line)
     }
 
     /// Returns the arguments in order, as they were on entry. `self` and arguments whose type does
@@ -124,6 +134,8 @@ struct Recorder {
     stack: Vec<usize>,
     /// The node of a call that has neither a node of its own nor a traced caller.
     node: NodeId,
+    /// The operands of the comparison whose outcome is noted next.
+    operands: Vec<Value>,
 }
 
 thread_local! {
@@ -154,6 +166,14 @@ impl Drop for RestoreRecorder {
 /// Runs `work` and returns its result and the traced calls that it made on this thread, in order of
 /// entry. An enclosing `record` does not see these calls.
 pub fn record<T>(work: impl FnOnce() -> T) -> (T, Vec<Call>) {
+    let (result, mut calls) = record_with_lookups(work);
+    calls.retain(|call| !call.details().is_lookup());
+    (result, calls)
+}
+
+/// Works like [`record`], but includes the lookups, such as `lastIndex` and `term`.
+#[doc(hidden)]
+pub fn record_with_lookups<T>(work: impl FnOnce() -> T) -> (T, Vec<Call>) {
     let _flag = RestoreFlag(IS_RECORDING.replace(true));
     let _recorder = RestoreRecorder(RECORDER.take());
     (work(), RECORDER.take().calls)

@@ -33,17 +33,20 @@ pub struct RaftLog<S> {
 }
 
 impl<S: Storage> RaftLog<S> {
-    /// Creates a log on top of `storage`. Compacted entries count as committed and applied (etcd
-    /// `newLogWithSize`).
+    /// Creates a log on top of `storage` (etcd `newLog` and `newLogWithSize`).
+    #[cfg_attr(feature = "calls", traced(etcd = "newLog", lookup))]
     pub(crate) fn new(storage: S, max_applying_size: u64) -> Result<Self, StorageError> {
-        let compacted = storage.first_index()? - 1;
-        let last = storage.last_index()?;
+        let first_index = storage.first_index()?;
+        let last_index = storage.last_index()?;
+        // Compacted entries are committed and applied.
+        let committed = first_index - 1;
+        let offset = last_index + 1;
         Ok(Self {
             storage,
-            unstable: Unstable::new(last + 1),
-            committed: compacted,
-            applying: compacted,
-            applied: compacted,
+            unstable: Unstable::new(offset),
+            committed,
+            applying: committed,
+            applied: committed,
             max_applying_size,
             applying_size: 0,
             applying_paused: false,
@@ -76,16 +79,19 @@ impl<S: Storage> RaftLog<S> {
     }
 
     /// Returns the index of the first entry that is not compacted (etcd `firstIndex`).
+    #[cfg_attr(feature = "calls", traced(etcd = "firstIndex", lookup))]
     pub fn first_index(&self) -> Index {
-        self.unstable
-            .maybe_first_index()
-            .unwrap_or_else(|| expect_read(self.storage.first_index()))
+        match self.unstable.maybe_first_index() {
+            Some(index) => index,
+            None => expect_read(self.storage.first_index()),
+        }
     }
 
     /// Returns the index of the last entry, the snapshot's index if there are no entries, or 0 for
     /// an empty log (etcd `lastIndex`). If nothing is unstable, this asks the storage, because with
     /// asynchronous writes the storage might not end at `unstable.offset - 1`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "lastIndex", lookup))]
     pub fn last_index(&self) -> Index {
         match self.unstable.maybe_last_index() {
             Some(index) => index,
@@ -121,6 +127,7 @@ impl<S: Storage> RaftLog<S> {
     /// Returns the term of the entry at `index`, or `None` if it is compacted or does not exist.
     /// This is a cheaper [`term`](Self::term) for callers that do not need the reason.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(feature = "calls", traced(etcd = "term", lookup))]
     pub(crate) fn known_term(&self, index: Index) -> Option<Term> {
         let unstable = &self.unstable;
         if index >= unstable.offset && !unstable.entries.is_empty() {
@@ -129,7 +136,7 @@ impl<S: Storage> RaftLog<S> {
         }
         match &unstable.snapshot {
             // No entry follows the snapshot, and it supersedes the entries in storage.
-            Some(snapshot) => (snapshot.metadata.index == index).then_some(snapshot.metadata.term),
+            Some(s) => (s.metadata.index == index).then_some(s.metadata.term),
             None => none_if_missing(self.storage.term(index)),
         }
     }
@@ -168,7 +175,7 @@ impl<S: Storage> RaftLog<S> {
     /// `None` if this log does not contain `prev`. Fails if an entry conflicts with a committed
     /// one.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "maybeAppend"))]
+    #[cfg_attr(feature = "calls", traced(etcd = "maybeAppend", fold(skips_check)))]
     pub(crate) fn maybe_append(
         &mut self,
         prev: EntryId,
@@ -327,11 +334,13 @@ impl<S: Storage> RaftLog<S> {
     /// once, and counts as applied when the application reports it.
     #[cfg_attr(feature = "calls", traced(etcd = "raftLog.restore"))]
     pub(crate) fn restore(&mut self, s: Snapshot, events: &mut EventLog) {
+        let (log, first_index) = (self.summary(), self.first_index());
+        let removed = std::mem::take(&mut self.unstable.entries);
         events.push(RaftEvent::StartsRestore {
-            log: self.summary(),
+            log,
             snapshot: s.id(),
-            first_index: self.first_index(),
-            removed: std::mem::take(&mut self.unstable.entries),
+            first_index,
+            removed,
         });
         self.committed = s.metadata.index;
         self.unstable.restore(s);

@@ -187,18 +187,20 @@ impl Unstable {
         } else if from_index <= self.offset {
             // Replace everything. Storage keeps its stale
             // entries until the next write truncates them.
+            let removed = self.split_off(self.offset);
             events.push(RaftEvent::ReplacedUnstable {
                 from: from_index,
                 offset: self.offset,
-                removed: self.split_off(self.offset),
+                removed,
             });
             self.offset = from_index;
             self.offset_in_progress = from_index;
         } else {
             // Keep the unstable entries before the new ones.
+            let removed = self.split_off(from_index);
             events.push(RaftEvent::TruncatedUnstable {
                 before: from_index,
-                removed: self.split_off(from_index),
+                removed,
             });
             self.offset_in_progress = min(self.offset_in_progress, from_index);
         }

@@ -1,12 +1,28 @@
 //! The functions that the expansion of `#[traced]` calls. Nothing else should use them.
 
+use super::source::{CallSite, Comparison, Details, FIELD_BITS, Place};
 use super::{
     Call, Function, IS_RECORDING, MAX_NOTES, Note, NoteKind, OnNode, RECORDER, ToValue, Value,
 };
 use crate::types::NodeId;
 
-/// The width of each of a site's line, column and length, as the macro packs them.
-const FIELD_BITS: u32 = 7;
+/// The kinds of site after those of [`NoteKind`].
+const OPERAND: usize = 6;
+const OUTCOME: usize = 7;
+
+/// What the macro derives from a function's syntax. Bit `n` of a set of lines stands for the `n`th
+/// line after that of `fn`.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Syntax {
+    /// Whether the attribute has `lookup`.
+    pub is_lookup: bool,
+    /// The lines that are always folded.
+    pub folded: u128,
+    /// Pairs of lines and a branch. The lines are folded unless a line of the branch ran.
+    pub switches: &'static [(u128, u128)],
+    /// The packed places of Raftglass's expressions.
+    pub extras: &'static [u32],
+}
 
 /// Returns whether a traced function runs its instrumented copy instead of its original body.
 ///
@@ -30,31 +46,60 @@ pub fn run<T>(body: impl FnOnce() -> T) -> T {
     body()
 }
 
+/// Returns `value`. Its neighbours are evaluated before and after it.
+#[inline(always)]
+pub fn between<T>((): (), value: T, (): ()) -> T {
+    value
+}
+
 /// Starts a call and returns true if calls are being recorded.
-#[inline(never)]
-pub fn enter(function: &'static Function) -> bool {
+#[inline(always)]
+pub fn enter(function: &'static Function, syntax: &'static Syntax) -> bool {
     let is_recording = IS_RECORDING.get();
     if is_recording {
-        push_call(function);
+        push_call(function, syntax);
     }
     is_recording
 }
 
 #[cold]
 #[inline(never)]
-fn push_call(function: &'static Function) {
+fn push_call(function: &'static Function, syntax: &'static Syntax) {
     RECORDER.with_borrow_mut(|recorder| {
         let caller = recorder.stack.last().map(|&index| &recorder.calls[index]);
+        let site = caller.map(|caller| CallSite {
+            name: Place::unpack(caller.function, caller.details.calling),
+            after: caller.details.trail.len(),
+        });
         let call = Call {
             function,
             node: caller.map_or(recorder.node, |caller| caller.node),
             depth: recorder.stack.len(),
             notes: Vec::new(),
             lines: 0,
+            details: Details {
+                syntax,
+                calling: 0,
+                site,
+                comparisons: Vec::new(),
+                trail: Vec::new(),
+            },
         };
         recorder.stack.push(recorder.calls.len());
         recorder.calls.push(call);
     });
+}
+
+/// Sets the place from which the current call makes its next calls.
+#[inline(never)]
+pub fn call_from(place: u32) {
+    with_current_call(|call| call.details.calling = place);
+}
+
+/// Suspends or resumes the recording around a folded statement.
+#[inline(never)]
+pub fn set_recording(on: bool) {
+    IS_RECORDING.set(on);
 }
 
 /// Ends the current call, in which `lines` ran.
@@ -92,9 +137,7 @@ pub(super) fn note<T: ToValue>(site: u32, value: T) {
 #[inline(never)]
 fn push_note(site: u32, value: Value) {
     use NoteKind::{After, Argument, Before, Binding, Condition, Result};
-    let field = |position: u32| site >> (position * FIELD_BITS) & ((1 << FIELD_BITS) - 1);
-    let header = field(3) as usize;
-    let kind = [Argument, Binding, Condition, Before, After, Result][header >> 2];
+    let header = (site >> (3 * FIELD_BITS)) as usize;
     let value = match value {
         Value::Number(number) => {
             [Value::Number, Value::Node, Value::Index, Value::Term][header & 3](number)
@@ -102,15 +145,41 @@ fn push_note(site: u32, value: Value) {
         Value::Tuple(items) if items.is_empty() => return,
         value => value,
     };
+    let kind = match header >> 2 {
+        OPERAND => return RECORDER.with_borrow_mut(|recorder| recorder.operands.push(value)),
+        OUTCOME => return push_comparison(site, value == Value::Bool(true)),
+        kind => [Argument, Binding, Condition, Before, After, Result][kind],
+    };
     with_current_call(|call| {
         let completes_pair = kind == After && call.notes.last().is_some_and(|n| n.kind == Before);
         if call.notes.len() < MAX_NOTES || completes_pair || kind == Result {
+            let Place { line, column, len } = Place::unpack(call.function, site);
+            call.details.trail.push(line);
             call.notes.push(Note {
                 kind,
-                line: call.function.first_line + field(2),
-                column: field(1),
-                len: field(0),
+                line,
+                column,
+                len,
                 value,
+            });
+        }
+    });
+}
+
+/// Adds a comparison to the current call, unless the type of an operand cannot be recorded.
+fn push_comparison(site: u32, holds: bool) {
+    let operands = RECORDER.with_borrow_mut(|recorder| std::mem::take(&mut recorder.operands));
+    let Ok(operands) = operands.try_into() else {
+        return;
+    };
+    with_current_call(|call| {
+        let operator = Place::unpack(call.function, site);
+        if call.details.comparisons.len() < MAX_NOTES {
+            call.details.trail.push(operator.line);
+            call.details.comparisons.push(Comparison {
+                operator,
+                operands,
+                holds,
             });
         }
     });

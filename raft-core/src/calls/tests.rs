@@ -311,3 +311,63 @@ fn a_panic_ends_the_recording() {
     assert!(!IS_RECORDING.get());
     assert_eq!(record(|| is_even(2)).1[0].depth, 0);
 }
+
+/// Stands for the rule switches and the event log, which the attribute knows by name.
+struct Switches(bool);
+
+impl Switches {
+    fn holds(&self) -> bool {
+        self.0
+    }
+}
+
+#[traced]
+fn switched(mut to: u64, rules: &Switches, events: &mut Vec<u64>) -> u64 {
+    let before = to;
+    if !rules.holds() {
+        to += 10;
+    }
+    if rules.holds() {
+        to += 1;
+    } else {
+        to += 2;
+    }
+    events.push(before);
+    to
+}
+
+#[test]
+fn events_and_switches_are_folded_unless_a_disabled_rule_took_effect() {
+    let unfolded = |holds| {
+        let (_, calls) = record(|| switched(0, &Switches(holds), &mut Vec::new()));
+        let body = calls[0].function.first_line + 1..calls[0].function.last_line;
+        let lines = (1..)
+            .zip(SOURCE.lines())
+            .filter(|(n, _)| body.contains(n) && !calls[0].is_folded(*n));
+        Vec::from_iter(lines.map(|(_, text)| text.trim())).join(" ")
+    };
+    assert_eq!(unfolded(true), "to += 1; to");
+    assert_eq!(
+        unfolded(false),
+        "if !rules.holds() { to += 10; } if rules.holds() { to += 1; } else { to += 2; } to"
+    );
+}
+
+#[test]
+fn a_comparison_records_its_operands_and_evaluates_each_once() {
+    #[traced]
+    fn is_exhausted(counter: &mut dyn Iterator<Item = u64>) -> bool {
+        if counter.next().unwrap_or(0) >= 2 {
+            return true;
+        }
+        false
+    }
+    let mut counter = 5..;
+    let (_, calls) = record(|| is_exhausted(&mut counter));
+    let comparison = &calls[0].details().comparisons[0];
+    assert_eq!(
+        comparison.operands.each_ref().map(Value::number),
+        [Some(5), Some(2)]
+    );
+    assert_eq!((comparison.holds, counter.start), (true, 6));
+}

@@ -320,7 +320,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgHeartbeatResp`: marks the follower as active, unpauses it, sends it a `MsgApp`
     /// if it might be missing entries, and responds to the reads that a quorum has now confirmed.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(fold(share_resent_entries)))]
     pub(super) fn handle_heartbeat_response(&mut self, m: &Message) {
         let pr = self.trk.progress_mut(m.from);
         pr.recent_active = true;

@@ -132,13 +132,15 @@ impl<S: Storage> Raft<S> {
                     self.applied_snap(snap);
                 }
             }
-            _ => self.events.push(RaftEvent::LowerTermIgnored {
-                id: self.id,
-                term: self.term,
-                msg_type: m.msg_type,
-                from: m.from,
-                msg_term: m.term,
-            }),
+            _ => {
+                self.events.push(RaftEvent::LowerTermIgnored {
+                    id: self.id,
+                    term: self.term,
+                    msg_type: m.msg_type,
+                    from: m.from,
+                    msg_term: m.term,
+                });
+            }
         }
     }
 }

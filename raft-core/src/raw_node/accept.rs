@@ -40,7 +40,10 @@ impl<S: Storage> RawNode<S> {
     /// only if they changed since the last `Ready`. Unlike in etcd, the messages and read states
     /// are moved out of the node, so the result must always be accepted.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "readyWithoutAccept"))]
+    #[cfg_attr(
+        feature = "calls",
+        traced(etcd = "readyWithoutAccept", fold(empty_ready))
+    )]
     fn ready_without_accept(&mut self) -> Box<Ready> {
         let mut rd = self.empty_ready();
         let allow_unstable = self.apply_unstable_entries();
@@ -124,7 +127,10 @@ impl<S: Storage> RawNode<S> {
     ///
     /// Panics if the storage lacks the entries or the snapshot of that `Ready`. Also panics with
     /// asynchronous storage writes, where the responses of the storage threads replace this call.
-    #[cfg_attr(feature = "calls", traced(etcd = "Advance"))]
+    #[cfg_attr(
+        feature = "calls",
+        traced(etcd = "Advance", fold(recycle, release_each, may_cause_work))
+    )]
     pub fn advance(&mut self, ready: Box<Ready>) {
         assert!(
             !self.async_storage_writes,

@@ -1,5 +1,6 @@
 //! Rewrites a function's body so that it marks the lines that run and notes values.
 
+use crate::fold::{Folds, callee};
 use crate::site::{Lines, NoteKind, Origin, Unit};
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
@@ -16,16 +17,21 @@ pub(crate) fn note(site: u32, value: &impl ToTokens) -> TokenStream {
 }
 
 /// The state of the rewrite of one function.
-pub(crate) struct Instrumenter {
+pub(crate) struct Instrumenter<'a> {
     origin: Origin,
+    folds: &'a Folds,
+    /// The place of the call whose receiver or arguments are being rewritten.
+    enclosing_call: Option<u32>,
     /// The lines of the current statement that belong to parts which might not run.
     conditional: Lines,
 }
 
-impl Instrumenter {
-    pub(crate) fn new(origin: Origin) -> Self {
+impl<'a> Instrumenter<'a> {
+    pub(crate) fn new(origin: Origin, folds: &'a Folds) -> Self {
         Self {
             origin,
+            folds,
+            enclosing_call: None,
             conditional: 0,
         }
     }
@@ -51,10 +57,9 @@ impl Instrumenter {
             (Pat::Ident(_), Some(declared)) => Unit::from_type(declared),
             _ => Unit::from_name(name),
         };
-        let mut names = BoundNames(Vec::new());
-        names.visit_pat_mut(&mut pattern.clone());
+        let names = bound_names(pattern);
         let note_name = |name| note(self.origin.site(kind, unit(name), name), name);
-        names.0.iter().map(note_name).collect()
+        names.iter().map(note_name).collect()
     }
 
     /// Returns the statements that note the names bound by the `let`s in a condition.
@@ -91,7 +96,7 @@ impl Instrumenter {
         let lines = self.origin.lines(&binary.right) & !self.origin.lines(&binary.left);
         self.visit_expr_mut(&mut binary.left);
         if lines == 0 {
-            return;
+            return self.visit_expr_mut(&mut binary.right);
         }
         let mark = self.rewrite_part(lines, |this| this.visit_expr_mut(&mut binary.right));
         let neutral = matches!(binary.op, BinOp::And(_));
@@ -99,6 +104,45 @@ impl Instrumenter {
             right: parse_quote!({ #mark #neutral }),
             ..binary.clone()
         });
+    }
+
+    /// Makes a call report its `place` before it runs. A call among the arguments of another then
+    /// reports that of the other. A block would do, except that it drops temporaries too early.
+    fn rewrite_call(&mut self, call: &mut Expr, place: u32) {
+        let outer = self.enclosing_call.replace(place);
+        visit_mut::visit_expr_mut(self, call);
+        self.enclosing_call = outer;
+        let report = |place| quote!(if __recording { __probe::call_from(#place) });
+        let (before, after) = (report(place), outer.map_or(quote!(()), report));
+        *call = parse_quote!(__probe::between(#before, #call, #after));
+    }
+
+    /// Makes a comparison note its operands, which are evaluated once.
+    fn rewrite_comparison(&mut self, comparison: &mut ExprBinary) -> Expr {
+        let names = [&comparison.left, &comparison.right].map(|side| place_name(side));
+        let is_node = |name: &Ident| Unit::from_name(name) == Unit::Node;
+        let unit = if names.into_iter().flatten().any(is_node) {
+            Unit::Node
+        } else {
+            Unit::Number
+        };
+        visit_mut::visit_expr_binary_mut(self, comparison);
+        let ExprBinary {
+            left, op, right, ..
+        } = comparison;
+        let note_part = |kind, value| note(self.origin.site(kind, unit, op), &value);
+        let notes = [
+            note_part(NoteKind::Operand, quote!(*__left)),
+            note_part(NoteKind::Operand, quote!(*__right)),
+            note_part(NoteKind::Outcome, quote!(__holds)),
+        ];
+        parse_quote!(match (&(#left), &(#right)) {
+            (__left, __right) => {
+                let __holds: bool = *__left #op *__right;
+                #(#notes)*
+                __holds
+            }
+        })
     }
 
     /// Returns `place operator value` with notes of the place before and after, or `None` if
@@ -112,16 +156,24 @@ impl Instrumenter {
     }
 }
 
-impl VisitMut for Instrumenter {
+impl VisitMut for Instrumenter<'_> {
     fn visit_block_mut(&mut self, block: &mut Block) {
         for mut statement in std::mem::take(&mut block.stmts) {
+            let lines = self.origin.lines(&statement);
+            if self.folds.contains(&statement) {
+                // Nobody sees these lines, so their lookups must not appear as calls.
+                let set =
+                    |on: bool| as_statement(quote!(if __recording { __probe::set_recording(#on) }));
+                let mark = self.rewrite_part(lines, |_| {});
+                block.stmts.extend([mark, set(false), statement, set(true)]);
+                continue;
+            }
             let names = match &statement {
                 Stmt::Local(local) if is_worth_noting(local) => {
                     Some(self.note_names(NoteKind::Binding, &local.pat, None))
                 }
                 _ => None,
             };
-            let lines = self.origin.lines(&statement);
             let mark = self.rewrite_part(lines, |this| this.visit_stmt_mut(&mut statement));
             block.stmts.extend([mark, statement]);
             block.stmts.extend(names.map(as_statement));
@@ -131,10 +183,13 @@ impl VisitMut for Instrumenter {
     fn visit_arm_mut(&mut self, arm: &mut Arm) {
         let names = self.note_names(NoteKind::Binding, &arm.pat, None);
         let lines = self.origin.lines(arm);
-        let mark = self.rewrite_part(lines, |this| this.visit_expr_mut(&mut arm.body));
-        if let Some((keyword, guard)) = &mut arm.guard {
-            self.note_outcome(keyword, guard);
-        }
+        let mark = self.rewrite_part(lines, |this| {
+            if let Some((keyword, guard)) = &mut arm.guard {
+                this.visit_expr_mut(guard);
+                this.note_outcome(keyword, guard);
+            }
+            this.visit_expr_mut(&mut arm.body);
+        });
         *arm.body = block(vec![mark, as_statement(names)], Some(&arm.body));
     }
 
@@ -173,11 +228,21 @@ impl VisitMut for Instrumenter {
     }
 
     fn visit_expr_mut(&mut self, expression: &mut Expr) {
+        if let Some(name) = callee(expression) {
+            let place = self.origin.place(name);
+            return self.rewrite_call(expression, place);
+        }
         match expression {
             // A closure may run after the call has returned, and a constant at compile time.
-            Expr::Closure(_) | Expr::Const(_) => return,
+            Expr::Closure(_) | Expr::Const(_) => {
+                let lines = self.origin.lines(expression);
+                return self.conditional |= lines & !(lines & lines.wrapping_neg());
+            }
             Expr::Binary(binary) if matches!(binary.op, BinOp::And(_) | BinOp::Or(_)) => {
                 return self.rewrite_short_circuit(binary);
+            }
+            Expr::Binary(binary) if is_comparison(binary.op) => {
+                return *expression = self.rewrite_comparison(binary);
             }
             _ => visit_mut::visit_expr_mut(self, expression),
         }
@@ -200,7 +265,13 @@ impl VisitMut for Instrumenter {
     fn visit_item_mut(&mut self, _: &mut Item) {}
 }
 
-/// Collects the names that a pattern binds.
+/// Returns the names that a pattern binds.
+pub(crate) fn bound_names(pattern: &Pat) -> Vec<Ident> {
+    let mut names = BoundNames(Vec::new());
+    names.visit_pat_mut(&mut pattern.clone());
+    names.0
+}
+
 struct BoundNames(Vec<Ident>);
 
 impl VisitMut for BoundNames {
@@ -252,7 +323,12 @@ fn is_worth_noting(local: &Local) -> bool {
     local.attrs.is_empty() && init.is_some_and(|init| !is_trivial(&init.expr))
 }
 
-fn is_compound_assignment(operator: BinOp) -> bool {
+fn is_comparison(operator: BinOp) -> bool {
+    use BinOp::{Eq, Ge, Gt, Le, Lt, Ne};
+    matches!(operator, Eq(_) | Ne(_) | Lt(_) | Le(_) | Gt(_) | Ge(_))
+}
+
+pub(crate) fn is_compound_assignment(operator: BinOp) -> bool {
     use BinOp::{AddAssign, BitAndAssign, BitOrAssign, DivAssign, MulAssign, SubAssign};
     matches!(
         operator,

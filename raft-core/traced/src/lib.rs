@@ -1,9 +1,11 @@
 //! The `#[traced]` attribute, which makes a function report its calls to `raft_core::calls`.
 #![forbid(unsafe_code)]
 
+mod fold;
 mod instrument;
 mod site;
 
+use fold::Folds;
 use instrument::Instrumenter;
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
@@ -11,13 +13,19 @@ use site::{MAX_LINES, NoteKind, Origin, Unit, line_of};
 use syn::{FnArg, Ident, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote};
 
 /// Records the function's arguments and result, the lines that ran, the outcome of each condition,
-/// the values of bindings, and the values before and after an assignment.
+/// the operands of each comparison, the values of bindings, the values before and after an
+/// assignment, and the place of each call. Also finds the lines that the source view folds.
 ///
 /// Write `#[traced(etcd = "Name")]` on a function that etcd has, and `#[traced]` on a part of a
 /// longer etcd function. The expansion refers to `crate::calls`, so a crate other than raft-core
 /// needs `use raft_core::calls;` at its root.
 ///
 /// - `result = out` records the output parameter `out` as the result instead of as an argument.
+/// - `lookup` marks a function that only reads the log, which `calls::record` leaves out.
+/// - `fold(recycle, release_each)` names functions that etcd does not have. A statement that only
+///   calls one is folded. A name that the function does not call is an error.
+/// - `events.push(..)` is folded, so its argument can call only the read-only functions that
+///   `fold/read_only.rs` lists.
 /// - A value is recorded only if its type implements `calls::ToValue`.
 /// - A closure or a macro call counts as one piece. Write a `for` loop to show each round.
 /// - The function can have at most 128 lines, and cannot return `impl Trait`.
@@ -28,32 +36,47 @@ pub fn traced(
     arguments: proc_macro::TokenStream,
     item: proc_macro::TokenStream,
 ) -> proc_macro::TokenStream {
-    let mut etcd_name = String::new();
-    let mut output = None;
+    let mut options = Options::default();
     let parser = syn::meta::parser(|meta| {
         if meta.path.is_ident("etcd") {
-            etcd_name = meta.value()?.parse::<LitStr>()?.value();
+            options.etcd_name = meta.value()?.parse::<LitStr>()?.value();
         } else if meta.path.is_ident("result") {
-            output = Some(meta.value()?.parse::<Ident>()?);
+            options.output = Some(meta.value()?.parse()?);
+        } else if meta.path.is_ident("lookup") {
+            options.is_lookup = true;
+        } else if meta.path.is_ident("fold") {
+            meta.parse_nested_meta(|name| {
+                options
+                    .own_functions
+                    .push(name.path.require_ident()?.clone());
+                Ok(())
+            })?;
         } else {
-            return Err(meta.error("expected `etcd = \"Name\"` or `result = parameter`"));
+            let expected = "`etcd = \"Name\"`, `result = parameter`, `lookup` or `fold(function)`";
+            return Err(meta.error(format!("expected {expected}")));
         }
         Ok(())
     });
     syn::parse_macro_input!(arguments with parser);
     let function = syn::parse_macro_input!(item as ItemFn);
-    expand(function, &etcd_name, output.as_ref())
+    expand(function, &options)
         .unwrap_or_else(|error| error.to_compile_error())
         .into()
 }
 
+/// The arguments of the attribute.
+#[derive(Default)]
+struct Options {
+    etcd_name: String,
+    output: Option<Ident>,
+    is_lookup: bool,
+    own_functions: Vec<Ident>,
+}
+
 /// Inserts an instrumented copy of the body before the original, which stays as it is. The lints
 /// therefore check the code as it was written, and it runs at full speed when nobody records.
-fn expand(
-    mut function: ItemFn,
-    etcd_name: &str,
-    output: Option<&Ident>,
-) -> syn::Result<TokenStream> {
+fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
+    let (etcd_name, output) = (&options.etcd_name, options.output.as_ref());
     let signature = &function.sig;
     let first_line = line_of(signature.fn_token.span);
     let last_line = line_of(function.block.brace_token.span.close());
@@ -62,7 +85,9 @@ fn expand(
         return Err(syn::Error::new(signature.ident.span(), text));
     }
     let origin = Origin { first_line };
-    let mut instrumenter = Instrumenter::new(origin);
+    let folds = Folds::find(origin, &function.block, &options.own_functions)?;
+    let syntax = folds.to_syntax(options.is_lookup);
+    let mut instrumenter = Instrumenter::new(origin, &folds);
     let mut body = (*function.block).clone();
     let own_lines = origin.lines(signature) | instrumenter.instrument_body(&mut body);
     let node = set_node(signature);
@@ -93,7 +118,8 @@ fn expand(
                     first_line: #first_line,
                     last_line: #last_line,
                 };
-                let __recording = __probe::enter(&FUNCTION);
+                static SYNTAX: __probe::Syntax = #syntax;
+                let __recording = __probe::enter(&FUNCTION, &SYNTAX);
                 let mut __lines: u128 = #own_lines;
                 #node
                 #(#arguments)*

@@ -15,7 +15,7 @@ pub(crate) const MAX_LINES: u32 = Lines::BITS;
 /// The width of each of a site's line, column and length.
 const FIELD_BITS: u32 = 7;
 
-/// The variants of `calls::NoteKind`, in the same order.
+/// The variants of `calls::NoteKind`, in the same order, and then the parts of a comparison.
 #[derive(Clone, Copy)]
 pub(crate) enum NoteKind {
     Argument,
@@ -24,10 +24,12 @@ pub(crate) enum NoteKind {
     Before,
     After,
     Result,
+    Operand,
+    Outcome,
 }
 
 /// What a number means. Node ids, indexes and terms are all `u64`, so only the source can tell.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Unit {
     Number,
     Node,
@@ -53,7 +55,7 @@ impl Unit {
     pub(crate) fn from_name(name: &Ident) -> Self {
         let name = name.to_string();
         match name.as_str() {
-            "id" | "lead" | "lead_transferee" | "peer" | "vote" => Self::Node,
+            "NONE" | "id" | "lead" | "lead_transferee" | "peer" | "vote" => Self::Node,
             "applied" | "applying" | "commit" | "committed" | "index" | "matched" | "next"
             | "offset_in_progress" | "pending_snapshot" | "sent_commit" => Self::Index,
             "term" => Self::Term,
@@ -101,8 +103,15 @@ impl Origin {
     }
 
     /// Packs the kind and unit of a note and the place of `node` into one constant, which
-    /// `calls::probe` unpacks. If `node` spans several lines, the place is its part of the last.
+    /// `calls::probe` unpacks.
     pub(crate) fn site(self, kind: NoteKind, unit: Unit, node: &impl ToTokens) -> u32 {
+        let header = (kind as u32) << 2 | unit as u32;
+        header << (3 * FIELD_BITS) | self.place(node)
+    }
+
+    /// Packs the line, column and length of `node`. If `node` spans several lines, the place is its
+    /// part of the last.
+    pub(crate) fn place(self, node: &impl ToTokens) -> u32 {
         let tokens = node.to_token_stream().into_iter();
         let spans: Vec<_> = tokens.map(|token| token.span().unwrap()).collect();
         let last = spans.last().expect("a noted name or place has a token");
@@ -113,8 +122,7 @@ impl Origin {
             column as u32 - 1,
             last.end().column().saturating_sub(column) as u32,
         ];
-        let header = (kind as u32) << 2 | unit as u32;
         let append = |site: u32, field: u32| site << FIELD_BITS | field.min((1 << FIELD_BITS) - 1);
-        fields.into_iter().fold(header, append)
+        fields.into_iter().fold(0, append)
     }
 }

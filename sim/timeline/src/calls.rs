@@ -25,7 +25,11 @@ impl Target<'_> {
             };
             name == self.name && self.node.is_none_or(|id| id == call.node)
         };
-        record_step(lab, input).iter().position(is_target)
+        let (_, calls) = calls::record_with_lookups(|| lab.apply(input));
+        // The index refers to `Timeline::calls`, where the call before a lookup stands for it.
+        let until_target = &calls[..=calls.iter().position(is_target)?];
+        let listed = until_target.iter().filter(|it| !it.details().is_lookup());
+        listed.count().checked_sub(1)
     }
 }
 
@@ -53,6 +57,14 @@ impl Timeline {
             (Some(mut lab), Some(input)) => record_step(&mut lab, &input),
             _ => Vec::new(),
         }
+    }
+
+    /// Returns the position and a copy of the state from which the step after `position` is
+    /// replayed. A caller that records many steps needs neither their summaries nor their events.
+    #[doc(hidden)]
+    pub fn replay_start(&self, position: usize) -> (usize, Lab) {
+        let (start, lab) = self.checkpoint(position);
+        (start, lab.clone())
     }
 
     /// Seeks to the next or previous step that calls a function, on `node` or on any node. `name`

@@ -24,7 +24,10 @@ impl Host {
 
     /// Passes each entry to the state machine, and each membership change to raft. Stops after a
     /// membership change that makes raft panic.
-    #[cfg_attr(feature = "calls", traced(etcd = "publishEntries"))]
+    #[cfg_attr(
+        feature = "calls",
+        traced(etcd = "publishEntries", fold(applied_event))
+    )]
     fn publish_entries(&mut self, entries: &[Entry], events: &mut Vec<Event>) {
         for entry in entries {
             let Some(process) = &mut self.process else {
