@@ -10,7 +10,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, bail, ensure};
-use site_sources::traced_functions;
+use site_sources::{etcd_names, traced_functions};
 use walkdir::WalkDir;
 use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
@@ -219,6 +219,8 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     })?;
     let sources = serde_json::to_string(&traced_functions::collect(&root())?)?;
     fs::write(dir.join(APP).join("inspector/source.json"), sources)?;
+    let names = serde_json::to_string(&etcd_names::collect(&root())?)?;
+    fs::write(dir.join(APP).join("inspector/names.json"), names)?;
     Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
 }
 

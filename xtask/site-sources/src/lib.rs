@@ -2,6 +2,7 @@
 //!
 //! This crate is internal. It has no dependencies, so that it delays no build.
 
+pub mod etcd_names;
 pub mod traced_functions;
 
 /// The files and directories that the site is built from, relative to the repository root.
@@ -11,6 +12,7 @@ pub const PATHS: &[&str] = &[
     "static",
     "lessons",
     "challenges",
+    "docs/etcd-map.md",
     "raft-core/Cargo.toml",
     "raft-core/src",
     "raft-core/traced",

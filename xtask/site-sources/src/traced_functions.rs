@@ -1,4 +1,4 @@
-//! Cuts the text of every traced function out of the Rust source, for the Calls tab.
+//! Cuts the text of every traced function out of the Rust source, for the source view.
 //!
 //! A recorded call refers to lines and columns, so the text has to come from the same build as the
 //! module.
@@ -8,8 +8,8 @@ use std::{collections::BTreeMap, fs, io, path::Path};
 /// The directories that contain traced functions.
 const DIRECTORIES: [&str; 2] = ["raft-core/src", "sim/cluster/src"];
 
-/// Maps `FILE:LINE` of each traced function in the workspace at `root` to its text. The first line
-/// of the text is the function's qualified name, such as `Raft::step`.
+/// Maps the etcd name of each traced function in the workspace at `root`, or else its Rust name, to
+/// its text. The text starts with a line such as `Raft::step raft-core/src/raft/step.rs 24`.
 pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
     let mut functions = BTreeMap::new();
     let mut pending = Vec::from(DIRECTORIES.map(String::from));
@@ -20,19 +20,16 @@ pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
                 pending.push(format!("{name}/{}", entry?.file_name().to_string_lossy()));
             }
         } else if name.ends_with(".rs") && !name.contains("tests") {
-            for (line, text) in cut(&fs::read_to_string(path)?) {
-                functions.insert(format!("{name}:{line}"), text);
-            }
+            functions.extend(cut(&name, &fs::read_to_string(path)?));
         }
     }
     Ok(functions)
 }
 
-/// Returns the line number of `fn` and the text of each traced function in a file that rustfmt has
-/// formatted.
-fn cut(source: &str) -> Vec<(usize, String)> {
+/// Returns the name and the text of each traced function in a file that rustfmt has formatted.
+fn cut(file: &str, source: &str) -> Vec<(String, String)> {
     let lines: Vec<&str> = source.lines().collect();
-    let (mut functions, mut owner, mut is_traced) = (Vec::new(), None, false);
+    let (mut functions, mut owner, mut attribute) = (Vec::new(), None, None);
     for (at, line) in lines.iter().enumerate() {
         let code = line.trim_start();
         if line.starts_with("impl") {
@@ -40,20 +37,28 @@ fn cut(source: &str) -> Vec<(usize, String)> {
         } else if *line == "}" {
             owner = None;
         }
-        is_traced |=
-            code.starts_with("traced") || code.starts_with("#[") && code.contains("traced");
-        let Some(name) = function_name(code).filter(|_| is_traced) else {
+        if code.starts_with("traced") || code.starts_with("#[") && code.contains("traced") {
+            attribute = Some(code);
+        }
+        let Some(name) = function_name(code) else {
             continue;
         };
-        is_traced = false;
+        let Some(attribute) = attribute.take() else {
+            continue;
+        };
+        let etcd_name = attribute
+            .split("etcd = \"")
+            .nth(1)
+            .and_then(|it| it.split('"').next());
+        let qualified = match owner.and_then(|owner| owner.split('<').next()) {
+            Some(owner) => format!("{owner}::{name}"),
+            None => name.to_owned(),
+        };
         let end = format!("{}}}", &line[..line.len() - code.len()]);
         let length = lines[at..].iter().position(|line| *line == end);
         let body = lines[at..=at + length.unwrap_or(0)].join("\n");
-        let text = match owner.and_then(|owner| owner.split('<').next()) {
-            Some(owner) => format!("{owner}::{name}\n{body}"),
-            None => format!("{name}\n{body}"),
-        };
-        functions.push((at + 1, text));
+        let text = format!("{qualified} {file} {}\n{body}", at + 1);
+        functions.push((etcd_name.unwrap_or(name).to_owned(), text));
     }
     functions
 }

@@ -1,0 +1,72 @@
+//! Reads the names that the search knows from the tables of `docs/etcd-map.md`, so that the page
+//! and the search cannot disagree.
+
+use std::{collections::BTreeMap, fs, io, path::Path};
+
+const PAGE: &str = "docs/etcd-map.md";
+
+/// Returns one item per row. A key is `function NAME`, `field PATH` or `older NAME`.
+///
+/// The value of an older name is today's name. Any other value has the name in etcd, the name in
+/// Rust and the query of the row's link, separated by tabs.
+pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
+    let page = fs::read_to_string(root.join(PAGE))?;
+    let (mut names, mut section) = (BTreeMap::new(), "");
+    for line in page.lines() {
+        section = line.strip_prefix("## ").unwrap_or(section);
+        let cells = Vec::from_iter(line.split('|').map(str::trim));
+        let ["", first, second, ..] = cells[..] else {
+            continue;
+        };
+        let Some(name) = code_spans(first).next() else {
+            continue;
+        };
+        let other = code_spans(second).next().unwrap_or_default();
+        let query = link_query(&page, first).unwrap_or_default();
+        match section {
+            "Functions" => {
+                let call = parameter(query, "call").and_then(|call| call.split(':').next());
+                let name = call.unwrap_or(name);
+                names.insert(
+                    format!("function {name}"),
+                    format!("{name}\t{other}\t{query}"),
+                );
+            }
+            "Fields" => {
+                let field = parameter(query, "field").and_then(|field| field.split_once('.'));
+                let path = field.map_or(name, |(_node, path)| path);
+                names.insert(format!("field {path}"), format!("{name}\t{other}\t{query}"));
+            }
+            "Older names" => {
+                names.extend(code_spans(first).map(|it| (format!("older {it}"), other.to_owned())));
+            }
+            _ => {}
+        }
+    }
+    Ok(names)
+}
+
+fn code_spans(cell: &str) -> impl Iterator<Item = &str> {
+    cell.split('`').skip(1).step_by(2)
+}
+
+/// Returns what follows the `?` in the target of `[text](target)` or `[text][reference]`.
+fn link_query<'a>(page: &'a str, cell: &'a str) -> Option<&'a str> {
+    let target = match cell.split_once("](") {
+        Some((_, rest)) => rest.split(')').next()?,
+        None => {
+            let reference = cell.rsplit_once("][")?.1.split(']').next()?;
+            let definition = format!("[{reference}]: ");
+            page.lines()
+                .find_map(|line| line.strip_prefix(&definition))?
+        }
+    };
+    Some(target.split_once('?')?.1)
+}
+
+fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
+    let mut pairs = query
+        .split(['&', '#'])
+        .filter_map(|pair| pair.split_once('='));
+    pairs.find_map(|(key, value)| (key == name).then_some(value))
+}
