@@ -8,6 +8,9 @@ use std::{env, fs};
 /// The file that defines which keys exist, relative to this crate.
 const ENGLISH_LOCALE: &str = "locales/en.json";
 
+/// The keys that a release had and that have no text any more, one per line.
+const REMOVED_KEYS: &str = include_str!("removed_keys.txt");
+
 /// The prefix of the keys that become variants of `Sentence`.
 const SENTENCE_PREFIX: &str = "told.";
 
@@ -21,7 +24,7 @@ fn main() {
     let texts: Texts = serde_json::from_str(&json)
         .unwrap_or_else(|error| panic!("cannot parse {ENGLISH_LOCALE}: {error}"));
     let out_dir = env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR");
-    let code = key_constants(&texts) + &sentence_enum(&texts);
+    let code = key_constants(&texts) + &removed_constants() + &sentence_enum(&texts);
     fs::write(Path::new(&out_dir).join("keys.rs"), code).expect("OUT_DIR is writable");
 }
 
@@ -35,6 +38,19 @@ fn key_constants(texts: &Texts) -> String {
         list += &format!("{key} ");
     }
     code + &format!("const LIST: &str = {list:?};\n")
+}
+
+/// Returns the source code of a deprecated constant for each removed key, so that programs that
+/// name it still compile.
+fn removed_constants() -> String {
+    let constant = |key| {
+        let attributes = "#[doc(hidden)]\n#[deprecated(note = \"its text was removed\")]";
+        format!(
+            "{attributes}\npub const {}: Key = Key({key:?});\n",
+            constant_name(key)
+        )
+    };
+    REMOVED_KEYS.lines().map(constant).collect()
 }
 
 /// Returns the source code of the `Sentence` enum and its methods.

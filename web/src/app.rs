@@ -39,6 +39,9 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
+/// How long background work may delay a frame.
+const WORK_MS_PER_FRAME: f64 = 12.0;
+
 /// The properties of the root component.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct AppProps {
@@ -161,6 +164,9 @@ impl Component for App {
                 self.apply(ctx, View::ToggleBlackScreen)
             }
             Msg::Key(action) => self.apply(ctx, action),
+            Msg::AnimationFrame(_) if self.store.background_work().is_some() => {
+                self.work_for_a_frame(ctx)
+            }
             Msg::AnimationFrame(at_ms) => self.on_animation_frame(ctx, at_ms),
             Msg::Dropped(dropped) => self.open_dropped(ctx, dropped),
             Msg::SpeakerRequest(request) => self.on_speaker_request(ctx, request),
@@ -276,6 +282,21 @@ impl App {
         changed
     }
 
+    /// Continues a search for one frame's share of time, and returns whether to redraw.
+    fn work_for_a_frame(&mut self, ctx: &Context<Self>) -> bool {
+        let (before, deadline) = (self.store.revision, js_sys::Date::now() + WORK_MS_PER_FRAME);
+        while let Some(work) = self
+            .store
+            .background_work()
+            .filter(|_| js_sys::Date::now() < deadline)
+        {
+            self.store.reduce(work);
+        }
+        // This forgets the frame that has just arrived, so that the next one can be requested.
+        self.clock.stop();
+        self.after_update(ctx, before, Vec::new())
+    }
+
     /// Advances playback, reports events to the host page, and returns whether to redraw. Most
     /// frames need no redraw, because the browser animates what is already drawn. While playback
     /// continues, a redraw is spread over several frames.
@@ -352,9 +373,10 @@ impl App {
         ))
     }
 
-    /// Requests animation frames while the app is playing and visible, and stops them otherwise.
+    /// Requests animation frames while the app is visible and is playing or has background work.
     fn update_clock(&mut self, ctx: &Context<Self>) {
-        if self.store.playback.playing && !self.is_hidden {
+        let is_busy = self.store.playback.playing || self.store.background_work().is_some();
+        if is_busy && !self.is_hidden {
             let link = ctx.link().clone();
             self.clock
                 .request_frame(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));

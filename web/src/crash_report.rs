@@ -72,6 +72,7 @@ fn describe(action: &Action) -> String {
         Action::Time(Time::Step) => "Step".to_owned(),
         Action::Time(_) => "Time".to_owned(),
         Action::Select(_) => "Select".to_owned(),
+        Action::Code(_) => "Code".to_owned(),
         Action::Client(_) => "Client".to_owned(),
         Action::Run(_) => "Run".to_owned(),
         Action::Study(_) => "Study".to_owned(),

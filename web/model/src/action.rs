@@ -4,14 +4,13 @@
 //! exhaustively, so a forgotten case does not compile.
 
 use crate::i18n::{Key, Locale};
-use crate::store::calls::CallChoice;
+use crate::store::calls::{Stride, Subject};
 use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Tab, Theme};
-use crate::store::run_to::Breakpoint;
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
 use crate::store::storage::SaveProblem;
@@ -27,6 +26,7 @@ pub use timeline::Direction;
 pub enum Action {
     Time(Time),
     Select(Select),
+    Code(Code),
     Client(Client),
     Command(Command),
     Run(Run),
@@ -73,14 +73,6 @@ pub enum Time {
         node: u64,
         stage: HostStage,
     },
-    /// Chooses the function that `RunTo` searches for.
-    SetBreakpoint(Breakpoint),
-    /// Jumps to the nearest step in which the chosen function runs.
-    RunTo {
-        direction: Direction,
-        /// Where a failed search of a long run continues. `None` means the current position.
-        from: Option<usize>,
-    },
     /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
     /// steps.
     Clicker(Direction),
@@ -116,8 +108,42 @@ pub enum Select {
     FieldRow { path: String, expand: Option<bool> },
     /// Moves this node to the next side in the partition editor.
     CycleSide(u64),
-    /// Pauses and selects a call in the Calls tab.
-    Call(CallChoice),
+}
+
+/// Actions of the source view and its search.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Code {
+    /// Pauses, seeks to `position` and shows the source of `subject`.
+    Open {
+        position: usize,
+        subject: Subject,
+    },
+    /// Shows the stand-in for a stage of the Ready loop that the current step belongs to.
+    OpenStage {
+        stage: HostStage,
+        direction: Option<Direction>,
+    },
+    /// Shows the call that queued the first message or entry of the current step's stage.
+    OpenOrigin,
+    /// Shows a field, such as `n1.trk`, in the Node tab.
+    OpenField(String),
+    /// Opens the run, step and call or field in the query of a link from the etcd map.
+    OpenExample(String),
+    Close,
+    /// Moves the cursor.
+    Move(Stride, Direction),
+    /// Shows or hides the folded lines.
+    ToggleFolds,
+    /// Opens the source and its search. With `None`, the search keeps its last query.
+    Search(Option<String>),
+    /// Expands the name with this index and selects one of its rows, or else its default row.
+    SelectResult {
+        name: usize,
+        row: Option<usize>,
+    },
+    /// Replays some more steps for the search.
+    ContinueSearch,
+    CloseSearch,
 }
 
 /// Actions that edit or send client requests.
@@ -315,8 +341,6 @@ pub enum View {
     ResizePanel(Option<u16>),
     /// Fetches a table of the inspector's texts if necessary, and shows it.
     LoadTexts(Table),
-    /// Shows or hides the earlier steps in the Calls tab.
-    ToggleEarlierCalls,
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.
@@ -344,8 +368,10 @@ pub enum View {
 /// A table of the inspector's texts, which is fetched on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Table {
-    /// The source of each traced function, by `FILE:LINE`. The site's build writes it.
+    /// The source of each traced function, by its name. The site's build writes it.
     Source,
+    /// The names that the search knows. The site's build takes them from the etcd map.
+    Names,
     /// The explanation of each traced function, by its name in the catalogue.
     Functions,
     /// The explanation of each field in the Node tab.
@@ -369,7 +395,9 @@ macro_rules! groups {
         }
     )* };
 }
-groups!(Time, Select, Client, Command, Run, Study, View, Export);
+groups!(
+    Time, Select, Code, Client, Command, Run, Study, View, Export
+);
 
 impl From<Input> for Action {
     fn from(input: Input) -> Self {
@@ -382,7 +410,12 @@ impl From<Input> for Action {
 pub enum Hover {
     Node(u64),
     Message(u64),
-    Cell { node: u64, index: u64 },
+    Cell {
+        node: u64,
+        index: u64,
+    },
+    /// The row of the call with this index, or of the selected call if the tree has the focus.
+    Call(Option<usize>),
 }
 
 /// Something to download, copy or open outside the app.

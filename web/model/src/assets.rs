@@ -1,12 +1,13 @@
 //! Assets that are fetched on demand: translations, scenario scripts, and the inspector's texts.
-use crate::action::{Action, Run, View};
+use crate::action::{Action, Code, Run, View};
 use crate::i18n::Locale;
+use crate::inspector_texts;
 use crate::store::Store;
 use crate::store::options::Options;
 use crate::store::saved_run::SavedText;
 use crate::store::scripts;
+use crate::store::search::example_options;
 use crate::store::setup::is_built_in_scenario;
-use crate::view_model::inspector_texts;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
 pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
@@ -18,6 +19,7 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
                 .then(|| inspector_texts::file(*table, store.locale()))
         }
         Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
+        Action::Code(Code::OpenExample(query)) => for_options(&example_options(query), None).pop(),
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;
             for_saved_run(&run.text)

@@ -1,10 +1,10 @@
 //! The keyboard shortcuts: the action of each key and its label in the shortcuts panel.
 use crate::action::{
-    Action, Client, Command, Direction, Panel, Run, Select, Shortcut, Study, Time, View, Zoom,
+    Action, Client, Code, Command, Direction, Panel, Run, Select, Shortcut, Study, Time, View, Zoom,
 };
 use crate::i18n::{Key, keys};
 use crate::store::Store;
-use crate::store::calls::CallChoice;
+use crate::store::calls::Stride;
 use crate::store::presentation::Presentation;
 use cluster::input::{Input, NetworkInput};
 
@@ -58,6 +58,10 @@ impl Binding {
                 "ArrowLeft" => "←",
                 "ArrowDown" => "↓",
                 "ArrowUp" => "↑",
+                "Shift+ArrowRight" => "Shift+→",
+                "Shift+ArrowLeft" => "Shift+←",
+                "Shift+ArrowDown" => "Shift+↓",
+                "Shift+ArrowUp" => "Shift+↑",
                 " " => "Space",
                 "-" => "−",
                 "Escape" => "Esc",
@@ -82,13 +86,14 @@ fn bind(label_key: Key, keys: &'static [&'static str], action: impl Into<Action>
 const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// Returns all bindings, grouped as in the shortcuts panel.
-pub fn groups() -> [BindingGroup; 4] {
+pub fn groups() -> [BindingGroup; 5] {
     let group = |heading_key, bindings| BindingGroup {
         heading_key,
         bindings,
     };
     [
         group(keys::KEYS_TIME, time_bindings()),
+        group(keys::KEYS_SOURCE, source_bindings()),
         group(keys::KEYS_NODES, node_bindings()),
         group(keys::KEYS_MESSAGES, message_bindings()),
         group(keys::KEYS_PAGE, app_bindings()),
@@ -109,16 +114,6 @@ fn time_bindings() -> Vec<Binding> {
             Time::Clicker(Direction::Previous),
         ),
         bind(keys::KEYS_BACK, &["ArrowLeft"], Time::Back),
-        bind(
-            keys::KEYS_NEXT_CALL,
-            &["ArrowDown"],
-            Select::Call(CallChoice::Adjacent(Direction::Next)),
-        ),
-        bind(
-            keys::KEYS_PREVIOUS_CALL,
-            &["ArrowUp"],
-            Select::Call(CallChoice::Adjacent(Direction::Previous)),
-        ),
         bind(keys::KEYS_PLAY, &[" "], Time::TogglePlay),
         bind(keys::KEYS_UNDO, &["Ctrl+z"], Run::Undo),
         bind(keys::KEYS_REDO, &["Ctrl+y", "Ctrl+Shift+z"], Run::Redo),
@@ -132,6 +127,43 @@ fn time_bindings() -> Vec<Binding> {
         bind(keys::KEYS_TIME_BIG, &["z"], View::ToggleTallTimeline),
         bind(keys::KEYS_ZOOM_IN, &[">"], View::ZoomTimeline(Zoom::In)),
         bind(keys::KEYS_ZOOM_OUT, &["<"], View::ZoomTimeline(Zoom::Out)),
+    ]
+}
+
+fn source_bindings() -> Vec<Binding> {
+    use Direction::{Next, Previous};
+    vec![
+        bind(keys::SEARCH_LABEL, &["/"], Code::Search(None)),
+        bind(
+            keys::SOURCE_INTO_NEXT,
+            &["ArrowDown"],
+            Code::Move(Stride::Into, Next),
+        ),
+        bind(
+            keys::SOURCE_INTO_BACK,
+            &["ArrowUp"],
+            Code::Move(Stride::Into, Previous),
+        ),
+        bind(
+            keys::SOURCE_OVER_NEXT,
+            &["Shift+ArrowDown"],
+            Code::Move(Stride::Over, Next),
+        ),
+        bind(
+            keys::SOURCE_OVER_BACK,
+            &["Shift+ArrowUp"],
+            Code::Move(Stride::Over, Previous),
+        ),
+        bind(
+            keys::SOURCE_OUT_NEXT,
+            &["Shift+ArrowRight"],
+            Code::Move(Stride::Out, Next),
+        ),
+        bind(
+            keys::SOURCE_OUT_BACK,
+            &["Shift+ArrowLeft"],
+            Code::Move(Stride::Out, Previous),
+        ),
     ]
 }
 
@@ -221,7 +253,9 @@ pub fn key_name(key: &str, modifiers: Modifiers) -> Option<String> {
         return None;
     }
     if !modifiers.ctrl_or_meta {
-        return Some(key.to_owned());
+        // Shift is part of any other key's value, as in `?`.
+        let has_shift = modifiers.shift && key.starts_with("Arrow");
+        return Some(format!("{}{key}", if has_shift { "Shift+" } else { "" }));
     }
     let shift = if modifiers.shift { "Shift+" } else { "" };
     let name = format!("Ctrl+{shift}{}", key.to_ascii_lowercase());
@@ -266,8 +300,10 @@ pub fn action(key: &str, focus: Focus) -> Option<Action> {
 /// its host page.
 pub fn is_applicable(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
-    if matches!(action, Action::Select(Select::Call(_))) {
-        return store.screen().shows_calls();
+    match action {
+        Action::Code(Code::Search(_)) => return store.screen().has_search(),
+        Action::Code(_) => return store.screen().source_layout().is_some(),
+        _ => {}
     }
     if !view.embed.is_embedded {
         return true;
@@ -279,6 +315,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
                 || selection.node.is_some()
                 || selection.message.is_some()
                 || view.shows_embedded_tabs
+                || store.screen().source_layout().is_some()
                 || !view.notices.list().is_empty()
         }
         Action::Study(_) => store.study.lesson.is_some(),

@@ -11,6 +11,7 @@
 pub mod action;
 pub mod assets;
 pub mod i18n;
+pub mod inspector_texts;
 pub mod keyboard;
 pub mod store;
 pub mod tenths;

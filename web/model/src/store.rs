@@ -18,6 +18,7 @@ pub mod compare;
 pub mod effect;
 pub mod embedding;
 pub mod event_filter;
+mod explanation;
 pub mod fields;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
@@ -29,24 +30,26 @@ pub mod log_check;
 pub mod notice;
 mod open;
 pub mod options;
+pub(crate) mod origin;
 pub mod partition;
 mod parts;
+pub(crate) mod past;
 pub mod path;
 pub mod playback;
 pub mod player;
 pub mod prefs;
 pub mod presentation;
 pub mod progress_changes;
-pub mod recent;
 pub mod run;
-pub mod run_to;
 pub mod saved_run;
 pub mod screen;
 pub mod scripts;
+pub mod search;
 pub mod selection;
 pub mod settings;
 pub mod setup;
 pub mod sizes;
+pub mod source;
 pub mod storage;
 #[cfg(test)]
 mod tests;
@@ -244,6 +247,7 @@ impl Store {
         let changed = match action {
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
+            Action::Code(code) => self.reduce_code(code),
             Action::Client(action) => {
                 let (client, mut commands) = self.client_and_commands();
                 client.reduce(&mut commands, action);

@@ -8,6 +8,7 @@ mod embedded;
 mod panels;
 mod presentation;
 mod side_panel;
+mod source;
 
 use crate::components::button::on_click;
 use crate::components::deferred::{Part, Redraw};
@@ -158,6 +159,7 @@ impl Layout<'_> {
             view.panel.is_some().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
+            self.store.screen().source_layout().map(|_| "has-source"),
             self.has_card_tabs().then_some("has-card-tabs"),
             self.has_three_columns().then_some("three-columns"),
             self.store.pending.is_some().then_some("is-loading"),
@@ -203,12 +205,17 @@ impl Layout<'_> {
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
-                        <div class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.redraw.part(Part::Text, self.side_column()) }</div>
+                        { self.source_page().unwrap_or_else(|| self.bench()) }
                         { self.redraw.part(Part::Timeline, self.footer()) }
                     }
                 </>
             },
         }
+    }
+
+    /// Renders the logs and the side panel.
+    fn bench(&self) -> Html {
+        html! { <div key="bench" class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.redraw.part(Part::Text, self.side_column()) }</div> }
     }
 
     /// Scrolls a narrow page back to the logs when the side panel changes, so that the effect of a
@@ -366,7 +373,9 @@ impl Layout<'_> {
     fn header(&self) -> view_model::header::HeaderVm {
         let mut vm =
             view_model::header::header(self.store.scene(), &self.store.study, &self.store.view);
-        if self.is_legend_crowded() && self.store.view.panel != Some(Panel::Library) {
+        let has_logs = self.store.view.panel != Some(Panel::Library)
+            && self.store.screen().source_layout().is_none();
+        if self.is_legend_crowded() && has_logs {
             vm.view_choices = menu::view_choices(self.store.scene());
         }
         vm

@@ -1,144 +1,201 @@
-//! The Calls tab: the controls, the tree of calls, and the selected call's source.
-
-mod scroller;
-mod source;
+//! The Calls tab: the tree of calls or the stages of the Ready loop, and the way into the source.
 
 use super::button::on_click;
-use super::handlers::filter_map_event;
+use super::handlers::{filter_map_event, on_hover};
 use super::load_texts::LoadTexts;
 use super::props::Props;
-use model::action::{Action, Direction, Select, Table, View};
-use model::i18n::keys;
-use model::store::calls::CallChoice;
-use model::view_model::calls::{CallRowVm, CallsVm};
-use scroller::{Target, use_scroller};
+use super::scroller::{Target, use_scroller};
+use model::action::{Action, Hover, Select, Table};
+use model::i18n::{Locale, keys};
+use model::view_model::calls::{CallRowVm, CallsVm, ChannelVm, StageRowVm, TreeSize};
+use model::view_model::style::{hue, hue_class};
 use std::sync::atomic::{AtomicU32, Ordering};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The indentation stops growing at this depth, so that deep calls keep room for their text.
 const MAX_INDENT: usize = 12;
-const SELECTED_CALL: Target = Target {
-    selector: "[aria-selected=true]",
-    margin: 22.0,
-};
-/// The wide margin shows the steps before this one when the list opens.
-const LAST_EARLIER_STEP: Target = Target {
-    selector: ".call--earlier:last-child",
-    margin: 72.0,
+const ACTIVE_ROW: Target = Target {
+    selector: ".is-active",
+    margin: 24.0,
 };
 
-/// Numbers the trees, because element ids must be unique even with several apps in one document.
-static TREE_COUNT: AtomicU32 = AtomicU32::new(0);
+static ELEMENT_COUNT: AtomicU32 = AtomicU32::new(0);
 
-/// Renders the Calls tab. `tools` are further controls for its top row.
-pub(crate) fn calls(props: Props<CallsVm>, tools: Html) -> Html {
+/// Returns a prefix for element ids, which must be unique even with several apps in one document.
+#[hook]
+pub(super) fn use_id_prefix() -> String {
+    let number = use_memo((), |()| ELEMENT_COUNT.fetch_add(1, Ordering::Relaxed));
+    format!("raftglass-row-{number}")
+}
+
+/// Renders the Calls tab.
+pub(crate) fn calls(props: &Props<CallsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let note = vm
-        .note
-        .as_ref()
-        .map(|note| html! { <p class="note" data-name="calls-note">{ note.clone() }</p> });
-    if vm.is_trace {
-        return note.unwrap_or_default();
-    }
-    let adjacent = |name: &'static str, key, arrow: &'static str, direction| {
-        let onclick = on_click(dispatch, Select::Call(CallChoice::Adjacent(direction)));
-        html! { <button type="button" class="button" data-name={name} title={props.text(key)} aria-label={props.text(key)} {onclick}>{ arrow }</button> }
-    };
-    let is_empty = vm.rows.is_empty() && vm.earlier.is_none();
     html! {
-        <div class={classes!("calls", is_empty.then_some("is-empty"))} data-name="calls">
+        <div class={classes!("calls", vm.is_empty().then_some("is-empty"))} data-name="calls">
             // The tab is open on many first visits, which should not pay for texts they do not
             // show.
-            if !is_empty {
+            if !vm.is_empty() {
                 <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
                 <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
+                <Tree ..props.with_vm(&props.vm) />
             }
-            <div class="calls__bar">
-                { adjacent("previous-call", keys::CALLS_PREVIOUS, "↑", Direction::Previous) }
-                { adjacent("next-call", keys::CALLS_NEXT, "↓", Direction::Next) }
-                <button type="button" class="button" data-name="earlier-calls" title={props.text(keys::CALLS_EARLIER_HELP)} aria-pressed={vm.earlier.is_some().to_string()}
-                    onclick={on_click(dispatch, View::ToggleEarlierCalls)}>{ props.text(keys::CALLS_EARLIER) }</button>
-                { tools }
-            </div>
-            <Tree ..props.with_vm(&props.vm) />
-            if let Some(note) = note {
-                { note }
+            if let Some(note) = &vm.note {
+                <p class="note" data-name="calls-note">{ note.clone() }</p>
+            }
+            if let Some(button) = &vm.button {
+                <button type="button" class="button go show-source" data-name="show-source" onclick={on_click(dispatch, button.action.clone())}>
+                    <span>{ button.label.clone() }{ " " }<code>{ button.function }</code></span><span aria-hidden="true">{ "›" }</span>
+                </button>
             }
         </div>
     }
 }
 
-/// Renders the earlier steps, the tree and the source, and keeps the selected call in view.
+/// A row of either kind, as the tree handles it.
+struct Item {
+    content: Html,
+    class: &'static str,
+    name: String,
+    depth: usize,
+    title: Option<&'static str>,
+    call: Option<usize>,
+    is_selected: bool,
+    action: Option<Action>,
+}
+
+/// Renders the rows and keeps the selected one in view. The tree takes the focus as a whole.
 #[component]
 fn Tree(props: &Props<CallsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let scroller = use_scroller();
-    let is_enlarged = use_state(|| false);
-    let number = *use_mut_ref(|| TREE_COUNT.fetch_add(1, Ordering::Relaxed)).borrow();
+    let (scroller, prefix) = (use_scroller(), use_id_prefix());
+    let calls = vm.rows.iter().map(|row| call_item(row, props.locale));
+    let items = Vec::from_iter(calls.chain(vm.stages.iter().map(stage_item)));
+    let selected = items.iter().position(|item| item.is_selected).unwrap_or(0);
+    // The arrow keys move through a summary without opening the source. They start again from the
+    // selected row when the rows change.
+    let moved = use_state(|| None);
+    let active = match &*moved {
+        Some((rows, at)) if *rows == props.vm => *at,
+        _ => selected,
+    };
     use_effect({
         let scroller = scroller.clone();
-        move || scroller.reveal(SELECTED_CALL).unwrap_or_default()
+        move || scroller.reveal(ACTIVE_ROW).unwrap_or_default()
     });
-    // This runs second, so a list that has just been opened comes into view.
-    use_effect_with(vm.earlier.is_some(), {
-        let scroller = scroller.clone();
-        move |_| scroller.reveal(LAST_EARLIER_STEP).unwrap_or_default()
-    });
-    let id = |row: &CallRowVm| format!("raftglass-call-{number}-{}", row.index);
-    let item = |row: &CallRowVm| {
-        html! {
-            <div id={id(row)} class="call" role="treeitem" aria-level={(row.depth + 1).to_string()} aria-selected={row.is_selected.to_string()}
-                data-call={row.name} title={row.explanation} onclick={on_click(dispatch, select(row))}>{ row_content(row) }</div>
+    let onkeydown = {
+        let (props, moved) = (props.with_vm(&props.vm), moved.clone());
+        let targets = Vec::from_iter(items.iter().map(|item| (item.call, item.action.clone())));
+        move |event: KeyboardEvent| {
+            let is_summary = props.vm.size == TreeSize::Summary;
+            let at = match event.key().as_str() {
+                "ArrowUp" if is_summary => active.saturating_sub(1),
+                "ArrowDown" if is_summary => (active + 1).min(targets.len() - 1),
+                "Home" => 0,
+                "End" => targets.len() - 1,
+                "Enter" => active,
+                _ => return,
+            };
+            event.prevent_default();
+            let (call, action) = targets[at].clone();
+            if is_summary && event.key() != "Enter" {
+                moved.set(Some((props.vm.clone(), at)));
+                props
+                    .dispatch
+                    .emit(Select::Hover(call.map(|call| Hover::Call(Some(call)))).into());
+            } else if let Some(action) = action {
+                props.dispatch.emit(action);
+            }
         }
     };
-    let earlier = |row: &CallRowVm| {
-        html! { <button type="button" class="call call--earlier" title={row.explanation} onclick={on_click(dispatch, select(row))}>{ row_content(row) }</button> }
-    };
-    let (first, last) = (vm.rows.first().map(select), vm.rows.last().map(select));
-    // The arrow keys are shortcuts of the whole app, so the tree only adds Home and End.
-    let onkeydown = filter_map_event(dispatch, move |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            "Home" => first.clone(),
-            "End" => last.clone(),
-            _ => None,
-        };
-        action.inspect(|_| event.prevent_default())
+    let onfocus = filter_map_event(dispatch, |event: FocusEvent| {
+        let by_keyboard = event
+            .target_unchecked_into::<Element>()
+            .matches(":focus-visible")
+            .ok()?;
+        by_keyboard.then(|| Select::Hover(Some(Hover::Call(None))).into())
     });
+    let row = |(at, item): (usize, Item)| {
+        let class = classes!("call", item.class, (at == active).then_some("is-active"));
+        html! {
+            <div id={format!("{prefix}-{at}")} {class} role="treeitem" aria-level={(item.depth + 1).to_string()} aria-selected={item.is_selected.to_string()}
+                aria-disabled={item.action.is_none().then_some("true")} data-call={item.name} title={item.title} onclick={item.action.map(|action| on_click(dispatch, action))}
+                onpointerenter={on_hover(dispatch, item.call.map(|call| Hover::Call(Some(call))))}>{ item.content }</div>
+        }
+    };
     html! {
-        <>
-            <div ref={scroller.pane} class={classes!("calls__tree", is_enlarged.then_some("is-collapsed"))}>
-                <div>
-                    <div class="calls__earlier">{ for vm.earlier.iter().flatten().map(earlier) }</div>
-                    if let Some(selected) = vm.rows.iter().find(|row| row.is_selected) {
-                        <div role="tree" tabindex="0" data-name="call-tree" aria-label={props.text(keys::CALLS_TREE)} aria-activedescendant={id(selected)} {onkeydown}>
-                            { for vm.rows.iter().map(item) }
-                        </div>
-                    }
-                </div>
-            </div>
-            if let Some(selected) = &vm.selected {
-                <source::SelectedCall call={props.with_vm(selected)} {is_enlarged} />
-            }
-        </>
+        <div ref={scroller.pane} class={classes!("calls__tree", (vm.size == TreeSize::Summary).then_some("is-summary"))} role="tree" tabindex="0" data-name="call-tree"
+            aria-label={props.text(keys::CALLS_TREE)} aria-activedescendant={format!("{prefix}-{active}")} {onkeydown} {onfocus}
+            onblur={dispatch.reform(|_| Select::Hover(None).into())} onpointerleave={on_hover(dispatch, None)}>
+            <div role="none">{ for items.into_iter().enumerate().map(row) }</div>
+        </div>
     }
 }
 
-fn select(row: &CallRowVm) -> Action {
-    let (position, index) = (row.position, row.index);
-    Select::Call(CallChoice::At { position, index }).into()
-}
-
-fn row_content(row: &CallRowVm) -> Html {
-    html! {
+fn call_item(row: &CallRowVm, locale: Locale) -> Item {
+    let content = html! {
         <>
-            <span class="call__node">{ row.node.clone() }</span>
-            <span class="code-indent">{ str::repeat(" ", row.depth.min(MAX_INDENT)) }</span>
-            <span class="call__text">
-                <b class={classes!(row.is_part.then_some("is-part"))}>{ row.name }</b>{ row.arguments.clone() }
-                if let Some(result) = &row.result {
-                    { " " }<span class="call__result">{ format!("→\u{a0}{result}") }</span>
-                }
+            <span class="call__node">
+                if let Some((node, term)) = &row.node { <b class={hue_class(hue(*term))}>{ node.clone() }</b> }
             </span>
+            <span class="call__indent">{ str::repeat(" ", row.depth.min(MAX_INDENT).saturating_sub(1)) }</span>
+            <span class={classes!("call__text", (!row.channels.is_empty()).then_some("has-channels"))}>
+                <b class={classes!(row.is_part.then_some("is-part"))}>{ row.name.clone() }</b>{ row.arguments.clone() }
+                { for row.channels.iter().map(channel) }
+            </span>
+            if row.is_stand_in { { stand_in_tag(locale) } }
+            if let Some(result) = &row.result { <span class="call__result">{ format!("→\u{a0}{result}") }</span> }
+            if let Some(change) = &row.change { <span class="call__result code-value is-change">{ change.clone() }</span> }
+        </>
+    };
+    Item {
+        content,
+        class: "",
+        name: row.name.clone(),
+        depth: row.depth,
+        title: row.explanation,
+        call: row.call,
+        is_selected: row.is_selected,
+        action: Some(row.action.clone()),
+    }
+}
+
+fn stage_item(row: &StageRowVm) -> Item {
+    let content = html! {
+        <>
+            <span class="call__node"><i class="call__ring"></i></span>
+            <span class="call__text"><b>{ row.name.clone() }</b></span>
+            <span class="call__result call__status">{ row.status.clone() }</span>
+        </>
+    };
+    Item {
+        content,
+        class: row.class,
+        name: row.name.clone(),
+        depth: 0,
+        title: None,
+        call: None,
+        is_selected: row.is_current,
+        action: row.action.clone(),
+    }
+}
+
+fn channel(vm: &ChannelVm) -> Html {
+    let text = format!(
+        "{}{}",
+        vm.channel.name(),
+        if vm.is_nil { "=nil" } else { "" }
+    );
+    html! {
+        <>
+            { " " }
+            if vm.is_taken { <mark class="channel">{ text }</mark> } else { <span class="channel">{ text }</span> }
         </>
     }
+}
+
+/// Renders the tag that marks simulator code.
+pub(super) fn stand_in_tag(locale: Locale) -> Html {
+    html! { <span class="stand-in">{ locale.get(keys::SOURCE_STAND_IN).into_owned() }</span> }
 }

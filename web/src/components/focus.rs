@@ -1,8 +1,9 @@
 //! Focus management. The focus moves into a panel when it opens and back when it closes, and to the
 //! heading of each new lesson card.
+use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
 use model::action::Panel;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
 
@@ -48,6 +49,40 @@ pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, sho
             focus_without_scrolling(&heading);
         }
     });
+}
+
+/// Focuses `target` when it appears, and the element that matches `fallback` when it disappears.
+/// Both happen only if the focused control has disappeared, so that no focus is taken away.
+#[hook]
+pub(super) fn use_focus_while_shown(target: NodeRef, fallback: &'static str) {
+    use_effect_with((), move |()| {
+        let target = target.cast::<Element>();
+        let app = target
+            .as_ref()
+            .and_then(|target| closest(target, ".raftglass"));
+        let restore = |element: Option<Element>| {
+            let is_lost = |it: &Element| focus_location(it) == FocusLocation::None;
+            if let Some(element) = element.filter(|it| is_lost(it) && is_user_action()) {
+                focus_without_scrolling(&element);
+            }
+        };
+        restore(target);
+        move || {
+            // The rest of the page is rendered after this component is removed.
+            let find = move || app?.query_selector(fallback).ok()?;
+            Timeout::new(0, move || restore(find())).forget();
+        }
+    });
+}
+
+/// Returns whether the user has just clicked or pressed a key. A page that has only loaded has had
+/// no focus to lose, and an embed must not take it from its host page.
+fn is_user_action() -> bool {
+    let property = |of: JsValue, name: &str| Reflect::get(&of, &name.into()).unwrap_or_default();
+    let path = ["navigator", "userActivation", "isActive"];
+    path.into_iter()
+        .fold(js_sys::global().into(), property)
+        .is_truthy()
 }
 
 /// How much of what follows a [`Reveal`] is scrolled into view, in CSS pixels.

@@ -1,11 +1,11 @@
 //! The narration: the headline with its explanation and suggestion, and the network faults.
 
-use super::button::{Button, on_click};
+use super::button::Button;
 use super::props::Props;
 use super::rich_text::rich_text;
-use model::action::{Action, Command, Panel, Run, View};
-use model::i18n::keys;
-use model::view_model::narration::NarrationVm;
+use model::action::{Action, Command, Run};
+use model::i18n::{Locale, keys};
+use model::view_model::narration::{NarrationVm, Offer};
 use model::view_model::rich_text::Segment;
 use yew::prelude::*;
 
@@ -23,25 +23,29 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
             if !vm.next.is_empty() {
                 <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
             }
-            if let Some(repeats) = &vm.next_input_note {
-                <p class="next-input"><span>{ repeats.clone() }</span>
-                    { Button::new("part", props.locale.get(keys::STORY_PART), "A", Run::Fork).render(&props.dispatch) }
-                </p>
-            }
+            if let Some(repeats) = &vm.next_input_note { <p class="next-input">{ repeats.clone() }</p> }
         </section>
     }
 }
 
-/// Renders a line that lists the network faults, with a button that heals them.
+/// Renders the one button below the narration.
+pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let button = match offer {
+        Offer::Fork => Button::new("part", locale.get(keys::STORY_PART), "A", Run::Fork),
+        Offer::Compare => Button::new(
+            "compare-rejection",
+            locale.get(keys::COMPARE_OFFER),
+            "›",
+            Run::CompareStrategies,
+        ),
+        Offer::Heal => Button::new("heal", locale.get(keys::DEED_HEAL), "H", Command::Heal),
+    };
+    html! { <div class="next-actions">{ button.render(dispatch) }</div> }
+}
+
+/// Renders a line that lists the network faults.
 pub(crate) fn faults(props: &Props<String>) -> Html {
-    html! {
-        <div class="faults-line">
-            <button type="button" class="faults-line__text" data-name="cuts" onclick={on_click(&props.dispatch, View::Open(Panel::Network))}>
-                <b>{ props.text(keys::APP_NETWORK) }</b>{ " " }<span>{ (*props.vm).clone() }</span>
-            </button>
-            { Button::new("heal", props.text(keys::DEED_HEAL), "H", Command::Heal).render(&props.dispatch) }
-        </div>
-    }
+    html! { <p class="faults-line" data-name="cuts"><b>{ props.text(keys::APP_NETWORK) }</b>{ " " }<span>{ (*props.vm).clone() }</span></p> }
 }
 
 /// Renders the headline in large type, optionally followed by an explanation and a button.

@@ -1,10 +1,10 @@
 //! The start page, and the actions that stay below the narration afterwards.
 
-use super::button::{Button, on_click};
+use super::button::on_click;
 use super::props::Props;
 use model::action::Run;
 use model::i18n::keys;
-use model::view_model::start::{NextActionsVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
+use model::view_model::start::{PreparationVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
 
 /// Renders the start page, which introduces Raftglass and offers a few ways to start.
@@ -53,31 +53,4 @@ pub(crate) fn preparation(props: &Props<PreparationVm>) -> Html {
 /// Renders the result of a start action or a caused rejection.
 pub(crate) fn outcome(text: String) -> Html {
     html! { <p class="start-outcome" data-name="start-outcome">{ text }</p> }
-}
-
-/// Renders the offer to compare, and the start actions as one row.
-pub(crate) fn next_actions(props: &Props<NextActionsVm>) -> Html {
-    let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let compare = Button::new(
-        "compare-rejection",
-        props.text(keys::COMPARE_OFFER),
-        "›",
-        Run::CompareStrategies,
-    );
-    let action = |vm: &StartActionVm| {
-        html! {
-            <button type="button" class="button" data-name={vm.name} title={vm.details.clone()} onclick={on_click(dispatch, vm.action.clone())}>{ vm.title.clone() }</button>
-        }
-    };
-    html! {
-        <div class="next-actions">
-            if vm.offers_comparison { { compare.render(dispatch) } }
-            if !vm.start_actions.is_empty() {
-                <div class="next-actions__start" role="group" aria-label={props.text(keys::START_AGAIN)}>
-                    <span aria-hidden="true">{ props.text(keys::START_AGAIN) }</span>
-                    { for vm.start_actions.iter().map(action) }
-                </div>
-            }
-        </div>
-    }
 }

@@ -208,8 +208,11 @@ fn navigates_within(element: &Element, key: &str) -> bool {
     match element.get_attribute("role").as_deref() {
         Some("tab" | "separator") => is_horizontal || is_jump,
         Some("option" | "slider") => is_vertical,
-        // Only the tree of calls takes the focus as a whole. Its arrow keys are the app's.
-        Some("tree") => is_jump,
+        // Only the tree of calls takes the focus as a whole. While the source is open, its arrow
+        // keys are the app's.
+        Some("tree") => {
+            is_jump || key == "Enter" || is_vertical && element.class_name().contains("is-summary")
+        }
         Some("treeitem") => is_horizontal || is_vertical || is_jump || matches!(key, "Enter" | " "),
         _ => is_vertical && can_scroll(),
     }

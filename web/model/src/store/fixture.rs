@@ -1,10 +1,12 @@
 //! Stores for tests. They step from event to event and have animations turned off.
 use super::Store;
+use super::calls::call_name;
 use super::lesson::LessonFiles;
 use super::options::Options;
 use super::prefs::{Motion, Prefs};
-use crate::action::{Action, Run, Time};
+use crate::action::{Action, Command, Run, Time};
 use crate::i18n::Key;
+use cluster::event::{Event, LogEvent};
 use course::lesson::Kind;
 
 impl Store {
@@ -83,5 +85,35 @@ pub fn lesson_files(id: &str) -> LessonFiles {
         kind: Kind::Lesson,
         script: file(Kind::Lesson.script()),
         texts: vec![("en".to_owned(), file("en.md"))],
+    }
+}
+
+/// Returns a store at the step of the start page's run in which n1 handles n3's rejection.
+pub fn at_backoff() -> Store {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    store.reduce(Command::Heal);
+    let is_backoff = |event: &Event| matches!(event, Event::Log(LogEvent::RejectHandled { .. }));
+    for _ in 0..200 {
+        store.reduce(Time::Step);
+        if store.run.timeline.events().iter().any(is_backoff) {
+            return store;
+        }
+    }
+    panic!("n3 rejects no MsgApp");
+}
+
+/// Visits every recorded step of the run.
+pub fn each_step(store: &mut Store, mut visit: impl FnMut(&Store)) {
+    for position in 1..=store.run.timeline.len() {
+        store.reduce(Time::Seek(position));
+        visit(store);
+    }
+}
+
+impl Store {
+    /// Returns the name of the selected call.
+    pub fn selected_name(&self) -> &'static str {
+        let selected = self.playback.selected_call(&self.run);
+        call_name(selected.expect("a call is selected").call())
     }
 }

@@ -216,7 +216,6 @@ impl Player<'_> {
     /// Resets everything derived from the timeline after a switch to another branch or position.
     pub(super) fn on_timeline_changed(&mut self) {
         self.run.update_notes_validity();
-        self.run.recent = Default::default();
         self.run.progress_changes = Default::default();
         self.run.comparison = Default::default();
         self.run.start_action = None;
@@ -285,6 +284,7 @@ impl Store {
             lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),
         };
         self.selection.select_leader(&self.run);
+        self.selection.source.is_open = false;
         self.player().show_position();
         self.refresh_comparison();
         before

@@ -4,11 +4,10 @@
 mod tests;
 
 use super::Store;
-use super::calls::call_name;
+use super::calls::{Subject, call_name, stand_in_for};
 use super::fields::vocabulary;
 use super::notice::{self, NoticeKind, NoticeText};
 use super::prefs::{Depth, Tab};
-use super::run_to::{Breakpoint, recorded_name};
 use crate::action::Direction;
 use crate::i18n::keys;
 use crate::store::player::Player;
@@ -17,6 +16,9 @@ use inspector::{catalogue, fields};
 use raft_core::NodeId;
 use script::{CallSelector, InspectorCue};
 use std::fmt::Write as _;
+
+/// The maximum number of steps in each direction that are searched for the call of a link.
+const MAX_SEARCHED_STEPS: usize = 10_000 + timeline::SEARCH_LIMIT;
 
 /// The options `tab`, `call` and `field`.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -52,7 +54,10 @@ impl Store {
     /// Opens the tab and selects the call and the field that the options ask for. Shows a warning
     /// for a call or a field that does not exist.
     pub(super) fn open_requested_inspection(&mut self) {
-        let inspection = self.view.requested_inspection.clone();
+        self.open_inspection(self.view.requested_inspection.clone());
+    }
+
+    pub(super) fn open_inspection(&mut self, inspection: Inspection) {
         let Some(tab) = inspection.open_tab() else {
             return;
         };
@@ -84,11 +89,18 @@ impl Store {
         if lesson.is_some_and(|it| !it.shows_tabs || it.anchor().position != self.position()) {
             return query;
         }
+        let call = self
+            .playback
+            .call_selector(&self.run)
+            .filter(|_| self.selection.source.is_open);
+        if let Some(call) = &call {
+            let _ = write!(query, "&call={call}");
+            if self.view.prefs.tab == Tab::Node {
+                query.push_str("&tab=node");
+            }
+        }
         let _ = match self.view.prefs.tab {
-            Tab::Calls => match self.playback.chosen_call_selector(&self.run) {
-                Some(call) => write!(query, "&call={call}"),
-                None => Ok(()),
-            },
+            Tab::Calls => Ok(()),
             Tab::Node => match (
                 self.screen().inspected_node(),
                 &self.selection.fields.selected,
@@ -111,35 +123,47 @@ pub struct Inspector<'a> {
 }
 
 impl Inspector<'_> {
-    /// Selects a call of the current step. If there is none and `may_move` is set, first moves to
-    /// the next step in which the function runs, or else to the previous one. Also sets *Run
-    /// to* to the function, if its list has it.
+    /// Shows the source of a call of the current step. `occurrence` counts from 0. Returns whether
+    /// there is such a call.
+    pub(crate) fn select_named_call(&mut self, name: &str, occurrence: usize) -> bool {
+        let found = self
+            .player
+            .run
+            .step_calls()
+            .calls
+            .named(name)
+            .nth(occurrence);
+        found
+            .map(|index| self.show_source(Subject::Call(index)))
+            .is_some()
+    }
+
+    /// Shows the source of a call of the current step. If there is none and `may_move` is set,
+    /// first moves to the next step in which the function runs, or else to the previous one.
     fn open_call(&mut self, call: &CallSelector, may_move: bool) -> Result<(), NoticeText> {
         let warning = |key| {
             let args = vec![("value", notice::excerpt(&call.to_string()))];
             NoticeText::new(NoticeKind::InvalidOption, key, args)
         };
         let known = catalogue::resolve(&call.function).ok_or_else(|| warning(keys::OPTION_CALL))?;
-        let (function, node) = (known.name, None);
-        if catalogue::FUNCTIONS.iter().any(|it| it.name == function) {
-            self.player.playback.breakpoint = Breakpoint { function, node };
-        }
-        let recorded = recorded_name(function, self.player.run.lab());
-        let select = |inspector: &mut Self| {
-            inspector.select_named_call(function, None, call.occurrence)
-                || inspector.select_named_call(recorded, None, call.occurrence)
-        };
-        if select(self) {
+        // A simulated host calls its own storage in place of `MemoryStorage`.
+        let stand_in = stand_in_for(known.name).filter(|_| self.player.run.lab().is_interactive());
+        let name = stand_in.unwrap_or(known.name);
+        name.clone_into(&mut self.selection.source.query);
+        if self.select_named_call(name, call.occurrence) {
             return Ok(());
         }
         let timeline = &mut self.player.run.timeline;
-        let find = |direction| Breakpoint { function, node }.find(timeline, direction);
-        let mut found = [Direction::Next, Direction::Previous]
-            .into_iter()
-            .filter_map(find);
-        if may_move && found.next().is_some() {
+        let mut moves = [Direction::Next, Direction::Previous].into_iter();
+        if may_move
+            && moves.any(|to| {
+                timeline
+                    .find_call(name, None, to, MAX_SEARCHED_STEPS)
+                    .is_some()
+            })
+        {
             self.player.show_position();
-            if select(self) {
+            if self.select_named_call(name, call.occurrence) {
                 return Ok(());
             }
         }
@@ -175,6 +199,14 @@ impl Inspector<'_> {
         Ok(())
     }
 
+    /// Shows a field that the search has found.
+    pub(super) fn show_field(&mut self, value: &str) {
+        self.player.run.calls.search = None;
+        if self.open_field(value, None).is_ok() {
+            self.prefs.tab = Tab::Node;
+        }
+    }
+
     /// Opens the tab and selects the call and the field of a lesson card. `raftglass check` has
     /// validated them, so a missing one is ignored.
     pub(super) fn follow_cue(&mut self, cue: &InspectorCue) {
@@ -186,7 +218,7 @@ impl Inspector<'_> {
             .as_ref()
             .filter(|_| cue.position == self.player.run.position())
         {
-            self.select_named_call(&call.function, None, call.occurrence);
+            self.select_named_call(&call.function, call.occurrence);
         }
         self.selection.fields.reveal(cue.field.clone());
         self.prefs.tab = tab;
@@ -194,8 +226,8 @@ impl Inspector<'_> {
 }
 
 impl Playback {
-    fn chosen_call_selector(&self, run: &RunState) -> Option<CallSelector> {
-        let selected = self.selected_call(run).filter(|call| call.is_chosen)?;
+    fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
+        let selected = self.selected_call(run)?;
         let function = call_name(selected.call());
         let before = selected.step.calls[..selected.index].iter();
         Some(CallSelector {

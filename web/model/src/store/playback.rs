@@ -6,7 +6,6 @@ mod tour;
 use super::Store;
 use super::options::Options;
 use super::prefs::{Depth, Motion};
-use super::run_to::Breakpoint;
 use crate::action::Time;
 use crate::store::RunState;
 use crate::store::player::Player;
@@ -114,8 +113,6 @@ pub struct Playback {
     pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<EventFilter>,
-    /// The function that *Run to* searches for.
-    pub breakpoint: Breakpoint,
     /// Set while a step or card change is being animated.
     target: Option<PlayTarget>,
     /// The remaining stops if playback is guided. They survive toggling play, but not a step.
@@ -176,9 +173,7 @@ impl Store {
             Time::NextMatch => self.player().seek_match(Direction::Next),
             Time::PrevMatch => self.player().seek_match(Direction::Previous),
             Time::RunToStage { node, stage } => self.player().run_to_stage(node, stage),
-            Time::RunTo { direction, from } => self.inspector().run_to_breakpoint(direction, from),
             Time::SetEventFilter(filter) => self.playback.event_filter = filter,
-            Time::SetBreakpoint(breakpoint) => self.playback.breakpoint = breakpoint,
             Time::Faster => self.playback.speed = Speed::new(exponent + 1),
             Time::Slower => self.playback.speed = Speed::new(exponent - 1),
             Time::SetSpeed(speed) => self.playback.speed = speed,
@@ -414,7 +409,7 @@ impl RunState {
 
     /// Returns the narration of the current step, with the reasons that are slow to verify.
     pub(crate) fn explain_step(&self, depth: Depth) -> story::StepDescription {
-        self.recent.explain(&self.timeline, depth)
+        self.explanation.get(&self.timeline, depth)
     }
 
     /// Returns the narration of the current step, without the reasons that are slow to verify.

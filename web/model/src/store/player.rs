@@ -30,10 +30,10 @@ pub struct Player<'a> {
 }
 
 impl Player<'_> {
-    /// Updates everything that depends on the step that led to the current position: the recent
-    /// steps, the Progress changes, the calls, the compared branch and the lesson's goal.
+    /// Updates everything that depends on the step that led to the current position: the
+    /// explanation, the Progress changes, the calls, the compared branch and the lesson's goal.
     pub(super) fn record_step(&mut self) {
-        self.run.record_step(self.depth);
+        self.run.record_step();
         self.playback.forget_fast_forward();
         if self.study.check_goal(self.run) {
             // The panel that the learner used would hide the card.

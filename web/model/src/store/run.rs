@@ -3,12 +3,11 @@
 use super::calls::CallsState;
 use super::commands::CausedRejection;
 use super::compare::Comparison;
+use super::explanation::Explanation;
 use super::history::UndoStack;
 use super::log_check::LogCheck;
 use super::options::Options;
-use super::prefs::Depth;
 use super::progress_changes::ProgressChanges;
-use super::recent::RecentSteps;
 use super::saved_run::SaveState;
 use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_scenario};
 use crate::action::StartAction;
@@ -23,7 +22,7 @@ pub struct RunState {
     pub setup: Setup,
     pub log_check: LogCheck,
     pub undo_stack: UndoStack,
-    pub recent: RecentSteps,
+    pub(super) explanation: Explanation,
     pub calls: CallsState,
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
@@ -64,7 +63,7 @@ impl RunState {
             timeline,
             setup,
             undo_stack: UndoStack::default(),
-            recent: RecentSteps::default(),
+            explanation: Explanation::default(),
             calls: CallsState::default(),
             progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
@@ -91,9 +90,9 @@ impl RunState {
     }
 
     /// Updates what is derived from the step that led to the current position.
-    pub(super) fn record_step(&mut self, depth: Depth) {
+    pub(super) fn record_step(&mut self) {
         let timeline = &self.timeline;
-        self.recent.record(timeline, depth);
+        self.explanation = Explanation::default();
         self.progress_changes
             .record(timeline.position(), timeline.events());
         self.calls.invalidate();

@@ -12,6 +12,22 @@ use crate::action::Panel;
 /// The minimum width at which an embed shows the network next to the logs.
 const MIN_NETWORK_WIDTH: f64 = 740.0;
 
+/// The minimum width at which the source is beside the diagram and the tabs.
+const MIN_SOURCE_COLUMNS_WIDTH: f64 = 1000.0;
+
+/// Where the source is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SourceLayout {
+    /// Beside a compact diagram and the tabs.
+    Columns,
+    /// Under the short tree, filling a small page.
+    Page,
+    /// Under the short tree, in the Calls tab of a lesson.
+    InTab,
+    /// Below the panes of an embed.
+    Below,
+}
+
 /// Answers questions about the screen, without giving access to the state behind them.
 #[derive(Clone, Copy)]
 pub struct Screen<'a> {
@@ -78,6 +94,39 @@ impl Screen<'_> {
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
         is_exploring && !self.view.embed.is_embedded && !self.view.presentation.presenting
+    }
+
+    /// Returns where the source is, or `None` if it is not on screen.
+    pub fn source_layout(&self) -> Option<SourceLayout> {
+        let view = self.view;
+        if !self.selection.source.is_open || view.panel.is_some() {
+            return None;
+        }
+        if self.study.lesson.is_some() {
+            return self.shows_calls().then_some(SourceLayout::InTab);
+        }
+        if view.embed.is_embedded && !view.presentation.presenting {
+            return view.shows_embedded_tabs.then_some(SourceLayout::Below);
+        }
+        let is_wide = view.sizes.page.width >= MIN_SOURCE_COLUMNS_WIDTH && !view.is_short();
+        Some(if is_wide {
+            SourceLayout::Columns
+        } else {
+            SourceLayout::Page
+        })
+    }
+
+    pub(crate) fn in_lesson(&self) -> bool {
+        self.study.lesson.is_some()
+    }
+
+    /// Returns whether the user can search for a function.
+    pub fn has_search(&self) -> bool {
+        let (view, lesson) = (self.view, self.study.lesson.as_ref());
+        !view.embed.is_embedded
+            && !view.presentation.presenting
+            && lesson.is_none_or(|lesson| lesson.shows_tabs)
+            && self.run.lab().recording().is_none()
     }
 
     /// Returns whether the Calls tab is on screen.

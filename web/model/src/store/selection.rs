@@ -2,6 +2,7 @@
 use super::fields::FieldSelection;
 use super::partition::Sides;
 use super::prefs::Tab;
+use super::source::SourceView;
 use super::{Store, replace};
 use crate::action::{Hover, Select};
 use crate::i18n::keys;
@@ -23,6 +24,7 @@ pub struct Selection {
     pub follower: Option<u64>,
     /// The selected field and the expanded branches of the Node tab.
     pub fields: FieldSelection,
+    pub source: SourceView,
     /// The sides assigned in the partition editor.
     pub sides: Sides,
 }
@@ -73,7 +75,6 @@ impl Store {
             Select::NextMessage => self.inspector().select_next_message(),
             Select::Hover(hover) => return replace(&mut self.selection.hovered, hover),
             Select::Follower(follower) => self.selection.follower = follower,
-            Select::Call(choice) => self.inspector().choose_call(choice),
             Select::Inspect(node) => {
                 self.selection
                     .inspect_node(&self.run, self.study.lesson.is_some(), node);

@@ -9,7 +9,7 @@ use super::presentation::Presentation;
 use super::setup::ScriptDraft;
 use super::sizes::{PanelWidth, Sizes};
 use super::{Store, replace, toggle};
-use crate::action::{Panel, View};
+use crate::action::{Code, Panel, Table, View};
 use crate::i18n::keys;
 use crate::store::effect::Effect;
 
@@ -37,8 +37,6 @@ pub struct ViewState {
     pub panel: Option<Panel>,
     /// Whether an embed shows the tabs, which the full app always does.
     pub shows_embedded_tabs: bool,
-    /// Whether the Calls tab lists the steps before the current one.
-    pub shows_earlier_calls: bool,
     /// The tab, call and field that the options ask for.
     pub requested_inspection: Inspection,
     pub script: ScriptDraft,
@@ -68,7 +66,6 @@ impl ViewState {
             embed: options.embed.clone(),
             panel: None,
             shows_embedded_tabs: false,
-            shows_earlier_calls: false,
             requested_inspection: options.inspection.clone(),
             script: ScriptDraft::default(),
             notices,
@@ -196,9 +193,12 @@ impl Store {
                     width.map(|width| width.clamp(min, max)),
                 )
             }
+            // A search that was typed before its names arrived starts again.
+            View::LoadTexts(Table::Names) if self.run.calls.search.is_some() => {
+                self.reduce_code(Code::Search(None))
+            }
             // The texts have been fetched by now, so they only need to be drawn.
             View::LoadTexts(_) => true,
-            View::ToggleEarlierCalls => toggle(&mut state.shows_earlier_calls),
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {
@@ -226,13 +226,20 @@ impl Store {
         }
     }
 
-    /// Closes or deselects the first of these that applies: the black screen, the panel, the tall
-    /// timeline, presentation mode, the message, an embed's tabs, the newest notice, the node.
+    /// Closes or deselects the first of these that applies: the black screen, the panel, the
+    /// source, the tall timeline, presentation mode, the message, an embed's tabs, the newest
+    /// notice, the node.
     fn escape(&mut self) -> bool {
-        let presentation = &mut self.view.presentation;
-        std::mem::take(&mut presentation.black_screen)
+        if std::mem::take(&mut self.view.presentation.black_screen)
             || self.view.panel.take().is_some()
-            || std::mem::take(&mut presentation.tall_timeline)
+        {
+            return true;
+        }
+        if self.screen().source_layout().is_some() {
+            return self.reduce_code(Code::Close);
+        }
+        let presentation = &mut self.view.presentation;
+        std::mem::take(&mut presentation.tall_timeline)
             || std::mem::take(&mut presentation.presenting)
             || self.selection.message.take().is_some()
             || std::mem::take(&mut self.view.shows_embedded_tabs)

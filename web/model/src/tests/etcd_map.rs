@@ -2,11 +2,11 @@
 //! of the inspector.
 use crate::action::{Table, Time};
 use crate::i18n::Locale;
+use crate::inspector_texts;
 use crate::store::Store;
 use crate::store::calls::call_name;
 use crate::store::fields::vocabulary;
 use crate::store::prefs::Tab;
-use crate::view_model::inspector_texts;
 use crate::view_model::node_tree::node_tree;
 use inspector::catalogue::{self, PARTS};
 use inspector::fields::{self, Change, Field};

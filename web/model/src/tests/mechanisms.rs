@@ -1,9 +1,10 @@
-//! Reaches each mechanism of etcd's raft with *Run to*, and checks the call or field that shows it.
-use crate::action::{Direction, Time};
+//! Reaches each mechanism of etcd's raft with the search, and checks the call or field that shows
+//! it.
+use crate::action::{Code, Time};
 use crate::store::Store;
+use crate::store::calls::Subject;
 use crate::store::fields::vocabulary;
 use crate::store::prefs::StopAt;
-use crate::store::run_to::Breakpoint;
 use inspector::fields::Value;
 use raft_core::{MessageType, NodeId};
 
@@ -56,7 +57,8 @@ enum Shown {
 }
 use Shown::{Call, Field};
 
-/// A mechanism, the mark from which to search, the function and node to run to, and what is shown.
+/// A mechanism, the mark from which to search, the function and node to search for, and what is
+/// shown.
 type Mechanism = (
     &'static str,
     &'static str,
@@ -136,13 +138,14 @@ fn every_mechanism_is_shown_in_the_step_where_it_happens() {
     let mut failures = Vec::new();
     for (name, mark, function, node, shown) in MECHANISMS {
         let mut store = store_at(mark);
-        let (node, direction, from) = (Some(node), Direction::Next, None);
-        store.reduce(Time::SetBreakpoint(Breakpoint { function, node }));
-        store.reduce(Time::RunTo { direction, from });
-        if !store.notice_keys().is_empty() {
+        store.search_for(&format!("{function} n{node}"));
+        let search = store.run.calls.search.as_ref().expect("the search is open");
+        let Some(hit) = search.tallies()[0].next.as_ref() else {
             failures.push(format!("{name}: {function} does not run"));
             continue;
-        }
+        };
+        let (position, subject) = (hit.position, Subject::Call(hit.index));
+        store.reduce(Code::Open { position, subject });
         let mismatches = shown.iter().filter_map(|shown| mismatch(&store, *shown));
         failures.extend(mismatches.map(|mismatch| format!("{name}: {mismatch}")));
     }

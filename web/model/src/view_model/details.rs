@@ -1,15 +1,12 @@
-//! The details in the Calls tab: the events of the step, and earlier headlines.
+//! The events of a step, which the Calls tab shows if the step has no calls.
 
-use super::labels::{self, Field, time};
+use super::labels::{self, Field};
 use super::message;
-use crate::action::{Action, Time};
 use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
 use crate::view_model::Scene;
 use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
 
-/// Number of earlier steps that are listed.
-const MAX_PAST: usize = 3;
 /// Events up to this weight are never listed among the other events of a step.
 const MAX_TRIVIAL_WEIGHT: u8 = 5;
 
@@ -22,25 +19,12 @@ pub struct DetailsVm {
     pub fields: Vec<Field>,
     /// The section of the Raft paper that explains the event.
     pub section: Option<String>,
-    /// Earlier steps, newest first.
-    pub past: Vec<RecentStepVm>,
-}
-
-/// An earlier step.
-#[derive(Clone, Debug, PartialEq)]
-pub struct RecentStepVm {
-    /// The virtual time in seconds.
-    pub time: String,
-    pub text: String,
-    /// Seeks to the step.
-    pub action: Action,
 }
 
 /// Builds the details. Only the etcd view has the minor events.
 pub fn details(scene: Scene) -> DetailsVm {
     let locale = scene.locale;
     let is_etcd_view = scene.depth == Depth::Etcd;
-    let past = recent_steps(scene);
     let timeline = &scene.run.timeline;
     // The events that separate two runs in a trace file did not happen in either run.
     let boundary = timeline.lab().recording().and_then(|it| it.run_boundary());
@@ -49,10 +33,7 @@ pub fn details(scene: Scene) -> DetailsVm {
         .get(boundary.map_or(0, |it| it.reset_events)..);
     let events = describe_events_in_order(locale, recorded.unwrap_or_default());
     let Some(main) = main_event(&events) else {
-        return DetailsVm {
-            past,
-            ..DetailsVm::default()
-        };
+        return DetailsVm::default();
     };
     let main_description = events[main].clone();
     let is_relevant =
@@ -71,7 +52,6 @@ pub fn details(scene: Scene) -> DetailsVm {
         },
         section: (!section.is_empty())
             .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),
-        past,
     }
 }
 
@@ -89,26 +69,4 @@ fn with_paper_names(scene: Scene, fields: Vec<Field>) -> Vec<Field> {
     // In a message, the paper's name for a field depends on the message type.
     message::renamed_fields(scene, &fields)
         .unwrap_or_else(|| fields.into_iter().map(rename).collect())
-}
-
-/// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
-/// last is kept.
-pub fn recent_steps(scene: Scene) -> Vec<RecentStepVm> {
-    let mut later_headline = None;
-    let steps = scene.run.recent.headlines.iter().rev();
-    steps
-        .filter(|(position, _)| *position < scene.position())
-        .filter(|(_, description)| {
-            later_headline.replace(description.headline) != Some(description.headline)
-        })
-        .take(MAX_PAST)
-        .map(|(position, description)| {
-            let at = time(scene.run.timeline.summary_at(*position).at_ms);
-            RecentStepVm {
-                time: at.trim_end_matches(" s").to_owned(),
-                text: description.headline_text(scene.locale),
-                action: Action::Time(Time::Seek(*position)),
-            }
-        })
-        .collect()
 }

@@ -3,8 +3,10 @@ use crate::action::Hover;
 use crate::i18n::{Key, Locale};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
+use crate::store::screen::SourceLayout;
 use crate::view_model::highlights::LessonHighlights;
 use crate::view_model::inspected::Inspected;
+use crate::view_model::source::involved_nodes;
 use ::story::running_nodes_by_term;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
@@ -100,6 +102,8 @@ pub struct DiagramContext<'a> {
     pub highlights: LessonHighlights,
     /// The entries and markers that the selection in the open tab refers to.
     pub inspected: Inspected,
+    /// The nodes that get a lane. `None` means all.
+    pub shown_nodes: Option<Vec<NodeId>>,
 }
 
 impl<'a> DiagramContext<'a> {
@@ -141,6 +145,8 @@ impl<'a> DiagramContext<'a> {
             presenting: store.view.presentation.presenting,
             in_lesson: store.study.lesson.is_some(),
             is_embedded: store.view.embed.is_embedded,
+            shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
+                .then(|| involved_nodes(store.scene(), &store.playback)),
             highlights: LessonHighlights::new(&store.study),
             inspected: Inspected::new(
                 store.scene(),

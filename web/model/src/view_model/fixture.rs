@@ -1,6 +1,9 @@
 //! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
 use super::diagram_context::{DiagramContext, EntrySource, logs_before_advance};
+use super::search::{self, SearchVm};
+use crate::action::Code;
 use crate::i18n::Locale;
+use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::selection::current_leader;
 use cluster::event::Event;
@@ -37,6 +40,7 @@ pub fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         is_embedded: false,
         highlights: Default::default(),
         inspected: Default::default(),
+        shown_nodes: None,
     }
 }
 
@@ -145,4 +149,25 @@ pub fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
         }
     }
     context
+}
+
+impl Store {
+    pub fn search_results(&self) -> SearchVm {
+        search::search(self.scene(), self.screen(), &self.selection.source)
+    }
+
+    /// Types a query and waits for the search to end.
+    pub fn search_for(&mut self, query: &str) -> SearchVm {
+        self.reduce(Code::Search(Some(query.to_owned())));
+        while let Some(work) = self.background_work() {
+            self.reduce(work);
+        }
+        self.search_results()
+    }
+
+    /// Types a query and presses Enter.
+    pub fn choose_result(&mut self, query: &str) {
+        let action = self.search_for(query).choose;
+        self.reduce(action.expect("a row is selected"));
+    }
 }

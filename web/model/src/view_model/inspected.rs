@@ -1,11 +1,10 @@
 //! The entries and markers that the diagram highlights because the selected call read or changed
 //! them, or because they show the selected field.
 
-use super::calls::source::FunctionText;
-use super::calls::syntax::{self, TokenKind};
-use super::{labels, node_tree};
-use crate::i18n::Locale;
-use crate::store::calls::{SelectedCall, call_name};
+use super::node_tree;
+use super::source::syntax::{self, TokenKind};
+use crate::action::Hover;
+use crate::store::calls::{Calls, FunctionText, call_name};
 use crate::store::playback::Playback;
 use crate::store::prefs::{Depth, Prefs, Tab};
 use crate::store::screen::Screen;
@@ -32,15 +31,15 @@ pub enum Target {
     Inflights,
 }
 
-/// The markers, each with its label and with the Rust field that holds it.
-const MARKERS: [(Target, &str, &str); 7] = [
-    (Target::Storage, "Storage", "storage"),
-    (Target::Unstable, "unstable", "unstable"),
-    (Target::Committed, "committed", "committed"),
-    (Target::Applied, "applied", "applied"),
-    (Target::Match, "Match", "matched"),
-    (Target::Next, "Next", "next"),
-    (Target::Inflights, "Inflights", "inflights"),
+/// The markers, each with the Rust field that holds it.
+const MARKERS: [(Target, &str); 7] = [
+    (Target::Storage, "storage"),
+    (Target::Unstable, "unstable"),
+    (Target::Committed, "committed"),
+    (Target::Applied, "applied"),
+    (Target::Match, "matched"),
+    (Target::Next, "next"),
+    (Target::Inflights, "inflights"),
 ];
 
 /// The files whose functions are methods of a marker, so that they never name it.
@@ -55,8 +54,8 @@ const MARKER_FILES: [(Target, &str); 3] = [
 pub struct Inspected(Vec<(NodeId, Target)>);
 
 impl Inspected {
-    /// Returns the highlights of the open tab. To stay simple, the Paper view has none for a call
-    /// that nobody chose.
+    /// Returns the highlights of the open tab. Outside a lesson, a call has them only while its row
+    /// has the pointer or the focus. In a lesson's Paper view, the default call has none.
     pub fn new(
         scene: Scene,
         screen: Screen,
@@ -67,15 +66,20 @@ impl Inspected {
         if prefs.tab == Tab::Node && screen.shows_tabs() {
             return Self::for_field(scene, screen, selection).unwrap_or_default();
         }
-        let is_shown = screen.shows_calls()
-            && !playback.is_between_stops()
-            && !playback.is_playing_freely(scene.run);
-        let selected = is_shown
-            .then(|| playback.selected_call(scene.run))
-            .flatten();
-        let selected = selected.filter(|call| call.is_chosen || scene.depth == Depth::Etcd);
-        selected
-            .map(|call| Self::for_call(scene, &call))
+        let is_passing = playback.is_between_stops() || playback.is_playing_freely(scene.run);
+        if !screen.shows_calls() || is_passing {
+            return Self::default();
+        }
+        let selected = || playback.selected_call(scene.run);
+        let index = match selection.hovered {
+            Some(Hover::Call(row)) => row.or_else(|| Some(selected()?.index)),
+            _ if screen.in_lesson() => selected()
+                .filter(|it| it.is_chosen || scene.depth == Depth::Etcd)
+                .map(|it| it.index),
+            _ => None,
+        };
+        index
+            .and_then(|index| Self::for_call(scene, &scene.run.step_calls().calls, index))
             .unwrap_or_default()
     }
 
@@ -95,11 +99,12 @@ impl Inspected {
     }
 
     /// Returns the entries in a call's arguments and result, and the markers that its lines use.
-    pub(crate) fn for_call(scene: Scene, selected: &SelectedCall) -> Self {
-        let (call, mut inspected) = (selected.call(), Self::default());
-        let peer = std::iter::once(call)
-            .chain(selected.callers())
-            .find_map(peer);
+    fn for_call(scene: Scene, calls: &Calls, index: usize) -> Option<Self> {
+        let (call, mut inspected) = (calls.get(index)?, Self::default());
+        let peer = [index]
+            .into_iter()
+            .chain(calls.callers(index))
+            .find_map(|at| peer(&calls[at]));
         // The indexes that a `Progress` works with refer to the follower's log.
         let is_progress = call.function.file.ends_with("progress.rs");
         let log = peer.filter(|_| is_progress).unwrap_or(call.node);
@@ -117,7 +122,7 @@ impl Inspected {
                 _ => inspected.add(call.node, target),
             }
         }
-        inspected
+        Some(inspected)
     }
 
     /// Highlights `target` in the lane of `node`.
@@ -138,24 +143,6 @@ impl Inspected {
             (id, Target::Entries(first, last)) if id == node => Some((first, last)),
             _ => None,
         })
-    }
-
-    /// Lists the highlights, for example `n3 entry 5, Match, Next`.
-    pub fn describe(&self, locale: Locale) -> String {
-        let mut lane = None;
-        let names = self.0.iter().map(|&(node, target)| {
-            let marker = MARKERS.iter().find(|(marker, ..)| *marker == target);
-            let name = match target {
-                Target::Entries(first, last) => labels::entries(locale, first, last),
-                _ => marker.map_or("", |(_, label, _)| label).to_owned(),
-            };
-            if lane.replace(node) == Some(node) {
-                name
-            } else {
-                format!("{} {name}", labels::node(node))
-            }
-        });
-        Vec::from_iter(names).join(", ")
     }
 
     /// Highlights the entries that a value refers to. Those after `last_index` are left out,
@@ -216,6 +203,6 @@ fn markers(call: &Call) -> Vec<Target> {
         .iter()
         .filter(is_in_file)
         .map(|(target, _)| *target);
-    let named = MARKERS.iter().filter(|(.., field)| fields.contains(field));
-    own.chain(named.map(|(target, ..)| *target)).collect()
+    let named = MARKERS.iter().filter(|(_, field)| fields.contains(field));
+    own.chain(named.map(|(target, _)| *target)).collect()
 }

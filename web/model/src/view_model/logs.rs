@@ -61,6 +61,9 @@ const MAX_ANIMATION_MS: f64 = 420.0;
 /// milliseconds. It is less than half of a typical message's delay.
 const MAX_ANIMATION_VIRTUAL_MS: f64 = 18.0;
 
+/// The number of lanes that fill the compact diagram beside the source. More lanes scroll.
+const COMPACT_LANES: usize = 2;
+
 /// Everything that the parts of the pane are laid out from.
 struct Layout<'m> {
     context: &'m DiagramContext<'m>,
@@ -124,9 +127,11 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
         (_, true) => ZoomRange::LARGE_TYPE,
         _ => ZoomRange::NORMAL,
     };
-    let mut geometry = Geometry::new(size, count, context.depth, zooms);
+    let is_compact = context.shown_nodes.is_some();
+    let fitted = if is_compact { COMPACT_LANES } else { count };
+    let mut geometry = Geometry::new(size, fitted, context.depth, zooms);
     // A lesson, an embed or a talk is about all of its nodes, so there they have to stay in view.
-    if !(context.in_lesson || context.is_embedded || context.presenting) {
+    if !(is_compact || context.in_lesson || context.is_embedded || context.presenting) {
         geometry = geometry.with_progress_numbers(size, count);
     }
     let widths = geometry.column_widths(longest_value_chars(context));

@@ -27,8 +27,21 @@ pub struct NarrationVm {
     pub suggests_step: bool,
     /// A note about the next recorded input, which playback will repeat.
     pub next_input_note: Option<String>,
+    /// The one button below the narration.
+    pub offer: Option<Offer>,
     /// Whether an invariant is violated.
     pub is_violation: bool,
+}
+
+/// An action that the narration offers. Only the first that applies is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offer {
+    /// Starts a branch, so that playback does not repeat the next recorded input.
+    Fork,
+    /// Compares the probe strategies on a backoff that is in progress or has just ended.
+    Compare,
+    /// Restores the links that are cut.
+    Heal,
 }
 
 /// Builds the narration for the current position.
@@ -80,6 +93,7 @@ pub fn narration(
     };
     let also = description.also().iter();
     let other_headlines = also.clone().map(|report| report.headline_text(locale));
+    let next_input = scene.run.next_recorded_input();
     NarrationVm {
         headline: render(description.headline),
         other_headlines: other_headlines.reduce(|all, next| format!("{all} {next}")),
@@ -87,10 +101,12 @@ pub fn narration(
         explanation,
         next,
         suggests_step: description.suggests_step,
-        next_input_note: scene
-            .run
-            .next_recorded_input()
-            .map(|input| locale.format(keys::STORY_REPEATS, args![input])),
+        offer: match () {
+            () if next_input.is_some() => Some(Offer::Fork),
+            () if scene.run.offers_comparison(scene.depth) => Some(Offer::Compare),
+            () => (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal),
+        },
+        next_input_note: next_input.map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
     }
 }

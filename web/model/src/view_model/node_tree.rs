@@ -12,10 +12,10 @@ use crate::store::view::ViewState;
 use crate::view_model::Scene;
 pub use stages::{StageButtonVm, StageVm};
 
-use super::inspector_texts;
 use super::labels::{self, Choice};
 use crate::action::{Select, Table};
 use crate::i18n::keys;
+use crate::inspector_texts;
 use crate::store::prefs::Depth;
 use cluster::view::NodeView;
 use inspector::fields::{self, Change, Field, Kind, Status, Target, Value};

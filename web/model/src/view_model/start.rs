@@ -1,5 +1,5 @@
-//! The start page, which replaces the narration until the user does something, and the actions that
-//! stay below the narration afterwards.
+//! The start page, which replaces the narration until the user does something, and the notes
+//! about its actions afterwards.
 
 use super::library;
 use crate::action::{Action, Client, Command, Panel, Run, StartAction, Study, View};
@@ -49,15 +49,6 @@ pub struct StartLinkVm {
     pub action: Action,
 }
 
-/// The actions below the narration.
-#[derive(Clone, Debug, PartialEq)]
-pub struct NextActionsVm {
-    /// Whether to offer the comparison of probe strategies.
-    pub offers_comparison: bool,
-    /// The start page's actions, in its run only.
-    pub start_actions: Vec<StartActionVm>,
-}
-
 /// The note above the narration that says what *Cause a rejection* did.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PreparationVm {
@@ -90,22 +81,6 @@ pub fn start(
         text: scene.text(text),
         actions,
         links: links(scene, study, saved_runs),
-    })
-}
-
-/// Builds the actions below the narration. Returns `None` if there are none.
-pub fn next_actions(scene: Scene, screen: Screen) -> Option<NextActionsVm> {
-    let (has_actions, offers_comparison) = (
-        screen.has_start_actions(),
-        scene.run.offers_comparison(scene.depth),
-    );
-    (has_actions || offers_comparison).then(|| NextActionsVm {
-        offers_comparison,
-        start_actions: if has_actions {
-            start_actions(scene)
-        } else {
-            Vec::new()
-        },
     })
 }
 
@@ -247,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn the_three_actions_stay_available_after_one_has_finished() {
+    fn the_start_page_has_three_actions_and_reports_when_one_has_finished() {
         let mut store = Store::with_options(&[("keys", "page")]);
         let actions = start(
             store.scene(),
@@ -271,12 +246,9 @@ mod tests {
             ),
             None
         );
-        let playing = next_actions(store.scene(), store.screen()).expect("the actions are shown");
-        assert!(outcome(store.scene()).is_none() && !playing.offers_comparison);
+        assert!(outcome(store.scene()).is_none());
         store.watch_playback();
-        let finished = next_actions(store.scene(), store.screen()).expect("the actions are shown");
-        assert!(outcome(store.scene()).is_some() && finished.offers_comparison);
-        assert_eq!(finished.start_actions, actions);
+        assert!(outcome(store.scene()).is_some());
     }
 
     #[test]
@@ -322,20 +294,11 @@ mod tests {
         assert_eq!(names(&actions), ["begin-propose"]);
         store.reduce(Time::Step);
         assert_eq!(
-            (
-                start(
-                    store.scene(),
-                    store.screen(),
-                    &store.study,
-                    &store.saved_runs
-                ),
-                next_actions(store.scene(), store.screen())
-            ),
-            (None, None)
+            start(store.scene(), store.screen(), &store.study, &[]),
+            None
         );
         let embed = Store::with_options(&[("scenario", "stale-tail"), ("controls", "none")]);
         let (scene, screen) = (embed.scene(), embed.screen());
         assert_eq!(start(scene, screen, &embed.study, &[]), None);
-        assert_eq!(next_actions(scene, screen), None);
     }
 }

@@ -28,6 +28,7 @@ impl Layout<'_> {
                     if self.shows(Pane::Logs) { { self.logs() } }
                     { self.redraw.part(Part::Text, self.embedded_side()) }
                 </div>
+                { self.source_below() }
                 if self.shows(Pane::Logs) { { for self.node_actions() } }
                 if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
                     { self.redraw.part(Part::Text, narration::caption(&self.narration, None, propose, self.dispatch)) }

@@ -23,11 +23,15 @@ impl Layout<'_> {
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 { self.impossible_logs_warning() }
-                <div class="bench">
-                    { self.logs() }
-                    if self.has_card_tabs() { { self.tabs() } } else { { for self.selected_message() } }
-                </div>
-                { self.redraw.part(Part::Text, self.text_band()) }
+                if let Some(source) = self.source_page() {
+                    { source }
+                } else {
+                    <div class="bench">
+                        { self.logs() }
+                        if self.has_card_tabs() { { self.tabs() } } else { { for self.selected_message() } }
+                    </div>
+                    { self.redraw.part(Part::Text, self.text_band()) }
+                }
                 <footer class="time">{ self.redraw.part(Part::Timeline, self.timeline()) }{ self.presenter_controls() }</footer>
             </>
         }

@@ -7,12 +7,15 @@ use crate::components::memo::memo;
 use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
 use crate::components::{
-    calls, checks, details, messages, narration, progress, quorum, requests, run_to, script, start,
-    tabs, trace,
+    calls, checks, details, messages, narration, progress, quorum, requests, script, start, tabs,
+    trace,
 };
 use model::i18n::keys;
 use model::store::prefs::Tab;
+use model::store::screen::SourceLayout;
 use model::view_model as vm;
+use model::view_model::calls::TreeSize;
+use model::view_model::narration::Offer;
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -49,32 +52,28 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders the narration at a fixed height, so that `below` stays in place from step to
-    /// step. Notices come last for the same reason.
+    /// Renders the narration with a minimum height, so that `below` rarely moves from step to step.
+    /// Notices come last for the same reason.
     fn narration_above(&self, below: Html) -> Html {
         let has_tabs = self.store.view.panel.is_none();
-        let has_output = has_tabs && self.has_output();
-        let actions =
-            vm::start::next_actions(self.store.scene(), self.store.screen()).filter(|_| has_tabs);
-        let offers_comparison = actions.as_ref().is_some_and(|it| it.offers_comparison);
         let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
-        let class = classes!(
-            "story-box",
-            has_output.then_some("has-output"),
-            (has_tabs && self.store.screen().has_start_actions()).then_some("has-start-actions"),
-            (has_tabs && !has_output && !offers_comparison).then_some("has-spare-row"),
-        );
+        let offer = self
+            .narration
+            .offer
+            .filter(|offer| has_tabs || *offer == Offer::Fork);
         html! {
             <>
-                <div {class}>
-                    <div class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
+                <div class="story-box">
+                    <div class="story">
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }
                         { for vm::start::outcome(self.store.scene()).map(start::outcome) }
-                        if has_output { { self.output() } }
                     </div>
-                    { for actions.map(|actions| memo(self.props(actions), start::next_actions)) }
+                    { for offer.map(|offer| narration::offer(offer, self.locale, self.dispatch)) }
                 </div>
+                if has_tabs && self.has_output() {
+                    <div class="story-output scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>{ self.output() }</div>
+                }
                 { below }
                 { self.notices() }
             </>
@@ -105,6 +104,8 @@ impl Layout<'_> {
     pub(super) fn tabs(&self) -> Html {
         let open = self.store.view.prefs.tab;
         let list = vm::tabs::tabs(self.store.scene(), self.store.view.prefs);
+        let is_presenting_source = self.store.view.presentation.presenting
+            && self.store.screen().source_layout().is_some();
         let label = list
             .iter()
             .find(|tab| tab.is_open)
@@ -112,8 +113,8 @@ impl Layout<'_> {
         html! {
             <div class="tabs">
                 { self.reveal() }
-                { memo(self.props(list), tabs::tab_list) }
-                <div key={open.as_str()} class="tab-panel scrolls" data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
+                if !is_presenting_source { { memo(self.props(list), tabs::tab_list) } }
+                <div key={open.as_str()} class={classes!("tab-panel", "scrolls", (open == Tab::Calls).then_some("has-calls"))} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
                     { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
                     { self.tab_content(open) }
                 </div>
@@ -160,40 +161,23 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders the calls and the details of the step. The Paper view starts with the details,
-    /// because its readers may not know etcd's source.
+    /// Renders the calls of the step, or its events if it has none.
     fn calls_tab(&self) -> Html {
-        let run_to = memo(
-            self.props(vm::run_to::run_to(self.store.scene(), &self.store.playback)),
-            run_to::run_to,
-        );
-        if self.store.playback.is_playing_freely(&self.store.run) {
-            // Nobody can read the calls and events of steps that pass this quickly.
-            let past = vm::details::recent_steps(self.store.scene());
-            return html! {
-                <div class="facts">
-                    { run_to }
-                    <p class="note" data-name="calls-note">{ self.store.text(keys::CALLS_PLAYING) }</p>
-                    { memo(self.props(past), details::recent_steps) }
-                </div>
-            };
-        }
-        let calls = calls::calls(
-            self.props(vm::calls::calls(
-                self.store.scene(),
-                &self.store.playback,
-                &self.store.view,
-            )),
-            run_to,
-        );
-        let details = memo(
-            self.props(vm::details::details(self.store.scene())),
-            details::details,
-        );
-        if self.is_etcd_view() {
-            html! { <>{ calls }{ details }if !self.has_output() { { self.output() } }</> }
-        } else {
-            html! { <>{ details }{ calls }</> }
+        let (scene, playback) = (self.store.scene(), &self.store.playback);
+        let size = match self.store.screen().source_layout() {
+            Some(SourceLayout::InTab) => return self.source_stack(),
+            Some(SourceLayout::Columns | SourceLayout::Below) => TreeSize::Full,
+            Some(SourceLayout::Page) | None => TreeSize::Summary,
+        };
+        let calls = vm::calls::calls(scene, playback, size);
+        // Nobody can read the events of steps that pass this quickly.
+        let has_events = calls.is_empty() && !playback.is_playing_freely(scene.run);
+        html! {
+            <>
+                if has_events { { memo(self.props(vm::details::details(scene)), details::details) } }
+                { memo(self.props(calls), calls::calls) }
+                if size == TreeSize::Summary && self.is_etcd_view() && !self.has_output() { { self.output() } }
+            </>
         }
     }
 

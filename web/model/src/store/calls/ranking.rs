@@ -1,11 +1,10 @@
 //! Chooses the call that says most about a step.
 
-use super::call_name;
+use super::{Calls, call_name, is_stand_in};
 use raft_core::calls::{Call, Value};
 
 /// The functions that decide what a step is about, most important first.
-const RANKING: [&str; 29] = [
-    "replayWAL",
+const RANKING: [&str; 26] = [
     "newRaft",
     "MaybeDecrTo",
     "restore",
@@ -31,8 +30,6 @@ const RANKING: [&str; 29] = [
     "handle_heartbeat_response",
     "bcastHeartbeat",
     "readyWithoutAccept",
-    "publishEntries",
-    "transport.Send",
     "step_proposal",
 ];
 
@@ -40,25 +37,26 @@ const RANKING: [&str; 29] = [
 const ONLY_IF_TRUE: [&str; 2] = ["raft.maybeCommit", "maybeSendSnapshot"];
 
 /// The functions that only pass their work on to another one.
-const DISPATCHERS: [&str; 5] = [
-    "serveChannels",
-    "Step",
-    "stepLeader",
-    "stepFollower",
-    "stepCandidate",
-];
+const DISPATCHERS: [&str; 4] = ["Step", "stepLeader", "stepFollower", "stepCandidate"];
+
+pub(crate) fn is_dispatcher(name: &str) -> bool {
+    DISPATCHERS.contains(&name)
+}
 
 /// Returns the index of the call that is selected unless the user chooses another, or `None` if
-/// there are no calls.
-pub(super) fn default_call(calls: &[Call]) -> Option<usize> {
+/// only simulator code ran.
+pub(super) fn default_call(calls: &Calls) -> Option<usize> {
     let rank = |call: &Call| {
         let name = call_name(call);
         let has_failed = ONLY_IF_TRUE.contains(&name) && call.result() == Some(&Value::Bool(false));
         let rank = RANKING.iter().position(|ranked| *ranked == name);
         rank.filter(|_| !has_failed)
-            .unwrap_or(RANKING.len() + usize::from(DISPATCHERS.contains(&name)))
+            .unwrap_or(RANKING.len() + usize::from(is_dispatcher(name)))
     };
-    (0..calls.len()).min_by_key(|index| rank(&calls[*index]))
+    let ported = calls
+        .listed()
+        .filter(|at| !is_stand_in(call_name(&calls[*at])));
+    ported.min_by_key(|index| rank(&calls[*index]))
 }
 
 #[cfg(test)]

@@ -65,7 +65,6 @@ impl Commands<'_> {
         self.player.run.timeline.seek(shared);
         let missing: Vec<Input> = notes.inputs.iter().skip(shared).collect();
         self.player.push_accepted(&missing);
-        self.player.run.recent = Default::default();
     }
 
     /// Closes the open panel and plays until the action has had its effect.

@@ -1,6 +1,6 @@
 //! Tests that options, shared links and lesson cards open the right tab, call and field.
 use super::*;
-use crate::action::{Action, Select, Study, Time, View};
+use crate::action::{Action, Select, Study, View};
 use crate::store::fixture::lesson_files;
 use crate::store::options::Options;
 
@@ -9,7 +9,7 @@ const SOURCE_LESSON: &str = "28-one-write-through-the-source";
 fn chosen_call(store: &Store) -> Option<String> {
     store
         .playback
-        .chosen_call_selector(&store.run)
+        .call_selector(&store.run)
         .map(|call| call.to_string())
 }
 
@@ -58,18 +58,6 @@ fn a_call_can_be_named_with_or_without_its_receiver() {
 }
 
 #[test]
-fn a_call_becomes_the_function_to_run_to() {
-    let store = Store::with_options(&[("call", "becomeLeader")]);
-    assert_eq!(
-        store.playback.breakpoint(&store.run).function,
-        "becomeLeader"
-    );
-    // The Run to list does not offer parts of functions.
-    let store = Store::with_options(&[("call", catalogue::PARTS[0].name)]);
-    assert_eq!(store.playback.breakpoint(&store.run), Breakpoint::default());
-}
-
-#[test]
 fn invalid_values_show_a_warning_and_keep_the_position() {
     for (name, value, key) in [
         ("tab", "source", keys::OPTION_CHOICE),
@@ -103,7 +91,7 @@ fn a_field_opens_an_embeds_tabs_in_the_view_that_has_it() {
 #[test]
 fn a_shared_link_restores_the_selection() {
     let mut store = Store::with_options(&[("call", "becomeLeader")]);
-    assert!(store.inspector().select_named_call("send", None, 1));
+    assert!(store.inspector().select_named_call("send", 1));
     assert_eq!(chosen_call(&reopened(&store)).as_deref(), Some("send:2"));
 
     store.reduce(View::OpenTab(Tab::Node));
@@ -154,13 +142,10 @@ fn a_card_selects_its_call_or_field() {
 }
 
 #[test]
-fn run_to_solves_the_exercise_of_the_source_lesson() {
+fn the_search_solves_the_exercise_of_the_source_lesson() {
     let mut store = lesson_at(SOURCE_LESSON, &[("mark", "goal")]);
     store.reduce(crate::action::Client::ProposeDraft);
-    let (function, node) = ("maybeAppend", Some(2));
-    store.reduce(Time::SetBreakpoint(Breakpoint { function, node }));
-    let (direction, from) = (Direction::Next, None);
-    store.reduce(Time::RunTo { direction, from });
+    store.choose_result("maybeAppend n2 [3..3]");
     assert!(
         store
             .study

@@ -193,6 +193,7 @@ impl Store {
         // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.is_user_selected = false;
         self.selection.message = None;
+        self.selection.source.is_open = false;
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
         // card still seeks to the end.
         if name == LEAVES_OUT && self.run.timeline.position() >= position {

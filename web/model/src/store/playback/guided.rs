@@ -245,8 +245,8 @@ impl Playback {
         match &self.last_stop {
             Some(last_stop) if self.playing && is_in_transit => last_stop.clone(),
             _ if !self.playing || self.is_holding() => run.explain_step(depth),
-            _ => (run.recent)
-                .cached_explanation(&run.timeline, depth)
+            _ => (run.explanation)
+                .cached(&run.timeline, depth)
                 .unwrap_or_else(|| run.describe_step(depth)),
         }
     }

@@ -1,6 +1,7 @@
 //! The order of the lanes. They are grouped by the sides of a partition, and ordered by id within
 //! each side.
 
+use super::COMPACT_LANES;
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
@@ -29,9 +30,16 @@ impl<'m> Rows<'m> {
             sides: Vec::new(),
             main_side,
         };
+        let shown = context.shown_nodes.as_deref();
+        // Further lanes of the compact diagram scroll, so there the acting node comes first.
+        let first = shown
+            .filter(|ids| ids.len() > COMPACT_LANES)
+            .map(|ids| ids[0]);
         for (side, group) in groups.iter().enumerate() {
-            rows.nodes
-                .extend(group.iter().map(|at| &context.nodes[*at]));
+            let mut nodes = Vec::from_iter(group.iter().map(|at| &context.nodes[*at]));
+            nodes.retain(|node| shown.is_none_or(|ids| ids.contains(&node.id)));
+            nodes.sort_by_key(|node| Some(node.id) != first);
+            rows.nodes.extend(nodes);
             rows.sides.resize(rows.nodes.len(), side);
         }
         rows

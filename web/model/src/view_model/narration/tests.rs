@@ -3,7 +3,7 @@ mod every_step;
 mod interaction;
 
 use super::*;
-use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
+use crate::action::{Client, Command, Run, Select, Shortcut, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::view_model::details::details;
@@ -270,34 +270,6 @@ fn a_proposal_forwarded_to_a_former_leader_may_be_lost() {
         expect![
             "n1 forwards x=1 to n3 in a MsgProp. | Only the leader can append new entries. n3 is no longer the leader, but n1 does not know that yet."
         ],
-    );
-}
-
-#[test]
-fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
-    let mut store = store(&[("speed", "8")]);
-    for action in [
-        Client::ProposeDraft.into(),
-        Action::from(Command::OnSelected(Shortcut::Crash)),
-    ] {
-        store.reduce(action);
-        store.reduce(Time::TogglePlay);
-        for _ in 0..10 {
-            store.reduce(Time::Elapsed(100.0));
-        }
-        store.playback.pause();
-    }
-    let past: Vec<_> = details(store.scene())
-        .past
-        .into_iter()
-        .map(|step| step.text)
-        .collect();
-    assert_text(
-        past.join("\n"),
-        expect![[r#"
-            x=1 survived the leader change: it is committed and is in n1’s log.
-            n1 becomes the leader in term 2, with 2 of 3 votes.
-            n1 starts an election for term 2."#]],
     );
 }
 

@@ -20,6 +20,7 @@ pub fn file(table: Table, locale: Locale) -> String {
     let language = if locale == Locale::ZH { "zh" } else { "en" };
     match table {
         Table::Source => format!("{DIRECTORY}source.json"),
+        Table::Names => format!("{DIRECTORY}names.json"),
         Table::Functions => format!("{DIRECTORY}functions.{language}.json"),
         Table::Fields => format!("{DIRECTORY}fields.{language}.json"),
     }
@@ -68,8 +69,10 @@ pub fn get(table: Table, locale: Locale, key: &str) -> Option<&'static str> {
 #[cfg(any(test, feature = "fixtures"))]
 fn read_from_repository(table: Table, file: &str) -> Texts {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    if table == Table::Source {
-        return site_sources::traced_functions::collect(&root).expect("the source is readable");
+    match table {
+        Table::Source => return site_sources::traced_functions::collect(&root).expect("readable"),
+        Table::Names => return site_sources::etcd_names::collect(&root).expect("readable"),
+        Table::Functions | Table::Fields => {}
     }
     let json = std::fs::read_to_string(root.join("static").join(file)).expect("the table exists");
     serde_json::from_str(&json).expect("the table maps strings to strings")

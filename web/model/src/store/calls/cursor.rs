@@ -1,0 +1,192 @@
+//! The cursor of the source view, and how it steps into, over and out of the calls of one step.
+
+use super::{Calls, FunctionText, main_change};
+use crate::action::Direction;
+use raft_core::calls::NoteKind;
+
+/// How far the cursor moves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stride {
+    /// To the adjacent line that ran, even in a callee.
+    Into,
+    /// To the adjacent line of the same call.
+    Over,
+    /// To the calling line.
+    Out,
+}
+
+/// A moment within a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cursor {
+    /// The index of the call in its step.
+    pub call: usize,
+    /// The index among the call's [stops](Calls::stops).
+    stop: usize,
+    /// How many of that stop's callees have returned.
+    returned: usize,
+}
+
+/// A visit to a line that has a value or a traced callee.
+pub struct Stop {
+    pub line: u32,
+    /// The calls that the line made, including lookups.
+    pub callees: Vec<usize>,
+}
+
+impl Calls {
+    /// Returns the stops of a call in the order in which they ran. There is at least one.
+    pub fn stops(&self, index: usize) -> Vec<Stop> {
+        let call = &self[index];
+        let (first_line, trail) = (call.function.first_line, &call.details().trail);
+        let exit = FunctionText::for_call(call).map_or(first_line, |text| text.exit_line(call));
+        let mut stops: Vec<Stop> = Vec::new();
+        let mut visit = |line, callee: Option<usize>| match stops.last_mut() {
+            Some(stop) if stop.line == line => stop.callees.extend(callee),
+            _ if call.is_folded(line) => {}
+            _ => stops.push(Stop {
+                line,
+                callees: Vec::from_iter(callee),
+            }),
+        };
+        let sites = self
+            .callees(index)
+            .filter_map(|at| Some((at, self[at].details().site?)));
+        let mut sites = sites.peekable();
+        let arguments = call.arguments().count();
+        for at in 0..=trail.len() {
+            while let Some((callee, site)) = sites.next_if(|(_, site)| site.after == at) {
+                visit(site.name.line, Some(callee));
+            }
+            match trail.get(at) {
+                Some(_) if at < arguments => visit(first_line, None),
+                Some(_) if at + 1 == trail.len() && call.result().is_some() => visit(exit, None),
+                Some(line) => visit(*line, None),
+                None => {}
+            }
+        }
+        if stops.is_empty() {
+            stops.push(Stop {
+                line: first_line,
+                callees: Vec::new(),
+            });
+        }
+        stops
+    }
+
+    /// Returns the stop at which a cursor is.
+    pub fn stop_at(&self, cursor: Cursor) -> Stop {
+        let mut stops = self.stops(cursor.call);
+        stops.swap_remove(cursor.stop.min(stops.len() - 1))
+    }
+
+    /// Returns the cursor at a call's last change, or else at its last condition or its last stop.
+    pub fn opening(&self, index: usize) -> Cursor {
+        let call = &self[index];
+        let mut conditions = call
+            .notes
+            .iter()
+            .filter(|note| note.kind == NoteKind::Condition);
+        let note = main_change(call).map(|change| change.after);
+        let note = note.or_else(|| conditions.rfind(|note| !call.is_folded(note.line)));
+        self.at_line(index, note.map(|note| note.line))
+    }
+
+    /// Returns the cursor at the last visit to a line, or else at the last stop of the call.
+    pub(crate) fn at_line(&self, call: usize, line: Option<u32>) -> Cursor {
+        let stops = self.stops(call);
+        let stop = stops.iter().rposition(|stop| Some(stop.line) == line);
+        Cursor {
+            call,
+            stop: stop.unwrap_or(stops.len() - 1),
+            returned: 0,
+        }
+    }
+
+    /// Returns the first or the last moment of a call, for a cursor that arrives in `direction`.
+    pub fn entrance(&self, call: usize, direction: Direction) -> Cursor {
+        match direction {
+            Direction::Next => Cursor {
+                call,
+                stop: 0,
+                returned: 0,
+            },
+            Direction::Previous => self.end_of_stop(call, self.stops(call).len() - 1),
+        }
+    }
+
+    /// Returns where a cursor moves, or `None` if it leaves the step.
+    pub fn advance(&self, cursor: Cursor, stride: Stride, direction: Direction) -> Option<Cursor> {
+        let Cursor {
+            call,
+            stop,
+            returned,
+        } = cursor;
+        let callees = self.entered_by(&self.stop_at(cursor));
+        let (callee, adjacent) = match direction {
+            Direction::Next => (Some(returned), Some(stop + 1)),
+            Direction::Previous => (returned.checked_sub(1), stop.checked_sub(1)),
+        };
+        let callee = callee.and_then(|at| callees.get(at));
+        let adjacent = adjacent.filter(|at| *at < self.stops(call).len());
+        match (stride, callee, adjacent) {
+            (Stride::Into, Some(callee), _) => Some(self.entrance(*callee, direction)),
+            (Stride::Into, _, Some(stop)) if direction == Direction::Previous => {
+                Some(self.end_of_stop(call, stop))
+            }
+            (Stride::Into | Stride::Over, _, Some(stop)) => Some(Cursor {
+                call,
+                stop,
+                returned: 0,
+            }),
+            _ => self.leave(call, direction),
+        }
+    }
+
+    /// Returns the adjacent outermost call, or the first or last one if `from` is `None`.
+    pub fn adjacent_outermost(&self, from: Option<usize>, direction: Direction) -> Option<usize> {
+        let mut outermost = self.listed().filter(|at| self[*at].depth == 0);
+        match direction {
+            Direction::Next => outermost.find(|at| from.is_none_or(|from| *at > from)),
+            Direction::Previous => outermost.rfind(|at| from.is_none_or(|from| *at < from)),
+        }
+    }
+
+    /// Returns the calling line after or before a call. An outermost call has none, so it is left
+    /// for the adjacent one.
+    fn leave(&self, index: usize, direction: Direction) -> Option<Cursor> {
+        let Some(call) = self.callers(index).next() else {
+            let adjacent = self.adjacent_outermost(Some(index), direction)?;
+            return Some(self.entrance(adjacent, direction));
+        };
+        let stops = self.stops(call);
+        let stop = stops
+            .iter()
+            .position(|stop| stop.callees.contains(&index))?;
+        let end = index + usize::from(direction == Direction::Next);
+        let returned = self
+            .entered_by(&stops[stop])
+            .partition_point(|at| *at < end);
+        Some(Cursor {
+            call,
+            stop,
+            returned,
+        })
+    }
+
+    fn end_of_stop(&self, call: usize, stop: usize) -> Cursor {
+        let returned = self.entered_by(&self.stops(call)[stop]).len();
+        Cursor {
+            call,
+            stop,
+            returned,
+        }
+    }
+
+    /// Returns the callees that stepping enters. Only a link opens a lookup.
+    fn entered_by(&self, stop: &Stop) -> Vec<usize> {
+        let callees = stop.callees.iter().copied();
+        callees
+            .filter(|at| !self[*at].details().is_lookup())
+            .collect()
+    }
+}

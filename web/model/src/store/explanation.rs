@@ -1,0 +1,29 @@
+//! Keeps the full explanation of the current step, whose forecasts are too slow to repeat for every
+//! redraw.
+use std::cell::RefCell;
+use story::StepDescription;
+use story::format::Depth;
+use timeline::Timeline;
+
+/// The explanation that was shown last, with its position and view.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Explanation(RefCell<Option<(usize, Depth, StepDescription)>>);
+
+impl Explanation {
+    /// Returns the explanation of the current step if it has been computed.
+    pub(super) fn cached(&self, timeline: &Timeline, depth: Depth) -> Option<StepDescription> {
+        let cached = self.0.borrow();
+        let (at, at_depth, explanation) = cached.as_ref()?;
+        ((*at, *at_depth) == (timeline.position(), depth)).then(|| explanation.clone())
+    }
+
+    /// Returns the description of the current step with its verified predictions and causes.
+    pub(super) fn get(&self, timeline: &Timeline, depth: Depth) -> StepDescription {
+        self.cached(timeline, depth).unwrap_or_else(|| {
+            let explanation = story::explain_step(timeline, depth);
+            self.0
+                .replace(Some((timeline.position(), depth, explanation.clone())));
+            explanation
+        })
+    }
+}

@@ -1,0 +1,176 @@
+//! The names that the search knows, and which of them a word matches.
+
+use crate::action::Table;
+use crate::i18n::Locale;
+use crate::inspector_texts;
+use crate::store::calls::Channel;
+use inspector::catalogue;
+use std::ops::Range;
+
+/// The maximum number of names in the results.
+const MAX_NAMES: usize = 6;
+/// The names that are offered before anything is typed.
+const STARTING_POINTS: [&str; 4] = ["MaybeDecrTo", "maybeAppend", "becomeLeader", "readyc"];
+/// The shortest start of a misspelled word that is still searched for.
+const MIN_STEM_CHARS: usize = 3;
+
+/// What a name refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Function,
+    Channel(Channel),
+    /// A field, with its path in the Node tab of its example.
+    Field(&'static str),
+}
+
+/// Another spelling of a name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Alias {
+    pub text: &'static str,
+    /// Whether this is the name in an older etcd, as opposed to the name in Rust.
+    pub is_older: bool,
+    /// The part that the word matched.
+    pub matched: Range<usize>,
+}
+
+/// A function, a channel or a field of etcd.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Name {
+    pub etcd: &'static str,
+    pub kind: Kind,
+    /// The older name if the word matched that, and otherwise the name in Rust.
+    pub alias: Alias,
+    /// The query of a link to a step that shows it. Empty if the simulator never calls it.
+    pub example: &'static str,
+}
+
+/// Returns the items of the table whose keys start with `prefix`, without it.
+fn items(prefix: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let table = inspector_texts::texts(Table::Names, Locale::EN)
+        .into_iter()
+        .flatten();
+    table.filter_map(move |(key, value)| Some((key.strip_prefix(prefix)?, value.as_str())))
+}
+
+fn all() -> Vec<Name> {
+    let name = |kind, row: &'static str| {
+        let mut cells = row.split('\t');
+        let mut cell = || cells.next().unwrap_or_default();
+        let (etcd, text, example) = (cell(), cell(), cell());
+        let alias = Alias {
+            text,
+            is_older: false,
+            matched: 0..0,
+        };
+        Name {
+            etcd,
+            kind,
+            alias,
+            example,
+        }
+    };
+    let mut names = Vec::from_iter(items("function ").map(|(_, row)| name(Kind::Function, row)));
+    for channel in Channel::ALL {
+        let function = names
+            .iter()
+            .find(|name| name.etcd == channel.functions()[0]);
+        names.extend(function.cloned().map(|function| Name {
+            etcd: channel.name(),
+            kind: Kind::Channel(channel),
+            alias: Alias {
+                text: "node.run",
+                ..function.alias
+            },
+            example: function.example,
+        }));
+    }
+    names.extend(items("field ").map(|(path, row)| name(Kind::Field(path), row)));
+    names
+}
+
+/// Returns the characters that count in a name, with their offsets. `::` counts as `.`.
+fn letters(name: &str) -> (String, Vec<usize>) {
+    let counts =
+        |(at, c): &(usize, char)| c.is_ascii() && *c != '_' && !name[*at..].starts_with("::");
+    let letter = |c: char| {
+        if c == ':' {
+            '.'
+        } else {
+            c.to_ascii_lowercase()
+        }
+    };
+    name.char_indices()
+        .filter(counts)
+        .map(|(at, c)| (letter(c), at))
+        .unzip()
+}
+
+/// Returns how well a name matches the letters of a word, where less is better, and which part.
+fn compare(name: &str, word: &str) -> Option<(usize, Range<usize>)> {
+    let (letters, offsets) = letters(name);
+    let start = letters.rfind(word).filter(|_| !word.is_empty())?;
+    let end = start + word.len();
+    let starts_part = start == 0 || letters[..start].ends_with('.');
+    let rank = match (starts_part, end == letters.len()) {
+        (true, true) => usize::from(start > 0),
+        (true, false) => 2,
+        (false, _) => 3,
+    };
+    Some((rank, offsets[start]..offsets[end - 1] + 1))
+}
+
+/// Returns the names that contain `word` in one of their spellings, the best first.
+pub(super) fn matching(word: &str) -> Vec<Name> {
+    let (word_letters, _) = letters(word);
+    let older = items("older ")
+        .filter_map(|(older, today)| Some((older, today, compare(older, &word_letters)?)));
+    let older = Vec::from_iter(older);
+    let resolved = catalogue::resolve(word).map(|function| function.name);
+    let rank = |mut name: Name| {
+        let rust = compare(name.alias.text, &word_letters);
+        let ranks = [compare(name.etcd, &word_letters), rust.clone()]
+            .into_iter()
+            .flatten();
+        let is_resolved = name.kind == Kind::Function && resolved == Some(name.etcd);
+        let mut rank = ranks
+            .map(|(rank, _)| rank)
+            .chain(is_resolved.then_some(1))
+            .min();
+        name.alias.matched = rust.map_or(0..0, |(_, matched)| matched);
+        for (text, today, (older_rank, matched)) in &older {
+            if *today == name.etcd && rank.is_none_or(|rank| *older_rank < rank) {
+                rank = Some(*older_rank);
+                name.alias = Alias {
+                    text,
+                    is_older: true,
+                    matched: matched.clone(),
+                };
+            }
+        }
+        let is_field = matches!(name.kind, Kind::Field(_));
+        // Go has pairs such as `Campaign` and `campaign`.
+        let differs = name.etcd != word;
+        Some(((rank?, differs, is_field, name.etcd.len()), name))
+    };
+    let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked
+        .into_iter()
+        .take(MAX_NAMES)
+        .map(|(_, name)| name)
+        .collect()
+}
+
+/// Returns names to offer if `word` matches none: those that match the longest start of it, or else
+/// some good starting points.
+pub(super) fn suggestions(word: &str) -> Vec<Name> {
+    let ends = word.char_indices().skip(MIN_STEM_CHARS).map(|(at, _)| at);
+    let mut similar = Vec::from_iter(ends)
+        .into_iter()
+        .rev()
+        .map(|end| matching(&word[..end]));
+    similar.find(|names| !names.is_empty()).unwrap_or_else(|| {
+        let first = |word| matching(word).into_iter().next();
+        STARTING_POINTS.into_iter().filter_map(first).collect()
+    })
+}

@@ -1,0 +1,231 @@
+//! Counts the calls of some names in a run, a few steps at a time. It spreads out from the current
+//! step in both directions, so the nearest hits come first.
+
+use super::names::{Kind, Name};
+use crate::store::calls::{Calls, Channel, call_name};
+use crate::store::run::RunState;
+use cluster::input::Input;
+use inspector::text;
+use raft_core::calls::Call;
+use timeline::lab::Lab;
+use timeline::{INPUT_LIMIT, SEARCH_LIMIT, Timeline};
+
+/// The number of steps that are replayed in each direction at a time.
+const STEPS_PER_TURN: usize = 16;
+/// The number of hits that are kept for each name.
+const MAX_HITS: usize = 3;
+
+/// A call that matches a name and the filter.
+#[derive(Clone, Debug)]
+pub struct Hit {
+    /// The position that its step leads to.
+    pub position: usize,
+    /// Its index among the calls of that step.
+    pub index: usize,
+    pub at_ms: u64,
+    pub call: Call,
+}
+
+/// What has been found for one name.
+#[derive(Clone, Debug)]
+pub struct Tally {
+    name: &'static str,
+    kind: Kind,
+    /// The number of calls in the recorded steps.
+    pub calls: usize,
+    /// How many of those pass the filter.
+    pub hits: usize,
+    /// How many of the hits are in the current step or before it.
+    pub past_hits: usize,
+    /// The hits nearest to the current step, the nearest first.
+    pub nearest: Vec<Hit>,
+    /// The first hit after the current step, which can be in a step that is not recorded yet.
+    pub next: Option<Hit>,
+}
+
+/// A copy of the simulator that is being replayed.
+struct Replay {
+    lab: Lab,
+    start: usize,
+    position: usize,
+    end: usize,
+}
+
+pub(super) struct Scan {
+    pub tallies: Vec<Tally>,
+    /// The words that a hit's text must contain, in lower case.
+    filters: Vec<String>,
+    /// The current position.
+    origin: usize,
+    /// The number of recorded steps.
+    recorded: usize,
+    /// Whether the first new step turns the virtual clock on, as stepping forward would.
+    starts_clock: bool,
+    /// Steps can only be replayed forward, so this takes one interval between checkpoints at a
+    /// time.
+    earlier: Option<Replay>,
+    later: Option<Replay>,
+}
+
+impl Scan {
+    pub(super) fn new(run: &RunState, names: &[Name], filters: Vec<String>) -> Self {
+        let (origin, recorded) = (run.position(), run.timeline.len());
+        let has_calls = names
+            .iter()
+            .any(|name| !matches!(name.kind, Kind::Field(_)));
+        let tally = |name: &Name| Tally {
+            name: name.etcd,
+            kind: name.kind,
+            calls: 0,
+            hits: 0,
+            past_hits: 0,
+            nearest: Vec::new(),
+            next: None,
+        };
+        Scan {
+            tallies: names.iter().map(tally).collect(),
+            filters,
+            origin,
+            recorded,
+            starts_clock: run.waits_for_clock(),
+            earlier: interval_before(&run.timeline, origin).filter(|_| has_calls),
+            later: has_calls.then(|| Replay {
+                lab: run.lab().clone(),
+                start: origin,
+                position: origin,
+                end: (recorded + SEARCH_LIMIT).min(INPUT_LIMIT).max(recorded),
+            }),
+        }
+    }
+
+    pub(super) fn has_filter(&self) -> bool {
+        !self.filters.is_empty()
+    }
+
+    pub(super) fn is_counted(&self) -> bool {
+        self.earlier.is_none()
+            && self
+                .later
+                .as_ref()
+                .is_none_or(|it| it.position >= self.recorded)
+    }
+
+    pub(super) fn is_finished(&self) -> bool {
+        self.earlier.is_none() && self.later.is_none()
+    }
+
+    pub(super) fn advance(&mut self, timeline: &Timeline) {
+        for _ in 0..STEPS_PER_TURN {
+            if let Some(mut replay) = self.earlier.take() {
+                let has_stepped = self.step(timeline, &mut replay);
+                self.earlier = if has_stepped {
+                    Some(replay)
+                } else {
+                    interval_before(timeline, replay.start)
+                };
+            }
+            if let Some(mut replay) = self.later.take() {
+                let lacks_next =
+                    |it: &Tally| it.next.is_none() && !matches!(it.kind, Kind::Field(_));
+                let is_needed =
+                    replay.position < self.recorded || self.tallies.iter().any(lacks_next);
+                self.later = (is_needed && self.step(timeline, &mut replay)).then_some(replay);
+            }
+        }
+    }
+
+    /// Replays one step and counts its calls. Returns `false` if there is none.
+    fn step(&mut self, timeline: &Timeline, replay: &mut Replay) -> bool {
+        let input = match timeline.inputs().get(replay.position) {
+            _ if replay.position == replay.end => return false,
+            Some(input) => input,
+            None if self.starts_clock && replay.position == self.recorded => {
+                Input::SetClock { on: true }
+            }
+            None => Input::Next,
+        };
+        if replay.position >= self.recorded && replay.lab.check(&input).is_err() {
+            return false;
+        }
+        let (_, calls) = Calls::record(|| replay.lab.apply(&input));
+        replay.position += 1;
+        for index in 0..calls.len() {
+            self.count(&calls, index, replay);
+        }
+        true
+    }
+
+    fn count(&mut self, calls: &Calls, index: usize, replay: &Replay) {
+        let (call, position, origin) = (&calls[index], replay.position, self.origin);
+        let is_recorded = position <= self.recorded;
+        let hit = || Hit {
+            position,
+            index,
+            at_ms: replay.lab.now_ms(),
+            call: call.clone(),
+        };
+        for tally in &mut self.tallies {
+            let is_named = match tally.kind {
+                Kind::Function => call_name(call) == tally.name,
+                Kind::Channel(channel) => {
+                    replay.lab.is_interactive() && Channel::for_call(calls, index) == Some(channel)
+                }
+                Kind::Field(_) => false,
+            };
+            tally.calls += usize::from(is_named && is_recorded);
+            if !is_named || !passes(&self.filters, call) {
+                continue;
+            }
+            if position > origin && tally.next.is_none() {
+                tally.next = Some(hit());
+            }
+            if is_recorded {
+                tally.hits += 1;
+                tally.past_hits += usize::from(position <= origin);
+                let key = distance(origin, position, index);
+                let place = tally
+                    .nearest
+                    .partition_point(|it| distance(origin, it.position, it.index) < key);
+                if place < MAX_HITS {
+                    tally.nearest.insert(place, hit());
+                    tally.nearest.truncate(MAX_HITS);
+                }
+            }
+        }
+    }
+}
+
+/// Orders calls by their distance from the end of the step at `origin`.
+fn distance(origin: usize, position: usize, index: usize) -> (usize, usize) {
+    let within_step = if position > origin {
+        index
+    } else {
+        usize::MAX - index
+    };
+    (position.abs_diff(origin), within_step)
+}
+
+fn interval_before(timeline: &Timeline, end: usize) -> Option<Replay> {
+    let (start, lab) = timeline.replay_start(end.checked_sub(1)?);
+    Some(Replay {
+        lab,
+        start,
+        position: start,
+        end,
+    })
+}
+
+/// Returns whether the text of a call, such as `n3 Step(MsgApp …)`, contains all words.
+fn passes(filters: &[String], call: &Call) -> bool {
+    filters.is_empty() || {
+        let text = format!("n{} {}", call.node, text::signature(call)).to_lowercase();
+        filters
+            .iter()
+            .all(|word| match word.strip_prefix('n').map(str::parse::<u64>) {
+                // A message names both of its ends, so a node alone means the node that made the
+                // call.
+                Some(Ok(node)) => call.node == node,
+                _ => text.contains(word),
+            })
+    }
+}

@@ -1,0 +1,141 @@
+//! Tests the search as a user sees it: a query, and the rows that it offers.
+
+use super::*;
+use crate::action::{Client, Run};
+use crate::store::fixture::at_backoff;
+use crate::store::prefs::Tab;
+use expect_test::expect;
+
+/// Returns the results as text. The selected row starts with `>`.
+fn results(store: &mut Store, query: &str) -> String {
+    let mut lines = Vec::new();
+    for name in store.search_for(query).names {
+        lines.push(format!(
+            "{} ({}): {}",
+            name.name,
+            name.alias.concat(),
+            name.count
+        ));
+        lines.extend(name.earlier);
+        for row in name.rows {
+            let place = row.place.map(|(time, node)| format!("{time} {node} "));
+            lines.push(format!(
+                "{} {}{}",
+                if row.is_selected { '>' } else { '|' },
+                place.unwrap_or_default(),
+                row.text
+            ));
+        }
+        lines.extend(name.later);
+    }
+    (lines.join("\n") + "\n")
+        .replace('\u{a0}', " ")
+        .replace('\u{2060}', "")
+}
+
+#[test]
+fn part_of_a_rust_name_lists_the_nearest_hits() {
+    expect![[r#"
+        findConflict (find_conflict): 4 calls
+        1 earlier
+        | 0.000 s n2 []
+        | 0.074 s n2 [7]
+        > 0.144 s n2 []
+        | Continue to the next call
+        findConflictByTerm (find_conflict_by_term): 2 calls
+    "#]]
+    .assert_eq(&results(&mut at_backoff(), "find_conf"));
+}
+
+#[test]
+fn further_words_filter_the_hits_of_a_channel() {
+    expect![[r#"
+        readyc (a case of node.run): 3 of 17
+        | 0.000 s n3 CommittedEntries [1–2]
+        | 0.276 s n3 HardState {Term 4, Vote None, Commit 2}, Messages 1, MustSync true
+        > 0.383 s n3 Messages 1
+        | Continue to the next call
+    "#]]
+    .assert_eq(&results(&mut at_backoff(), "readyc n3"));
+}
+
+#[test]
+fn older_names_lead_to_todays() {
+    let mut store = at_backoff();
+    for (older, today) in [
+        ("nextEnts", "nextCommittedEnts"),
+        ("prs", "trk"),
+        ("newReady", "readyWithoutAccept"),
+        ("ProbeSent", "MsgAppFlowPaused"),
+        ("optimisticUpdate", "SentEntries"),
+        ("stepWithWaitOption", "recvc"),
+    ] {
+        let names = store.search_for(older).names;
+        assert!(names[0].name.ends_with(today), "{older}: {}", names[0].name);
+    }
+    store.choose_result("prs");
+    assert_eq!(
+        (
+            store.view.prefs.tab,
+            store.selection.fields.selected.as_deref()
+        ),
+        (Tab::Node, Some("trk"))
+    );
+}
+
+#[test]
+fn continuing_runs_to_a_call_that_has_not_happened_yet() {
+    let mut store = Store::fresh();
+    store.reduce(Client::ProposeDraft);
+    let recorded = store.run.timeline.len();
+    store.choose_result("maybeAppend n2 [2..2]");
+    assert!(store.position() > recorded);
+    let call = store
+        .playback
+        .selected_call(&store.run)
+        .expect("it is selected");
+    assert_eq!(
+        (store.selected_name(), call.call().node),
+        ("maybeAppend", 2)
+    );
+}
+
+#[test]
+fn a_function_that_the_run_never_calls_opens_an_example_that_can_be_undone() {
+    let mut store = at_backoff();
+    let position = store.position();
+    store.choose_result("maybeSendSnapshot");
+    assert_eq!(store.selected_name(), "maybeSendSnapshot");
+    store.reduce(Run::Undo);
+    assert_eq!(store.position(), position);
+}
+
+#[test]
+fn no_query_is_a_dead_end() {
+    let mut store = at_backoff();
+    let long = "ü".repeat(5_000);
+    for query in [
+        "",
+        "  ",
+        "_",
+        "::",
+        "zzz",
+        "日志",
+        "maybeApend",
+        "send n9",
+        "send no-such-word",
+        &long,
+    ] {
+        assert!(store.search_for(query).choose.is_some(), "{query}");
+    }
+}
+
+#[test]
+fn counting_is_spread_over_frames_and_leaves_the_run_unchanged() {
+    let mut store = at_backoff();
+    let before = (store.position(), store.run.timeline.len());
+    store.reduce(Code::Search(Some("send".to_owned())));
+    assert!(store.search_results().names[0].count.contains('+'));
+    assert!(!store.search_for("send").names[0].count.contains('+'));
+    assert_eq!((store.position(), store.run.timeline.len()), before);
+}

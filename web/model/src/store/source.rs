@@ -1,0 +1,189 @@
+//! The source view: opening it, and moving its cursor from step to step.
+
+use super::Store;
+use super::calls::{Cursor, Stride, Subject, call_name, is_stand_in};
+use super::inspection::Inspector;
+use super::origin::{CallRef, Item, completed_stage};
+use super::past::Past;
+use super::prefs::{StopAt, Tab};
+use super::screen::SourceLayout;
+use crate::action::{Code, Direction};
+use cluster::view::HostStage;
+use timeline::Stop;
+
+/// The maximum number of consecutive steps without calls that the cursor skips.
+const MAX_SKIPPED_STEPS: usize = 50;
+
+/// The state of the source view that carries over to other steps.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SourceView {
+    pub is_open: bool,
+    pub shows_folds: bool,
+    /// The text of the search field.
+    pub query: String,
+}
+
+impl Store {
+    pub(super) fn reduce_code(&mut self, code: Code) -> bool {
+        match code {
+            Code::Open { position, subject } => self.inspector().open_source_at(position, subject),
+            Code::OpenStage { stage, direction } => self.inspector().open_stage(stage, direction),
+            Code::OpenOrigin => self.inspector().open_origin(),
+            Code::OpenField(field) => {
+                // In any other layout, the source would hide the Node tab.
+                self.selection.source.is_open =
+                    self.screen().source_layout() == Some(SourceLayout::Columns);
+                self.inspector().show_field(&field);
+            }
+            Code::OpenExample(query) => self.open_example(&query),
+            Code::Close => {
+                self.selection.source.is_open = false;
+                self.selection.hovered = None;
+                self.run.calls.chosen = None;
+                self.run.calls.search = None;
+            }
+            Code::Move(stride, direction) => self.inspector().move_cursor(stride, direction),
+            Code::ToggleFolds => self.selection.source.shows_folds ^= true,
+            Code::Search(query) => self.inspector().search(query),
+            Code::SelectResult { name, row } => {
+                if let Some(search) = &mut self.run.calls.search {
+                    (search.expanded, search.row) = (name, row);
+                }
+            }
+            Code::ContinueSearch => return self.run.continue_search(),
+            Code::CloseSearch => return self.run.calls.search.take().is_some(),
+        }
+        true
+    }
+}
+
+impl Inspector<'_> {
+    /// Pauses and opens the source view, which ends the start page and closes the open panel.
+    pub(super) fn open_source(&mut self) {
+        if !std::mem::replace(&mut self.selection.source.is_open, true) {
+            self.prefs.tab = Tab::Calls;
+            self.selection.hovered = None;
+        }
+        if self.player.study.lesson.is_some() {
+            self.prefs.tab = Tab::Calls;
+        }
+        self.player.playback.pause();
+        self.player.run.has_user_moved = true;
+        *self.player.panel = None;
+    }
+
+    /// Shows the source of something in the current step.
+    pub(super) fn show_source(&mut self, subject: Subject) {
+        self.open_source();
+        self.player.run.calls.chosen = Some(subject);
+        self.player.run.calls.search = None;
+    }
+
+    /// Shows the source of something in another step, which can be after the recorded ones.
+    fn open_source_at(&mut self, position: usize, subject: Subject) {
+        if position != self.player.run.position() {
+            if position > self.player.run.timeline.len() {
+                self.player.start_clock();
+            }
+            let timeline = &mut self.player.run.timeline;
+            timeline.seek(position);
+            while timeline.position() < position && timeline.step() {}
+            self.player.playback.seek_target = Some(position);
+            self.player.show_position();
+        }
+        self.show_source(subject);
+    }
+
+    fn open_origin(&mut self) {
+        let (run, step) = (&*self.player.run, self.player.run.step_calls());
+        let events = run.timeline.events();
+        let origin = step.before.as_ref().and_then(|before| {
+            let (node, _) = completed_stage(events)?;
+            let item = Item::first_of_stage(before, run.lab(), events)?;
+            item.origin(&mut Past::new(&run.timeline), node, step.position)
+        });
+        match origin {
+            Some(CallRef { position, index }) => {
+                self.open_source_at(position, Subject::Call(index))
+            }
+            None => self.open_source(),
+        }
+    }
+
+    /// Moves to a stage of the current step's node, unless `direction` is `None`, and shows the
+    /// function that performs it.
+    fn open_stage(&mut self, stage: HostStage, direction: Option<Direction>) {
+        let timeline = &self.player.run.timeline;
+        let Some((node, _)) = completed_stage(timeline.events()) else {
+            return;
+        };
+        match direction {
+            Some(Direction::Next) => self.player.run_to_stage(node, stage),
+            Some(Direction::Previous) => {
+                let found = Past::new(timeline).find(timeline.position(), &mut |step| {
+                    completed_stage(&step.events).filter(|done| *done == (node, stage))
+                });
+                if let Some((position, _)) = found {
+                    self.player.seek(position);
+                }
+            }
+            None => {}
+        }
+        let step = self.player.run.step_calls();
+        let Some(outermost) = step.calls.listed().next() else {
+            return;
+        };
+        // The stand-in for the loop only dispatches to that of the stage.
+        let mut stand_ins = step.calls.callees(outermost);
+        let own = stand_ins.find(|at| is_stand_in(call_name(&step.calls[*at])));
+        self.show_source(Subject::Call(own.unwrap_or(outermost)));
+    }
+
+    /// Moves the cursor. Past the outermost calls, it moves to the nearest step that has calls.
+    fn move_cursor(&mut self, stride: Stride, direction: Direction) {
+        self.player.playback.pause();
+        let step = self.player.run.step_calls();
+        let calls = &step.calls;
+        let enter = |call: Option<usize>| Some(calls.entrance(call?, direction));
+        let within_step = match (self.player.playback.subject(self.player.run), direction) {
+            (Some(Subject::Line(cursor)), _) => calls.advance(cursor, stride, direction),
+            (Some(Subject::Call(call)), _) => calls.advance(calls.opening(call), stride, direction),
+            (Some(Subject::Root(call)), Direction::Next) if stride == Stride::Into => {
+                enter(Some(call))
+            }
+            (Some(Subject::Root(call)), _) => {
+                enter(calls.adjacent_outermost(Some(call), direction))
+            }
+            (Some(Subject::Function(_)), _) => enter(calls.adjacent_outermost(None, direction)),
+            (None, _) => None,
+        };
+        if let Some(cursor) = within_step.or_else(|| self.enter_adjacent_step(direction)) {
+            self.player.run.calls.chosen = Some(Subject::Line(cursor));
+        }
+    }
+
+    fn enter_adjacent_step(&mut self, direction: Direction) -> Option<Cursor> {
+        // Ticks and heartbeats that change nothing are skipped, unless the step size stops at them.
+        let stop = match self.player.stop {
+            StopAt::Input | StopAt::Message | StopAt::Stage => Stop::Input,
+            StopAt::Headline | StopAt::Event | StopAt::Command => Stop::Event,
+        };
+        for _ in 0..MAX_SKIPPED_STEPS {
+            let before = self.player.run.position();
+            if direction == Direction::Next {
+                self.player.start_clock();
+                self.player.step_forward(stop);
+            } else {
+                self.player.step_back(stop);
+            }
+            if self.player.run.position() == before {
+                return None;
+            }
+            let step = self.player.run.step_calls();
+            if let Some(call) = step.calls.adjacent_outermost(None, direction) {
+                return Some(step.calls.entrance(call, direction));
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,269 @@
+//! The search field and its results.
+
+use super::calls::values::{arguments, value_text};
+use super::{Scene, labels};
+use crate::action::{Action, Code};
+use crate::i18n::{self, args, keys};
+use crate::store::calls::{Subject, is_stand_in};
+use crate::store::fields::vocabulary;
+use crate::store::prefs::Depth;
+use crate::store::screen::Screen;
+use crate::store::search::{Hit, Kind, Name, Search, Tally, example_options};
+use crate::store::source::SourceView;
+use inspector::fields;
+
+/// The search field, with its results while it is open.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SearchVm {
+    pub query: String,
+    pub is_open: bool,
+    /// Says that no name matches, so that the names are only suggestions.
+    pub note: Option<String>,
+    pub names: Vec<NameVm>,
+    /// The actions of the up and down arrow keys.
+    pub previous: Option<Action>,
+    pub next: Option<Action>,
+    /// The action of the selected row.
+    pub choose: Option<Action>,
+}
+
+/// A name in the results.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NameVm {
+    pub name: &'static str,
+    pub is_stand_in: bool,
+    /// Another spelling: the text before the part that matched, that part, and the text after it.
+    pub alias: [String; 3],
+    /// The number of calls, or the kind of name.
+    pub count: String,
+    /// The rows of the expanded name. The other names have none.
+    pub rows: Vec<ResultVm>,
+    /// The numbers of hits before and after the listed ones, in words.
+    pub earlier: Option<String>,
+    pub later: Option<String>,
+    /// Expands the name.
+    pub action: Action,
+}
+
+/// A hit, or something else that the user can do with a name.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ResultVm {
+    /// The time and the node of a hit.
+    pub place: Option<(String, String)>,
+    pub text: String,
+    pub result: Option<String>,
+    pub is_selected: bool,
+    pub action: Action,
+}
+
+/// Builds the search.
+pub fn search(scene: Scene, screen: Screen, view: &SourceView) -> SearchVm {
+    let query = view.query.clone();
+    let Some(search) = &scene.run.calls.search else {
+        return SearchVm {
+            query,
+            ..SearchVm::default()
+        };
+    };
+    let names = search.names.iter().zip(search.tallies()).enumerate();
+    let mut names =
+        Vec::from_iter(names.map(|(at, (name, tally))| name_vm(scene, search, at, name, tally)));
+    let word = query
+        .split_whitespace()
+        .next()
+        .filter(|_| search.are_suggestions);
+    let mut vm = SearchVm {
+        is_open: true,
+        note: word.map(|word| scene.fill(keys::SEARCH_NO_NAME, args![word])),
+        ..SearchVm::default()
+    };
+    if let Some(expanded) = names.get_mut(search.expanded) {
+        let (name, tally) = (
+            &search.names[search.expanded],
+            &search.tallies()[search.expanded],
+        );
+        let default = add_hits(scene, expanded, tally);
+        expanded
+            .rows
+            .extend(offer(scene, screen, search, name, tally));
+        let (name, count) = (search.expanded, expanded.rows.len());
+        let selected = search.row.unwrap_or(default).min(count.saturating_sub(1));
+        if let Some(row) = expanded.rows.get_mut(selected) {
+            row.is_selected = true;
+            vm.choose = Some(row.action.clone());
+        }
+        let select = |name, row| Action::from(Code::SelectResult { name, row });
+        let (above, below) = (
+            selected.checked_sub(1),
+            Some(selected + 1).filter(|row| *row < count),
+        );
+        vm.previous = (above.map(|row| select(name, Some(row)))).or(name
+            .checked_sub(1)
+            .map(|name| select(name, Some(usize::MAX))));
+        vm.next = (below.map(|row| select(name, Some(row))))
+            .or((name + 1 < search.names.len()).then(|| select(name + 1, Some(0))));
+    }
+    SearchVm { query, names, ..vm }
+}
+
+fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally) -> NameVm {
+    let (text, matched) = (name.alias.text, name.alias.matched.clone());
+    // The type is left out where etcd's name has none, unless it is what matched.
+    let start = text
+        .rfind("::")
+        .filter(|_| !name.etcd.contains('.'))
+        .map_or(0, |at| at + 2);
+    let (start, matched) = if matched.is_empty() {
+        (start, start..start)
+    } else {
+        (start.min(matched.start), matched)
+    };
+    let prefix = match name.kind {
+        _ if name.alias.is_older => scene.text(keys::SEARCH_FORMERLY) + " ",
+        Kind::Channel(_) => scene.text(keys::SEARCH_CASE_OF) + " ",
+        _ => String::new(),
+    };
+    let more = if search.is_counted() { "" } else { "+" };
+    let (count, hits) = (tally.calls, tally.hits);
+    NameVm {
+        name: name.etcd,
+        is_stand_in: name.kind == Kind::Function && is_stand_in(name.etcd),
+        alias: [
+            prefix + &text[start..matched.start],
+            text[matched.clone()].to_owned(),
+            text[matched.end..].to_owned(),
+        ],
+        count: match name.kind {
+            Kind::Field(_) => scene.text(keys::SEARCH_FIELD),
+            _ if count == 0 && search.is_counted() => scene.text(keys::SEARCH_NO_CALLS),
+            _ if search.has_filter() => scene.fill(keys::SEARCH_FILTERED, args![hits, count, more]),
+            _ => scene.fill(keys::SEARCH_CALLS, args![count, more]),
+        },
+        rows: Vec::new(),
+        earlier: None,
+        later: None,
+        action: Code::SelectResult {
+            name: at,
+            row: None,
+        }
+        .into(),
+    }
+}
+
+/// Lists the nearest hits in the order in which they ran, and returns the row of the nearest.
+fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
+    let place = |hit: &Hit| (hit.position, hit.index);
+    let mut hits = Vec::from_iter(&tally.nearest);
+    hits.sort_by_key(|hit| place(hit));
+    let past = hits
+        .iter()
+        .filter(|hit| hit.position <= scene.position())
+        .count();
+    let count = |key, count: usize| (count > 0).then(|| scene.fill(key, args![count]));
+    vm.earlier = count(keys::SEARCH_EARLIER, tally.past_hits - past);
+    vm.later = count(
+        keys::SEARCH_LATER,
+        tally.hits - tally.past_hits - (hits.len() - past),
+    );
+    vm.rows.extend(hits.iter().map(|hit| {
+        let (text, result) = (arguments(&hit.call), hit.call.result().map(value_text));
+        // A call without arguments, such as `Ready`, is described by its result.
+        let (text, result) = match result {
+            Some(result) if text.is_empty() => (result.trim_matches(['{', '}']).to_owned(), None),
+            result => (text, result),
+        };
+        let place = Some((labels::time(hit.at_ms), labels::node(hit.call.node)));
+        ResultVm {
+            place,
+            text,
+            result,
+            is_selected: false,
+            action: open(hit),
+        }
+    }));
+    hits.iter()
+        .position(|hit| place(hit) == place(&tally.nearest[0]))
+        .unwrap_or(0)
+}
+
+fn open(hit: &Hit) -> Action {
+    Code::Open {
+        position: hit.position,
+        subject: Subject::Call(hit.index),
+    }
+    .into()
+}
+
+/// Returns the row after the hits. A name without hits always gets one once the search has ended.
+fn offer(
+    scene: Scene,
+    screen: Screen,
+    search: &Search,
+    name: &Name,
+    tally: &Tally,
+) -> Option<ResultVm> {
+    let is_listed = |next: &&Hit| {
+        tally
+            .nearest
+            .iter()
+            .any(|it| (it.position, it.index) == (next.position, next.index))
+    };
+    let field = match name.kind {
+        Kind::Field(path) => find_field(scene, screen, path),
+        _ => None,
+    };
+    let (text, action) = if let Some(field) = field {
+        (
+            scene.text(keys::SEARCH_SHOW_FIELD),
+            Code::OpenField(field).into(),
+        )
+    } else if let Some(next) = tally.next.as_ref().filter(|next| !is_listed(next)) {
+        (scene.text(keys::SEARCH_CONTINUE), open(next))
+    } else if tally.hits > 0 || !search.is_finished() {
+        return None;
+    } else if name.example.is_empty() {
+        let (position, subject) = (scene.position(), Subject::Function(name.etcd));
+        (
+            scene.text(keys::SEARCH_READ),
+            Code::Open { position, subject }.into(),
+        )
+    } else {
+        let text = match example_options(name.example).scenario {
+            Some(id) => scene.fill(
+                keys::SEARCH_OPEN_SCENARIO,
+                args![title = i18n::scenario_title(scene.locale, &id)],
+            ),
+            None => scene.text(keys::SEARCH_OPEN_EXAMPLE),
+        };
+        (text, Code::OpenExample(name.example.to_owned()).into())
+    };
+    Some(ResultVm {
+        place: None,
+        text,
+        result: None,
+        is_selected: false,
+        action,
+    })
+}
+
+/// Returns a node that has a field, and the field's path there, such as `n1.trk.Progress.2.Next`.
+/// The numbers in `example` can differ. The node of the Node tab is preferred.
+fn find_field(scene: Scene, screen: Screen, example: &str) -> Option<String> {
+    let shape = |path: &str| path.replace(|c: char| c.is_ascii_digit(), "");
+    let nodes = scene.lab().node_summaries().into_iter().map(|node| node.id);
+    // A lesson chooses its own view.
+    let depths = Depth::ALL
+        .into_iter()
+        .filter(|depth| *depth == scene.depth || !screen.in_lesson());
+    screen
+        .inspected_node()
+        .into_iter()
+        .chain(nodes)
+        .find_map(|node| {
+            let mut paths = depths
+                .clone()
+                .flat_map(|depth| fields::paths(scene.lab(), node, vocabulary(depth)));
+            let path = paths.find(|path| shape(path) == shape(example))?;
+            Some(format!("n{node}.{path}"))
+        })
+}

@@ -1,0 +1,203 @@
+//! The source pane: a function with the lines that ran, or the `select` of `node.run`.
+
+mod lines;
+mod select;
+pub mod syntax;
+#[cfg(test)]
+mod tests;
+mod values;
+
+pub use lines::{LineVm, PieceVm};
+pub use select::{CaseVm, SelectVm};
+pub use values::ValueVm;
+
+use super::calls::{ROOT, empty_note};
+use super::{Scene, labels};
+use crate::action::{Action, Code, Table};
+use crate::i18n::{args, keys};
+use crate::inspector_texts;
+use crate::store::calls::{
+    Cursor, FunctionText, StepCalls, Subject, call_name, is_stand_in, port_of,
+};
+use crate::store::playback::Playback;
+use crate::store::source::SourceView;
+use cluster::event::{Event, NetworkEvent};
+use inspector::catalogue::{self, GoFunction, Group};
+use lines::Listing;
+use raft_core::NodeId;
+use raft_core::calls::Value;
+
+/// The place of `node.run` in etcd.
+const NODE_RUN: GoFunction = GoFunction {
+    name: ROOT,
+    group: Group::Dispatch,
+    file: "node.go",
+    line: 343,
+};
+
+/// The content of the source pane.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SourceVm {
+    /// The qualified Rust name, such as `Raft::step`.
+    pub title: &'static str,
+    /// The path of the Rust file, or empty.
+    pub file: &'static str,
+    pub is_stand_in: bool,
+    /// The label of the link that shows or hides the folded lines, if there are any.
+    pub folds: Option<String>,
+    /// The label and the URL of the link to the Go source.
+    pub go_link: Option<(String, String)>,
+    pub body: Body,
+    pub footer: String,
+    /// The label and the action of the link from a stand-in to the port.
+    pub port: Option<(String, Action)>,
+    /// Describes the line at the cursor, for screen readers.
+    pub announcement: String,
+}
+
+/// What is between the header and the footer.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Body {
+    /// The lines of a function. The first one is its signature.
+    Lines(Vec<LineVm>),
+    Select(SelectVm),
+    /// Says why there is no call to show.
+    Note(String),
+    /// The source has not been fetched yet.
+    #[default]
+    Missing,
+}
+
+/// Builds the source pane.
+pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm {
+    let Some((step, subject)) = playback
+        .shown_calls(scene.run)
+        .zip(playback.subject(scene.run))
+    else {
+        let body = Body::Note(empty_note(scene, playback).unwrap_or_default());
+        return SourceVm {
+            body,
+            ..SourceVm::default()
+        };
+    };
+    let mut vm = match subject {
+        Subject::Root(outermost) => SourceVm {
+            title: ROOT,
+            go_link: Some(go_link(&NODE_RUN)),
+            body: Body::Select(select::select(scene, &step, outermost)),
+            footer: scene.text(keys::SELECT_ABOUT),
+            announcement: ROOT.to_owned(),
+            ..SourceVm::default()
+        },
+        Subject::Call(index) => call(scene, &step, step.calls.opening(index), view),
+        Subject::Line(cursor) => call(scene, &step, cursor, view),
+        Subject::Function(name) => {
+            let mut vm = frame(scene, name);
+            vm.body = FunctionText::named(name)
+                .map_or(Body::Missing, |text| Body::Lines(lines::unexecuted(text)));
+            vm.footer = format!("{} {}", scene.text(keys::SOURCE_NOT_RUN), vm.footer);
+            vm
+        }
+    };
+    if step.position != scene.position() && playback.is_playing_on() {
+        vm.footer = scene.text(keys::CALLS_LAST_STOP);
+    }
+    vm
+}
+
+/// Builds the header and the footer of the function with this name.
+fn frame(scene: Scene, name: &'static str) -> SourceVm {
+    let text = FunctionText::named(name);
+    let mut footer = inspector_texts::get(Table::Functions, scene.locale, name)
+        .unwrap_or_default()
+        .to_owned();
+    if is_stand_in(name) {
+        footer = format!(
+            "{} {footer}",
+            scene.fill(keys::SOURCE_IN_PLACE_OF, args![name])
+        );
+    }
+    SourceVm {
+        title: text.map_or(name, |text| text.name),
+        file: text.map_or("", |text| text.file),
+        is_stand_in: is_stand_in(name),
+        go_link: catalogue::find(name).map(go_link),
+        footer,
+        port: port_of(name).map(|name| {
+            let (position, subject) = (scene.position(), Subject::Function(name));
+            (
+                scene.fill(keys::SOURCE_PORT, args![name]),
+                Code::Open { position, subject }.into(),
+            )
+        }),
+        announcement: name.to_owned(),
+        ..SourceVm::default()
+    }
+}
+
+fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> SourceVm {
+    let call = &step.calls[cursor.call];
+    let name = call_name(call);
+    let mut vm = frame(scene, name);
+    let Some(text) = FunctionText::for_call(call) else {
+        return vm;
+    };
+    let listing = Listing::new(scene.locale, step, cursor, text);
+    let count = listing.folded_count();
+    let key = if view.shows_folds {
+        keys::SOURCE_HIDE_FOLDS
+    } else {
+        keys::SOURCE_SHOW_FOLDS
+    };
+    vm.folds = (count > 0).then(|| scene.fill(key, args![count]));
+    let lines = listing.lines(view.shows_folds);
+    if let Some(current) = lines.iter().find(|line| line.is_cursor) {
+        let (line, code) = (current.number, current.text());
+        vm.announcement = scene.fill(keys::SOURCE_AT, args![name, line, code]);
+    }
+    vm.body = Body::Lines(lines);
+    vm
+}
+
+fn go_link(function: &GoFunction) -> (String, String) {
+    // The directory is left out, so that the function's name fits beside the link.
+    let file = function.file.rsplit('/').next().unwrap_or_default();
+    (format!("{file}:{}", function.line), function.url())
+}
+
+/// Returns the nodes that acted in the shown step, followed by those that they exchanged messages
+/// with. If there are none, returns all nodes.
+pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
+    let mut involved = vec![scene.run.timeline.summary_at(scene.position()).node];
+    let step = playback
+        .shown_calls(scene.run)
+        .filter(|step| step.position == scene.position());
+    for call in step.iter().flat_map(|step| step.calls.iter()) {
+        involved.push(call.node);
+        if let Some(Value::Message(message)) = call.arguments().next() {
+            involved.extend([message.from, message.to]);
+        }
+    }
+    for event in scene.run.timeline.events() {
+        if let Event::Network(NetworkEvent::Sent { message }) = event {
+            involved.extend([message.from, message.to]);
+        }
+    }
+    let all = scene.lab().node_summaries().into_iter().map(|node| node.id);
+    let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
+    shown.sort_by_key(|id| *id != involved[0]);
+    if shown.is_empty() { others } else { shown }
+}
+
+/// Returns the line under the compact diagram, which names the nodes that it leaves out.
+pub fn diagram_caption(scene: Scene, playback: &Playback) -> String {
+    let involved = involved_nodes(scene, playback);
+    let all = scene.lab().node_summaries().into_iter().map(|node| node.id);
+    let others = Vec::from_iter(all.filter(|id| !involved.contains(id)));
+    let key = match others.len() {
+        0 => keys::SOURCE_AFTER_STEP,
+        1 => keys::SOURCE_AFTER_STEP_OTHER,
+        _ => keys::SOURCE_AFTER_STEP_OTHERS,
+    };
+    scene.fill(key, args![nodes = labels::nodes(scene.locale, &others)])
+}

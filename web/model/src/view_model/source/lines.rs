@@ -1,0 +1,243 @@
+//! The lines of a function, with their folds, links and values.
+
+use super::syntax::{TokenKind, tokens};
+use super::values::{self, ValueVm};
+use crate::action::{Action, Code};
+use crate::i18n::Locale;
+use crate::store::calls::{Cursor, FunctionText, StepCalls, Subject, call_name};
+use raft_core::calls::Call;
+use raft_core::calls::source::Place;
+use std::borrow::Cow;
+
+/// The number of spaces per level of indentation in the source files.
+const INDENT: usize = 4;
+/// The parameters that a shortened signature leaves out, because etcd does not have them.
+const OWN_PARAMETERS: [&str; 2] = ["rules", "events"];
+
+/// A line of source code.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LineVm {
+    /// The number of the line in its file.
+    pub number: u32,
+    /// The level of indentation, relative to `fn`.
+    pub level: usize,
+    /// The code without its indentation.
+    pub pieces: Vec<PieceVm>,
+    /// `None` if the function is shown without a call.
+    pub ran: Option<bool>,
+    pub is_cursor: bool,
+    /// Whether folded lines are hidden directly above this one.
+    pub follows_fold: bool,
+    pub values: Vec<ValueVm>,
+}
+
+/// A token of a line.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PieceVm {
+    pub text: Cow<'static, str>,
+    pub kind: TokenKind,
+    /// Whether this is Raftglass's code, which etcd does not have.
+    pub is_extra: bool,
+    /// The name of the callee, and the action that opens it.
+    pub link: Option<(&'static str, Action)>,
+}
+
+impl LineVm {
+    /// Returns the code followed by its values.
+    pub fn text(&self) -> String {
+        let code = self.pieces.iter().map(|piece| piece.text.to_string());
+        let values = self
+            .values
+            .iter()
+            .map(|value| format!(" «{}»", value.full_text()));
+        code.chain(values).collect()
+    }
+}
+
+fn indent(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
+fn piece((kind, text): (TokenKind, impl Into<Cow<'static, str>>)) -> PieceVm {
+    PieceVm {
+        text: text.into(),
+        kind,
+        is_extra: false,
+        link: None,
+    }
+}
+
+/// Returns the lines of a function that did not run in this step.
+pub(super) fn unexecuted(text: FunctionText) -> Vec<LineVm> {
+    let margin = text.lines().next().map_or(0, |(_, line)| indent(line));
+    let line = |(number, line): (u32, &'static str)| LineVm {
+        number,
+        level: indent(line).saturating_sub(margin) / INDENT,
+        pieces: tokens(line.trim_start()).into_iter().map(piece).collect(),
+        ..LineVm::default()
+    };
+    text.lines().map(line).collect()
+}
+
+/// Builds the lines of one call.
+pub(super) struct Listing<'a> {
+    locale: Locale,
+    step: &'a StepCalls,
+    call: &'a Call,
+    text: FunctionText,
+    cursor_line: u32,
+    /// The callees with their places. Those at the cursor come first, so that in a loop a link
+    /// opens the current round.
+    callees: Vec<(usize, Place)>,
+}
+
+impl<'a> Listing<'a> {
+    pub(super) fn new(
+        locale: Locale,
+        step: &'a StepCalls,
+        cursor: Cursor,
+        text: FunctionText,
+    ) -> Self {
+        let (calls, stop) = (&step.calls, step.calls.stop_at(cursor));
+        let others = calls
+            .callees(cursor.call)
+            .filter(|at| !stop.callees.contains(at));
+        let callees = stop.callees.iter().copied().chain(others);
+        Listing {
+            locale,
+            step,
+            call: &calls[cursor.call],
+            text,
+            cursor_line: stop.line,
+            callees: callees
+                .filter_map(|at| Some((at, calls[at].details().site?.name)))
+                .collect(),
+        }
+    }
+
+    pub(super) fn folded_count(&self) -> usize {
+        self.text
+            .lines()
+            .filter(|(number, _)| self.is_hidden(*number))
+            .count()
+    }
+
+    /// Returns whether a line is folded, or is merged into the first line of the signature.
+    fn is_hidden(&self, number: u32) -> bool {
+        (self.text.first_line + 1..=self.text.signature_end()).contains(&number)
+            || self.call.is_folded(number)
+    }
+
+    pub(super) fn lines(&self, shows_folds: bool) -> Vec<LineVm> {
+        let margin = self.text.lines().next().map_or(0, |(_, line)| indent(line));
+        let (mut lines, mut follows_fold) = (Vec::new(), false);
+        // The levels of the folded lines whose blocks are open. What they enclose moves to the
+        // left.
+        let mut folded_blocks: Vec<usize> = Vec::new();
+        for (number, line) in self.text.lines() {
+            let (level, code) = (
+                indent(line).saturating_sub(margin) / INDENT,
+                line.trim_start(),
+            );
+            if code.starts_with('}') {
+                folded_blocks.pop_if(|open| *open == level && !code.ends_with('{'));
+            }
+            if self.is_hidden(number) && !shows_folds {
+                follows_fold = self.call.is_folded(number);
+                folded_blocks.extend(
+                    (follows_fold && code.ends_with('{') && !code.starts_with('}'))
+                        .then_some(level),
+                );
+                continue;
+            }
+            let level = level.saturating_sub(folded_blocks.len());
+            // A closing brace belongs to its block.
+            let mut block = lines
+                .iter()
+                .rev()
+                .take_while(|it: &&LineVm| it.level > level);
+            let closes_run = code == "}" && block.any(|it| it.ran == Some(true));
+            lines.push(LineVm {
+                number,
+                level,
+                pieces: if number == self.text.first_line && !shows_folds {
+                    self.signature()
+                } else {
+                    self.pieces(number, line)
+                },
+                ran: Some(self.call.ran(number) || closes_run),
+                is_cursor: number == self.cursor_line,
+                follows_fold: std::mem::take(&mut follows_fold),
+                values: self.values(number, code),
+            });
+        }
+        lines
+    }
+
+    /// Returns the signature on one line. One of several lines keeps only its parameters' names.
+    fn signature(&self) -> Vec<PieceVm> {
+        let end = self.text.signature_end();
+        let mut lines = self
+            .text
+            .lines()
+            .take_while(|(number, _)| *number <= end)
+            .map(|(_, line)| line);
+        let first = lines.next().unwrap_or_default();
+        let mut code = first[first.find("fn ").unwrap_or(0)..].to_owned();
+        if end > self.text.first_line {
+            let names = lines.filter_map(|line| Some(line.trim_start().split_once(": ")?.0));
+            let names = Vec::from_iter(names.filter(|name| !OWN_PARAMETERS.contains(name)));
+            code += &format!("{}) {{", names.join(", "));
+        }
+        tokens(&code)
+            .into_iter()
+            .map(|(kind, text)| piece((kind, text.to_owned())))
+            .collect()
+    }
+
+    fn pieces(&self, number: u32, line: &'static str) -> Vec<PieceVm> {
+        let extras = Vec::from_iter(self.call.extras().filter(|place| place.line == number));
+        let mut column = indent(line) as u32;
+        let piece = |token: (TokenKind, &'static str)| {
+            let (start, is_folded) = (column, self.call.is_folded(number));
+            column += token.1.len() as u32;
+            let callee = self
+                .callees
+                .iter()
+                .find(|(_, place)| (place.line, place.column) == (number, start));
+            PieceVm {
+                is_extra: is_folded
+                    || extras
+                        .iter()
+                        .any(|it| (it.column..it.column + it.len).contains(&start)),
+                link: callee.map(|&(index, _)| {
+                    let (position, subject) = (self.step.position, Subject::Call(index));
+                    (
+                        call_name(&self.step.calls[index]),
+                        Code::Open { position, subject }.into(),
+                    )
+                }),
+                ..piece(token)
+            }
+        };
+        tokens(line.trim_start()).into_iter().map(piece).collect()
+    }
+
+    fn values(&self, number: u32, code: &str) -> Vec<ValueVm> {
+        let on_line = self
+            .callees
+            .iter()
+            .filter(|(_, place)| place.line == number);
+        let mut callees = Vec::from_iter(on_line.map(|(index, _)| *index));
+        callees.sort_unstable();
+        let callees = Vec::from_iter(callees.into_iter().map(|index| &self.step.calls[index]));
+        let line = values::Line {
+            call: self.call,
+            text: self.text,
+            number,
+            code,
+            callees: &callees,
+        };
+        line.values(self.locale)
+    }
+}

@@ -1,0 +1,183 @@
+//! The values beside a line of source.
+
+use crate::i18n::{Locale, args, keys};
+use crate::store::calls::FunctionText;
+use crate::view_model::calls::values::{brief_text, change_text};
+use raft_core::calls::source::Comparison;
+use raft_core::calls::{Call, Note, NoteKind, Value};
+
+/// The maximum number of values that are shown for one place in a loop.
+const MAX_ROUNDS: usize = 6;
+/// The same for a comparison, which takes more room.
+const MAX_COMPARISON_ROUNDS: usize = 3;
+
+/// A value beside a line, such as `ci = 3`, `2 > 0 is true` or `6 → 3`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ValueVm {
+    pub text: String,
+    /// The outcome of a condition, which follows the text in bold.
+    pub outcome: String,
+    pub is_change: bool,
+}
+
+impl ValueVm {
+    fn plain(text: String) -> Self {
+        ValueVm {
+            text,
+            ..ValueVm::default()
+        }
+    }
+
+    fn change(text: String) -> Self {
+        ValueVm {
+            is_change: true,
+            ..Self::plain(text)
+        }
+    }
+
+    pub fn full_text(&self) -> String {
+        format!("{}{}", self.text, self.outcome)
+    }
+}
+
+/// A line of a call.
+pub(super) struct Line<'a> {
+    pub call: &'a Call,
+    pub text: FunctionText,
+    pub number: u32,
+    pub code: &'a str,
+    /// The calls that the line made, in order.
+    pub callees: &'a [&'a Call],
+}
+
+impl Line<'_> {
+    /// Returns the comparisons, the notes, the result and the callees' changes. The result of a
+    /// callee is shown only if the line has no other value, which would repeat it.
+    pub(super) fn values(&self, locale: Locale) -> Vec<ValueVm> {
+        let mut values = self.comparisons(locale);
+        let is_only_comparison = !values.is_empty() && self.is_single_condition();
+        let is_repeated = |note: &Note| note.kind == NoteKind::Condition && is_only_comparison;
+        let line_of = |note: &Note| match note.kind {
+            NoteKind::Argument => self.text.first_line,
+            _ => note.line,
+        };
+        let notes = self.call.notes.iter().filter(|note| {
+            note.kind != NoteKind::Result && line_of(note) == self.number && !is_repeated(note)
+        });
+        let places = group(notes, |note| (note.line, note.column));
+        values.extend(places.iter().map(|notes| self.noted_value(notes)));
+        if self.call.result().is_some() && self.text.exit_line(self.call) == self.number {
+            values.extend(result_text(self.call, locale).map(ValueVm::plain));
+        }
+        if values.is_empty() {
+            let results = self
+                .callees
+                .iter()
+                .filter_map(|callee| result_text(callee, locale));
+            values.extend(
+                last_rounds(results.collect(), MAX_COMPARISON_ROUNDS)
+                    .into_iter()
+                    .map(ValueVm::plain),
+            );
+        }
+        let changes = self.callees.iter().filter_map(|callee| change_text(callee));
+        values.extend(
+            last_rounds(changes.collect(), MAX_COMPARISON_ROUNDS)
+                .into_iter()
+                .map(ValueVm::change),
+        );
+        values
+    }
+
+    /// Returns whether the line has a whole condition without a logical operator.
+    fn is_single_condition(&self) -> bool {
+        let code = self.code.replace("!=", "");
+        code.ends_with(['{', ',']) && !["&&", "||", "!"].iter().any(|it| code.contains(it))
+    }
+
+    fn comparisons(&self, locale: Locale) -> Vec<ValueVm> {
+        let all = self.call.details().comparisons.iter();
+        let places = group(all.filter(|it| it.operator.line == self.number), |it| {
+            it.operator
+        });
+        let value = |comparison: &Comparison| {
+            let [left, right] = comparison.operands.each_ref().map(brief_text);
+            let place = comparison.operator;
+            let operator = self.text.slice(place.line, place.column, place.len);
+            let text = locale.format(
+                keys::SOURCE_IS,
+                args![comparison = format!("{left} {operator} {right}")],
+            );
+            ValueVm {
+                outcome: comparison.holds.to_string(),
+                ..ValueVm::plain(text + " ")
+            }
+        };
+        let mut values = Vec::new();
+        for rounds in places {
+            let skipped = rounds.len().saturating_sub(MAX_COMPARISON_ROUNDS);
+            values.extend((skipped > 0).then(|| ValueVm::plain("…".to_owned())));
+            values.extend(rounds[skipped..].iter().map(|it| value(it)));
+        }
+        values
+    }
+
+    /// Formats the notes of one place. A place in a loop has notes from every round.
+    fn noted_value(&self, notes: &[&Note]) -> ValueVm {
+        let is_assignment = matches!(notes[0].kind, NoteKind::Before | NoteKind::After);
+        let mut values: Vec<&Value> = notes.iter().map(|note| &note.value).collect();
+        if is_assignment {
+            values.dedup();
+        }
+        let texts = last_rounds(values.into_iter().map(brief_text).collect(), MAX_ROUNDS);
+        match notes[0].kind {
+            _ if is_assignment && texts.len() > 1 => ValueVm::change(texts.join(" → ")),
+            _ if is_assignment => ValueVm::plain(format!("= {}", texts[0])),
+            NoteKind::Condition => ValueVm {
+                outcome: texts.join(", "),
+                ..ValueVm::default()
+            },
+            _ => ValueVm::plain(format!(
+                "{} = {}",
+                self.text.place(notes[0]),
+                texts.join(", ")
+            )),
+        }
+    }
+}
+
+/// Formats the result of a call. A lookup also says which part of the log answered.
+fn result_text(call: &Call, locale: Locale) -> Option<String> {
+    let value = brief_text(call.result()?);
+    if !call.details().is_lookup() {
+        return Some(format!("→ {value}"));
+    }
+    let mut lines = FunctionText::for_call(call)?.lines();
+    let is_stored = lines.any(|(number, line)| call.ran(number) && line.contains("self.storage."));
+    let part = if is_stored { "Storage" } else { "unstable" };
+    Some(locale.format(keys::SOURCE_ANSWERED_BY, args![value, part]))
+}
+
+/// Keeps the first text and the last ones, which show why a loop ended.
+fn last_rounds(mut texts: Vec<String>, limit: usize) -> Vec<String> {
+    if texts.len() > limit {
+        texts.drain(1..=texts.len() - limit);
+        texts[1] = "…".to_owned();
+    }
+    texts
+}
+
+/// Groups items by a key, in the order in which the keys first appear.
+fn group<'a, T, K: PartialEq>(
+    items: impl Iterator<Item = &'a T>,
+    key: impl Fn(&T) -> K,
+) -> Vec<Vec<&'a T>> {
+    let mut groups: Vec<Vec<&T>> = Vec::new();
+    for item in items {
+        match groups.iter_mut().find(|group| key(group[0]) == key(item)) {
+            Some(group) => group.push(item),
+            None => groups.push(vec![item]),
+        }
+    }
+    groups
+}

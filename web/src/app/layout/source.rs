@@ -1,0 +1,99 @@
+//! The layouts of the source view: beside a compact diagram and the tabs, or stacked under a short
+//! tree.
+
+use super::Layout;
+use crate::components::button::Button;
+use crate::components::calls;
+use crate::components::memo::memo;
+use crate::components::rich_text::rich_text;
+use crate::components::search::Search;
+use crate::components::source::{self, SourcePane};
+use model::action::Code;
+use model::i18n::keys;
+use model::store::screen::SourceLayout;
+use model::view_model as vm;
+use model::view_model::calls::TreeSize;
+use yew::prelude::*;
+
+impl Layout<'_> {
+    /// Renders the source in place of the logs and the side panel, if it fills the page.
+    pub(super) fn source_page(&self) -> Option<Html> {
+        let store = self.store;
+        let headline = html! { <h2 class="say" data-name="headline">{ rich_text(&self.narration.headline) }</h2> };
+        Some(match store.screen().source_layout()? {
+            SourceLayout::Columns => html! {
+                <div key="source" class="bench source-columns">
+                    <div class="source-bar">{ headline }{ self.source_tools(true) }</div>
+                    <div class="source-side">
+                        <section class="sheet" aria-label={store.text(keys::APP_LOGS)}>
+                            { self.logs() }
+                            <p class="source-side__caption" data-name="diagram-caption">{ vm::source::diagram_caption(store.scene(), &store.playback) }</p>
+                        </section>
+                        { self.tabs() }
+                        if !store.view.presentation.presenting { { self.notices() } }
+                    </div>
+                    { self.source_pane() }
+                </div>
+            },
+            SourceLayout::Page => html! {
+                <div key="source" class="bench source-page">
+                    <div class="source-bar">{ headline }{ self.close_button() }</div>
+                    { self.source_stack() }
+                    if !store.view.presentation.presenting { { self.notices() } }
+                </div>
+            },
+            SourceLayout::InTab | SourceLayout::Below => return None,
+        })
+    }
+
+    /// Renders the short tree, the toolbar and the source above each other.
+    pub(super) fn source_stack(&self) -> Html {
+        let tree = vm::calls::calls(self.store.scene(), &self.store.playback, TreeSize::Short);
+        let is_in_tab = self.store.screen().source_layout() == Some(SourceLayout::InTab);
+        html! {
+            <div class="source-stack">
+                { memo(self.props(tree), calls::calls) }
+                { self.source_tools(is_in_tab) }
+                { self.source_pane() }
+            </div>
+        }
+    }
+
+    /// Renders the source below the panes of an embed, if it is open.
+    pub(super) fn source_below(&self) -> Html {
+        html! {
+            if self.store.screen().source_layout() == Some(SourceLayout::Below) {
+                <div class="source-stack is-below">{ self.source_tools(true) }{ self.source_pane() }</div>
+            }
+        }
+    }
+
+    /// Renders the toolbar. A presenter uses the keys instead.
+    fn source_tools(&self, has_close_button: bool) -> Html {
+        let (store, screen) = (self.store, self.store.screen());
+        html! {
+            if !store.view.presentation.presenting {
+                <div class="source-tools" role="group" aria-label={store.text(keys::KEYS_SOURCE)}>
+                    { source::strides(self.locale, self.dispatch) }
+                    if screen.has_search() { <Search ..self.props(vm::search::search(store.scene(), screen, &store.selection.source)) /> }
+                    if has_close_button { { self.close_button() } }
+                </div>
+            }
+        }
+    }
+
+    fn close_button(&self) -> Html {
+        let close = Button::new(
+            "close-source",
+            self.store.text(keys::SOURCE_CLOSE),
+            "Esc",
+            Code::Close,
+        );
+        html! { if !self.store.view.presentation.presenting { { close.render(self.dispatch) } } }
+    }
+
+    fn source_pane(&self) -> Html {
+        let store = self.store;
+        html! { <SourcePane ..self.props(vm::source::source(store.scene(), &store.playback, &store.selection.source)) /> }
+    }
+}
