@@ -34,6 +34,7 @@ const HEADLINE: &str = "[data-name=headline]";
 const OUTCOME: &str = "[data-name=start-outcome]";
 const TAB: &str = "[data-name=tab-panel]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
+const CURSOR: &str = ".source__line.is-cursor";
 const TWO_LEADERS: &str = "n2 and n1 are both leaders";
 
 /// The steps in order, beginning on the start page.
@@ -65,6 +66,7 @@ pub const STEPS: &[Step] = &[
     Shows(TAB, "Response: ok (index 8)"),
     Screenshot("tour-propose", ".bench"),
     // Watch a rejection and the backoff
+    Click("home-page", "Raftglass"),
     Click("start-reject", "Reconnect n3"),
     Finish,
     Shows(OUTCOME, "its log now matches the leader’s"),
@@ -81,17 +83,21 @@ pub const STEPS: &[Step] = &[
     // Step through the source
     Click("tab-calls", "Calls"),
     Shows(SELECTED_CALL, "MaybeDecrTo"),
-    Shows(".source__line.has-changed", "6 → 3"),
+    Click("show-source", "Show the source of MaybeDecrTo"),
+    Shows(CURSOR, "6 → 3"),
     Shows("[data-name=go-source]", "progress.go"),
-    Screenshot("tour-calls", TAB),
-    Keys("ArrowUp"),
-    Shows(SELECTED_CALL, "findConflictByTerm"),
+    Click("out-next", "Out"),
+    Shows(SELECTED_CALL, "handle_append_rejection"),
+    Shows(".source__code", "find_conflict_by_term"),
+    Screenshot("tour-calls", ".bench"),
+    Click("close-source", "Close"),
     Click("tab-node", "Node"),
     Forward("n3 discards entries 3–4"),
     Shows("[data-field='raftLog.unstable.offset']", "5 → 3"),
     Shows("[data-field='raftLog.Storage']", "[1–4]"),
     Screenshot("tour-node", TAB),
     // Crash the leader
+    Click("home-page", "Raftglass"),
     Click("start-crash", "Crash the leader"),
     Finish,
     Shows(OUTCOME, "x=1 is lost"),

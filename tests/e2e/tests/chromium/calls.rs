@@ -1,23 +1,24 @@
-//! Tests the Calls tab at a backoff: the tree, the source, the highlights and the keyboard.
+//! Tests the Calls tab, the Source layout and the search.
 
 use crate::app::App;
 use e2e::{Result, Size};
 
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
+const CURSOR: &str = ".source__line.is-cursor";
+const LAPTOP: Size = Size::new(1366, 768);
 /// The maximum number of steps from healing the partition to the leader's backoff.
 const MAX_STEPS: usize = 20;
 
-/// A JavaScript expression that is true if the source is scrolled to the line in focus, and no line
-/// is wider than its pane.
-const SOURCE_IS_READABLE: &str = "(() => {
-    const pane = document.querySelector('.source__lines');
-    const [outer, line] = [pane, pane.querySelector('.is-focus')].map((it) => it.getBoundingClientRect());
-    return line.top >= outer.top && line.bottom <= outer.bottom && pane.scrollWidth <= pane.clientWidth;
+/// A JavaScript expression for the number of lines that are completely in view and one row high.
+const READABLE_LINES: &str = "(() => {
+    const pane = document.querySelector('.source__lines').getBoundingClientRect();
+    const lines = [...document.querySelectorAll('.source__line code')].map((it) => it.getBoundingClientRect());
+    return lines.filter((it) => it.top >= pane.top && it.bottom <= pane.bottom && it.right <= pane.right && it.height < 24).length;
   })()";
 
 #[tokio::test]
-async fn a_backoff_shows_the_line_that_moved_next_and_the_keys_visit_other_calls() -> Result {
-    let app = App::open(Size::DESKTOP, "?scenario=stale-tail&depth=etcd").await?;
+async fn a_backoff_opens_the_line_that_moved_next_and_the_cursor_moves_from_there() -> Result {
+    let app = App::open(LAPTOP, "?scenario=stale-tail&depth=etcd").await?;
     let page = &app.page;
     app.keys("h").await?;
     for _ in 0..MAX_STEPS {
@@ -25,28 +26,64 @@ async fn a_backoff_shows_the_line_that_moved_next_and_the_keys_visit_other_calls
             app.keys("ArrowRight").await?;
         }
     }
-    page.wait_for_text(SELECTED_CALL, "MaybeDecrTo(rejected 5")
-        .await?;
-    page.wait_for_text(".source__line.has-changed", "6 → 3")
-        .await?;
-    page.until(SOURCE_IS_READABLE).await?;
+    page.wait_for_text(SELECTED_CALL, "Next 6 → 3").await?;
+    let controls = ".column :is(button, a, select, input, [role=tree])";
+    assert_eq!(page.count(controls).await?, 10);
+
+    app.click("show-source").await?;
+    page.wait_for_text(CURSOR, "6 → 3").await?;
     app.wait_for_text("call-explanation", "Moves Next back")
-        .await?;
-    app.wait_for_label(".label.is-inspected", "Next 6 → 3")
         .await?;
     let link = page.attr("[data-name=go-source]", "href").await?;
     assert!(link.is_some_and(|url| url.ends_with("/tracker/progress.go#L226")));
+
+    app.click("out-next").await?;
+    page.wait_for_text(CURSOR, "pr.maybe_decr_to(").await?;
+    page.expect(READABLE_LINES, 24).await?;
     app.expect_accessible().await?;
+    app.click_css("[data-callee=findConflictByTerm]").await?;
+    app.wait_for_text("source-title", "RaftLog::find_conflict_by_term")
+        .await?;
 
     let backoff = app.view().await?.position();
-    app.keys("ArrowUp").await?;
-    app.wait_for_text("source", "RaftLog::find_conflict_by_term")
-        .await?;
     app.focus("call-tree").await?;
     app.keys("End").await?;
     page.wait_for_text(SELECTED_CALL, "SentEntries").await?;
-    assert_eq!(app.view().await?.position(), backoff);
-    app.keys("ArrowDown").await?;
-    app.until(|view| view.position() > backoff).await?;
+    app.keys_until("ArrowDown", |view| view.position() > backoff)
+        .await?;
+    app.keys("Escape").await?;
+    app.until(|view| !view.has("source")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_call_that_the_search_finds_can_be_shared_and_shown_by_a_card() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd&tab=calls").await?;
+    app.click("propose").await?;
+    app.keys("/").await?;
+    app.page
+        .wait_for_element("[data-name=search]:focus")
+        .await?;
+    app.page.type_text("maybe_append n2 [2]").await?;
+    app.wait_for_text("search-results", "Continue to the next call")
+        .await?;
+    app.expect_accessible().await?;
+    app.keys("Enter").await?;
+    app.page.wait_for_text(SELECTED_CALL, "maybeAppend").await?;
+
+    app.click("share").await?;
+    app.page.wait_for_element("[data-name=share-link]").await?;
+    let link = app.page.eval_on("[data-name=share-link]", "value").await?;
+    let link = link.as_str().expect("the link is text");
+    let query = &link[link.find('?').expect("the link has a query")..];
+    assert!(query.contains("&call=maybeAppend#"), "{query}");
+    app.visit(query).await?;
+    app.wait_for_text("source-title", "RaftLog::maybe_append")
+        .await?;
+
+    app.visit("?lesson=28-one-write-through-the-source&mark=leader")
+        .await?;
+    app.wait_for_text("card-title", "appends the entry").await?;
+    app.page.wait_for_text(SELECTED_CALL, "appendEntry").await?;
     app.finish().await
 }

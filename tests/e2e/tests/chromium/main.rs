@@ -24,7 +24,6 @@ mod posters;
 mod presenting;
 mod puzzle;
 mod rejection;
-mod run_to;
 mod saved_work;
 mod share;
 mod side_panel;

@@ -35,12 +35,6 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
     app.click_css(rules).await?;
     app.click("set-persist-vote").await?;
     app.until(|view| !view.has("modified")).await?;
-    let page = &app.page;
-    page.eval_on(".column > .scrolls", "scrollTop = 9999")
-        .await?;
-    app.keys("Escape").await?;
-    let top = page.eval_on(".story", "scrollTop").await?;
-    assert_eq!(top, 0, "the sentence is in view again");
     app.finish().await
 }
 

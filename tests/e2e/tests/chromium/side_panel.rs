@@ -98,12 +98,12 @@ async fn a_linked_field_and_a_linked_line_of_source_are_visible_in_a_low_window(
     let row = is_uncovered(".field-row[aria-selected=true]");
     app.page.until(&row).await?;
     app.visit("?scenario=figure-7&call=MaybeDecrTo").await?;
-    let line = is_uncovered(".source__line.has-changed");
+    let line = is_uncovered(".source__line.is-cursor");
     app.page.until(&line).await?;
     // An explanation or a font that loads late changes the layout without another rendering.
     for change in [
         "document.querySelector('.source__about').style.minHeight = '75px'",
-        "document.querySelector('.source__line').style.minHeight = '200px'",
+        "document.querySelector('.source__line:nth-child(2)').style.minHeight = '200px'",
     ] {
         app.page.js(change).await?;
         app.page.until(&line).await?;

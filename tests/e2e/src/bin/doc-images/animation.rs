@@ -8,7 +8,7 @@ use e2e::{Page, Result, Site, Size};
 use crate::images::{Frame, Images, settle};
 
 /// A narrow window, so that the text stays readable when the README scales the image down.
-const WINDOW: Size = Size::new(1160, 800);
+const WINDOW: Size = Size::new(1200, 740);
 
 /// The narration of the step that moves `Next` back.
 const BACKOFF: &str = "n3 rejected the MsgApp";
@@ -42,19 +42,17 @@ const KEEP_FLIGHTS: &str = "
     return flights.at(-1);
   };";
 
-/// Steps through the rejection of the start page, with the Calls tab open.
+/// Steps through the rejection of the start page, in the Source layout.
 pub(crate) async fn record(images: &mut Images) -> Result {
     let site = Site::dist("/").await?;
     let page = crate::open(WINDOW, "no-preference").await?;
     page.add_init_script(KEEP_FLIGHTS).await?;
     page.visit(&site.url("")).await?;
-    // Widen the side panel, so that fewer lines of the source wrap.
-    page.eval_on("[data-name=splitter]", "focus()").await?;
-    page.keys("ArrowLeft ArrowLeft ArrowLeft").await?;
     for step in [
         Step::Click("start-reject", "Reconnect n3"),
         Step::Finish,
         Step::Back("n3 follows n1"),
+        Step::Click("show-source", "Show"),
     ] {
         step.perform(&page).await?;
     }
@@ -65,7 +63,7 @@ pub(crate) async fn record(images: &mut Images) -> Result {
     };
     for (headline, duration_ms) in STOPS {
         Step::Forward(headline).perform(&page).await?;
-        page.wait_for_element(".source__line").await?;
+        page.wait_for_element(".source__lines").await?;
         settle(&page).await?;
         recorder.add_flights().await?;
         let png = recorder.add_frame(duration_ms).await?;
