@@ -11,7 +11,6 @@ use model::i18n::{Locale, keys};
 use model::store::calls::Stride;
 use model::view_model::source::syntax::TokenKind;
 use model::view_model::source::{Body, CaseVm, LineVm, PieceVm, SelectVm, SourceVm, ValueVm};
-use web_sys::Element;
 use yew::prelude::*;
 
 /// The margin keeps the line clear of the sticky signature.
@@ -52,13 +51,10 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let scroller = use_scroller();
     use_focus_while_shown(scroller.pane.clone(), "[data-name=call-tree]");
+    // A long function shows as much as possible of what ran after the cursor.
     use_effect_with(vm.title, {
-        let pane = scroller.pane.clone();
-        move |_| {
-            pane.cast::<Element>()
-                .iter()
-                .for_each(|pane| pane.set_scroll_top(0))
-        }
+        let scroller = scroller.clone();
+        move |_| scroller.scroll_to_last(".has-run").unwrap_or_default()
     });
     use_effect({
         let scroller = scroller.clone();

@@ -5,10 +5,10 @@ use std::{collections::BTreeMap, fs, io, path::Path};
 
 const PAGE: &str = "docs/etcd-map.md";
 
-/// Returns one item per row. A key is `function NAME`, `field PATH` or `older NAME`.
+/// Returns items with the keys `function NAME`, `field PATH` and `alias ALIAS NAME`.
 ///
-/// The value of an older name is today's name. Any other value has the name in etcd, the name in
-/// Rust and the query of the row's link, separated by tabs.
+/// The value of an alias is `older`, `message` or `unported`. Any other value has the name in etcd,
+/// the name in Rust and the query of the row's link, separated by tabs.
 pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
     let page = fs::read_to_string(root.join(PAGE))?;
     let (mut names, mut section) = (BTreeMap::new(), "");
@@ -27,6 +27,8 @@ pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
             "Functions" => {
                 let call = parameter(query, "call").and_then(|call| call.split(':').next());
                 let name = call.unwrap_or(name);
+                let types = code_spans(first).filter(|it| it.starts_with("Msg"));
+                names.extend(types.map(|it| alias(it, name, "message")));
                 names.insert(
                     format!("function {name}"),
                     format!("{name}\t{other}\t{query}"),
@@ -37,13 +39,20 @@ pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
                 let path = field.map_or(name, |(_node, path)| path);
                 names.insert(format!("field {path}"), format!("{name}\t{other}\t{query}"));
             }
-            "Older names" => {
-                names.extend(code_spans(first).map(|it| (format!("older {it}"), other.to_owned())));
+            "Older names" => names.extend(code_spans(first).map(|it| alias(it, other, "older"))),
+            "Code without a port" => {
+                for name in code_spans(second) {
+                    names.extend(code_spans(first).map(|it| alias(it, name, "unported")));
+                }
             }
             _ => {}
         }
     }
     Ok(names)
+}
+
+fn alias(text: &str, name: &str, kind: &str) -> (String, String) {
+    (format!("alias {text} {name}"), kind.to_owned())
 }
 
 fn code_spans(cell: &str) -> impl Iterator<Item = &str> {

@@ -76,7 +76,9 @@ impl std::ops::Deref for Calls {
 impl Calls {
     /// Runs `work` and returns its result and its calls.
     pub(crate) fn record<T>(work: impl FnOnce() -> T) -> (T, Self) {
-        let (result, calls) = calls::record_with_lookups(work);
+        let (result, mut calls) = calls::record_with_lookups(work);
+        // The simulator also reads the log, to describe and check the step.
+        calls.retain(|call| call.depth > 0 || !call.details().is_lookup());
         (result, Calls(calls))
     }
 

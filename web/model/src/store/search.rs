@@ -5,7 +5,7 @@ mod scan;
 #[cfg(test)]
 mod tests;
 
-pub use names::{Alias, Kind, Name};
+pub use names::{Alias, Kind, Name, Relation};
 pub use scan::{Hit, Tally};
 
 use super::Store;
@@ -41,7 +41,7 @@ impl Search {
         } else {
             matching
         };
-        let filters = words.map(str::to_lowercase).collect();
+        let filters = words.map(scan::filter).collect();
         Search {
             scan: Scan::new(run, &names, filters),
             names,

@@ -6,7 +6,6 @@ use super::inspection::Inspector;
 use super::origin::{CallRef, Item, completed_stage};
 use super::past::Past;
 use super::prefs::{StopAt, Tab};
-use super::screen::SourceLayout;
 use crate::action::{Code, Direction};
 use cluster::view::HostStage;
 use timeline::Stop;
@@ -30,9 +29,8 @@ impl Store {
             Code::OpenStage { stage, direction } => self.inspector().open_stage(stage, direction),
             Code::OpenOrigin => self.inspector().open_origin(),
             Code::OpenField(field) => {
-                // In any other layout, the source would hide the Node tab.
-                self.selection.source.is_open =
-                    self.screen().source_layout() == Some(SourceLayout::Columns);
+                // Beside the source, the Node tab has room for only a few rows.
+                self.selection.source.is_open = false;
                 self.inspector().show_field(&field);
             }
             Code::OpenExample(query) => self.open_example(&query),

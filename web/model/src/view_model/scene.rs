@@ -1,6 +1,7 @@
 //! What nearly every view model reads.
 
-use crate::i18n::{Key, Locale};
+use super::labels;
+use crate::i18n::{Key, Locale, args, keys};
 use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::run::RunState;
@@ -25,6 +26,17 @@ impl<'a> Scene<'a> {
 
     pub fn position(self) -> usize {
         self.run.position()
+    }
+
+    /// Returns the time of a step. Until the clock starts, all steps have the same time, so those
+    /// have their event number.
+    pub(crate) fn moment(self, position: usize, at_ms: u64) -> String {
+        let timeline = &self.run.timeline;
+        if at_ms > 0 || position > timeline.len() {
+            return labels::time(at_ms);
+        }
+        let position = timeline.summary_at(position).ordinal;
+        self.fill(keys::TIME_EVENT, args![position])
     }
 
     /// Returns the text for `key` in the current language.

@@ -8,7 +8,7 @@ use crate::store::calls::{Subject, is_stand_in};
 use crate::store::fields::vocabulary;
 use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
-use crate::store::search::{Hit, Kind, Name, Search, Tally, example_options};
+use crate::store::search::{Hit, Kind, Name, Relation, Search, Tally, example_options};
 use crate::store::source::SourceView;
 use inspector::fields;
 
@@ -118,10 +118,12 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
     } else {
         (start.min(matched.start), matched)
     };
-    let prefix = match name.kind {
-        _ if name.alias.is_older => scene.text(keys::SEARCH_FORMERLY) + " ",
-        Kind::Channel(_) => scene.text(keys::SEARCH_CASE_OF) + " ",
-        _ => String::new(),
+    let prefix = match (name.alias.relation, name.kind) {
+        (Relation::Older, _) => scene.text(keys::SEARCH_FORMERLY) + " ",
+        (Relation::Message, _) => scene.text(keys::SEARCH_FOR_MESSAGE) + " ",
+        (Relation::Unported, _) => scene.text(keys::SEARCH_NEAREST_TO) + " ",
+        (Relation::Rust, Kind::Channel(_)) => scene.text(keys::SEARCH_CASE_OF) + " ",
+        (Relation::Rust, _) => String::new(),
     };
     let more = if search.is_counted() { "" } else { "+" };
     let (count, hits) = (tally.calls, tally.hits);
@@ -172,7 +174,10 @@ fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
             Some(result) if text.is_empty() => (result.trim_matches(['{', '}']).to_owned(), None),
             result => (text, result),
         };
-        let place = Some((labels::time(hit.at_ms), labels::node(hit.call.node)));
+        let place = Some((
+            scene.moment(hit.position, hit.at_ms),
+            labels::node(hit.call.node),
+        ));
         ResultVm {
             place,
             text,
@@ -189,7 +194,7 @@ fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
 fn open(hit: &Hit) -> Action {
     Code::Open {
         position: hit.position,
-        subject: Subject::Call(hit.index),
+        subject: hit.subject,
     }
     .into()
 }

@@ -1,6 +1,6 @@
 //! The cursor of the source view, and how it steps into, over and out of the calls of one step.
 
-use super::{Calls, FunctionText, main_change};
+use super::{Calls, FunctionText, call_name, is_dispatcher, main_change};
 use crate::action::Direction;
 use raft_core::calls::NoteKind;
 
@@ -80,6 +80,7 @@ impl Calls {
     }
 
     /// Returns the cursor at a call's last change, or else at its last condition or its last stop.
+    /// A dispatcher opens at its last stop, where it passes the message on.
     pub fn opening(&self, index: usize) -> Cursor {
         let call = &self[index];
         let mut conditions = call
@@ -88,6 +89,7 @@ impl Calls {
             .filter(|note| note.kind == NoteKind::Condition);
         let note = main_change(call).map(|change| change.after);
         let note = note.or_else(|| conditions.rfind(|note| !call.is_folded(note.line)));
+        let note = note.filter(|_| !is_dispatcher(call_name(call)));
         self.at_line(index, note.map(|note| note.line))
     }
 

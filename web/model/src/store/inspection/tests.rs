@@ -145,7 +145,7 @@ fn a_card_selects_its_call_or_field() {
 fn the_search_solves_the_exercise_of_the_source_lesson() {
     let mut store = lesson_at(SOURCE_LESSON, &[("mark", "goal")]);
     store.reduce(crate::action::Client::ProposeDraft);
-    store.choose_result("maybeAppend n2 [3..3]");
+    store.choose_result("maybeAppend n2 [3]");
     assert!(
         store
             .study

@@ -23,12 +23,23 @@ pub enum Kind {
     Field(&'static str),
 }
 
-/// Another spelling of a name.
+/// How an alias is related to its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Relation {
+    Rust,
+    /// The name in etcd 3.1 to 3.4.
+    Older,
+    /// A type of message that the function handles or builds.
+    Message,
+    /// Code of etcd that has no port.
+    Unported,
+}
+
+/// Another word that leads to a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alias {
     pub text: &'static str,
-    /// Whether this is the name in an older etcd, as opposed to the name in Rust.
-    pub is_older: bool,
+    pub relation: Relation,
     /// The part that the word matched.
     pub matched: Range<usize>,
 }
@@ -38,7 +49,7 @@ pub struct Alias {
 pub struct Name {
     pub etcd: &'static str,
     pub kind: Kind,
-    /// The older name if the word matched that, and otherwise the name in Rust.
+    /// The alias that the word matched, or else the name in Rust.
     pub alias: Alias,
     /// The query of a link to a step that shows it. Empty if the simulator never calls it.
     pub example: &'static str,
@@ -59,7 +70,7 @@ fn all() -> Vec<Name> {
         let (etcd, text, example) = (cell(), cell(), cell());
         let alias = Alias {
             text,
-            is_older: false,
+            relation: Relation::Rust,
             matched: 0..0,
         };
         Name {
@@ -122,9 +133,22 @@ fn compare(name: &str, word: &str) -> Option<(usize, Range<usize>)> {
 /// Returns the names that contain `word` in one of their spellings, the best first.
 pub(super) fn matching(word: &str) -> Vec<Name> {
     let (word_letters, _) = letters(word);
-    let older = items("older ")
-        .filter_map(|(older, today)| Some((older, today, compare(older, &word_letters)?)));
-    let older = Vec::from_iter(older);
+    let aliases = items("alias ").filter_map(|(key, relation)| {
+        let (text, name) = key.split_once(' ')?;
+        let (rank, matched) = compare(text, &word_letters)?;
+        let relation = match relation {
+            "older" => Relation::Older,
+            "message" => Relation::Message,
+            _ => Relation::Unported,
+        };
+        let alias = Alias {
+            text,
+            relation,
+            matched,
+        };
+        Some((name, rank, alias))
+    });
+    let aliases = Vec::from_iter(aliases);
     let resolved = catalogue::resolve(word).map(|function| function.name);
     let rank = |mut name: Name| {
         let rust = compare(name.alias.text, &word_letters);
@@ -137,14 +161,9 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
             .chain(is_resolved.then_some(1))
             .min();
         name.alias.matched = rust.map_or(0..0, |(_, matched)| matched);
-        for (text, today, (older_rank, matched)) in &older {
-            if *today == name.etcd && rank.is_none_or(|rank| *older_rank < rank) {
-                rank = Some(*older_rank);
-                name.alias = Alias {
-                    text,
-                    is_older: true,
-                    matched: matched.clone(),
-                };
+        for (etcd, alias_rank, alias) in &aliases {
+            if *etcd == name.etcd && rank.is_none_or(|rank| *alias_rank < rank) {
+                (rank, name.alias) = (Some(*alias_rank), alias.clone());
             }
         }
         let is_field = matches!(name.kind, Kind::Field(_));

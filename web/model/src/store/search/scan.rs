@@ -2,7 +2,7 @@
 //! step in both directions, so the nearest hits come first.
 
 use super::names::{Kind, Name};
-use crate::store::calls::{Calls, Channel, call_name};
+use crate::store::calls::{Calls, Channel, Subject, call_name};
 use crate::store::run::RunState;
 use cluster::input::Input;
 use inspector::text;
@@ -22,6 +22,8 @@ pub struct Hit {
     pub position: usize,
     /// Its index among the calls of that step.
     pub index: usize,
+    /// What shows it: the call itself or, for a channel, the `select` of `node.run`.
+    pub subject: Subject,
     pub at_ms: u64,
     pub call: Call,
 }
@@ -158,13 +160,17 @@ impl Scan {
     fn count(&mut self, calls: &Calls, index: usize, replay: &Replay) {
         let (call, position, origin) = (&calls[index], replay.position, self.origin);
         let is_recorded = position <= self.recorded;
-        let hit = || Hit {
-            position,
-            index,
-            at_ms: replay.lab.now_ms(),
-            call: call.clone(),
-        };
         for tally in &mut self.tallies {
+            let hit = || Hit {
+                position,
+                index,
+                subject: match tally.kind {
+                    Kind::Channel(_) => Subject::Root(calls.callers(index).last().unwrap_or(index)),
+                    _ => Subject::Call(index),
+                },
+                at_ms: replay.lab.now_ms(),
+                call: call.clone(),
+            };
             let is_named = match tally.kind {
                 Kind::Function => call_name(call) == tally.name,
                 Kind::Channel(channel) => {
@@ -213,6 +219,16 @@ fn interval_before(timeline: &Timeline, end: usize) -> Option<Replay> {
         position: start,
         end,
     })
+}
+
+/// Returns the form of a word that [`passes`] compares. The results show entries as `[3–7]` and
+/// `[7]`, whereas the text of a call has `[3..7]` and `[7..7]`.
+pub(super) fn filter(word: &str) -> String {
+    let inside = word.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+    match inside.map(str::parse::<u64>) {
+        Some(Ok(index)) => format!("[{index}..{index}]"),
+        _ => word.to_lowercase().replace(['–', '-'], ".."),
+    }
 }
 
 /// Returns whether the text of a call, such as `n3 Step(MsgApp …)`, contains all words.

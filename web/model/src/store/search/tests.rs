@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::action::{Client, Run};
+use crate::store::calls::Subject;
 use crate::store::fixture::at_backoff;
 use crate::store::prefs::Tab;
 use expect_test::expect;
@@ -38,7 +39,7 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
     expect![[r#"
         findConflict (find_conflict): 4 calls
         1 earlier
-        | 0.000 s n2 []
+        | event 41 n2 []
         | 0.074 s n2 [7]
         > 0.144 s n2 []
         | Continue to the next call
@@ -51,7 +52,7 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
 fn further_words_filter_the_hits_of_a_channel() {
     expect![[r#"
         readyc (a case of node.run): 3 of 17
-        | 0.000 s n3 CommittedEntries [1–2]
+        | event 12 n3 CommittedEntries [1–2]
         | 0.276 s n3 HardState {Term 4, Vote None, Commit 2}, Messages 1, MustSync true
         > 0.383 s n3 Messages 1
         | Continue to the next call
@@ -60,7 +61,7 @@ fn further_words_filter_the_hits_of_a_channel() {
 }
 
 #[test]
-fn older_names_lead_to_todays() {
+fn older_names_message_types_and_unported_code_lead_to_a_name() {
     let mut store = at_backoff();
     for (older, today) in [
         ("nextEnts", "nextCommittedEnts"),
@@ -68,7 +69,10 @@ fn older_names_lead_to_todays() {
         ("newReady", "readyWithoutAccept"),
         ("ProbeSent", "MsgAppFlowPaused"),
         ("optimisticUpdate", "SentEntries"),
-        ("stepWithWaitOption", "recvc"),
+        ("stepWithWaitOption", "propc"),
+        ("MsgAppResp", "handle_append_rejection"),
+        ("MsgApp", "handleAppendEntries"),
+        ("kvstore", "publishEntries"),
     ] {
         let names = store.search_for(older).names;
         assert!(names[0].name.ends_with(today), "{older}: {}", names[0].name);
@@ -88,7 +92,7 @@ fn continuing_runs_to_a_call_that_has_not_happened_yet() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
     let recorded = store.run.timeline.len();
-    store.choose_result("maybeAppend n2 [2..2]");
+    store.choose_result("maybeAppend n2 [2]");
     assert!(store.position() > recorded);
     let call = store
         .playback
@@ -138,4 +142,18 @@ fn counting_is_spread_over_frames_and_leaves_the_run_unchanged() {
     assert!(store.search_results().names[0].count.contains('+'));
     assert!(!store.search_for("send").names[0].count.contains('+'));
     assert_eq!((store.position(), store.run.timeline.len()), before);
+}
+
+#[test]
+fn a_channel_opens_the_select_of_node_run() {
+    let mut store = at_backoff();
+    store.choose_result("node.run");
+    let subject = store.playback.subject(&store.run);
+    assert!(matches!(subject, Some(Subject::Root(_))), "{subject:?}");
+}
+
+#[test]
+fn lookups_by_the_simulator_are_not_hits() {
+    let text = results(&mut at_backoff(), "firstIndex");
+    assert!(text.contains(" n1 ") && !text.contains(" n0 "), "{text}");
 }

@@ -11,7 +11,8 @@ pub(super) fn name(scene: Scene, field: &Field) -> String {
         "host" => keys::NODE_LOOP,
         "host.appendThread" => keys::NODE_THREAD_APPEND,
         "host.applyThread" => keys::NODE_THREAD_APPLY,
-        "kvStore" | "History" => keys::NODE_STATE_MACHINE,
+        // The keys of the store share its explanation.
+        "kvStore" | "History" if field.depth == 0 => keys::NODE_STATE_MACHINE,
         _ => return field.name.clone(),
     };
     scene.text(key)

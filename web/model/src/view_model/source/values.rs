@@ -65,7 +65,16 @@ impl Line<'_> {
             note.kind != NoteKind::Result && line_of(note) == self.number && !is_repeated(note)
         });
         let places = group(notes, |note| (note.line, note.column));
-        values.extend(places.iter().map(|notes| self.noted_value(notes)));
+        let has_comparisons = !values.is_empty();
+        for notes in places {
+            let mut value = self.noted_value(&notes);
+            // A bare outcome would read as part of the comparison before it.
+            if has_comparisons && notes[0].kind == NoteKind::Condition {
+                let comparison = locale.get(keys::SOURCE_CONDITION);
+                value.text = locale.format(keys::SOURCE_IS, args![comparison]) + " ";
+            }
+            values.push(value);
+        }
         if self.call.result().is_some() && self.text.exit_line(self.call) == self.number {
             values.extend(result_text(self.call, locale).map(ValueVm::plain));
         }
@@ -73,6 +82,7 @@ impl Line<'_> {
             let results = self
                 .callees
                 .iter()
+                .filter(|callee| self.calls_directly(callee))
                 .filter_map(|callee| result_text(callee, locale));
             values.extend(
                 last_rounds(results.collect(), MAX_COMPARISON_ROUNDS)
@@ -87,6 +97,12 @@ impl Line<'_> {
                 .map(ValueVm::change),
         );
         values
+    }
+
+    /// Returns whether the line names a callee. The result of a helper's callee is not the line's.
+    fn calls_directly(&self, callee: &Call) -> bool {
+        let name = callee.details().site.map(|site| site.name);
+        name.is_some_and(|it| self.text.slice(it.line, it.column, it.len) == callee.function.name)
     }
 
     /// Returns whether the line has a whole condition without a logical operator.
