@@ -22,6 +22,8 @@ pub struct Syntax {
     pub switches: &'static [(u128, u128)],
     /// The packed places of Raftglass's expressions.
     pub extras: &'static [u32],
+    /// The line in the file and the target of each assignment, such as `self.next`.
+    pub assignments: &'static [(u32, &'static str)],
 }
 
 /// Returns whether a traced function runs its instrumented copy instead of its original body.

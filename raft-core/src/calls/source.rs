@@ -1,7 +1,7 @@
 //! What Raftglass's source view needs to know about a call, besides its notes.
 
 use super::probe::Syntax;
-use super::{Call, Function, Value};
+use super::{Call, Function, Note, Value};
 
 /// The width of each of a place's line, column and length, as the macro packs them.
 pub(super) const FIELD_BITS: u32 = 7;
@@ -85,6 +85,12 @@ impl Call {
             .filter(|(_, branch)| self.lines & branch == 0);
         let folded = skipped.fold(syntax.folded, |all, (lines, _)| all | lines);
         self.function.includes(folded, line)
+    }
+
+    /// Returns the target of the assignment that a note belongs to, such as `self.next`.
+    pub fn target(&self, note: &Note) -> Option<&'static str> {
+        let mut assignments = self.details.syntax.assignments.iter();
+        assignments.find_map(|(line, target)| (*line == note.line).then_some(*target))
     }
 
     /// Returns the expressions that etcd does not have, in lines that also have etcd's code.

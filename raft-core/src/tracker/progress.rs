@@ -36,6 +36,7 @@ pub struct Progress {
 
 impl Progress {
     /// Enters `state` unpaused and with nothing in flight (etcd `ResetState`).
+    #[cfg_attr(feature = "calls", traced(etcd = "ResetState"))]
     pub(crate) fn reset_state(&mut self, state: ProgressState) {
         self.msg_app_flow_paused = false;
         self.pending_snapshot = 0;

@@ -76,8 +76,11 @@ impl Folds {
         self.statements.contains(&Extent::of(statement))
     }
 
-    /// Returns the constant of type `probe::Syntax` that describes the folds.
-    pub(crate) fn to_syntax(&self, is_lookup: bool) -> TokenStream {
+    /// Returns the constant of type `probe::Syntax` that has the folds and these other facts.
+    pub(crate) fn to_syntax(&self, is_lookup: bool, assignments: &[(u32, String)]) -> TokenStream {
+        let assignments = assignments
+            .iter()
+            .map(|(line, target)| quote!((#line, #target)));
         let (folded, extras) = (self.lines(&self.statements), &self.extras);
         let switches = self.switches.iter().map(|switch| {
             let (lines, branch) = (self.lines(&switch.extents), switch.branch);
@@ -88,6 +91,7 @@ impl Folds {
             folded: #folded,
             switches: &[#(#switches),*],
             extras: &[#(#extras),*],
+            assignments: &[#(#assignments),*],
         })
     }
 

@@ -1,9 +1,10 @@
 //! Rewrites a function's body so that it marks the lines that run and notes values.
 
 use crate::fold::{Folds, callee};
-use crate::site::{Lines, NoteKind, Origin, Unit};
+use crate::site::{Lines, NoteKind, Origin, Unit, line_of};
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
+use syn::spanned::Spanned;
 use syn::visit_mut::{self, VisitMut};
 use syn::{
     Arm, BinOp, Block, Expr, ExprBinary, ExprBlock, ExprForLoop, ExprIf, ExprWhile, Ident, Item,
@@ -24,6 +25,8 @@ pub(crate) struct Instrumenter<'a> {
     enclosing_call: Option<u32>,
     /// The lines of the current statement that belong to parts which might not run.
     conditional: Lines,
+    /// The line and the target of each noted assignment so far.
+    pub(crate) assignments: Vec<(u32, String)>,
 }
 
 impl<'a> Instrumenter<'a> {
@@ -33,6 +36,7 @@ impl<'a> Instrumenter<'a> {
             folds,
             enclosing_call: None,
             conditional: 0,
+            assignments: Vec::new(),
         }
     }
 
@@ -148,8 +152,15 @@ impl<'a> Instrumenter<'a> {
     /// Returns `place operator value` with notes of the place before and after, or `None` if
     /// reading the place could have an effect. The value is computed first, as Rust does, because
     /// it may borrow the place.
-    fn noted_assignment(&self, place: &Expr, operator: TokenStream, value: &Expr) -> Option<Expr> {
+    fn noted_assignment(
+        &mut self,
+        place: &Expr,
+        operator: TokenStream,
+        value: &Expr,
+    ) -> Option<Expr> {
         let unit = Unit::from_name(place_name(place)?);
+        let target = place.to_token_stream().to_string().replace(' ', "");
+        self.assignments.push((line_of(place.span()), target));
         let note_place = |kind| note(self.origin.site(kind, unit, place), place);
         let (before, after) = (note_place(NoteKind::Before), note_place(NoteKind::After));
         Some(parse_quote!({ let __value = #value; #before #place #operator __value; #after }))

@@ -86,10 +86,10 @@ fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
     }
     let origin = Origin { first_line };
     let folds = Folds::find(origin, &function.block, &options.own_functions)?;
-    let syntax = folds.to_syntax(options.is_lookup);
     let mut instrumenter = Instrumenter::new(origin, &folds);
     let mut body = (*function.block).clone();
     let own_lines = origin.lines(signature) | instrumenter.instrument_body(&mut body);
+    let syntax = folds.to_syntax(options.is_lookup, &instrumenter.assignments);
     let node = set_node(signature);
     let is_output = |pattern: &Pat| matches!(pattern, Pat::Ident(it) if Some(&it.ident) == output);
     let arguments = signature.inputs.iter().map(|input| match input {

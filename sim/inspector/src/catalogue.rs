@@ -141,6 +141,7 @@ pub const FUNCTIONS: &[GoFunction] = &[
     function("BecomeProbe", Group::Progress, PROGRESS, 130),
     function("BecomeReplicate", Group::Progress, PROGRESS, 146),
     function("BecomeSnapshot", Group::Progress, PROGRESS, 153),
+    function("ResetState", Group::Progress, PROGRESS, 121),
     function("Inflights.Add", Group::Progress, INFLIGHTS, 65),
     function("Inflights.FreeLE", Group::Progress, INFLIGHTS, 98),
     function("ReportUnreachable", Group::Progress, RAW_NODE, 529),
