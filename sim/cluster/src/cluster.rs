@@ -257,6 +257,15 @@ impl Cluster {
         raw.map_or(&[], |raw| raw.raft().outgoing())
     }
 
+    /// Iterates over the messages that a node's host has taken from raft and not passed on yet.
+    /// Unlike the outbox, they include those to the node itself and those in a storage message.
+    #[doc(hidden)]
+    pub fn taken_messages(&self, node: NodeId) -> impl Iterator<Item = &Message> {
+        self.existing_host(node)
+            .into_iter()
+            .flat_map(Host::taken_messages)
+    }
+
     /// Returns the state inside a node, or `None` if the node is down or does not exist.
     pub fn internals(&self, node: NodeId) -> Option<Internals> {
         self.existing_host(node).ok()?.internals()

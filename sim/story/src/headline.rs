@@ -22,7 +22,7 @@ mod votes;
 
 use self::action::Action;
 use crate::arg::{IntoArg, typed_args};
-use crate::description::{HeadlineSubject, StepDescription};
+use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
 use crate::draft::Draft;
 use crate::format::Depth;
 use crate::keys::Sentence;
@@ -116,10 +116,21 @@ pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
     describe(&StepContext::with_timeline(timeline, depth))
 }
 
-fn describe(step: &StepContext) -> StepDescription {
+/// Returns the [notable headline](StepDescription::notable_headline) of [`describe_step`]. This is
+/// faster, because it does not describe the cluster's state in a step that has nothing to report.
+#[doc(hidden)]
+pub fn notable_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
+    describe_events(&StepContext::new(lab, events, depth))?.notable_headline()
+}
+
+fn describe_events(step: &StepContext) -> Option<StepDescription> {
     let mut reports = event_reports(step);
-    if !reports.is_empty() {
-        return reports.remove(0).followed_by(reports);
+    (!reports.is_empty()).then(|| reports.remove(0).followed_by(reports))
+}
+
+fn describe(step: &StepContext) -> StepDescription {
+    if let Some(description) = describe_events(step) {
+        return description;
     }
     let apply = |rule: &StateRule| {
         StepDescription::from_draft(step, rule(step)?, HeadlineSubject::ClusterState)

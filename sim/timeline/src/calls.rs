@@ -59,14 +59,6 @@ impl Timeline {
         }
     }
 
-    /// Returns the position and a copy of the state from which the step after `position` is
-    /// replayed. A caller that records many steps needs neither their summaries nor their events.
-    #[doc(hidden)]
-    pub fn replay_start(&self, position: usize) -> (usize, Lab) {
-        let (start, lab) = self.checkpoint(position);
-        (start, lab.clone())
-    }
-
     /// Seeks to the next or previous step that calls a function, on `node` or on any node. `name`
     /// is its name in etcd or, for a part of an etcd function, in Rust. Returns the index in
     /// [`calls`](Self::calls) of the first such call.

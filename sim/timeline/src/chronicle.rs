@@ -1,5 +1,6 @@
 //! An index of node roles, messages and client requests over the whole recorded run. The web app
 //! draws the timeline from it without replaying any step.
+use crate::changes::{Changes, Variable};
 use crate::lab::Lab;
 use crate::requests::{RequestSpan, RequestSpans};
 use crate::step_summaries::partition_point;
@@ -123,6 +124,7 @@ pub struct Chronicle {
     requests: RequestSpans,
     /// All backoffs, oldest first.
     backoffs: Vec<Backoff>,
+    changes: Changes,
 }
 
 impl Chronicle {
@@ -165,10 +167,23 @@ impl Chronicle {
         &self.backoffs[..count]
     }
 
+    /// Returns the positions at which a variable of a simulated cluster's node can have changed.
+    /// They ascend, and can repeat.
+    #[doc(hidden)]
+    pub fn possible_changes(
+        &self,
+        node: NodeId,
+        variable: Variable,
+        positions: Range<usize>,
+    ) -> impl DoubleEndedIterator<Item = usize> {
+        self.changes.positions(node, variable, positions)
+    }
+
     /// Records the events of the step that led to `position`.
     pub(super) fn record(&mut self, position: usize, events: &[Event]) {
         for event in events {
             self.requests.record(position, event);
+            self.changes.record(position, event);
             match event {
                 Event::Node(NodeEvent::TermChanged { node, to, .. }) => {
                     self.span_starting_at(position, *node).term = *to;
@@ -228,6 +243,7 @@ impl Chronicle {
     /// again.
     pub(super) fn truncate(&mut self, position: usize) {
         self.requests.truncate(position);
+        self.changes.truncate(position);
         self.backoffs.truncate(self.backoffs_until(position).len());
         for (_, spans) in &mut self.spans {
             spans.retain(|span| span.from <= position);

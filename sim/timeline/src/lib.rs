@@ -10,6 +10,7 @@ pub mod lab;
 
 mod branch;
 mod calls;
+mod changes;
 mod checkpoints;
 mod chronicle;
 mod compat;
@@ -23,6 +24,8 @@ mod timeline;
 mod trace_export;
 
 pub use branch::Branch;
+#[doc(hidden)]
+pub use changes::Variable;
 pub use chronicle::{Backoff, Chronicle, Flight, Flights, MessageOutcome, Span};
 #[allow(deprecated)]
 pub use compat::{Fate, Kind, Kinds, Marks, RequestFate, StepMark};

@@ -98,7 +98,8 @@ impl Timeline {
     }
 
     /// Returns the position and the state of the latest checkpoint at or before `position`.
-    pub(crate) fn checkpoint(&self, position: usize) -> (usize, &Lab) {
+    #[doc(hidden)]
+    pub fn checkpoint(&self, position: usize) -> (usize, &Lab) {
         self.checkpoints.nearest(position)
     }
 

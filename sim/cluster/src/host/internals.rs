@@ -5,6 +5,15 @@ use crate::observe;
 use crate::view::{HostThread, Internals, MessageFields, ReadyView, ReplayView};
 
 impl Host {
+    pub(crate) fn taken_messages(&self) -> impl Iterator<Item = &raft_core::Message> {
+        let jobs = self
+            .process
+            .iter()
+            .flat_map(|process| process.jobs.iter().flatten());
+        let messages = jobs.flat_map(|job| job.messages());
+        messages.flat_map(|message| std::iter::once(message).chain(&message.responses[..]))
+    }
+
     /// Returns the state inside the process, or `None` while the node is down.
     pub(crate) fn internals(&self) -> Option<Internals> {
         let process = self.process.as_ref()?;
