@@ -282,7 +282,8 @@ impl App {
         changed
     }
 
-    /// Continues a search for one frame's share of time, and returns whether to redraw.
+    /// Continues a search or an answer for one frame's share of time, and returns whether to
+    /// redraw.
     fn work_for_a_frame(&mut self, ctx: &Context<Self>) -> bool {
         let (before, deadline) = (self.store.revision, js_sys::Date::now() + WORK_MS_PER_FRAME);
         while let Some(work) = self

@@ -29,6 +29,7 @@ pub(crate) mod puzzle;
 pub(crate) mod quorum;
 pub(crate) mod requests;
 pub(crate) mod rich_text;
+mod route;
 pub(crate) mod script;
 mod scroller;
 pub(crate) mod search;
@@ -41,6 +42,7 @@ pub(crate) mod splitter;
 pub(crate) mod start;
 pub(crate) mod tabs;
 pub(crate) mod trace;
+pub(crate) mod why;
 
 pub(crate) mod badge;
 pub(crate) mod hatches;

@@ -73,6 +73,7 @@ fn describe(action: &Action) -> String {
         Action::Time(_) => "Time".to_owned(),
         Action::Select(_) => "Select".to_owned(),
         Action::Code(_) => "Code".to_owned(),
+        Action::Why(_) => "Why".to_owned(),
         Action::Client(_) => "Client".to_owned(),
         Action::Run(_) => "Run".to_owned(),
         Action::Study(_) => "Study".to_owned(),

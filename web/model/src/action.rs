@@ -11,9 +11,11 @@ use crate::store::lesson_progress::LessonProgress;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Tab, Theme};
+use crate::store::route::Stop;
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
 use crate::store::storage::SaveProblem;
+use crate::store::why::Watch;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
@@ -27,6 +29,7 @@ pub enum Action {
     Time(Time),
     Select(Select),
     Code(Code),
+    Why(Why),
     Client(Client),
     Command(Command),
     Run(Run),
@@ -144,6 +147,24 @@ pub enum Code {
     /// Replays some more steps for the search.
     ContinueSearch,
     CloseSearch,
+}
+
+/// Actions of the Why panel and of the routes of messages.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Why {
+    /// Pauses and explains the current value of a variable.
+    Ask(Watch),
+    /// Seeks to the adjacent change of the variable, and explains that.
+    Adjacent(Direction),
+    /// Seeks to the row with this index. The second time, opens its source.
+    Row(usize),
+    /// Seeks to a stop on a message's route, and opens its source.
+    Stop(Stop),
+    /// Shows more causes.
+    More,
+    /// Works on the answer for a moment.
+    Continue,
+    Close,
 }
 
 /// Actions that edit or send client requests.
@@ -396,7 +417,7 @@ macro_rules! groups {
     )* };
 }
 groups!(
-    Time, Select, Code, Client, Command, Run, Study, View, Export
+    Time, Select, Code, Why, Client, Command, Run, Study, View, Export
 );
 
 impl From<Input> for Action {

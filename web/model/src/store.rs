@@ -40,6 +40,7 @@ pub mod player;
 pub mod prefs;
 pub mod presentation;
 pub mod progress_changes;
+pub mod route;
 pub mod run;
 pub mod saved_run;
 pub mod screen;
@@ -56,8 +57,9 @@ mod tests;
 pub mod thumbnail;
 mod url;
 pub mod view;
+pub mod why;
 
-use crate::action::{Action, Command, Run, Study};
+use crate::action::{Action, Code, Command, Run, Study, Why};
 use crate::i18n::{Key, Locale, keys};
 use client::ClientState;
 use effect::Effect;
@@ -200,6 +202,16 @@ impl Store {
         self.take_effects()
     }
 
+    /// Returns the action that continues unfinished work. The app dispatches it between frames.
+    pub fn background_work(&self) -> Option<Action> {
+        let (search, answer) = (self.run.calls.search.as_ref(), self.run.why.as_ref());
+        if search.is_some_and(|search| !search.is_finished()) {
+            return Some(Code::ContinueSearch.into());
+        }
+        let is_answering = answer.is_some_and(|answer| !answer.is_finished());
+        is_answering.then(|| Why::Continue.into())
+    }
+
     /// Removes and returns the queued effects.
     pub fn take_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
@@ -248,6 +260,7 @@ impl Store {
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
             Action::Code(code) => self.reduce_code(code),
+            Action::Why(why) => self.reduce_why(why),
             Action::Client(action) => {
                 let (client, mut commands) = self.client_and_commands();
                 client.reduce(&mut commands, action);

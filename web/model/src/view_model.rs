@@ -27,6 +27,7 @@ pub mod progress;
 pub mod puzzle;
 pub mod quorum;
 pub mod requests;
+pub mod route;
 mod scene;
 pub mod script;
 pub mod search;
@@ -40,6 +41,7 @@ pub mod tabs;
 pub mod text;
 pub mod timeline_pane;
 pub mod trace;
+pub mod why;
 
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;

@@ -3,6 +3,7 @@
 use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
 use model::action::Panel;
+use model::store::why::Watch;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
@@ -93,6 +94,8 @@ const REVEALED_HEIGHT: f64 = 300.0;
 pub(crate) enum Subject {
     /// The selected message.
     Message(Option<u64>),
+    /// The value that the Why panel explains.
+    Why(Watch),
     /// What the side panel shows.
     SidePanel {
         panel: Option<Panel>,

@@ -6,6 +6,7 @@ mod lane;
 mod progress;
 mod rejection;
 mod ruler;
+mod watch;
 
 use super::deferred::{Part, Redraw};
 use super::handlers::filter_map_event;

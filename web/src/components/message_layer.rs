@@ -191,17 +191,22 @@ fn interactive_marker((marker, dispatch): &(MessageMarkerVm, Callback<Action>)) 
     }
 }
 
+pub(super) fn style_class(style: MessageStyle) -> Option<&'static str> {
+    match style {
+        MessageStyle::Request => None,
+        MessageStyle::Heartbeat => Some("is-heartbeat"),
+        MessageStyle::Response => Some("is-response"),
+        MessageStyle::Rejection => Some("is-rejection"),
+        MessageStyle::CommitUpdate => Some("is-commit-update"),
+    }
+}
+
 /// Draws a message as a label, or as a dot if it has no text. The legend uses this too.
 pub(crate) fn marker_svg(marker: &MessageMarkerVm) -> Html {
     let Size { width, height } = marker.size;
     let is_dot = marker.text.is_empty();
-    let style = match marker.style {
-        MessageStyle::Request => None,
-        MessageStyle::Heartbeat => (!is_dot).then_some("is-heartbeat"),
-        MessageStyle::Response => Some("is-response"),
-        MessageStyle::Rejection => Some("is-rejection"),
-        MessageStyle::CommitUpdate => Some("is-commit-update"),
-    };
+    let style =
+        style_class(marker.style).filter(|_| !is_dot || marker.style != MessageStyle::Heartbeat);
     let class = classes!(
         "copy",
         hue_class(marker.hue),

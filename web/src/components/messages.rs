@@ -2,6 +2,7 @@
 use super::button::{Button, on_click};
 use super::node::action_button;
 use super::props::Props;
+use super::route::route;
 use model::action::Select;
 use model::i18n::{args, keys};
 use model::view_model::message::{FieldVm, InspectorVm, MessageVm, MessagesVm};
@@ -67,6 +68,7 @@ fn inspector(props: &Props<InspectorVm>, close: Html) -> Html {
     html! {
         <div class="inspector" data-name="inspector">
             <p class="tab-summary"><b class="inspector-title">{ vm.label.clone() }</b><span>{ vm.status.clone() }</span>{ close }</p>
+            { for vm.route.iter().map(|it| route(it, props.locale, &props.dispatch)) }
             <dl class="message-fields">{ for vm.fields.iter().map(field) }</dl>
             if !vm.actions.is_empty() {
                 <div class="deeds">{ for vm.actions.iter().map(|action| action_button(action, &props.dispatch)) }</div>

@@ -4,7 +4,7 @@ use super::focus::focus_without_scrolling;
 use super::handlers::filter_map_event;
 use super::load_texts::LoadTexts;
 use super::segmented_control::segmented_control;
-use model::action::{Action, Select, Table};
+use model::action::{Action, Select, Table, Why};
 use model::i18n::keys;
 use model::view_model::node_tree::{NodeTreeVm, RowChange, RowVm, StageButtonVm, StageVm};
 use web_sys::Element;
@@ -79,6 +79,13 @@ fn row(props: &Props, at: usize, is_tab_stop: bool, hover: &Callback<Option<usiz
             <span class="field-row__name">{ row.name.clone() }{ " " }<span>{ row.detail.clone() }</span></span>
             if row.change == RowChange::Hidden {
                 <i class="field-row__dot" role="img" aria-label={props.text(keys::NODE_CHANGED_INSIDE)} title={props.text(keys::NODE_CHANGED_INSIDE)}></i>
+            }
+            if let Some(watch) = row.watch {
+                <button type="button" class="field-row__why" data-name="ask-why" onclick={props.dispatch.reform(move |event: MouseEvent| {
+                    // The row would deselect itself.
+                    event.stop_propagation();
+                    Why::Ask(watch).into()
+                })}>{ props.text(keys::WHY_ASK) }</button>
             }
             <span class={classes!("field-row__value", is_changed.then_some("is-changed"))}>{ value }</span>
             { for row.stage.iter().map(|stage| stage_buttons(stage, tabindex, &props.dispatch)) }

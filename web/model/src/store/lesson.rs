@@ -264,6 +264,12 @@ impl Lesson {
                 .is_some_and(|question| question.kind == AnswerKind::Node || question.takes_set())
     }
 
+    /// Returns whether the current question is unanswered and expects a click on an index.
+    pub(crate) fn asks_for_index(&self) -> bool {
+        let is_index = |question: &Question| question.kind == AnswerKind::Index;
+        self.has_open_question() && self.question().is_some_and(is_index)
+    }
+
     /// Returns whether the current card has an unanswered question.
     pub(crate) fn has_open_question(&self) -> bool {
         self.question().is_some() && self.given_answer().is_none()

@@ -1,11 +1,14 @@
-//! Follows a message or an entry from a stage of the Ready loop back to the call that queued it.
+//! Follows a message, an entry or a snapshot from the queue in which it waited back to the call
+//! that put it there.
 
 use super::calls::{Change, call_name};
-use super::past::Past;
+use super::past::{Past, Step};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
-use cluster::view::{HostStage, MessageFields};
+use cluster::input::MessageId;
+use cluster::view::{HostStage, MessageFields, MessageView};
 use raft_core::calls::{Call, Value};
-use raft_core::{Index, NONE, NodeId};
+use raft_core::{Index, Message, NONE, NodeId};
+use timeline::Variable;
 use timeline::lab::Lab;
 
 /// A call in the run.
@@ -26,6 +29,7 @@ pub(crate) enum Item {
     Entry(Index),
     /// An entry that is being applied.
     Committed(Index),
+    /// A snapshot that was received.
     Snapshot,
     /// Only the term, the vote or the commit index.
     HardState,
@@ -39,20 +43,93 @@ pub(crate) fn completed_stage(events: &[Event]) -> Option<(NodeId, HostStage)> {
     })
 }
 
-impl Item {
-    /// Returns the first message or entry of the stage that led from `before` to `after`.
-    pub(crate) fn first_of_stage(before: &Lab, after: &Lab, events: &[Event]) -> Option<Self> {
-        let (node, stage) = completed_stage(events)?;
-        let mut sent = events.iter().filter_map(|event| match event {
-            Event::Network(NetworkEvent::Sent { message }) => Some(MessageFields::from(message)),
+/// Returns the messages that a step passed to the network, each with the node that did. That is not
+/// the `From` of a forwarded proposal.
+pub(crate) fn sent_messages(events: &[Event]) -> impl Iterator<Item = (NodeId, &MessageView)> {
+    let actor = completed_stage(events).map(|(node, _)| node);
+    events.iter().filter_map(move |event| match event {
+        Event::Network(NetworkEvent::Sent { message }) => {
+            Some((actor.unwrap_or(message.from), message))
+        }
+        _ => None,
+    })
+}
+
+/// Returns the message that a call of `function` got as its first argument.
+pub(crate) fn message_argument<'a>(call: &'a Call, function: &str) -> Option<&'a Message> {
+    match call.arguments().next() {
+        Some(Value::Message(message)) if call_name(call) == function => Some(message),
+        _ => None,
+    }
+}
+
+/// Returns the fields of the message that a call queued, if it is a call of `send`.
+pub(crate) fn queued_by(call: &Call) -> Option<MessageFields> {
+    let mut fields = MessageFields::from(message_argument(call, "send")?);
+    // `send` fills in the sender after the argument was recorded.
+    if fields.from == NONE {
+        fields.from = call.node;
+    }
+    Some(fields)
+}
+
+/// Counts the messages with these fields that a node has queued but not sent or stepped yet.
+pub(crate) fn count_queued(lab: &Lab, node: NodeId, fields: &MessageFields) -> usize {
+    let Some(internals) = lab.internals(node) else {
+        return 0;
+    };
+    // An etcd test script sends the messages of a Ready in the step that takes it.
+    let taken = lab
+        .cluster()
+        .into_iter()
+        .flat_map(|it| it.taken_messages(node));
+    let queued = taken
+        .map(MessageFields::from)
+        .chain(internals.msgs)
+        .chain(internals.msgs_after_append)
+        .chain(internals.steps_on_advance);
+    queued.filter(|queued| queued == fields).count()
+}
+
+/// Returns the `send` that queued a message which was sent up to `position`. A duplicate has the
+/// `send` of its original.
+pub(crate) fn send_of(past: &mut Past, mut id: MessageId, position: usize) -> Option<CallRef> {
+    let (position, step) = loop {
+        let sent = past.flight(id, position)?.sent;
+        let step = past.step(sent);
+        let original = step.events.iter().find_map(|event| match event {
+            Event::Network(NetworkEvent::Duplicated { message, of, .. }) if message.id == id => {
+                Some(*of)
+            }
             _ => None,
         });
-        if let Some(first) = sent.next() {
-            let later = sent
-                .chain(queued_messages(after, node))
-                .filter(|it| *it == first)
-                .count();
-            return Some(Item::Message(first, later));
+        match original {
+            Some(original) => id = original,
+            None => break (sent, step),
+        }
+    };
+    let (node, item) = Item::sent(&past.lab(position - 1), &step.events, id)?;
+    item.origin(past, node, position - 1)
+}
+
+impl Item {
+    /// Returns the message with this ID among those that a step from `before` sent, and its sender.
+    fn sent(before: &Lab, events: &[Event], id: MessageId) -> Option<(NodeId, Self)> {
+        let (node, message) = sent_messages(events).find(|(_, it)| it.id == id)?;
+        let fields = MessageFields::from(message);
+        // Identical messages leave in the order in which they were queued.
+        let is_gone =
+            |(_, it): &(_, &MessageView)| it.id <= id && MessageFields::from(*it) == fields;
+        let gone = sent_messages(events).filter(is_gone).count();
+        let later = count_queued(before, node, &fields).saturating_sub(gone);
+        Some((node, Item::Message(fields, later)))
+    }
+
+    /// Returns the first message or entry of the stage that a step from `before` completed.
+    pub(crate) fn first_of_stage(before: &Lab, events: &[Event]) -> Option<Self> {
+        let (node, stage) = completed_stage(events)?;
+        if let Some((_, message)) = sent_messages(events).next() {
+            return Some(Self::sent(before, events, message.id)?.1);
         }
         let internals = before.internals(node)?;
         let ready = internals.ready.unwrap_or_default();
@@ -78,49 +155,46 @@ impl Item {
             Item::Message(_, later) => *later,
             _ => 0,
         };
-        let (position, index) = past.find(position, &mut |step| {
+        let mut find = |step: &Step| {
             let calls = step.calls.iter().enumerate().rev();
             let matches = calls.filter(|(_, call)| call.node == node && self.is_queued_by(call));
             let matches = Vec::from_iter(matches.map(|(index, _)| index));
             let found = matches.get(later).copied();
             later = later.saturating_sub(matches.len());
             found
-        })?;
-        Some(CallRef { position, index })
+        };
+        let mut end = position + 1;
+        loop {
+            let position = self.latest_candidate(past, node, end)?;
+            if let Some(index) = find(&past.step(position)) {
+                return Some(CallRef { position, index });
+            }
+            end = position;
+        }
+    }
+
+    /// Returns the last step before `end` that can have queued this item.
+    fn latest_candidate(&self, past: &Past, node: NodeId, end: usize) -> Option<usize> {
+        let variable = match self {
+            Item::Entry(index) => Variable::Entry(*index),
+            Item::Committed(_) | Item::Snapshot => Variable::Committed,
+            Item::Message(..) | Item::HardState => return (1..end).next_back(),
+        };
+        past.possible_changes(node, variable, 1..end).next_back()
     }
 
     fn is_queued_by(&self, call: &Call) -> bool {
         match (self, call_name(call), call.arguments().next()) {
-            (Item::Message(fields, _), "send", Some(Value::Message(message))) => {
-                let mut queued = MessageFields::from(&**message);
-                // `send` fills in the sender after the argument was recorded.
-                if queued.from == NONE {
-                    queued.from = call.node;
-                }
-                queued == *fields
-            }
+            (Item::Message(fields, _), ..) => queued_by(call).as_ref() == Some(fields),
             (Item::Entry(index), "append", Some(Value::Entries(range))) => range.contains(index),
-            (Item::Committed(index), "commitTo" | "loadState", _) => {
-                Change::among(&call.notes).take(1).any(|change| {
-                    change.before.value.number() < Some(*index)
+            (Item::Committed(index), "commitTo" | "loadState", _) => Change::among(&call.notes)
+                .any(|change| {
+                    (call.target(change.after)).is_some_and(|it| it.ends_with(".committed"))
+                        && change.before.value.number() < Some(*index)
                         && Some(*index) <= change.after.value.number()
-                })
-            }
+                }),
             (Item::Snapshot, "raftLog.restore", _) | (Item::HardState, "Ready", _) => true,
             _ => false,
         }
     }
-}
-
-/// Returns the messages that a node has queued but not sent yet.
-fn queued_messages(lab: &Lab, node: NodeId) -> Vec<MessageFields> {
-    let view = lab.nodes().into_iter().find(|view| view.id == node);
-    let Some((view, internals)) = view.zip(lab.internals(node)) else {
-        return Vec::new();
-    };
-    let outbox = view.host.outbox.iter().map(MessageFields::from);
-    outbox
-        .chain(internals.msgs)
-        .chain(internals.msgs_after_append)
-        .collect()
 }

@@ -1,16 +1,26 @@
-//! Replays earlier steps to recover their events and calls, which the timeline does not store.
+//! Replays the steps of a run to recover their events and calls, which the timeline does not store.
 
 use super::calls::Calls;
 use cluster::event::Event;
+use cluster::input::{Input, MessageId};
+use raft_core::NodeId;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
-use timeline::Timeline;
+use timeline::lab::Lab;
+use timeline::{Flight, Timeline, Variable};
 
 /// The number of steps that are recorded at first. Causes are usually this close to their effects.
-const FIRST_WINDOW: usize = 32;
+const FIRST_WINDOW: usize = 8;
+const MAX_WINDOW: usize = 64;
 /// The number of recorded steps above which they are discarded, so that a long walk needs little
 /// memory.
 const MAX_STEPS: usize = 2_000;
+/// The distance between the states that a replay keeps. Steps can only be replayed forward, so a
+/// walk backward would otherwise start from a checkpoint again and again.
+pub(super) const STATE_GAP: usize = 16;
+/// The number of kept states above which they are discarded.
+const MAX_STATES: usize = 128;
 
 /// What happened in one step.
 pub(crate) struct Step {
@@ -18,20 +28,26 @@ pub(crate) struct Step {
     pub calls: Calls,
 }
 
-/// The steps of a timeline, for a caller that walks backward.
-pub(crate) struct Past<'a> {
-    pub timeline: &'a Timeline,
+/// A copy of a timeline, for a caller that walks backward.
+pub(crate) struct Past {
+    timeline: Timeline,
     steps: BTreeMap<usize, Rc<Step>>,
+    states: BTreeMap<usize, Lab>,
     window: usize,
 }
 
-impl<'a> Past<'a> {
-    pub(crate) fn new(timeline: &'a Timeline) -> Self {
+impl Past {
+    pub(crate) fn new(timeline: &Timeline) -> Self {
         Past {
-            timeline,
+            timeline: timeline.clone(),
             steps: BTreeMap::new(),
+            states: BTreeMap::from([(timeline.position(), timeline.lab().clone())]),
             window: FIRST_WINDOW,
         }
+    }
+
+    pub(crate) fn timeline(&self) -> &Timeline {
+        &self.timeline
     }
 
     /// Returns the step that led to `position`, which is from 1 to the timeline's length.
@@ -40,6 +56,48 @@ impl<'a> Past<'a> {
             self.record_until(position);
         }
         self.steps[&position].clone()
+    }
+
+    /// Returns the simulator at `position`.
+    pub(crate) fn lab(&mut self, position: usize) -> Lab {
+        let (checkpoint, lab) = self.timeline.checkpoint(position);
+        let kept = self.states.range(checkpoint..=position).next_back();
+        let (start, lab) = kept.map_or((checkpoint, lab), |(at, lab)| (*at, lab));
+        let mut lab = lab.clone();
+        if self.states.len() > MAX_STATES {
+            self.states.clear();
+        }
+        for (at, input) in inputs(&self.timeline, start + 1..position + 1) {
+            lab.apply(&input);
+            if at.is_multiple_of(STATE_GAP) {
+                self.states.insert(at, lab.clone());
+            }
+        }
+        lab
+    }
+
+    /// Replays the ascending `positions` without recording calls. At each of them, `visit` gets the
+    /// simulator and the events that led there.
+    pub(crate) fn visit(
+        &mut self,
+        positions: &[usize],
+        visit: &mut dyn FnMut(usize, &Lab, &[Event]),
+    ) {
+        let Some((first, last)) = positions.first().zip(positions.last()) else {
+            return;
+        };
+        let mut lab = self.lab(first - 1);
+        for (position, input) in self.inputs(*first..last + 1) {
+            let events = lab.apply(&input);
+            if positions.contains(&position) {
+                visit(position, &lab, &events);
+            }
+        }
+    }
+
+    /// Returns each of `positions` with the input that leads to it, as far as they are recorded.
+    pub(crate) fn inputs(&self, positions: Range<usize>) -> impl Iterator<Item = (usize, Input)> {
+        inputs(&self.timeline, positions)
     }
 
     /// Returns the latest step up to `position` in which `find` finds something, with its result.
@@ -53,27 +111,65 @@ impl<'a> Past<'a> {
             .find_map(|at| Some((at, find(&self.step(at))?)))
     }
 
+    /// Returns the positions at which a variable can have changed. They ascend, and can repeat.
+    pub(crate) fn possible_changes(
+        &self,
+        node: NodeId,
+        variable: Variable,
+        positions: Range<usize>,
+    ) -> Box<dyn DoubleEndedIterator<Item = usize> + '_> {
+        // An etcd test script and a trace have too few events to rule any step out.
+        if !self.timeline.lab().is_interactive() {
+            return Box::new(positions);
+        }
+        Box::new((self.timeline.chronicle()).possible_changes(node, variable, positions))
+    }
+
+    /// Iterates over the messages that were sent up to `position`, the latest first.
+    pub(crate) fn flights_until(&self, position: usize) -> impl Iterator<Item = Flight> {
+        let flights = self.timeline.chronicle().flights();
+        let count = flights.partition_point(|flight| flight.sent <= position);
+        flights.range(0..count).rev()
+    }
+
+    /// Returns the message with this ID, if it was sent up to `position`.
+    pub(crate) fn flight(&self, id: MessageId, position: usize) -> Option<Flight> {
+        self.flights_until(position).find(|flight| flight.id == id)
+    }
+
+    /// Runs the copy on past its last step, as stepping forward would. Returns `false` if nothing
+    /// more happens.
+    pub(crate) fn extend(&mut self, steps: usize, has_user_input: bool) -> bool {
+        let (end, timeline) = (self.timeline.len(), &mut self.timeline);
+        timeline.seek(end);
+        if has_user_input && timeline.lab().config().is_some_and(|config| !config.clock) {
+            let _ = timeline.push(Input::SetClock { on: true });
+        }
+        while timeline.len() < end + steps && timeline.step() {}
+        timeline.len() > end
+    }
+
     /// Records a window of steps that ends at `end`. It doubles while the walk has no gaps, because
-    /// each window costs a replay from its checkpoint.
+    /// each window also costs a replay up to its start.
     fn record_until(&mut self, end: usize) {
         let is_walking = self.steps.contains_key(&(end + 1));
         self.window = if is_walking {
-            (self.window * 2).min(MAX_STEPS)
+            (self.window * 2).min(MAX_WINDOW)
         } else {
             FIRST_WINDOW
         };
         if self.steps.len() > MAX_STEPS {
             self.steps.clear();
         }
-        let (start, mut lab) = self.timeline.replay_start(end - 1);
-        let inputs = (start..end).filter_map(|at| self.timeline.inputs().get(at));
-        for (position, input) in (start + 1..).zip(inputs) {
-            if position + self.window > end {
-                let (events, calls) = Calls::record(|| lab.apply(&input));
-                self.steps.insert(position, Rc::new(Step { events, calls }));
-            } else {
-                lab.apply(&input);
-            }
+        let start = end.saturating_sub(self.window);
+        let mut lab = self.lab(start);
+        for (position, input) in inputs(&self.timeline, start + 1..end + 1) {
+            let (events, calls) = Calls::record(|| lab.apply(&input));
+            self.steps.insert(position, Rc::new(Step { events, calls }));
         }
     }
+}
+
+fn inputs(timeline: &Timeline, positions: Range<usize>) -> impl Iterator<Item = (usize, Input)> {
+    positions.map_while(|position| Some((position, timeline.inputs().get(position - 1)?)))
 }

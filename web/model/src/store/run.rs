@@ -8,8 +8,10 @@ use super::history::UndoStack;
 use super::log_check::LogCheck;
 use super::options::Options;
 use super::progress_changes::ProgressChanges;
+use super::route::ShownRoute;
 use super::saved_run::SaveState;
 use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_scenario};
+use super::why::Answer;
 use crate::action::StartAction;
 use script::library::DEFAULT_NODES;
 use std::rc::Rc;
@@ -24,6 +26,9 @@ pub struct RunState {
     pub undo_stack: UndoStack,
     pub(super) explanation: Explanation,
     pub calls: CallsState,
+    /// The answer in the Why panel, which closes when the run moves.
+    pub why: Option<Answer>,
+    pub(super) shown_route: ShownRoute,
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
@@ -65,6 +70,8 @@ impl RunState {
             undo_stack: UndoStack::default(),
             explanation: Explanation::default(),
             calls: CallsState::default(),
+            why: None,
+            shown_route: ShownRoute::default(),
             progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
             tour_stops: Vec::new(),
@@ -96,6 +103,7 @@ impl RunState {
         self.progress_changes
             .record(timeline.position(), timeline.events());
         self.calls.invalidate();
+        (self.why, self.shown_route) = Default::default();
         self.sync_comparison();
     }
 

@@ -1,12 +1,13 @@
 //! What is on screen, and what the user may do there. These answers depend on several parts of the
 //! store at once, so they are derived here instead of being stored.
-use super::embedding::Pane;
+use super::embedding::{Controls, Pane};
 use super::lesson::StudyState;
 use super::prefs::{Depth, Tab};
 use super::run::RunState;
 use super::selection::Selection;
 use super::setup::{DEFAULT_SCENARIO, Source};
 use super::view::ViewState;
+use super::why::Answer;
 use crate::action::Panel;
 
 /// The minimum width at which an embed shows the network next to the logs.
@@ -37,7 +38,7 @@ pub struct Screen<'a> {
     pub(super) view: &'a ViewState,
 }
 
-impl Screen<'_> {
+impl<'a> Screen<'a> {
     /// Returns whether the user may send inputs to the simulator.
     pub fn accepts_input(&self) -> bool {
         self.run.lab().is_interactive() && !self.view.embed.readonly
@@ -47,6 +48,7 @@ impl Screen<'_> {
     pub fn shows_tabs(&self) -> bool {
         let view = &self.view;
         match &self.study.lesson {
+            _ if self.answer().is_some() => false,
             Some(lesson) => lesson.shows_tabs && view.panel.is_none(),
             None if view.presentation.presenting => false,
             None if view.embed.is_embedded => view.shows_embedded_tabs,
@@ -127,6 +129,23 @@ impl Screen<'_> {
             && !view.presentation.presenting
             && lesson.is_none_or(|lesson| lesson.shows_tabs)
             && self.run.lab().recording().is_none()
+    }
+
+    /// Returns whether a click on a value in the diagram asks why. While a lesson's question takes
+    /// its answer from the diagram, it does not.
+    pub fn offers_why(&self) -> bool {
+        let (view, lesson) = (self.view, self.study.lesson.as_ref());
+        !view.presentation.presenting
+            && (!view.embed.is_embedded || view.embed.controls == Controls::Full)
+            && !lesson.is_some_and(|lesson| lesson.asks_for_node() || lesson.asks_for_index())
+    }
+
+    /// Returns the answer of the Why panel, if that is on screen.
+    pub fn answer(&self) -> Option<&'a Answer> {
+        let view = self.view;
+        let is_covered =
+            view.panel.is_some() || view.presentation.presenting || self.selection.source.is_open;
+        self.run.why.as_ref().filter(|_| !is_covered)
     }
 
     /// Returns whether the Calls tab is on screen.

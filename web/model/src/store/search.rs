@@ -12,7 +12,6 @@ use super::Store;
 use super::inspection::Inspector;
 use super::options::Options;
 use super::run::RunState;
-use crate::action::Code;
 use scan::Scan;
 
 /// The maximum length of a query.
@@ -100,14 +99,6 @@ pub(crate) fn example_options(query: &str) -> Options {
 }
 
 impl Store {
-    /// Returns the action that continues unfinished work. The app dispatches it between frames.
-    pub fn background_work(&self) -> Option<Code> {
-        let search = self.run.calls.search.as_ref();
-        search
-            .filter(|it| !it.is_finished())
-            .map(|_| Code::ContinueSearch)
-    }
-
     /// Replaces the run with an example from the etcd map. This can be undone.
     pub(super) fn open_example(&mut self, query: &str) {
         let options = example_options(query);

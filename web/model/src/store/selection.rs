@@ -138,6 +138,7 @@ impl Inspector<'_> {
     /// Selects a message and brings its fields into view.
     fn open_message(&mut self, id: u64) {
         self.selection.message = Some(id);
+        self.player.run.why = None;
         *self.player.panel = None;
         self.prefs.tab = Tab::Message;
     }

@@ -79,16 +79,7 @@ impl Inspector<'_> {
 
     /// Shows the source of something in another step, which can be after the recorded ones.
     fn open_source_at(&mut self, position: usize, subject: Subject) {
-        if position != self.player.run.position() {
-            if position > self.player.run.timeline.len() {
-                self.player.start_clock();
-            }
-            let timeline = &mut self.player.run.timeline;
-            timeline.seek(position);
-            while timeline.position() < position && timeline.step() {}
-            self.player.playback.seek_target = Some(position);
-            self.player.show_position();
-        }
+        self.player.go_to(position);
         self.show_source(subject);
     }
 
@@ -97,8 +88,8 @@ impl Inspector<'_> {
         let events = run.timeline.events();
         let origin = step.before.as_ref().and_then(|before| {
             let (node, _) = completed_stage(events)?;
-            let item = Item::first_of_stage(before, run.lab(), events)?;
-            item.origin(&mut Past::new(&run.timeline), node, step.position)
+            let item = Item::first_of_stage(before, events)?;
+            item.origin(&mut Past::new(&run.timeline), node, step.position - 1)
         });
         match origin {
             Some(CallRef { position, index }) => {

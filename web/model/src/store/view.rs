@@ -11,6 +11,7 @@ use super::sizes::{PanelWidth, Sizes};
 use super::{Store, replace, toggle};
 use crate::action::{Code, Panel, Table, View};
 use crate::i18n::keys;
+use crate::store::Why;
 use crate::store::effect::Effect;
 
 /// Below this width in CSS pixels, the app uses a single column.
@@ -237,6 +238,9 @@ impl Store {
         }
         if self.screen().source_layout().is_some() {
             return self.reduce_code(Code::Close);
+        }
+        if self.screen().answer().is_some() {
+            return self.reduce_why(Why::Close);
         }
         let presentation = &mut self.view.presentation;
         std::mem::take(&mut presentation.tall_timeline)

@@ -4,6 +4,7 @@ use crate::i18n::{Key, Locale};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::screen::SourceLayout;
+use crate::store::why::{Variable, Watch};
 use crate::view_model::highlights::LessonHighlights;
 use crate::view_model::inspected::Inspected;
 use crate::view_model::source::involved_nodes;
@@ -98,6 +99,8 @@ pub struct DiagramContext<'a> {
     pub presenting: bool,
     pub in_lesson: bool,
     pub is_embedded: bool,
+    /// Whether a click on a value asks why.
+    pub offers_why: bool,
     /// The highlights of a lesson.
     pub highlights: LessonHighlights,
     /// The entries and markers that the selection in the open tab refers to.
@@ -107,6 +110,19 @@ pub struct DiagramContext<'a> {
 }
 
 impl<'a> DiagramContext<'a> {
+    /// Returns what a click on a variable of a node asks about, if it asks.
+    pub(crate) fn watch(&self, node: NodeId, variable: Variable) -> Option<Watch> {
+        self.offers_why.then_some(Watch { node, variable })
+    }
+
+    /// Returns the variable that the current view calls applied.
+    pub(crate) fn applied_variable(&self) -> Variable {
+        match self.depth {
+            Depth::Etcd => Variable::Applied,
+            Depth::Paper => Variable::LastApplied,
+        }
+    }
+
     /// Returns the context for the store's current position.
     pub fn from_store(store: &'a Store) -> Self {
         let lab = store.lab();
@@ -145,6 +161,7 @@ impl<'a> DiagramContext<'a> {
             presenting: store.view.presentation.presenting,
             in_lesson: store.study.lesson.is_some(),
             is_embedded: store.view.embed.is_embedded,
+            offers_why: store.screen().offers_why(),
             shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
                 .then(|| involved_nodes(store.scene(), &store.playback)),
             highlights: LessonHighlights::new(&store.study),

@@ -1,6 +1,7 @@
 //! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
 use super::diagram_context::{DiagramContext, EntrySource, logs_before_advance};
 use super::search::{self, SearchVm};
+use super::why;
 use crate::action::Code;
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -38,6 +39,7 @@ pub fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         presenting: false,
         in_lesson: false,
         is_embedded: false,
+        offers_why: false,
         highlights: Default::default(),
         inspected: Default::default(),
         shown_nodes: None,
@@ -154,6 +156,39 @@ pub fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
 impl Store {
     pub fn search_results(&self) -> SearchVm {
         search::search(self.scene(), self.screen(), &self.selection.source)
+    }
+
+    /// Returns the Why panel as text. Conditions start with a colon, and messages with a caret.
+    pub fn why_text(&self) -> String {
+        let vm = why::why(
+            self.scene(),
+            self.screen().answer().expect("the panel is open"),
+        );
+        let message = |vm: &why::MessageVm| {
+            let stops = vm.route.iter().flatten();
+            let stops = stops.map(|stop| format!(" | {} {}", stop.name, stop.time));
+            format!("^ {}{}", vm.text, String::from_iter(stops))
+        };
+        let mut lines = vec![
+            vm.title,
+            format!("{} | {} | {}", vm.owner, vm.earlier.label, vm.later.label),
+        ];
+        let chain = vm.chain.iter().map(|row| ("", row));
+        for (mark, row) in chain.chain(vm.conditions.iter().map(|row| (": ", row))) {
+            let node = row.node.iter().map(|node| node.name.clone());
+            let line = row
+                .line
+                .iter()
+                .map(|it| format!("`{}` «{}»", it.code, it.change));
+            let words = node.chain(row.function.map(str::to_owned)).chain(line);
+            let words = Vec::from_iter(words.chain(row.sentences.clone()));
+            lines.push(format!("{mark}{} {}", row.time, words.join(" ")));
+            lines.extend(row.message.as_ref().map(message));
+        }
+        lines.extend(vm.note.into_iter().chain(vm.next.as_ref().map(message)));
+        (lines.join("\n") + "\n")
+            .replace('\u{a0}', " ")
+            .replace('\u{2060}', "")
     }
 
     /// Types a query and waits for the search to end.

@@ -65,7 +65,7 @@ impl LessonHighlights {
             return highlights;
         };
         let Some(given) = lesson.given_answer() else {
-            highlights.asks_index = question.kind == AnswerKind::Index;
+            highlights.asks_index = lesson.asks_for_index();
             let picked = lesson.picked_nodes.iter();
             highlights.nodes = picked
                 .map(|node| (*node, LessonHighlight::Picked))

@@ -9,6 +9,7 @@ use crate::store::playback::Playback;
 use crate::store::prefs::{Depth, Prefs, Tab};
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
+use crate::store::why::{Variable, Watch};
 use crate::view_model::Scene;
 use inspector::fields;
 use raft_core::calls::{Call, Value};
@@ -63,6 +64,9 @@ impl Inspected {
         selection: &Selection,
         prefs: Prefs,
     ) -> Self {
+        if let Some(answer) = screen.answer() {
+            return Self::for_watch(answer.watch).unwrap_or_default();
+        }
         if prefs.tab == Tab::Node && screen.shows_tabs() {
             return Self::for_field(scene, screen, selection).unwrap_or_default();
         }
@@ -81,6 +85,19 @@ impl Inspected {
         index
             .and_then(|index| Self::for_call(scene, &scene.run.step_calls().calls, index))
             .unwrap_or_default()
+    }
+
+    /// Returns the marker or the entry that the Why panel explains.
+    fn for_watch(watch: Watch) -> Option<Self> {
+        let target = match watch.variable {
+            Variable::Entry(index) => Target::Entries(index, index),
+            Variable::Committed => Target::Committed,
+            Variable::Applied | Variable::LastApplied => Target::Applied,
+            Variable::Match(_) => Target::Match,
+            Variable::Next(_) => Target::Next,
+            Variable::Role | Variable::Term | Variable::State(_) => return None,
+        };
+        Some(Self(vec![(watch.follower().unwrap_or(watch.node), target)]))
     }
 
     /// Returns the marker or the entries that show the field selected in the Node tab, if any do.

@@ -12,7 +12,7 @@ mod label;
 mod lane;
 mod markers;
 mod message_band;
-mod message_text;
+pub(super) mod message_text;
 mod messages;
 mod progress;
 mod rejection;

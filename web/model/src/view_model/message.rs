@@ -3,12 +3,14 @@ mod fields;
 #[cfg(test)]
 mod tests;
 
+use crate::store::playback::Playback;
 use crate::store::selection::Selection;
 use crate::view_model::Scene;
 pub use fields::FieldVm;
 
 use super::labels::{self, Field, node, time};
 use super::node::ActionVm;
+use super::route::{self, RouteVm};
 use crate::action::Action;
 use crate::i18n::{Key, keys};
 use ::story::narration::message_fields;
@@ -51,6 +53,8 @@ pub struct InspectorVm {
     /// Where the message is, such as `in flight`.
     pub status: String,
     pub fields: Vec<FieldVm>,
+    /// `None` during playback, and in a trace.
+    pub route: Option<RouteVm>,
     pub sent: String,
     /// The arrival time; `None` unless the message is on its way.
     pub due: Option<String>,
@@ -71,7 +75,7 @@ enum Status {
 }
 
 /// Builds the Message tab.
-pub fn messages(scene: Scene, selection: &Selection) -> MessagesVm {
+pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> MessagesVm {
     let mut in_flight = scene.lab().messages();
     cluster::insertion_sort_by_key(&mut in_flight, |message| message.id);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
@@ -83,18 +87,19 @@ pub fn messages(scene: Scene, selection: &Selection) -> MessagesVm {
     let shown = find_selected(scene, selection, &in_flight)
         .or_else(|| step_messages(scene).min_by_key(|(_, status)| *status));
     MessagesVm {
-        shown: shown.map(|(message, status)| inspector(scene, selection, message, status)),
+        shown: shown
+            .map(|(message, status)| inspector(scene, playback, selection, message, status)),
         more: in_flight.len().saturating_sub(MAX_LISTED),
         list: listed.collect(),
     }
 }
 
 /// Returns the details of the selected message, while it is in flight or part of this step.
-pub fn selected(scene: Scene, selection: &Selection) -> Option<InspectorVm> {
+pub fn selected(scene: Scene, playback: &Playback, selection: &Selection) -> Option<InspectorVm> {
     selection.message?;
     let in_flight = scene.lab().messages();
     find_selected(scene, selection, &in_flight)
-        .map(|(message, status)| inspector(scene, selection, message, status))
+        .map(|(message, status)| inspector(scene, playback, selection, message, status))
 }
 
 /// If `event_fields` describe a message of this step, returns that message's fields with the names
@@ -144,12 +149,18 @@ fn step_messages(scene: Scene<'_>) -> impl Iterator<Item = (&MessageView, Status
 
 fn inspector(
     scene: Scene,
+    playback: &Playback,
     selection: &Selection,
     message: &MessageView,
     status: Status,
 ) -> InspectorVm {
     let is_in_flight = status == Status::InFlight;
+    // Playback cannot afford to replay steps in every frame.
+    let found = (!playback.playing)
+        .then(|| scene.run.route(message.id))
+        .flatten();
     InspectorVm {
+        route: found.map(|found| route::route(scene, &found)),
         label: label(scene.depth, message),
         status: scene.text(match status {
             Status::Delivered => keys::MESSAGES_DELIVERED,

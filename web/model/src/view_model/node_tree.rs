@@ -9,6 +9,7 @@ use crate::store::playback::Playback;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::store::view::ViewState;
+use crate::store::why::{Variable, Watch};
 use crate::view_model::Scene;
 pub use stages::{StageButtonVm, StageVm};
 
@@ -58,6 +59,8 @@ pub struct RowVm {
     pub explanation: &'static str,
     /// The controls of a stage of the Ready loop.
     pub stage: Option<StageVm>,
+    /// What the row's Why button asks about. Only the selected row has one.
+    pub watch: Option<Watch>,
 }
 
 /// How a row shows the last step's change.
@@ -91,6 +94,10 @@ pub fn node_tree(
         let before = fields::tree(&before, node.id, vocabulary(scene.depth));
         fields::mark_changes(&mut fields, &before, node.id, timeline.events());
     }
+    let mut rows = visible_rows(scene, selection, &node, &fields);
+    if !screen.offers_why() {
+        rows.iter_mut().for_each(|row| row.watch = None);
+    }
     let has_host = scene.depth == Depth::Etcd && scene.lab().is_interactive();
     Some(NodeTreeVm {
         node: labels::node(node.id),
@@ -102,7 +109,7 @@ pub fn node_tree(
         choices: choices(scene, screen),
         note: texts::note(scene, &node),
         selected: selection.fields.selected.clone(),
-        rows: visible_rows(scene, selection, &node, &fields),
+        rows,
         logs_width: view.sizes.logs.width,
     })
 }
@@ -176,6 +183,7 @@ fn row(
         _ => RowChange::None,
     };
     let explanation = inspector_texts::get(Table::Fields, scene.locale, &field.explanation);
+    let is_selected = selection.fields.selected.as_ref() == Some(&field.path);
     RowVm {
         path: field.path.clone(),
         depth: field.depth,
@@ -192,11 +200,38 @@ fn row(
         },
         change,
         is_expanded,
-        is_selected: selection.fields.selected.as_ref() == Some(&field.path),
+        is_selected,
+        watch: variable(field)
+            .filter(|_| is_selected)
+            .map(|variable| Watch {
+                node: node.id,
+                variable,
+            }),
         explanation: explanation.unwrap_or_default(),
         stage: match field.kind {
             Kind::Stage(stage) => Some(stages::stage(scene, node, stage)),
             _ => None,
         },
     }
+}
+
+/// Returns the variable of the diagram that a field holds.
+fn variable(field: &Field) -> Option<Variable> {
+    let segments = Vec::from_iter(field.path.split('.'));
+    Some(match (&segments[..], field.target) {
+        (["raft", "state"], _) => Variable::Role,
+        (["raft", "Term"] | ["currentTerm"], _) => Variable::Term,
+        (["raftLog", "applied"], _) => Variable::Applied,
+        (["lastApplied"] | ["kvStore", "appliedIndex"], _) => Variable::LastApplied,
+        (["trk", "Progress", id, "State"], _) => Variable::State(id.parse().ok()?),
+        (["trk", "Progress", id, "Match"], _) => Variable::Match(id.parse().ok()?),
+        (["trk", "Progress", id, "Next"], _) => Variable::Next(id.parse().ok()?),
+        (_, Some(Target::Committed)) => Variable::Committed,
+        (_, Some(Target::Match(id))) => Variable::Match(id),
+        (_, Some(Target::Next(id))) => Variable::Next(id),
+        (_, Some(Target::Entries(index, _))) if field.explanation == "Entry" => {
+            Variable::Entry(index)
+        }
+        _ => return None,
+    })
 }

@@ -38,10 +38,14 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders what is beside the logs: the tabs if the reader has opened them, else the selected
-    /// message, the lesson card and the Progress pane. A card with tabs replaces the other two.
+    /// Renders what is beside the logs: Why or the tabs if the reader has opened them, else the
+    /// selected message, the lesson card and the Progress pane. A card with tabs replaces the other
+    /// two.
     fn embedded_side(&self) -> Html {
         let view = &self.store.view;
+        if let Some(why) = self.why() {
+            return why;
+        }
         if view.shows_embedded_tabs && self.card.is_none() {
             return self.tabs();
         }

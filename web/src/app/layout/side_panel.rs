@@ -8,7 +8,7 @@ use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
 use crate::components::{
     calls, checks, details, messages, narration, progress, quorum, requests, script, start, tabs,
-    trace,
+    trace, why,
 };
 use model::i18n::keys;
 use model::store::prefs::Tab;
@@ -23,6 +23,7 @@ impl Layout<'_> {
     pub(super) fn side_column(&self) -> Html {
         let view = &self.store.view;
         let content = match (self.panel(), &self.card) {
+            (None, _) if self.store.screen().answer().is_some() => html! { <>{ for self.why() }{ self.notices() }</> },
             (None, Some(card)) => {
                 // A small page has no room for both, so the message replaces the card.
                 let message = self.selected_message().filter(|_| !self.has_card_tabs());
@@ -80,6 +81,18 @@ impl Layout<'_> {
         }
     }
 
+    /// Renders the Why panel, if it is open.
+    pub(super) fn why(&self) -> Option<Html> {
+        let answer = self.store.screen().answer()?;
+        let vm = vm::why::why(self.store.scene(), answer);
+        Some(html! {
+            <>
+                if self.store.view.is_narrow() { <Reveal subject={Subject::Why(answer.watch)} /> }
+                <div key="why" class="why-pane scrolls">{ memo(self.props(vm), why::panel) }</div>
+            </>
+        })
+    }
+
     /// Renders the line that lists the network faults, if there are any.
     fn faults(&self) -> Option<Html> {
         let faults = vm::network::fault_summary(self.store.scene())?;
@@ -88,7 +101,11 @@ impl Layout<'_> {
 
     /// Renders the selected message for a layout without tabs.
     pub(super) fn selected_message(&self) -> Option<Html> {
-        let message = vm::message::selected(self.store.scene(), &self.store.selection)?;
+        let message = vm::message::selected(
+            self.store.scene(),
+            &self.store.playback,
+            &self.store.selection,
+        )?;
         Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
     }
 
@@ -128,7 +145,11 @@ impl Layout<'_> {
         match tab {
             Tab::Calls => self.calls_tab(),
             Tab::Message => memo(
-                self.props(vm::message::messages(store.scene(), &store.selection)),
+                self.props(vm::message::messages(
+                    store.scene(),
+                    &store.playback,
+                    &store.selection,
+                )),
                 messages::panel,
             ),
             Tab::Progress => memo(
@@ -176,6 +197,9 @@ impl Layout<'_> {
             <>
                 if has_events { { memo(self.props(vm::details::details(scene)), details::details) } }
                 { memo(self.props(calls), calls::calls) }
+                if size == TreeSize::Summary && self.store.screen().offers_why() {
+                    <p class="note why-hint">{ self.store.text(keys::WHY_HINT) }</p>
+                }
                 if size == TreeSize::Summary && self.is_etcd_view() && !self.has_output() { { self.output() } }
             </>
         }

@@ -1,12 +1,13 @@
-//! The head of a lane, with the node's badge, role and `Progress`. Clicking it selects the node.
+//! The head of a lane, with the node's badge, role and `Progress`. A click on a value asks why, and
+//! any other click selects the node.
 
 use super::label::label;
+use super::watch::{attribute, clicked_watch};
 use crate::components::badge::{Badge, badge};
-use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use model::action::{Action, Hover, Select};
+use model::action::{Action, Hover, Select, Why};
 use model::view_model::logs::{Geometry, HeadVm, LaneVm};
 use model::view_model::style::proportional_width;
 use std::rc::Rc;
@@ -36,7 +37,10 @@ pub(super) struct HeadProps {
 pub(super) fn head(props: &HeadProps) -> Html {
     let (lane, geometry, dispatch) = (&props.lane, &props.geometry, &props.dispatch);
     let (id, head) = (lane.id, &lane.head);
-    let onclick = on_click(dispatch, Select::ClickNode(id));
+    let onclick = dispatch.reform(move |event| match clicked_watch(&event) {
+        Some(watch) => Why::Ask(watch).into(),
+        None => Select::ClickNode(id).into(),
+    });
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
     let (width, height) = (geometry.head_width, geometry.lane_height);
@@ -71,7 +75,7 @@ fn texts((head, geometry): &(HeadVm, Geometry)) -> Html {
     html! {
         <>
             <g class="lane__labels">
-                <text class="lane__role" x={px(x)} y={px(role_y)} textLength={condensed(role_width)} lengthAdjust="spacingAndGlyphs">{ &head.role_label }
+                <text class="lane__role" data-why={attribute(head.role_watch)} x={px(x)} y={px(role_y)} textLength={condensed(role_width)} lengthAdjust="spacingAndGlyphs">{ &head.role_label }
                     if let Some(highlight) = head.highlight {
                         <tspan class={classes!("highlight__symbol", highlight.class())} dx="3">{ symbol }</tspan>
                     }
@@ -79,7 +83,7 @@ fn texts((head, geometry): &(HeadVm, Geometry)) -> Html {
                 if head.term_changed {
                     <rect class="lane__highlight" x={px(x - HIGHLIGHT_PADDING)} y={px(detail_y - font)} width={px(detail_width.min(room) + 2 * HIGHLIGHT_PADDING)} height={px(font + 2 * HIGHLIGHT_PADDING)} rx="4" />
                 }
-                <text class={classes!("lane__meta", head.term_changed.then_some("is-highlighted"))} x={px(x)} y={px(detail_y)} textLength={condensed(detail_width)} lengthAdjust="spacingAndGlyphs">{ &head.detail }</text>
+                <text class={classes!("lane__meta", head.term_changed.then_some("is-highlighted"))} data-why={attribute(head.detail_watch)} x={px(x)} y={px(detail_y)} textLength={condensed(detail_width)} lengthAdjust="spacingAndGlyphs">{ &head.detail }</text>
             </g>
             { for head.labels.iter().map(label) }
         </>

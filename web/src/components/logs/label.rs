@@ -1,5 +1,6 @@
 //! Renders the labels of the logs pane.
 
+use super::watch::attribute;
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
 use model::view_model::logs::{Align, LABEL_PADDING, LabelStyle, LabelVm};
 use model::view_model::style::hue_class;
@@ -43,7 +44,7 @@ pub(super) fn label(label: &LabelVm) -> Html {
         (HIGHLIGHT_HEIGHT, 4)
     };
     html! {
-        <g class={classes!("label", style_classes(label.style), label.changed.then_some("is-changed"), label.is_inspected.then_some("is-inspected"))}>
+        <g class={classes!("label", style_classes(label.style), label.changed.then_some("is-changed"), label.is_inspected.then_some("is-inspected"))} data-why={attribute(label.watch)}>
             if is_pill || label.changed || label.is_inspected || label.has_backdrop {
                 <rect x={px(extent.x)} y={px(label.y - height / 2)} width={px(extent.width)} height={px(height)} rx={px(radius)} />
             }

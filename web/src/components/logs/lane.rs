@@ -5,11 +5,13 @@ use super::head::{HeadProps, head};
 use super::label::label;
 use super::progress::carets;
 use super::rejection::{outline, pointer};
+use super::watch::{attribute, clicked, clicked_watch};
 use crate::components::deferred::{Part, Redraw};
 use crate::components::handlers::{filter_map_event, on_hover};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use model::action::{Action, Hover, Select, Study};
+use model::action::{Action, Hover, Select, Study, Why};
+use model::store::why::{Variable, Watch};
 use model::tenths::Tenths;
 use model::view_model::logs::{
     BarMetrics, BracketVm, CELL_GAP, CellVm, Extent, Geometry, LaneVm, PrefixBarVm, PrefixKind,
@@ -81,10 +83,10 @@ fn log(
         dispatch,
     }: &LogProps,
 ) -> Html {
-    let clickable_class = lane.asks_index.then_some("lane__log--clickable");
+    let clickable_class = (lane.asks_index || lane.offers_why).then_some("lane__log--clickable");
     html! {
         <svg class={classes!("lane__log", clickable_class)} width={px(geometry.width)} height={px(geometry.lane_height)} viewBox={view_box(geometry.width, geometry.lane_height)} preserveAspectRatio="xMinYMid" aria-hidden="true"
-            onclick={on_answer_click(lane, dispatch)} onpointermove={on_entry_hover(lane, dispatch)}
+            onclick={on_log_click(lane, dispatch)} onpointermove={on_entry_hover(lane, dispatch)}
             onpointerleave={on_hover(dispatch, None)}>
             { log_svg(lane, geometry) }
         </svg>
@@ -111,13 +113,24 @@ fn on_entry_hover(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<Po
     })
 }
 
-/// Returns a handler that submits the clicked entry's index, if a question asks for an index.
-fn on_answer_click(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Option<Callback<MouseEvent>> {
-    let lane = lane.asks_index.then(|| lane.clone())?;
-    Some(filter_map_event(dispatch, move |event: MouseEvent| {
-        let index = index_at(&lane, event.offset_x())?;
-        Some(Study::Answer(index.to_string()).into())
-    }))
+/// Returns a handler that submits the clicked index if a question asks for one, and otherwise asks
+/// why the clicked entry or marker has its value.
+fn on_log_click(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
+    let lane = lane.clone();
+    filter_map_event(dispatch, move |event: MouseEvent| {
+        let index = index_at(&lane, event.offset_x());
+        if lane.asks_index {
+            return Some(Study::Answer(index?.to_string()).into());
+        }
+        let entry = || {
+            let variable = clicked(&event, ".cell").and(index.map(Variable::Entry))?;
+            Some(Watch {
+                node: lane.id,
+                variable,
+            })
+        };
+        Some(Why::Ask(clicked_watch(&event).or_else(entry)?).into())
+    })
 }
 
 /// Renders the content of a log's `svg` element, from back to front. Each list has its own group,
@@ -218,7 +231,7 @@ fn prefix_bar(prefix_bar: &PrefixBarVm, geometry: &Geometry) -> Html {
         PrefixKind::Applied => ("prefix-bar prefix-bar--applied", top + spacing),
     };
     html! {
-        <g {class} key={class}>
+        <g {class} key={class} data-why={attribute(prefix_bar.watch)}>
             <title>{ &prefix_bar.title }</title>
             <rect x={px(prefix_bar.x + CELL_GAP / 2)} y={px(y)} width={px(prefix_bar.width.max(thickness))} height={px(thickness)} rx={px(thickness / 2)} />
         </g>

@@ -2,6 +2,7 @@
 
 use super::label::label;
 use super::rejection::arc;
+use super::watch::attribute;
 use model::view_model::logs::{Geometry, ProgressCaretsVm};
 use model::view_model::style::hue_class;
 use yew::prelude::*;
@@ -15,8 +16,8 @@ pub(super) fn carets(carets: &ProgressCaretsVm, geometry: &Geometry) -> Html {
     html! {
         <g class={classes!("carets", hue_class(carets.hue))}>
             <title>{ &carets.title }</title>
-            <path class="carets__match" d={shape.clone()} transform={at(carets.matched)} />
-            <path class="carets__next" d={shape} transform={at(carets.next)} />
+            <path class="carets__match" d={shape.clone()} transform={at(carets.matched)} data-why={attribute(carets.watches[0])} />
+            <path class="carets__next" d={shape} transform={at(carets.next)} data-why={attribute(carets.watches[1])} />
             { for carets.arcs.iter().map(|it| arc(it, geometry)) }
             { for carets.labels.iter().map(label) }
         </g>

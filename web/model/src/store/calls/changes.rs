@@ -10,13 +10,18 @@ pub struct Change<'a> {
 }
 
 impl<'a> Change<'a> {
-    /// Returns the assignments among `notes` that changed their target, in order.
-    pub(crate) fn among(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
+    /// Returns the assignments among `notes`, in order.
+    pub(crate) fn all(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
         notes.windows(2).filter_map(|pair| {
             let (before, after) = (&pair[0], &pair[1]);
             let is_assignment = (before.kind, after.kind) == (NoteKind::Before, NoteKind::After);
-            (is_assignment && before.value != after.value).then_some(Change { before, after })
+            is_assignment.then_some(Change { before, after })
         })
+    }
+
+    /// Returns the assignments among `notes` that changed their target, in order.
+    pub(crate) fn among(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
+        Self::all(notes).filter(|change| change.before.value != change.after.value)
     }
 }
 

@@ -2,6 +2,7 @@
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::keys;
 use crate::store::commands::rejection_notice;
+use crate::store::past::{Past, Step};
 use crate::store::player::Player;
 use crate::store::prefs::{Depth, StopAt};
 use crate::store::{RunState, Store};
@@ -10,6 +11,9 @@ use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
 use timeline::{Direction, INPUT_LIMIT, Stop};
 use trace::recording::Recording;
+
+/// The number of events that a step back describes at a time. Steps replay only forward.
+const EVENTS_PER_REPLAY: usize = 10;
 
 impl Player<'_> {
     /// Animates forward to the next new headline, or to the next stop during a tour. If an
@@ -55,21 +59,7 @@ impl Player<'_> {
         if is_user_input {
             return self.step_back(Stop::Input);
         }
-        let current = self.run.notable_headline(self.depth);
-        let (mut found, mut target) = (None, 0);
-        while self.run.timeline.back_until(Stop::Event) {
-            let headline = self
-                .run
-                .notable_headline(self.depth)
-                .filter(|headline| Some(headline) != current.as_ref());
-            match (&found, headline) {
-                (None, Some(headline)) => found = Some(headline),
-                (Some(found), Some(headline)) if *found != headline => break,
-                (_, None) => continue,
-                _ => {}
-            }
-            target = self.run.timeline.position();
-        }
+        let target = self.run.previous_headline_position(self.depth);
         self.run.timeline.seek(target);
         self.show_position();
     }
@@ -145,7 +135,12 @@ impl Player<'_> {
     pub(super) fn back_to_output(&mut self) {
         self.playback.pause();
         self.run.has_user_moved = true;
-        while self.run.timeline.back() && !has_output(self.run.timeline.events()) {}
+        let before = self.run.position().saturating_sub(1);
+        let mut is_output = |step: &Step| has_output(&step.events).then_some(());
+        let found = Past::new(&self.run.timeline).find(before, &mut is_output);
+        self.run
+            .timeline
+            .seek(found.map_or(0, |(position, ())| position));
         self.show_position();
     }
 
@@ -232,6 +227,20 @@ impl Player<'_> {
         self.show_position();
     }
 
+    /// Pauses and jumps to a step that was found on a copy of the run, and may not be recorded yet.
+    pub(in crate::store) fn go_to(&mut self, position: usize) {
+        if position == self.run.position() {
+            return;
+        }
+        self.seek(position);
+        if position > self.run.position() {
+            self.start_clock();
+            while self.run.position() < position && self.run.timeline.step() {}
+            self.show_position();
+        }
+        self.playback.seek_target = Some(position);
+    }
+
     /// Jumps back to the position at which the run opened, or from there to position 0.
     pub(in crate::store) fn seek_home(&mut self) {
         let opening = self.run.setup.start_position;
@@ -256,8 +265,7 @@ impl RunState {
             if !ahead.step_until(Stop::Event) {
                 return ahead.position();
             }
-            let description = story::describe_step(ahead.lab(), ahead.events(), depth);
-            let headline = description.notable_headline();
+            let headline = story::notable_headline(ahead.lab(), ahead.events(), depth);
             if headline.is_some() && headline != before {
                 return ahead.position();
             }
@@ -266,6 +274,39 @@ impl RunState {
             }
         }
         idle_stop.unwrap_or(ahead.position())
+    }
+
+    /// Returns the position at which the previous headline first appeared. If none is near, returns
+    /// that of the last event before [`IDLE_STEP_MS`], as a step forward would.
+    fn previous_headline_position(&self, depth: Depth) -> usize {
+        let (timeline, current) = (&self.timeline, self.notable_headline(depth));
+        let is_event = |position: &usize| Stop::Event.matches(&timeline.summary_at(*position));
+        let events = (1..self.position()).rev().filter(is_event);
+        let mut events = Vec::from_iter(events.take(MAX_EVENTS_PER_STEP));
+        events.reverse();
+        let mut past = Past::new(timeline);
+        let mut headlines = events.rchunks(EVENTS_PER_REPLAY).flat_map(|positions| {
+            let mut found = Vec::new();
+            past.visit(positions, &mut |position, lab, events| {
+                let headline = story::notable_headline(lab, events, depth);
+                found.extend(
+                    headline
+                        .filter(|it| Some(it) != current.as_ref())
+                        .map(|it| (position, it)),
+                );
+            });
+            found.into_iter().rev()
+        });
+        if let Some((position, previous)) = headlines.next() {
+            let repeats = headlines.take_while(|(_, headline)| *headline == previous);
+            return repeats.last().map_or(position, |(first, _)| first);
+        }
+        if events.len() < MAX_EVENTS_PER_STEP {
+            return 0;
+        }
+        let is_idle =
+            |it: &&usize| timeline.summary_at(**it).at_ms + IDLE_STEP_MS <= self.lab().now_ms();
+        *events.iter().rfind(is_idle).unwrap_or(&events[0])
     }
 
     /// Returns whether the virtual clock is off at the end of a run to which the user has applied

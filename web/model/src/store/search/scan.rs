@@ -61,7 +61,7 @@ pub(super) struct Scan {
     origin: usize,
     /// The number of recorded steps.
     recorded: usize,
-    /// Whether the first new step turns the virtual clock on, as stepping forward would.
+    /// Whether new steps turn the virtual clock on, as stepping forward would.
     starts_clock: bool,
     /// Steps can only be replayed forward, so this takes one interval between checkpoints at a
     /// time.
@@ -89,7 +89,7 @@ impl Scan {
             filters,
             origin,
             recorded,
-            starts_clock: run.waits_for_clock(),
+            starts_clock: run.has_user_input,
             earlier: interval_before(&run.timeline, origin).filter(|_| has_calls),
             later: has_calls.then(|| Replay {
                 lab: run.lab().clone(),
@@ -141,7 +141,7 @@ impl Scan {
         let input = match timeline.inputs().get(replay.position) {
             _ if replay.position == replay.end => return false,
             Some(input) => input,
-            None if self.starts_clock && replay.position == self.recorded => {
+            None if self.starts_clock && replay.lab.config().is_some_and(|it| !it.clock) => {
                 Input::SetClock { on: true }
             }
             None => Input::Next,
@@ -212,9 +212,9 @@ fn distance(origin: usize, position: usize, index: usize) -> (usize, usize) {
 }
 
 fn interval_before(timeline: &Timeline, end: usize) -> Option<Replay> {
-    let (start, lab) = timeline.replay_start(end.checked_sub(1)?);
+    let (start, lab) = timeline.checkpoint(end.checked_sub(1)?);
     Some(Replay {
-        lab,
+        lab: lab.clone(),
         start,
         position: start,
         end,

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::action::{Client, Run};
+use crate::store::Code;
 use crate::store::calls::Subject;
 use crate::store::fixture::at_backoff;
 use crate::store::prefs::Tab;

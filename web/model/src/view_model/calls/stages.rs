@@ -81,7 +81,7 @@ pub(super) fn origin_key(scene: Scene, step: &StepCalls) -> Key {
     match step
         .before
         .as_ref()
-        .and_then(|before| Item::first_of_stage(before, scene.lab(), events))
+        .and_then(|before| Item::first_of_stage(before, events))
     {
         Some(Item::Message(..)) => keys::SOURCE_SHOW_SEND,
         Some(Item::Entry(_)) => keys::SOURCE_SHOW_APPEND,

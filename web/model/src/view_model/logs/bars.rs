@@ -3,6 +3,7 @@
 use super::label::{Align, Draft, LabelVm, Line};
 use super::{CELL_GAP, Extent, Layout, PointerVm, PrefixBarVm, PrefixKind, QuorumDotsVm};
 use crate::i18n::{args, keys};
+use crate::store::why::Variable;
 use cluster::view::NodeView;
 use raft_core::{Index, StateType};
 
@@ -96,11 +97,16 @@ pub(super) fn prefix_bars(layout: &Layout, node: &NodeView) -> Vec<PrefixBarVm> 
     let (context, columns) = (layout.context, layout.columns);
     let mut bars = Vec::new();
     let mut add = |kind, after: Index, index: Index, key| {
+        let variable = match kind {
+            CommittedElsewhere | Committed => Variable::Committed,
+            Applied => context.applied_variable(),
+        };
         if index > after {
             bars.push(PrefixBarVm {
                 kind,
                 x: columns.right(after),
                 width: columns.right(index) - columns.right(after) - CELL_GAP,
+                watch: context.watch(node.id, variable),
                 title: context.fill(key, args![index]),
             });
         }

@@ -5,6 +5,7 @@ use super::label::{Draft, LabelStyle, LabelVm};
 use super::progress::{ShownProgress, block_lines, progress_text};
 use super::{HeadVm, Layout};
 use crate::i18n::{args, keys};
+use crate::store::why::Variable;
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
 use crate::view_model::style::{RoleStyle, hue};
@@ -73,6 +74,8 @@ pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProg
             Event::Node(NodeEvent::TermChanged { node, .. }) => Some(*node),
             _ => None,
         }),
+        role_watch: context.watch(node.id, Variable::Role),
+        detail_watch: context.watch(node.id, Variable::Term),
         title: match progress.filter(|_| context.is_etcd_view()) {
             Some(progress) => progress_text(context, progress.leader, progress.now),
             None => context.fill(keys::PICTURE_HEAD_TITLE, args![node = node.id]),

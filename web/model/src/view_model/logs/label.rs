@@ -1,6 +1,7 @@
 //! Labels, and how several of them share one line without covering each other.
 
 use super::Extent;
+use crate::store::why::Watch;
 use crate::view_model::style::{Hue, text_width};
 
 /// The space on each side of a label's text.
@@ -51,6 +52,8 @@ pub struct LabelVm {
     pub is_inspected: bool,
     /// Whether the label is on top of a bar, and therefore needs a background.
     pub has_backdrop: bool,
+    /// What a click asks about.
+    pub watch: Option<Watch>,
 }
 
 /// A label that has not been placed yet.
@@ -61,6 +64,7 @@ pub(super) struct Draft {
     pub style: LabelStyle,
     pub changed: bool,
     pub is_inspected: bool,
+    pub watch: Option<Watch>,
     /// The preferred position.
     pub x: i32,
     pub align: Align,
@@ -75,6 +79,7 @@ impl Draft {
             style,
             changed: false,
             is_inspected: false,
+            watch: None,
             x: 0,
             align: Align::Start,
             padding: LABEL_PADDING,
@@ -94,6 +99,10 @@ impl Draft {
             is_inspected,
             ..self
         }
+    }
+
+    pub(super) fn watching(self, watch: Option<Watch>) -> Self {
+        Draft { watch, ..self }
     }
 
     /// Returns the width of the text with index `choice`, including the padding.
@@ -118,6 +127,7 @@ impl Draft {
             changed: self.changed,
             is_inspected: self.is_inspected,
             has_backdrop: false,
+            watch: self.watch,
         }
     }
 }
@@ -225,6 +235,7 @@ pub(super) struct Number {
     pub now: u64,
     pub before: Option<u64>,
     is_inspected: bool,
+    watch: Option<Watch>,
 }
 
 impl Number {
@@ -233,6 +244,7 @@ impl Number {
             now,
             before: before.filter(|before| *before != now),
             is_inspected: false,
+            watch: None,
         }
     }
 
@@ -243,6 +255,10 @@ impl Number {
         }
     }
 
+    pub(super) fn watching(self, watch: Option<Watch>) -> Self {
+        Number { watch, ..self }
+    }
+
     /// Returns a label such as `Next 6 → 3`, which omits the previous value if it does not fit.
     pub(super) fn named(self, name: &str, style: LabelStyle) -> Draft {
         let now = self.now;
@@ -251,6 +267,7 @@ impl Number {
         Draft::new(style, Vec::from_iter(texts))
             .changed(self.before.is_some())
             .inspected(self.is_inspected)
+            .watching(self.watch)
     }
 
     /// Returns a label such as `6→3`, for a column whose heading has the name.
@@ -263,6 +280,7 @@ impl Number {
         Draft::new(style, Vec::from_iter(texts))
             .changed(self.before.is_some())
             .inspected(self.is_inspected)
+            .watching(self.watch)
     }
 }
 

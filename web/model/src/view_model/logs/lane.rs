@@ -90,6 +90,7 @@ pub(super) fn lane(
             .collect(),
         inspected: inspected_entries(context, node, columns),
         asks_index: context.highlights.asks_index,
+        offers_why: context.offers_why,
         column_width: columns.column_width,
         snapshot: snapshot(context, node, columns),
         folds: columns

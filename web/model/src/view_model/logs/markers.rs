@@ -8,6 +8,7 @@ use super::label::{Align, Draft, LabelStyle, LabelVm, Line, Number, in_columns, 
 use super::{BracketVm, Extent, Layout};
 use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
+use crate::store::why::Variable;
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::inspected::Target;
 use crate::view_model::labels::range;
@@ -152,8 +153,11 @@ impl Markers {
                 is_inspected: is_inspected(Target::Unstable),
             },
             committed: Number::new(log.committed, committed_before)
-                .inspected(is_inspected(Target::Committed)),
-            applied: applied.inspected(is_inspected(Target::Applied)),
+                .inspected(is_inspected(Target::Committed))
+                .watching(context.watch(node.id, Variable::Committed)),
+            applied: applied
+                .inspected(is_inspected(Target::Applied))
+                .watching(context.watch(node.id, context.applied_variable())),
             applying,
             has_applied: machine_before.is_some(),
             is_down: !node.up,

@@ -11,7 +11,7 @@ const MAX_QUOTED_CHARS: usize = 12;
 
 /// Returns the possible labels of a message, longest first. `is_probe` says whether the leader is
 /// still looking for a matching entry in the receiver's log.
-pub(super) fn texts(depth: Depth, message: &MessageView, is_probe: bool) -> Vec<String> {
+pub(crate) fn texts(depth: Depth, message: &MessageView, is_probe: bool) -> Vec<String> {
     let name = labels::message(depth, message.kind);
     let fields = match depth {
         Depth::Etcd => etcd_fields(message),

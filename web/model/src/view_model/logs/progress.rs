@@ -6,13 +6,14 @@ use super::geometry::{EDGE_MARGIN, MIN_BLOCK_HEIGHT, PROGRESS_COLUMNS, block_hei
 use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Number, in_columns};
 use super::{ArcVm, Extent, Layout, ProgressCaretsVm, rejection};
 use crate::i18n::{args, keys};
+use crate::store::why::{Variable, Watch};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::inspected::{Inspected, Target};
 use crate::view_model::labels::progress_state;
 use crate::view_model::style::hue;
 use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
-use raft_core::ProgressState;
+use raft_core::{NodeId, ProgressState};
 
 /// The centre of each line of the `Progress` block at its minimum height, measured from its top.
 const BLOCK_LINES: [i32; 4] = [7, 26, 46, 62];
@@ -32,6 +33,7 @@ pub(super) struct ShownProgress<'m> {
     /// The `Progress` before this step, if it changed.
     before: Option<&'m ProgressView>,
     inspected: &'m Inspected,
+    offers_why: bool,
 }
 
 /// Returns the leader whose `Progress` is shown: the selected one, or else the one with the highest
@@ -78,6 +80,7 @@ impl<'m> ShownProgress<'m> {
             now,
             before,
             inspected: &layout.context.inspected,
+            offers_why: layout.context.offers_why,
         })
     }
 
@@ -87,6 +90,23 @@ impl<'m> ShownProgress<'m> {
 
     fn number(&self, target: Target, field: fn(&ProgressView) -> u64) -> Number {
         Number::new(field(self.now), self.before.map(field)).inspected(self.is_inspected(target))
+    }
+
+    fn watch(&self, variable: fn(NodeId) -> Variable) -> Option<Watch> {
+        self.offers_why.then(|| Watch {
+            node: self.leader.id,
+            variable: variable(self.now.follower),
+        })
+    }
+
+    fn matched(&self) -> Number {
+        let number = self.number(Target::Match, |progress| progress.matched);
+        number.watching(self.watch(Variable::Match))
+    }
+
+    fn next(&self) -> Number {
+        let number = self.number(Target::Next, |progress| progress.next);
+        number.watching(self.watch(Variable::Next))
     }
 
     /// Returns the label of the state, which also says whether the leader has paused sending.
@@ -103,7 +123,9 @@ impl<'m> ShownProgress<'m> {
         let is_different = |before: &ProgressView| {
             (before.state, before.paused) != (self.now.state, self.now.paused)
         };
-        Draft::new(style, texts).changed(self.before.is_some_and(is_different))
+        Draft::new(style, texts)
+            .changed(self.before.is_some_and(is_different))
+            .watching(self.watch(Variable::State))
     }
 
     /// Returns a label such as `Inflights 1/8`. `prefix` is empty or ends with a space.
@@ -121,10 +143,8 @@ impl<'m> ShownProgress<'m> {
     /// Returns the labels of `Match` and `Next` with their names.
     fn named_indexes(&self) -> [Draft; 2] {
         [
-            self.number(Target::Match, |progress| progress.matched)
-                .named("Match", LabelStyle::Value),
-            self.number(Target::Next, |progress| progress.next)
-                .named("Next", LabelStyle::Value),
+            self.matched().named("Match", LabelStyle::Value),
+            self.next().named("Next", LabelStyle::Value),
         ]
     }
 
@@ -158,8 +178,6 @@ impl<'m> ShownProgress<'m> {
     pub(super) fn labels(&self, layout: &Layout) -> Vec<LabelVm> {
         let (context, geometry) = (layout.context, layout.geometry);
         let hue = hue(self.leader.term);
-        let matched = self.number(Target::Match, |progress| progress.matched);
-        let next = self.number(Target::Next, |progress| progress.next);
         let state = self.state(context, LabelStyle::Leader(hue));
         let line = |left, right, y| Line {
             left,
@@ -173,8 +191,8 @@ impl<'m> ShownProgress<'m> {
             ProgressLayout::Columns => {
                 let (left, y) = (geometry.name_x + geometry.name_width, geometry.disc.y);
                 let values = [
-                    matched.bare(LabelStyle::Value),
-                    next.bare(LabelStyle::Value),
+                    self.matched().bare(LabelStyle::Value),
+                    self.next().bare(LabelStyle::Value),
                     self.inflights(""),
                 ];
                 let mut labels =
@@ -230,6 +248,7 @@ impl<'m> ShownProgress<'m> {
             hue: hue(self.leader.term),
             matched: columns.centre(self.now.matched),
             next: columns.centre(self.now.next),
+            watches: [Variable::Match, Variable::Next].map(|it| self.watch(it)),
             arcs: arcs.collect(),
             labels: Vec::new(),
             title: progress_text(context, self.leader, self.now),
@@ -283,6 +302,10 @@ fn caret_labels(layout: &Layout, carets: &ProgressCaretsVm) -> Vec<LabelVm> {
     if geometry.markers == MarkerLayout::Inline || has_arcs || !context.is_etcd_view() {
         let [matched, next] = caret_names(context)
             .map(|name| Draft::new(LabelStyle::Leader(carets.hue), [name.to_owned()]));
+        let (matched, next) = (
+            matched.watching(carets.watches[0]),
+            next.watching(carets.watches[1]),
+        );
         let left_of = |draft: &Draft, x: i32| draft.clone().at(Align::End, x - CARET_REACH);
         let right_of = |draft: &Draft, x: i32| draft.clone().at(Align::Start, x + CARET_REACH);
         let sides = [right_of(&next, carets.next), left_of(&next, carets.next)];

@@ -1,6 +1,7 @@
 //! The types that describe the logs pane. All coordinates are in pixels before zooming.
 use super::geometry::Geometry;
 use super::label::{LabelStyle, LabelVm};
+use crate::store::why::Watch;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::legend::LegendLine;
 use crate::view_model::style::{Hue, RoleStyle};
@@ -216,6 +217,8 @@ pub struct LaneVm {
     pub inspected: Vec<Extent>,
     /// Whether a click on a column answers the lesson's question.
     pub asks_index: bool,
+    /// Whether a click on an entry asks why.
+    pub offers_why: bool,
     pub column_width: i32,
     /// The entries covered by the snapshot.
     pub snapshot: Option<SnapshotVm>,
@@ -257,6 +260,9 @@ pub struct HeadVm {
     pub role_changed: bool,
     /// Whether the term changed in this step.
     pub term_changed: bool,
+    /// What a click on the role and on the line under it asks about.
+    pub role_watch: Option<Watch>,
+    pub detail_watch: Option<Watch>,
     /// The tooltip.
     pub title: String,
 }
@@ -329,6 +335,8 @@ pub struct PrefixBarVm {
     /// The left edge of the first column.
     pub x: i32,
     pub width: i32,
+    /// What a click asks about.
+    pub watch: Option<Watch>,
     /// The tooltip.
     pub title: String,
 }
@@ -342,6 +350,8 @@ pub struct ProgressCaretsVm {
     pub matched: i32,
     /// The horizontal position of Next.
     pub next: i32,
+    /// What a click on Match and on Next asks about.
+    pub watches: [Option<Watch>; 2],
     /// An arc for each rejection since the logs last matched, oldest first.
     pub arcs: Vec<ArcVm>,
     /// The names of the carets and the numbers of the arcs, as far as there is room.

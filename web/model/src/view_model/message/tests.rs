@@ -6,7 +6,7 @@ use crate::store::prefs::{Depth, Tab};
 /// Steps until the tab shows a message that satisfies `predicate`.
 fn step_until(store: &mut Store, predicate: impl Fn(&InspectorVm) -> bool) -> InspectorVm {
     for _ in 0..2_000 {
-        if let Some(shown) = messages(store.scene(), &store.selection)
+        if let Some(shown) = messages(store.scene(), &store.playback, &store.selection)
             .shown
             .filter(&predicate)
         {
@@ -36,7 +36,7 @@ fn rows(shown: &InspectorVm) -> String {
 }
 
 fn run_action(store: &mut Store, name: &str) {
-    let actions = messages(store.scene(), &store.selection)
+    let actions = messages(store.scene(), &store.playback, &store.selection)
         .shown
         .expect("a message is shown")
         .actions;
@@ -49,7 +49,7 @@ fn the_message_of_the_step_has_the_names_of_both_views() {
     let mut store = store_after_broadcast();
     let shown = |store: &Store| {
         rows(
-            &messages(store.scene(), &store.selection)
+            &messages(store.scene(), &store.playback, &store.selection)
                 .shown
                 .expect("the step sent a message"),
         )
@@ -74,7 +74,7 @@ fn a_rejection_has_its_hint_and_is_a_failure_in_the_paper_view() {
     assert!(rows(&shown).contains("RejectHint/="), "{shown:?}");
     store.reduce(View::Depth(Depth::Paper));
     let paper = rows(
-        &messages(store.scene(), &store.selection)
+        &messages(store.scene(), &store.playback, &store.selection)
             .shown
             .expect("the step is the same"),
     );
@@ -88,7 +88,7 @@ fn a_rejection_has_its_hint_and_is_a_failure_in_the_paper_view() {
 fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery() {
     let mut store = store_after_broadcast();
     store.reduce(View::Open(Panel::Menu));
-    let last = messages(store.scene(), &store.selection)
+    let last = messages(store.scene(), &store.playback, &store.selection)
         .list
         .pop()
         .expect("messages are in flight");
@@ -98,7 +98,8 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
         (Tab::Message, None)
     );
     let status = |store: &Store| {
-        selected(store.scene(), &store.selection).map(|shown| (shown.label, shown.status))
+        selected(store.scene(), &store.playback, &store.selection)
+            .map(|shown| (shown.label, shown.status))
     };
     run_action(&mut store, "hold");
     assert_eq!(
@@ -111,7 +112,7 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
         Some((last.label, "delivered in this step".to_owned()))
     );
     assert_eq!(
-        selected(store.scene(), &store.selection).map(|shown| shown.actions),
+        selected(store.scene(), &store.playback, &store.selection).map(|shown| shown.actions),
         Some(Vec::new())
     );
     store.reduce(Time::Step);
@@ -123,7 +124,7 @@ fn selecting_a_past_message_returns_to_the_step_that_sent_it() {
     let mut store = store_after_broadcast();
     let (sent, id) = (
         store.position(),
-        messages(store.scene(), &store.selection).list[0].id,
+        messages(store.scene(), &store.playback, &store.selection).list[0].id,
     );
     for _ in 0..100 {
         store.run.timeline.step();
@@ -131,7 +132,7 @@ fn selecting_a_past_message_returns_to_the_step_that_sent_it() {
     store.reduce(Select::SentMessage { id, sent });
     assert_eq!(store.position(), sent);
     assert_eq!(
-        selected(store.scene(), &store.selection)
+        selected(store.scene(), &store.playback, &store.selection)
             .map(|shown| shown.status)
             .as_deref(),
         Some("in flight")

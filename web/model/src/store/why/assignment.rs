@@ -1,0 +1,115 @@
+//! Finds the call and the line that changed a variable in a step.
+
+use super::watch::{Reading, Watch};
+use crate::store::calls::{Calls, Change, call_name};
+use raft_core::NodeId;
+use raft_core::calls::{Call, Value};
+use timeline::Variable;
+
+/// The target of the assignment that replaces a whole `Progress`.
+const WHOLE_PROGRESS: &str = "*pr";
+
+/// A line that assigned a variable.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Assignment {
+    pub line: u32,
+    /// The values before and after, unless the line replaced a whole struct.
+    pub values: Option<[Value; 2]>,
+}
+
+/// Returns the index of the last call that gave a variable its new value, with the line that did if
+/// it is an assignment.
+pub(super) fn writer(
+    calls: &Calls,
+    watch: Watch,
+    new: &Reading,
+) -> Option<(usize, Option<Assignment>)> {
+    let mut own = (0..calls.len())
+        .rev()
+        .filter(|at| calls[*at].node == watch.node);
+    let assigned =
+        (own.clone()).find_map(|at| Some((at, Some(assignment(calls, at, watch, new)?))));
+    assigned.or_else(|| {
+        Some((
+            own.find(|at| writes_otherwise(&calls[*at], watch, new))?,
+            None,
+        ))
+    })
+}
+
+fn assignment(calls: &Calls, index: usize, watch: Watch, new: &Reading) -> Option<Assignment> {
+    let call = &calls[index];
+    let is_progress = call.function.file.ends_with("progress.rs");
+    let (targets, field): (&[&str], _) = match watch.variable {
+        Variable::Role if !is_progress => (&["self.state"], ""),
+        Variable::Term => (&["self.term"], ""),
+        Variable::Committed => (&["self.committed", "self.log.committed"], ""),
+        Variable::Applied => (&["self.applied"], ""),
+        Variable::Match(_) => (&["self.matched", "pr.matched"], "Match"),
+        Variable::Next(_) => (&["self.next"], "Next"),
+        Variable::State(_) => (&["self.state"], "State"),
+        Variable::Role | Variable::Entry(_) | Variable::LastApplied => return None,
+    };
+    if is_progress && peer(calls, index) != watch.follower() {
+        return None;
+    }
+    Change::all(&call.notes)
+        .rev()
+        .find_map(|Change { before, after }| {
+            let (target, line) = (call.target(after)?, after.line);
+            if let (WHOLE_PROGRESS, Value::Struct(fields)) = (target, &after.value) {
+                let is_set = fields
+                    .iter()
+                    .any(|(name, value)| *name == field && is(value, new));
+                return is_set.then_some(Assignment { line, values: None });
+            }
+            let is_set =
+                targets.contains(&target) && before.value != after.value && is(&after.value, new);
+            is_set.then(|| Assignment {
+                line,
+                values: Some([before.value.clone(), after.value.clone()]),
+            })
+        })
+}
+
+/// Returns whether a recorded value is a reading.
+fn is(value: &Value, reading: &Reading) -> bool {
+    match reading {
+        Reading::Number(number) => value.number() == Some(*number),
+        Reading::State(state) => *value == Value::Text(state.to_string()),
+        // The name of a role also depends on the configuration.
+        Reading::Role(_) => true,
+        Reading::Absent | Reading::Entry(_) | Reading::Compacted => false,
+    }
+}
+
+/// Returns the node whose `Progress` a call works on, which only its callers name.
+fn peer(calls: &Calls, index: usize) -> Option<NodeId> {
+    calls
+        .callers(index)
+        .find_map(|at| match calls[at].arguments().next() {
+            _ if call_name(&calls[at]) == "becomeLeader" => Some(calls[at].node),
+            Some(Value::Node(node)) => Some(*node),
+            Some(Value::Message(message)) => Some(message.from),
+            _ => None,
+        })
+}
+
+/// Returns whether a call changes a variable by other means than a recorded assignment.
+fn writes_otherwise(call: &Call, watch: Watch, new: &Reading) -> bool {
+    match (watch.variable, call_name(call), call.arguments().next()) {
+        (Variable::Entry(index), "truncateAndAppend", Some(Value::Entries(range))) => {
+            *range.start() <= index
+        }
+        (Variable::Entry(_), "raftLog.restore" | "raftStorage.Compact", _)
+        | (
+            Variable::LastApplied,
+            "publishEntries" | "publishSnapshot" | "MemoryStorage.ApplySnapshot",
+            _,
+        ) => true,
+        (Variable::Role, "switchToConfig", _) => true,
+        (_, "switchToConfig", _) => watch.follower().is_some(),
+        (_, "becomeFollower", _) => watch.follower().is_some() && *new == Reading::Absent,
+        _ => false,
+    }
+}

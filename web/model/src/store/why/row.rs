@@ -1,0 +1,103 @@
+//! A row of an answer: one step, and what the panel says about it.
+
+use super::assignment::Assignment;
+use super::cause::{Effect, entry_point};
+use crate::store::calls::{Subject, call_name, is_dispatcher};
+use crate::store::origin::{CallRef, queued_by};
+use crate::store::past::{Past, Step};
+use crate::store::route::sent_message;
+use cluster::input::MessageId;
+use cluster::view::MessageView;
+use raft_core::Index;
+use raft_core::calls::Call;
+use std::rc::Rc;
+use timeline::Flight;
+use timeline::lab::Lab;
+
+/// Why a row is part of the answer.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Relevance {
+    /// It changed the value, on this line if that is recorded.
+    Change(Option<Assignment>),
+    /// It caused the row above, through a message with this ID if that crossed the network.
+    Cause(Option<MessageId>),
+    /// It ended a fault that would have lost this message.
+    EndOfFault(Flight),
+    /// It first appended the entry with this index.
+    FirstAppend(Index),
+}
+
+/// A step in an answer.
+pub struct Row {
+    pub effect: Effect,
+    pub relevance: Relevance,
+    /// The message that the effect queued.
+    pub message: Option<MessageView>,
+    /// The simulator after the step.
+    pub lab: Lab,
+    pub(crate) step: Rc<Step>,
+}
+
+impl Row {
+    pub(super) fn new(past: &mut Past, effect: Effect, relevance: Relevance) -> Self {
+        let position = effect.position;
+        let call = effect.call.map(|index| CallRef { position, index });
+        Row {
+            effect,
+            relevance,
+            message: call.and_then(|call| sent_message(past, call)),
+            lab: past.lab(position),
+            step: past.step(position),
+        }
+    }
+
+    /// Returns the call that the row names.
+    pub fn named_call(&self) -> Option<&Call> {
+        Some(&self.step.calls[self.named_index()?])
+    }
+
+    /// Returns what the source shows for this row.
+    pub(super) fn subject(&self) -> Option<Subject> {
+        let index = self.named_index()?;
+        Some(match &self.relevance {
+            Relevance::Change(Some(Assignment { line, .. })) => {
+                Subject::Line(self.step.calls.at_line(index, Some(*line)))
+            }
+            _ => Subject::Call(index),
+        })
+    }
+
+    /// Returns the first `send` in the call through which the application caused the effect. A
+    /// message to another node is preferred, because a node's own response reads like a follower's.
+    pub(super) fn first_send(&self) -> Option<CallRef> {
+        let (
+            calls,
+            Effect {
+                position,
+                node,
+                call,
+            },
+        ) = (&self.step.calls, self.effect);
+        let entry = entry_point(calls, call?);
+        let inside =
+            (entry + 1..calls.len()).take_while(|at| calls[*at].depth > calls[entry].depth);
+        let sends = inside.filter_map(|at| Some((queued_by(&calls[at])?.to == node, at)));
+        let (_, index) = sends.min()?;
+        Some(CallRef { position, index })
+    }
+
+    /// Returns the index of the effect's call or, for a `send`, of the outermost function of etcd
+    /// around it that is not a dispatcher.
+    fn named_index(&self) -> Option<usize> {
+        let (calls, index) = (&self.step.calls, self.effect.call?);
+        if self.message.is_none() {
+            return Some(index);
+        }
+        let entry = entry_point(calls, index);
+        let around = || calls.callers(index).take_while(|at| *at >= entry);
+        let is_etcd = |at: &usize| !calls[*at].function.etcd.is_empty();
+        let decides = |at: &usize| !is_dispatcher(call_name(&calls[*at]));
+        let outermost = around().filter(is_etcd).filter(decides).last();
+        outermost.or_else(|| around().next())
+    }
+}

@@ -1,0 +1,464 @@
+//! Compares the answers with the oracle's, and tests the panel as a user sees it.
+
+use super::oracle::Oracle;
+use super::*;
+use crate::action::{Action, Client, Command, Run, Select, StartAction, Study, Time, View};
+use crate::store::fixture::{at_backoff, lesson_files};
+use crate::store::prefs::Depth;
+use crate::store::route::{Route, crashes};
+use cluster::Cluster;
+use cluster::input::{Input, NodeInput};
+use cluster::prng::Prng;
+use expect_test::expect;
+use script::library;
+use swarm::{RandomRun, Recipe};
+use timeline::lab::Lab;
+use timeline::{EventKinds, Timeline};
+
+/// The number of steps in a random run.
+const RUN_LENGTH: usize = 600;
+
+fn finish(store: &mut Store) {
+    while let Some(work) = store.background_work() {
+        store.reduce(work);
+    }
+}
+
+fn ask(store: &mut Store, node: u64, variable: Variable) {
+    store.reduce(Why::Ask(Watch { node, variable }));
+    finish(store);
+}
+
+fn answer(store: &Store) -> &Answer {
+    store.screen().answer().expect("the panel is open")
+}
+
+fn positions(store: &Store) -> Vec<usize> {
+    let rows = answer(store).rows.iter();
+    rows.map(|row| row.effect.position).collect()
+}
+
+/// Asks about `count` of the changes in a run, and checks each answer against the oracle.
+fn compare_with_oracle(name: &str, timeline: Timeline, count: usize) {
+    let oracle = Oracle::new(&timeline);
+    let (mut store, mut rng) = (Store::fresh(), Prng::new(timeline.len() as u64));
+    store.run.timeline = timeline;
+    let end = store.run.timeline.len();
+    for _ in 0..count.min(oracle.changes.len()) {
+        let (changed, watch) = oracle.changes[rng.below(oracle.changes.len() as u64) as usize];
+        let all = oracle.changes.iter().filter(|(_, other)| *other == watch);
+        let all = Vec::from_iter(all.map(|(position, _)| *position));
+        let earlier = all.iter().rfind(|it| **it < changed).copied();
+        let later = all.iter().find(|it| **it > changed).copied();
+        let asked = changed + rng.below((later.unwrap_or(end + 1) - changed) as u64) as usize;
+        store.run.timeline.seek(asked);
+        // The horizon keeps the answer within the steps that the oracle knows.
+        let mut answer = Answer::new(&store.run, watch, Some(end));
+        for _ in 0..3 {
+            answer.show_more();
+            while !answer.is_finished() {
+                answer.advance();
+            }
+        }
+        let context = format!("{name}: {watch} at {asked}");
+        let found = [&answer.earlier, &answer.change, &answer.later];
+        let found = found.map(|it| it.as_ref().map(|it| it.position));
+        assert_eq!(found, [earlier, Some(changed), later], "{context}");
+        check_chain(&context, &oracle, &mut answer);
+    }
+}
+
+fn check_chain(context: &str, oracle: &Oracle, answer: &mut Answer) {
+    let is_chained =
+        |row: &&Row| matches!(row.relevance, Relevance::Change(_) | Relevance::Cause(_));
+    let chain = answer.rows.iter().filter(is_chained);
+    let chain = Vec::from_iter(chain.map(|row| (row.effect.position, row.effect.node)));
+    let causes = |act| oracle.causes.get(act).cloned().unwrap_or_default();
+    for pair in chain.windows(2) {
+        let expected = causes(&pair[0]);
+        assert!(
+            expected.contains(&pair[1]),
+            "{context}: {chain:?} should go from {:?} to one of {expected:?}",
+            pair[0]
+        );
+    }
+    let last = &answer.rows[chain.len() - 1];
+    let has_crashed = last
+        .step
+        .events
+        .iter()
+        .any(|it| crashes(it, last.effect.node));
+    // `Advance` has several causes, but only one of them makes an entry applied.
+    if let (Variable::Applied | Variable::LastApplied, Some(commit), Some(cause)) = (
+        answer.watch.variable,
+        oracle.commits.get(&chain[0]),
+        chain.get(1),
+    ) {
+        assert_eq!(cause.0, *commit, "{context}");
+    }
+    // No row stands for step 0.
+    let missed = causes(&chain[chain.len() - 1])
+        .first()
+        .is_some_and(|it| it.0 > 0);
+    match answer.ending {
+        Some(Ending::Cut) => {}
+        Some(Ending::Complete) => {
+            assert!(has_crashed || !missed, "{context}: {chain:?} ends early")
+        }
+        ending => panic!("{context}: {chain:?} ends with {ending:?}"),
+    }
+    for at in 1..chain.len() {
+        answer.select(at - 1);
+        let ends = |route: &Route| [0, route.stops.len() - 1].map(|at| route.stops[at].position);
+        let expected = answer.rows[at]
+            .message
+            .as_ref()
+            .map(|_| [chain[at].0, chain[at - 1].0]);
+        assert_eq!(
+            answer.arrival.as_ref().map(ends),
+            expected,
+            "{context}: {:?}",
+            answer.arrival
+        );
+    }
+}
+
+fn random_run(seed: u64) -> Timeline {
+    let mut run = RandomRun::new(seed, Recipe::Everything, None);
+    let mut timeline = Timeline::new(Lab::Cluster(Cluster::clone(run.cluster())));
+    timeline.set_checkpoint_gap(50);
+    run.play(RUN_LENGTH);
+    for input in run.inputs() {
+        // The run also lists the inputs that were rejected.
+        let _ = timeline.push(input.clone());
+    }
+    timeline
+}
+
+#[test]
+fn the_chains_agree_with_the_oracle_on_every_scenario() {
+    for id in library::ALL {
+        let source = library::source(id).expect("it is built in");
+        let timeline = script::open(source, &library::default_options(id)).expect("it runs");
+        compare_with_oracle(id, timeline, 12);
+    }
+}
+
+#[test]
+fn the_chains_agree_with_the_oracle_on_branches() {
+    for seed in 0..6 {
+        let mut timeline = random_run(seed);
+        timeline.seek(timeline.len() / 2);
+        timeline.branch_off();
+        let _ = timeline.push(Input::Node(1, NodeInput::Campaign));
+        while timeline.len() < RUN_LENGTH && timeline.step() {}
+        let main = timeline.on_branch(0).expect("the run was set aside");
+        compare_with_oracle(&format!("a branch of seed {seed}"), timeline, 10);
+        compare_with_oracle(&format!("seed {seed}"), main, 10);
+    }
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test"]
+fn the_chains_agree_with_the_oracle_on_1000_random_runs() {
+    let mut seen = EventKinds::empty();
+    for seed in 0..1_000 {
+        let timeline = random_run(seed);
+        timeline.summaries().iter().for_each(|it| seen |= it.kinds);
+        compare_with_oracle(&format!("seed {seed}"), timeline, 5);
+    }
+    assert!(seen.contains(EventKinds::CRASH | EventKinds::TRANSFER | EventKinds::MEMBERS));
+}
+
+#[test]
+fn next_goes_back_to_the_heartbeat_after_the_heal() {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    store.reduce(Command::Start(StartAction::Reconnect));
+    store.watch_playback();
+    store.reduce(Time::Seek(102));
+    ask(&mut store, 1, Variable::Next(3));
+    assert_eq!(positions(&store), [102, 98, 93, 82, 78, 75]);
+    expect![[r#"
+        Why is Next 3?
+        n1’s Progress for n3 | Earlier: 6 | Later: 8
+        0.406 s n1 MaybeDecrTo `self.next = max(next, self.matched + 1);` «6 → 3»
+        ^ MsgAppResp Reject RejectHint 4 LogTerm 2 | msgsAfterAppend 0.382 s | Ready 0.383 s | Send 0.384 s | Step now
+        0.382 s n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 4.
+        ^ MsgApp Index 5 LogTerm 3 Entries [6–7]
+        0.333 s n1 sendAppend
+        ^ MsgHeartbeatResp
+        0.275 s n3 handleHeartbeat n3 follows n1 in term 4.
+        ^ MsgHeartbeat
+        0.231 s n1 tickHeartbeat
+        : 0.149 s All links are restored. The MsgHeartbeat needed the link from n1 to n3.
+        ^ MsgApp Index 2 LogTerm 1 Entries [3–7] → n3 | msgs now | Ready 0.407 s | Send 0.408 s | Step 0.467 s
+    "#]].assert_eq(&store.why_text());
+    ask(&mut store, 2, Variable::Committed);
+    assert_eq!(positions(&store), [69, 63, 56, 49]);
+}
+
+#[test]
+fn a_followers_applied_goes_back_to_the_proposal_in_both_views() {
+    let mut store = at_backoff();
+    ask(&mut store, 2, Variable::Applied);
+    expect![[r#"
+        Why is applied 7?
+        On n2 | Earlier: 6 | Later
+        0.149 s n2 raftLog.appliedTo `self.applied = index;` «6 → 7»
+        0.144 s n2 commitTo n2 learns that x=1 is committed.
+        ^ MsgApp Index 7 LogTerm 4 Commit 7
+        0.121 s n1 bcastAppend n1 knows that x=1 is committed.
+        ^ MsgAppResp Index 7
+        0.074 s n2 handleAppendEntries n2 appends x=1 in memory (unstable).
+        ^ MsgApp Index 6 LogTerm 4 Entries [7: x=1]
+        event 49 n1 Propose n1 appends x=1 to its log as entry 7.
+    "#]]
+    .assert_eq(&store.why_text());
+    store.reduce(View::Depth(Depth::Paper));
+    ask(&mut store, 2, Variable::LastApplied);
+    expect![[r#"
+        Why is lastApplied 7?
+        On n2 | Earlier: 6 | Later
+        0.148 s n2 publishEntries
+        0.144 s n2 commitTo n2 learns that x=1 is committed.
+        ^ AppendEntries leaderCommit 7
+        0.121 s n1 bcastAppend n1 knows that x=1 is committed.
+        ^ AppendEntries ✓
+        0.074 s n2 handleAppendEntries n2 appends x=1 in memory.
+        ^ AppendEntries x=1
+        event 49 n1 Propose n1 appends x=1 to its log as entry 7.
+    "#]]
+    .assert_eq(&store.why_text());
+}
+
+#[test]
+fn every_kind_of_value_starts_at_the_code_that_wrote_it() {
+    use Variable::*;
+    let mut store = at_backoff();
+    let watches = [
+        (1, Role),
+        (3, Term),
+        (2, Entry(7)),
+        (1, Committed),
+        (1, Match(2)),
+        (1, Match(3)),
+        (1, Next(2)),
+        (1, State(2)),
+        (1, State(1)),
+    ];
+    let first_rows = watches.map(|(node, variable)| {
+        ask(&mut store, node, variable);
+        let text = store.why_text();
+        Vec::from_iter(text.lines().step_by(2).take(2)).join("\n") + "\n"
+    });
+    expect![[r#"
+        Why is the role Leader?
+        event 21 n1 becomeLeader `self.state = StateType::Leader;` «StateCandidate → StateLeader»
+        Why is the term 4?
+        0.275 s n3 reset `self.term = term;` «2 → 4»
+        Why is entry 7 from term 4?
+        0.074 s n2 truncateAndAppend n2 appends x=1 in memory (unstable).
+        Why is committed 7?
+        0.121 s n1 commitTo `self.committed = tocommit;` «6 → 7»
+        Why is Match 7?
+        0.121 s n1 MaybeUpdate `self.matched = n;` «6 → 7»
+        Why is Match 0?
+        event 21 n1 reset `*pr = Progress {` «absent → 0»
+        Why is Next 8?
+        event 49 n1 SentEntries `self.next += entries;` «7 → 8»
+        Why is State Replicate?
+        event 35 n1 ResetState `self.state = state;` «StateProbe → StateReplicate»
+        Why is State Replicate?
+        event 21 n1 ResetState `self.state = state;` «StateProbe → StateReplicate»
+    "#]]
+    .assert_eq(&first_rows.concat());
+}
+
+#[test]
+fn a_row_seeks_and_keeps_the_chain_and_then_opens_the_source() {
+    let mut store = at_backoff();
+    ask(&mut store, 1, Variable::Next(3));
+    store.reduce(Why::Row(1));
+    assert_eq!((store.position(), answer(&store).selected), (98, 1));
+    store.reduce(Why::Row(1));
+    assert!(store.screen().source_layout().is_some());
+    assert_eq!(store.selected_name(), "handleAppendEntries");
+    store.reduce(View::Escape);
+    assert_eq!(positions(&store)[0], 102);
+    store.reduce(Time::Step);
+    assert!(store.screen().answer().is_none());
+}
+
+#[test]
+fn earlier_and_later_visit_each_change_and_later_runs_ahead() {
+    let mut store = at_backoff();
+    ask(&mut store, 1, Variable::Next(3));
+    let mut go = |direction| {
+        store.reduce(Why::Adjacent(direction));
+        finish(&mut store);
+        let Reading::Number(next) = answer(&store).value else {
+            panic!("n1 is not the leader");
+        };
+        (store.position(), next)
+    };
+    assert_eq!(go(Direction::Previous).1, 6);
+    assert_eq!(go(Direction::Next), (102, 3));
+    let (position, next) = go(Direction::Next);
+    assert_eq!((position, next), (store.run.timeline.len(), 8));
+}
+
+#[test]
+fn a_stop_of_a_route_opens_the_code_that_handles_the_message_there() {
+    let mut store = at_backoff();
+    ask(&mut store, 1, Variable::Next(3));
+    let route = answer(&store).departure.clone().expect("n1 probes again");
+    let opened = route.stops.iter().map(|stop| {
+        store.reduce(Why::Stop(*stop));
+        assert_eq!(store.lab().now_ms(), stop.at_ms);
+        store.selected_name()
+    });
+    assert_eq!(
+        Vec::from_iter(opened),
+        ["send", "readyWithoutAccept", "transport.Send", "Step"]
+    );
+}
+
+#[test]
+fn a_long_chain_shows_four_messages_at_a_time() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "cluster nodes=2 clock=off probe=decrement\ndisk 1 1: 1: 1: 1: 1: 1: term=1\ncampaign 1\nstabilize\n",
+    );
+    store.reduce(Time::End);
+    ask(&mut store, 1, Variable::State(2));
+    let messages = |store: &Store| {
+        answer(store)
+            .rows
+            .iter()
+            .filter(|it| it.message.is_some())
+            .count()
+    };
+    assert_eq!(
+        (messages(&store), answer(&store).ending),
+        (4, Some(Ending::Cut))
+    );
+    store.reduce(Why::More);
+    finish(&mut store);
+    assert_eq!(
+        (messages(&store), answer(&store).ending),
+        (6, Some(Ending::Complete))
+    );
+}
+
+#[test]
+fn an_entry_that_arrives_late_names_the_restart_and_the_step_that_created_it() {
+    let mut store = Store::with_options(&[("depth", "etcd")]);
+    store.open_script_text(
+        "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstabilize\ncrash 3\npropose 1 x=1\nstabilize\n\
+         restart 3\ntick 1\nstabilize\n",
+    );
+    store.reduce(Time::End);
+    ask(&mut store, 3, Variable::Entry(2));
+    expect![[r#"
+        Why is entry 2 from term 1?
+        On n3 | Earlier | Later
+        event 119 n3 truncateAndAppend n3 learns that x=1 is committed.
+        ^ MsgApp Index 1 LogTerm 1 Entries [2: x=1] | msgs event 115 | Ready event 116 | Send event 117 | Step event 119
+        event 115 n1 sendAppend n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match.
+        ^ MsgAppResp Reject RejectHint 1 LogTerm 1
+        event 111 n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 1.
+        ^ MsgApp Index 2 LogTerm 1 Commit 2
+        event 107 n1 sendAppend
+        ^ MsgHeartbeatResp
+        event 97 n3 handleHeartbeat n3 learns that the no-op entry is committed.
+        : event 63 n1 appendEntry n1 appends x=1 to its log as entry 2. This step created entry 2.
+        ^ MsgAppResp Index 2 → n1 | msgsAfterAppend event 119 | Ready event 120 | Send event 124 | Step now
+    "#]].assert_eq(&store.why_text());
+}
+
+#[test]
+fn a_trace_names_the_step_and_guesses_no_cause() {
+    let mut store = Store::fresh();
+    store.open_script_text(include_str!(
+        "../../../../../tests/released/5858931/traces/elected.jsonl"
+    ));
+    store.reduce(Time::End);
+    let leader = store.run.leader().expect("the trace elects a leader");
+    ask(&mut store, leader, Variable::Role);
+    expect![[r#"
+        Why is the role Leader?
+        On n2 | Earlier: Candidate | Later
+        1.385 s n2 n2 becomes the leader in term 1.
+        A trace does not record calls or queues, so the cause of this step is unknown.
+    "#]]
+    .assert_eq(&store.why_text());
+}
+
+#[test]
+fn an_etcd_script_has_causes_too() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "add-nodes 2 voters=(1,2) index=2\n----\n\ncampaign 1\n----\n\nstabilize\n----\n",
+    );
+    while store.run.timeline.step() {}
+    compare_with_oracle("an etcd script", store.run.timeline, 40);
+}
+
+#[test]
+fn a_lesson_shows_nothing_of_its_future() {
+    let mut store = Store::fresh();
+    store.reduce(Study::Start(Box::new(lesson_files(
+        "28-one-write-through-the-source",
+    ))));
+    let position = store.position();
+    ask(&mut store, 1, Variable::Committed);
+    assert!(answer(&store).later.is_none() && answer(&store).departure.is_none());
+    ask(&mut store, 1, Variable::Role);
+    store.reduce(Why::Adjacent(Direction::Previous));
+    finish(&mut store);
+    assert!(store.position() < position && answer(&store).later.is_some());
+}
+
+#[test]
+fn only_the_full_app_and_embeds_with_full_controls_offer_why() {
+    let opens = |options: &[(&str, &str)]| {
+        let mut store = Store::with_options(options);
+        ask(&mut store, 1, Variable::Term);
+        store.screen().answer().is_some()
+    };
+    assert!(opens(&[]) && opens(&[("embed", "1"), ("controls", "full")]));
+    assert!(!opens(&[("present", "1")]) && !opens(&[("embed", "1"), ("controls", "none")]));
+}
+
+#[test]
+fn another_run_or_a_message_closes_the_panel() {
+    for action in [
+        Run::SetSeed(2).into(),
+        Select::Message(Some(1)).into(),
+        Action::from(Client::ProposeDraft),
+    ] {
+        let mut store = Store::fresh();
+        ask(&mut store, 1, Variable::Term);
+        store.reduce(action);
+        assert!(store.screen().answer().is_none());
+    }
+}
+
+#[test]
+fn a_watch_survives_the_attribute_of_the_diagram() {
+    use Variable::*;
+    for variable in [
+        Role,
+        Term,
+        Entry(12),
+        Committed,
+        Applied,
+        LastApplied,
+        Match(2),
+        Next(3),
+        State(4),
+    ] {
+        let watch = Watch { node: 7, variable };
+        assert_eq!(watch.to_string().parse(), Ok(watch));
+    }
+}

@@ -1,0 +1,95 @@
+//! The Why panel: the step that set a value, and the chain of its causes.
+
+use super::button::{Button, on_click};
+use super::calls::stand_in_tag;
+use super::focus::with_focus;
+use super::load_texts::LoadTexts;
+use super::message_layer::style_class;
+use super::route::route;
+use model::action::{Table, Why};
+use model::i18n::keys;
+use model::view_model::style::hue_class;
+use model::view_model::why::{AdjacentVm, MessageVm, RowVm, WhyVm};
+use yew::prelude::*;
+
+type Props = super::props::Props<WhyVm>;
+
+/// Renders the panel, which takes the focus when it opens.
+pub(crate) fn panel(props: &Props) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    let close = Button::new("close-why", props.text(keys::APP_CLOSE), "Esc", Why::Close);
+    let focus_target = NodeRef::default();
+    let panel = html! {
+        <section ref={focus_target.clone()} tabindex="-1" class="panel causes" data-name="why" aria-label={vm.title.clone()}>
+            <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
+            <div class="panel-head"><h2 data-name="why-title" aria-live="polite">{ vm.title.clone() }</h2>{ close.render(dispatch) }</div>
+            <div class="causes__bar">
+                <span>{ vm.owner.clone() }</span>
+                { adjacent(props, "why-earlier", &vm.earlier) }
+                { adjacent(props, "why-later", &vm.later) }
+            </div>
+            <ol class="causes__rows" data-name="causes" aria-label={props.text(keys::WHY_CAUSES)}>
+                { for vm.chain.iter().map(|it| row(props, it, None)) }
+                if vm.has_more {
+                    <li class="cause"><button type="button" class="button cause__more" data-name="why-more" onclick={on_click(dispatch, Why::More)}>{ props.text(keys::WHY_MORE) }</button></li>
+                }
+                { for vm.conditions.iter().map(|it| row(props, it, Some("is-condition"))) }
+            </ol>
+            if let Some(note) = &vm.note { <p class="note" data-name="why-note">{ note.clone() }</p> }
+            if let Some(next) = &vm.next {
+                <div class="causes__next" data-name="why-next">
+                    <h3>{ props.text(keys::WHY_NEXT) }</h3>
+                    { message(props, next) }
+                </div>
+            }
+            if let Some(progress) = &vm.progress { <p class="note" data-name="why-progress">{ progress.clone() }</p> }
+        </section>
+    };
+    with_focus("why", focus_target, panel)
+}
+
+/// Renders Earlier or Later. It is never `disabled`, which would take the focus from it.
+fn adjacent(props: &Props, name: &'static str, vm: &AdjacentVm) -> Html {
+    html! {
+        <button type="button" class={classes!("button", name)} data-name={name} aria-disabled={vm.action.is_none().to_string()}
+            onclick={vm.action.clone().map(|action| on_click(&props.dispatch, action))}>{ vm.label.clone() }</button>
+    }
+}
+
+fn row(props: &Props, vm: &RowVm, class: Option<&'static str>) -> Html {
+    html! {
+        <li class={classes!("cause", class)}>
+            <button type="button" class="cause__step" aria-current={vm.is_selected.then_some("step")} onclick={on_click(&props.dispatch, vm.action.clone())}>
+                if let Some(node) = &vm.node {
+                    <b class={classes!("cause__node", hue_class(node.hue), node.is_leader.then_some("is-solid"))}>{ node.name.clone() }</b>
+                } else {
+                    <svg class="cause__node is-action" viewBox="0 0 22 22" aria-hidden="true"><path d="M8 5l8 7h-4l2 4-2 1-2-4-2 3z" /></svg>
+                }
+                <span class="cause__text">
+                    <span class="cause__time">{ " " }{ vm.time.clone() }{ " " }</span>
+                    if let Some(function) = vm.function {
+                        <span class="cause__function">
+                            <code>{ function }</code>{ " " }
+                            if vm.is_stand_in { { stand_in_tag(props.locale) } }
+                            if let Some(line) = &vm.line { { line.place.clone() } }
+                        </span>
+                    }
+                    if let Some(line) = &vm.line {
+                        <span class="cause__line"><code>{ " " }{ line.code }{ " " }</code><span class="code-value is-change">{ line.change.clone() }</span></span>
+                    }
+                    for sentence in &vm.sentences { <span class="cause__sentence">{ " " }{ sentence.clone() }</span> }
+                </span>
+            </button>
+            if let Some(it) = &vm.message { <div class="cause__message">{ message(props, it) }</div> }
+        </li>
+    }
+}
+
+fn message(props: &Props, vm: &MessageVm) -> Html {
+    html! {
+        <>
+            <code class={classes!("message-tag", hue_class(vm.hue), style_class(vm.style))}>{ vm.text.clone() }</code>
+            { for vm.route.iter().map(|it| route(it, props.locale, &props.dispatch)) }
+        </>
+    }
+}
