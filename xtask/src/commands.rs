@@ -155,7 +155,8 @@ fn bench() -> Result<()> {
             .args(["--bin=growth", "--features=simulator"]),
     )?;
     dist::build(None, Binaries::BuildOnDemand)?;
-    run_command(browser.set_env(&mut e2e_binary("figures")))
+    run_command(browser.set_env(&mut e2e_binary("figures")))?;
+    run_command(browser.set_env(&mut e2e_binary("latency")))
 }
 
 /// Measures `raft-core` and tikv's raft-rs on the same work.
@@ -174,7 +175,7 @@ fn compare_with_raft_rs() -> Result<()> {
     )
 }
 
-/// Measures the frames of the web app side by side with those of the built site in `baseline`.
+/// Measures the web app side by side with the built site in `baseline`.
 fn compare_frames(baseline: &Path) -> Result<()> {
     // Report a wrong directory now, not after minutes of compiling.
     ensure!(
@@ -189,7 +190,8 @@ fn compare_frames(baseline: &Path) -> Result<()> {
     );
     let browser = Browser::find_or_install()?;
     dist::build(None, Binaries::BuildOnDemand)?;
-    run_command(browser.set_env(e2e_binary("figures").arg(baseline)))
+    run_command(browser.set_env(e2e_binary("figures").arg(&baseline)))?;
+    run_command(browser.set_env(e2e_binary("latency").arg(baseline)))
 }
 
 /// Returns a command that runs a binary of the `e2e` crate.

@@ -41,8 +41,8 @@ cargo xtask licenses DIR         writes the licence files that must accompany a 
 cargo xtask conformance PATH...  runs etcd's test scripts (files or directories) and shows the first difference in each
 cargo xtask shots [MOMENT...]    saves screenshots of named states of the web app, at four sizes, in target/shots
 cargo xtask doc-images           regenerates the screenshots and the animation in docs/images (needs img2webp)
-cargo xtask bench                measures instructions per proposal, seek times, growth with input size, and frame times
-cargo xtask bench BASELINE       compares the web app's frame times with those of the built site in the directory BASELINE
+cargo xtask bench                measures instructions per proposal, seek times, growth with input size, frame times and latency
+cargo xtask bench BASELINE       compares the web app's frame times and latency with those of the built site in the directory BASELINE
 cargo xtask bench-raft-rs        downloads tikv's raft-rs and compares its instructions and time per entry with raft-core's
 cargo xtask fuzz [SECONDS]       runs coverage-guided fuzzing of raft-core with arbitrary messages";
 

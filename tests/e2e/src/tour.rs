@@ -2,7 +2,7 @@
 //! performs them to take the screenshots of that page.
 
 use crate::{Error, Page, Result};
-use Step::{Back, Click, Finish, Forward, InLane, Keys, Screenshot, Select, Shows};
+use Step::{Ask, Back, Click, Finish, Forward, InLane, Keys, Screenshot, Select, Shows};
 
 /// One instruction of the tour, or one claim about what the reader sees.
 #[derive(Clone, Copy, Debug)]
@@ -11,6 +11,8 @@ pub enum Step {
     Click(&'static str, &'static str),
     /// Clicks the node with this ID in the diagram.
     Select(u32),
+    /// Clicks the label of a value in the diagram, which is named as in its `data-why`.
+    Ask(&'static str),
     /// Presses keys, as [`Page::keys`] does.
     Keys(&'static str),
     /// Steps forward until the narration starts with this text.
@@ -34,6 +36,7 @@ const HEADLINE: &str = "[data-name=headline]";
 const OUTCOME: &str = "[data-name=start-outcome]";
 const TAB: &str = "[data-name=tab-panel]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
+const WHY: &str = "[data-name=why]";
 const CURSOR: &str = ".source__line.is-cursor";
 const TWO_LEADERS: &str = "n2 and n1 are both leaders";
 
@@ -80,6 +83,16 @@ pub const STEPS: &[Step] = &[
     InLane(1, &["skips 3–4", "stops at 2"]),
     Screenshot("tour-backoff", ".sheet"),
     Shows("[data-name=compare-rejection]", "Compare probe strategies"),
+    // Ask why
+    Ask("1 Next(3)"),
+    Shows(WHY, "Why is Next 3?"),
+    Shows(WHY, "self.next = max(next, self.matched + 1);"),
+    Shows(WHY, "All links are restored"),
+    Shows("[data-name=why-next]", "0.467"),
+    Screenshot("tour-why", ".bench"),
+    Ask("2 Applied"),
+    Shows(WHY, "n1 appends x=1 to its log as entry 7"),
+    Click("close-why", "Close"),
     // Step through the source
     Click("tab-calls", "Calls"),
     Shows(SELECTED_CALL, "MaybeDecrTo"),
@@ -151,6 +164,7 @@ impl Step {
                 page.click(&control).await
             }
             Select(node) => page.click(&format!("[data-node='{node}']")).await,
+            Ask(value) => page.click(&format!(".label[data-why='{value}']")).await,
             Keys(keys) => page.keys(keys).await,
             Forward(headline) => press_until(page, "ArrowRight", headline).await,
             Back(headline) => press_until(page, "ArrowLeft", headline).await,

@@ -33,3 +33,4 @@ mod timeline;
 mod tour;
 mod traces;
 mod whole_page;
+mod why;
