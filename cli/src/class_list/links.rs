@@ -95,8 +95,11 @@ fn read_fragment(text: &str) -> Option<(String, usize)> {
         let decoded = unescape(&unescape(&fragment, b'%'), b'%');
         fragment = decoded.trim_end_matches(['.', ',', ')']).to_owned();
     }
-    // `-` and `_` can end a link, but they can also be punctuation after it.
-    if fragment.ends_with(['-', '_']) && !is_complete(&fragment) {
+    // `-` and `_` can end a link, but they can also be punctuation after it. The link of a run
+    // can still parse with one character too many, but never with one too few.
+    let is_answered_exercise =
+        || ExerciseLink::parse(&fragment).is_some() && is_complete(&fragment);
+    if fragment.ends_with(['-', '_']) && !is_answered_exercise() {
         let mut shorter = (1..=2).filter_map(|cut| fragment.get(..fragment.len() - cut));
         if let Some(length) = shorter.find(|it| is_complete(it)).map(str::len) {
             fragment.truncate(length);
