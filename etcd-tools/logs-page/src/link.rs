@@ -7,8 +7,8 @@ use std::io::Write;
 
 /// Returns the URL fragment that opens `script` at its first step.
 pub(crate) fn script_link(script: &str) -> String {
-    // `+2` is the version of the simulator.
-    let text = format!("{}+2\n0\n\n{script}", env!("CARGO_PKG_VERSION"));
+    // `+3+2` stands for version 3 of the simulator.
+    let text = format!("{}+3+2\n0\n\n{script}", env!("CARGO_PKG_VERSION"));
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     let compressed = encoder
         .write_all(text.as_bytes())

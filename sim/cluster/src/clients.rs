@@ -182,6 +182,22 @@ impl Clients {
         due.map(|at_ms| self.timers.insert((at_ms, id)));
     }
 
+    /// Sets what a request waits for once a resumed node has accepted it. Its timeout keeps
+    /// running.
+    pub(crate) fn change_wait(&mut self, id: RequestId, wait: Wait) {
+        if let Some(open) = self.open.get_mut(&id) {
+            open.may_take_effect |= wait == Wait::Entry;
+            open.wait = wait;
+        }
+    }
+
+    /// Notes that an attempt timed out. The client cannot tell what became of a write.
+    pub(crate) fn note_timeout(&mut self, id: RequestId) {
+        if let Some(open) = self.open.get_mut(&id) {
+            open.may_take_effect |= open.view.request.command().is_some();
+        }
+    }
+
     /// Redirects a request to `node` and counts the new attempt.
     pub(crate) fn count_retry(&mut self, id: RequestId, node: NodeId) {
         if let Some(open) = self.open.get_mut(&id) {

@@ -19,6 +19,8 @@ mod stages;
 mod traced_values;
 mod views;
 
+use crate::input::Request;
+use crate::input::RequestId;
 pub(crate) use stages::Actor;
 pub(crate) use views::Detail;
 
@@ -34,6 +36,7 @@ use crate::storage::HostStorage;
 use crate::transport_report::TransportReport;
 use crate::view::{HostStage, MessageView, ReplayView};
 use crate::wal::Wal;
+use imbl::Vector;
 use job::Job;
 use raft_core::{
     ConfState, Config, Entry, Index, Message, NodeId, RaftEvent, RawNode, Snapshot,
@@ -70,6 +73,8 @@ pub(crate) struct Host {
     inbox: Arc<Vec<(Message, MessageView)>>,
     /// Transport reports that arrived while the process was paused, in order.
     reports: Vec<TransportReport>,
+    /// The client requests that arrived while the process was paused, in order.
+    requests: Vector<(RequestId, Request)>,
     /// The source of election seeds, fsync durations, tick phases and torn tails.
     rng: Prng,
     /// The virtual time of the next tick, in ms, if scheduled.
@@ -152,6 +157,7 @@ impl Host {
             crash_after: None,
             inbox: Arc::default(),
             reports: Vec::new(),
+            requests: Vector::new(),
             rng: Prng::stream(seed, id),
             tick_due_ms: None,
             is_tick_postponed: false,

@@ -7,16 +7,19 @@ use raft_core::NodeId;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SimulatorVersion {
-    /// The behavior of the first releases, kept for their links and saved runs:
+    /// The behavior of the first releases. It is that of [`V2`](Self::V2), and also:
     ///
     /// - A script's `run` and `expect for=` stop at the last event within their duration.
     /// - A host keeps ticking while its main loop waits for the disk.
     /// - Entries that were applied in the same Ready as a snapshot stay until the next snapshot.
     /// - A snapshot has no transfer time after it is released or the clock is started.
     V1 = 1,
+    /// A paused node discards client requests, and a client can then report that a write failed
+    /// although an earlier attempt timed out.
+    V2 = 2,
     /// The current behavior.
     #[default]
-    V2 = 2,
+    V3 = 3,
 }
 
 /// The options of [`Cluster::with_options`](crate::Cluster::with_options).

@@ -156,7 +156,7 @@ impl Challenge {
         }
         let version = run.timeline.lab().version();
         if version != self.start.timeline.lab().version() {
-            let other = Self::read(&self.id, &script::pin_to_v1(&self.script)).ok();
+            let other = Self::read(&self.id, &script::pin_to_version(&self.script, version)).ok();
             let other = other.filter(|other| other.start.timeline.lab().version() == version);
             return other.ok_or(Rejection::DifferentStart)?.judge(link);
         }

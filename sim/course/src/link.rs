@@ -7,6 +7,7 @@
 //! and its content are limited in size, so that a short link cannot expand into a huge text.
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use cluster::SimulatorVersion;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use script::{Run, ScriptError, play_lenient};
@@ -25,9 +26,11 @@ pub const TEXT_LIMIT: usize = 262_144;
 /// The prefix after `#` that identifies this version of the format.
 const PREFIX: &str = "r1.";
 
-/// Follows the engine version in every link that was written for version 2 of the simulator. The
-/// first releases show it as a different engine, and warn that the run might differ.
-const V2_SUFFIX: &str = "+2";
+/// Follows the engine version in a link, for each version of the simulator after the first. A
+/// release that does not know a suffix shows it as a different engine, and warns that the run might
+/// differ. That of version 3 ends like that of version 2, so that 61b4281e uses its newest one.
+const SUFFIXES: [(SimulatorVersion, &str); 2] =
+    [(SimulatorVersion::V3, "+3+2"), (SimulatorVersion::V2, "+2")];
 
 /// The zlib compression level, from 0 to 10.
 const COMPRESSION: u8 = 9;
@@ -44,8 +47,8 @@ pub struct Link {
     pub position: Option<usize>,
     /// The view state of the web app, as one line that is opaque to this module.
     pub view: String,
-    /// The whole run as a script, including goals. If the link was written for version 1 of the
-    /// simulator, parsing adds `simulator=1` to it.
+    /// The whole run as a script, including goals. If the link was written for an earlier version
+    /// of the simulator, parsing adds that version to it, as in `simulator=1`.
     pub script: String,
 }
 
@@ -176,8 +179,9 @@ impl Link {
         let position = self.position.map_or(String::new(), |at| at.to_string());
         let one_line = |text: &str| text.replace(['\n', '\r'], " ");
         format!(
-            "{}{V2_SUFFIX}\n{position}\n{}\n{}",
+            "{}{}\n{position}\n{}\n{}",
             one_line(engine),
+            SUFFIXES[0].1,
             one_line(&self.view),
             script::without_continued_comments(&script::without_aliases(&self.script))
         )
@@ -194,10 +198,11 @@ impl Link {
         };
         // Only the links of released versions have a comment that ends with a backslash.
         let script = script::join_released_comments(script);
-        let (engine, script) = match engine.strip_suffix(V2_SUFFIX) {
-            Some(engine) => (engine, script),
-            None => (engine, script::pin_to_v1(&script)),
-        };
+        let mut suffixes = SUFFIXES.into_iter();
+        let known =
+            suffixes.find_map(|(version, suffix)| Some((engine.strip_suffix(suffix)?, version)));
+        let (engine, version) = known.unwrap_or((engine, SimulatorVersion::V1));
+        let script = script::pin_to_version(&script, version);
         Some(Self {
             engine: engine.to_string(),
             position,

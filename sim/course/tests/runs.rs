@@ -203,3 +203,20 @@ fn solutions_that_follow_an_election_work_with_any_seed() {
         }
     }
 }
+
+#[test]
+fn a_link_replays_under_the_simulator_version_that_recorded_it() {
+    // Release 61b4281e wrote this link for a script in which a paused leader gets a write.
+    let released = "#r1.eNotyzEKgDAMQNE9p8guSGPnHqbUIIU21iYBj6-g6-e_sNIalg0ASnM1nijnzpoilNxHrocgwXRBF6sNL69sMLIrv324IeGdvoNC6AqT1Tv_KCo8q54d4A";
+    let version = |link: &Link| link.open().expect("it runs").timeline.lab().version();
+    let released = Link::parse(released).expect("it is a link");
+    assert_eq!(version(&released), SimulatorVersion::V2);
+    let shared_again = Link::parse(&released.encode().expect("it is short")).expect("it is a link");
+    assert_eq!(version(&shared_again), SimulatorVersion::V2);
+    let script = released.script.replace(" simulator=2", "");
+    let new = Link { script, ..released }.encode().expect("it is short");
+    assert_eq!(
+        version(&Link::parse(&new).expect("it is a link")),
+        SimulatorVersion::V3
+    );
+}

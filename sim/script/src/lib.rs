@@ -72,7 +72,7 @@ pub use run::{Allowed, Caption, Expectation, Goal, Print, Run, SelectionCue};
 #[doc(hidden)]
 pub use single_input::parse_command_text;
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
-pub use version::pin_to_v1;
+pub use version::{pin_to_v1, pin_to_version};
 pub use write::write;
 
 use datadriven::Form;

@@ -1,11 +1,24 @@
-//! Converts the scripts in links and saved runs of the first releases, so that they replay exactly.
+//! Converts the scripts in links and saved runs of earlier releases, so that they replay exactly.
 
-/// The argument of `cluster` that selects version 1 of the simulator.
-pub(super) const V1_ARGUMENT: &str = " simulator=1";
+use cluster::SimulatorVersion;
 
-/// Returns a scenario with `simulator=1` added to its `cluster` command, unless that line already
-/// names a version. Any other kind of script is returned unchanged.
+/// Returns the argument of `cluster` that selects a version of the simulator, with a leading space.
+/// The current version needs none.
+pub(super) fn argument(version: SimulatorVersion) -> String {
+    if version == SimulatorVersion::default() {
+        return String::new();
+    }
+    format!(" simulator={}", version as u64)
+}
+
+/// Works like [`pin_to_version`] for version 1.
 pub fn pin_to_v1(source: &str) -> String {
+    pin_to_version(source, SimulatorVersion::V1)
+}
+
+/// Returns a scenario whose `cluster` command selects a version of the simulator, unless that line
+/// already names one. Any other kind of script is returned unchanged.
+pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
     const CLUSTER: &str = "cluster";
     let mut pinned = source.to_owned();
     let mut end = 0;
@@ -13,7 +26,7 @@ pub fn pin_to_v1(source: &str) -> String {
         end += line.len();
         if let Some(arguments) = line.trim_start().strip_prefix(CLUSTER) {
             if crate::is_scenario(source) && !arguments.contains(" simulator=") {
-                pinned.insert_str(end - arguments.len(), V1_ARGUMENT);
+                pinned.insert_str(end - arguments.len(), &argument(version));
             }
             break;
         }

@@ -11,7 +11,7 @@ pub enum Wait {
     /// The node that received the write has to apply its entry.
     Entry,
     /// Raft has to return the read index. A request of any kind that was sent to a paused node also
-    /// waits in this state, until it times out.
+    /// waits in this state, until the node resumes.
     ReadState,
     /// The node has to apply the entries up to this read index.
     Applied(Index),
@@ -26,7 +26,8 @@ pub(crate) struct OpenRequest {
     pub(crate) wait: Wait,
     /// The virtual time at which the request times out or is retried, in ms.
     pub(super) due_ms: Option<u64>,
-    /// Whether raft accepted the command in any attempt, so that it might still take effect.
+    /// Whether raft accepted the command or an attempt timed out, so that it might still take
+    /// effect.
     pub(crate) may_take_effect: bool,
 }
 

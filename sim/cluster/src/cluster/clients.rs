@@ -5,6 +5,7 @@ use crate::clients::{Clients, Wait};
 use crate::event::{ClientEvent, Event, MachineEvent, RetryReason, UnknownReason};
 use crate::input::{InputError, ReadMode, Request, RequestId};
 use crate::kv::Reply;
+use crate::options::SimulatorVersion;
 use crate::view::RequestOutcome;
 use raft_core::{Index, NodeId, ReadState};
 use std::sync::Arc;
@@ -46,6 +47,9 @@ impl Cluster {
             Wait::Retry(reason) => (reason, false),
             _ => (RetryReason::TimedOut, true),
         };
+        if timed_out && self.queues_requests() {
+            self.clients.note_timeout(id);
+        }
         if timed_out && !self.clients.may_retry(id) {
             return self.give_up(id, reason, step);
         }
@@ -73,8 +77,8 @@ impl Cluster {
     }
 
     /// Sends a request to the node that it is currently addressed to, and starts its timer. A local
-    /// read is answered immediately. If the node is down or raft drops the request, retries or
-    /// gives up.
+    /// read is answered immediately, and a paused node queues the request. If the node is down or
+    /// raft drops the request, retries or gives up.
     fn send_attempt(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
@@ -82,34 +86,80 @@ impl Cluster {
         let (node, request) = (open.view.node, open.view.request.clone());
         self.touch_host(node, step);
         match self.active_host(node) {
-            Ok(_) => {}
-            // A paused node receives nothing, so the client waits until its timeout.
+            Ok(_) => self.handle_request(node, id, &request, Some(self.now_ms), step),
             Err(InputError::NodePaused { .. }) => {
-                return self.clients.set_wait(id, Wait::ReadState, self.now_ms);
+                self.clients.set_wait(id, Wait::ReadState, self.now_ms);
+                if self.queues_requests() {
+                    self.host_mut(node).queue_request(id, request);
+                }
             }
-            Err(_) => return self.retry_or_give_up(id, RetryReason::Crashed, step),
+            Err(_) => self.retry_or_give_up(id, RetryReason::Crashed, step),
         }
-        let host = &mut self.hosts[node as usize - 1];
-        let accepted = match request.command() {
-            Some(command) => {
-                let payload = command.encode(Clients::tag(id)).into();
-                let text = Arc::from(command.to_string());
-                let accepted = host.propose(payload, text, &mut step.events);
-                accepted.then_some(Wait::Entry)
+    }
+
+    fn queues_requests(&self) -> bool {
+        !matches!(
+            self.options().version,
+            SimulatorVersion::V1 | SimulatorVersion::V2
+        )
+    }
+
+    /// Handles the requests that waited for a node to resume. The node does not know whether a
+    /// client has stopped waiting, so it proposes every write.
+    pub(super) fn handle_queued_requests(&mut self, node: NodeId, step: &mut Step) {
+        for (id, request) in self.host_mut(node).take_requests() {
+            if self.host_mut(node).has_panicked() {
+                break;
             }
+            let open = self.clients.get(id);
+            if open.is_some_and(|open| open.view.node == node && open.wait == Wait::ReadState) {
+                self.handle_request(node, id, &request, None, step);
+            } else {
+                self.propose_write(node, id, &request, step);
+            }
+        }
+    }
+
+    /// Passes a request to a running node. If the client has just sent it, its timer starts at
+    /// `sent_ms`. Otherwise the timer keeps running.
+    fn handle_request(
+        &mut self,
+        node: NodeId,
+        id: RequestId,
+        request: &Request,
+        sent_ms: Option<u64>,
+        step: &mut Step,
+    ) {
+        let accepted = match self.propose_write(node, id, request, step) {
+            Some(accepted) => accepted.then_some(Wait::Entry),
             None if request.is_local_read() => {
-                let value = host.value(request.key());
-                let index = host.applied();
+                let host = self.host_mut(node);
+                let (value, index) = (host.value(request.key()), host.applied());
                 return self.answer_request(id, Reply::Value(value), index, step);
             }
-            None => host
+            None => (self.host_mut(node))
                 .read_index(read_context(id), &mut step.events)
                 .then_some(Wait::ReadState),
         };
-        match accepted {
-            Some(wait) => self.clients.set_wait(id, wait, self.now_ms),
-            None => self.retry_or_give_up(id, RetryReason::Dropped, step),
+        match (accepted, sent_ms) {
+            (Some(wait), Some(sent_ms)) => self.clients.set_wait(id, wait, sent_ms),
+            (Some(wait), None) => self.clients.change_wait(id, wait),
+            (None, _) => self.retry_or_give_up(id, RetryReason::Dropped, step),
         }
+    }
+
+    /// Proposes a request, and returns whether raft accepted it. Returns `None` for a read.
+    fn propose_write(
+        &mut self,
+        node: NodeId,
+        id: RequestId,
+        request: &Request,
+        step: &mut Step,
+    ) -> Option<bool> {
+        let command = request.command()?;
+        let payload = command.encode(Clients::tag(id)).into();
+        let text = Arc::from(command.to_string());
+        Some(self.host_mut(node).propose(payload, text, &mut step.events))
     }
 
     /// Handles a request that raft dropped or whose node is down: schedules a retry if one is left,
@@ -123,7 +173,7 @@ impl Cluster {
     }
 
     /// Finishes a request without a reply. The outcome is `Failed` if raft dropped this attempt and
-    /// accepted no earlier one, and `Unknown` otherwise.
+    /// no earlier one can take effect, and `Unknown` otherwise.
     fn give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
         let may_take_effect = self
             .clients

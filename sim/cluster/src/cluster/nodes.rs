@@ -64,7 +64,10 @@ impl Cluster {
             NodeInput::CrashAfter { stage } => host.arm_crash(*stage, events),
             NodeInput::Restart => self.restart(node, step),
             NodeInput::Pause => host.pause(events),
-            NodeInput::Resume => host.resume(clock, now_ms, events),
+            NodeInput::Resume => {
+                host.resume(clock, now_ms, events);
+                self.handle_queued_requests(node, step);
+            }
             NodeInput::LoseDisk => {
                 host.lose_disk(events);
                 self.checker.record_lost_disk(node);

@@ -3,8 +3,10 @@ use super::{Actor, Host};
 use crate::event::{
     Event, LogEvent, LossReason, MachineEvent, NetworkEvent, StateAtCrash, TruncateReason,
 };
+use crate::input::{Request, RequestId};
 use crate::view::{EntryView, HostStage, MessageView};
 use crate::wal::SurvivingTail;
+use imbl::Vector;
 use raft_core::{Index, Message};
 use std::sync::Arc;
 
@@ -13,6 +15,10 @@ use std::sync::Arc;
 pub(super) const INBOX_CAPACITY: usize = 4_096;
 
 impl Host {
+    pub(crate) fn has_panicked(&self) -> bool {
+        self.panic.is_some()
+    }
+
     /// Crashes the process if its raft has panicked. Returns whether it did.
     pub(crate) fn crash_if_panicked(&mut self, events: &mut Vec<Event>) -> bool {
         let Some(reason) = self.panic.clone().filter(|_| self.is_up()) else {
@@ -32,8 +38,8 @@ impl Host {
     }
 
     /// Crashes the process, if it is running. The disk keeps the fsynced records and, if torn tails
-    /// are enabled, a random prefix of the others. Queued messages and reports are lost, and a
-    /// pause or an armed crash is cleared.
+    /// are enabled, a random prefix of the others. Queued messages, reports and requests are lost,
+    /// and a pause or an armed crash is cleared.
     pub(crate) fn crash(&mut self, events: &mut Vec<Event>) {
         let Some(process) = &self.process else {
             return;
@@ -55,6 +61,7 @@ impl Host {
         self.snapshot_lost_in_crash = restored.filter(|index| *index > self.wal.snapshot().index);
         (self.paused, self.crash_after) = (false, None);
         self.reports.clear();
+        self.requests.clear();
         self.tick_due_ms = None;
         self.stage_due_ms = [None; Actor::COUNT];
         let node = self.id;
@@ -140,6 +147,15 @@ impl Host {
         for (message, view) in arrived {
             self.receive(message, view, events);
         }
+    }
+
+    /// Keeps a client request until the process resumes, as its socket would.
+    pub(crate) fn queue_request(&mut self, id: RequestId, request: Request) {
+        self.requests.push_back((id, request));
+    }
+
+    pub(crate) fn take_requests(&mut self) -> Vector<(RequestId, Request)> {
+        std::mem::take(&mut self.requests)
     }
 
     fn take_inbox(&mut self) -> Vec<(Message, MessageView)> {

@@ -140,8 +140,8 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     ),
     named("rules-off", ArgType::Rules, "none").describe("the Raft [rules](#rules) to disable"),
     named("clock", ArgType::Switch, "on").describe("whether the virtual clock runs"),
-    named("simulator", ArgType::Number("a version"), "2").describe(
-        "the simulator version. Version 1 replays runs from the first releases; see \
+    named("simulator", ArgType::Number("a version"), "3").describe(
+        "the simulator version. Versions 1 and 2 replay runs from earlier releases; see \
          [compatibility](compatibility.md#simulator-versions)",
     ),
 ];
@@ -207,8 +207,9 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     };
     setup.options.version = match args.number("simulator") {
         Some(1) => SimulatorVersion::V1,
-        Some(2) | None => SimulatorVersion::V2,
-        Some(_) => return Err(args.invalid("simulator", "version 1 or 2")),
+        Some(2) => SimulatorVersion::V2,
+        Some(3) | None => SimulatorVersion::V3,
+        Some(_) => return Err(args.invalid("simulator", "version 1, 2 or 3")),
     };
     // A node that does not exist yet gets the setting when it is added.
     setup.options.pre_vote_nodes = args.nodes("prevote-nodes");

@@ -4,7 +4,7 @@ use crate::list::format_list;
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::rule::Rules;
-use cluster::{ClusterConfig, ClusterOptions, SimulatorVersion};
+use cluster::{ClusterConfig, ClusterOptions};
 use raft_core::ProbeStrategy;
 
 /// A reference to a configuration field, tagged with the type of its argument.
@@ -162,9 +162,7 @@ pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -
     if options.disable_no_op {
         text.push_str(" no-op=false");
     }
-    if options.version == SimulatorVersion::V1 {
-        text.push_str(crate::version::V1_ARGUMENT);
-    }
+    text.push_str(&crate::version::argument(options.version));
     for disk in &config.disks {
         text.push('\n');
         text.push_str(&disk.text);

@@ -198,7 +198,7 @@ fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     assert_replays_when_saved(&open_ok(&pinned));
     let etcd_script = "add-nodes 1\n----\ncluster\n";
     assert_eq!(pin_to_v1(etcd_script), etcd_script);
-    assert!(first_error("cluster simulator=3").contains("version 1 or 2"));
+    assert!(first_error("cluster simulator=4").contains("version 1, 2 or 3"));
 }
 
 #[test]
@@ -222,4 +222,46 @@ fn only_a_condition_that_asks_for_a_violation_names_it() {
     assert!(!is_listed("", "expect up(1) && violated(election-safety)"));
     assert!(!is_listed("", "expect violated(election-safety) != false"));
     assert!(!is_listed("goal violated(election-safety)", ""));
+}
+
+#[test]
+fn a_paused_node_handles_client_requests_when_it_resumes() {
+    let requests = "campaign 1\nrun until quiet\npause 1\nput 1 x=1\nget 1 x\nget 1 x read=local\n\
+        run 100ms\nresume 1\nrun 3s\n";
+    for (version, expected) in [
+        (
+            "",
+            "answered(1) && answered(2) && answered(3) && kv(2,x) == \"1\"",
+        ),
+        (
+            "simulator=2",
+            "!answered(1) && !answered(2) && !answered(3) && last(1) == 1",
+        ),
+    ] {
+        play_ok(&format!(
+            "cluster nodes=3 {version}\n{requests}expect {expected}\n"
+        ));
+    }
+}
+
+#[test]
+fn a_queued_write_takes_effect_after_its_client_gave_up_unless_the_node_crashes() {
+    let start = "cluster nodes=1 client-timeout=500ms\ncampaign 1\nrun until quiet\npause 1\n\
+        put 1 x=1\nrun 1s\nexpect !answered(1) && !refused(1)\n";
+    play_ok(&format!(
+        "{start}resume 1\nrun 1s\nexpect kv(1,x) == \"1\" && !answered(1)\n"
+    ));
+    play_ok(&format!(
+        "{start}crash 1\nrestart 1\nrun 5s\npause 1\nresume 1\nrun 1s\nexpect last(1) == 2\n"
+    ));
+}
+
+#[test]
+fn a_write_has_not_failed_if_an_earlier_attempt_timed_out() {
+    let attempts = "client-retries=1 client-timeout=500ms\ncampaign 1\nrun until quiet\npause 1\n\
+        put 1 x=1\nrun 100ms\nforget-leader 2\nrun 450ms\n";
+    play_ok(&format!("cluster nodes=3 {attempts}expect !refused(1)\n"));
+    play_ok(&format!(
+        "cluster nodes=3 simulator=2 {attempts}expect refused(1)\n"
+    ));
 }

@@ -5,7 +5,7 @@
 
 use crate::draft::Draft;
 use crate::step_context::StepContext;
-use cluster::event::{Event, NetworkEvent, NodeEvent};
+use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::MessageView;
 use raft_core::{NodeId, RaftEvent, StateType, Term};
 
@@ -22,6 +22,12 @@ impl<'a> Action<'a> {
     /// Returns the action that caused `event`, which must be one of the step's events.
     pub(super) fn containing(step: &'a StepContext<'a>, event: &Event) -> Self {
         let (mut start, mut end, mut is_found) = (0, step.events.len(), false);
+        // A resumed node handles queued requests after its inbox, and no other event marks them.
+        let is_resuming = matches!(
+            step.events,
+            [Event::Machine(MachineEvent::ProcessResumed { .. }), ..]
+        );
+        let starts_action = |event| starts_action(event) || is_resuming && is_proposal(event);
         for (at, other) in step.events.iter().enumerate() {
             if starts_action(other) && is_found {
                 end = at;
@@ -123,6 +129,13 @@ pub(super) fn logged(event: &Event) -> Option<&RaftEvent> {
 /// Returns whether `event` changes a node's term.
 pub(super) fn is_term_change(event: &Event) -> bool {
     matches!(event, Event::Node(NodeEvent::TermChanged { .. }))
+}
+
+fn is_proposal(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. })
+    )
 }
 
 fn starts_action(event: &Event) -> bool {

@@ -270,9 +270,9 @@ impl Store {
 
     /// Pins a fetched script to the simulator version of the saved run that it continues.
     pub(super) fn pin_to_saved_version(&self, script: String) -> String {
-        match self.pending.as_ref().map(|pending| pending.version) {
-            Some(SimulatorVersion::V1) => script::pin_to_v1(&script),
-            _ => script,
+        match &self.pending {
+            Some(pending) => script::pin_to_version(&script, pending.version),
+            None => script,
         }
     }
 
@@ -428,16 +428,14 @@ impl<'a> SavedText<'a> {
     fn version(&self) -> SimulatorVersion {
         match self.value("simulator") {
             None | Some("1") => SimulatorVersion::V1,
-            Some(_) => SimulatorVersion::V2,
+            Some("2") => SimulatorVersion::V2,
+            Some(_) => SimulatorVersion::V3,
         }
     }
 
     /// Returns the script, pinned to the simulator version that recorded it.
     fn script(&self) -> String {
-        match self.version() {
-            SimulatorVersion::V1 => script::pin_to_v1(self.script),
-            _ => self.script.to_owned(),
-        }
+        script::pin_to_version(self.script, self.version())
     }
 
     /// Returns the saved files of a custom lesson, or `None` if the text has none.

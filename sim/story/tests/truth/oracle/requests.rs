@@ -1,7 +1,7 @@
 //! Follows each client request into the logs, so that requests with the same text stay apart.
 
 use super::EntryId;
-use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
+use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
 use cluster::kv::Command;
 use cluster::view::EntryView;
@@ -58,7 +58,11 @@ impl RequestEntries {
 
     /// Records the requests that were appended in a step.
     pub(super) fn update(&mut self, lab: &Lab, events: &[Event]) {
-        let mut handled = None;
+        let (mut handled, mut is_queued) = (None, false);
+        let is_resuming = matches!(
+            events,
+            [Event::Machine(MachineEvent::ProcessResumed { .. }), ..]
+        );
         for (at, event) in events.iter().enumerate() {
             match event {
                 Event::Client(
@@ -68,7 +72,13 @@ impl RequestEntries {
                 Event::Network(NetworkEvent::Delivered { message }) => {
                     handled = forwarded_request(message.text.message());
                 }
+                Event::Node(NodeEvent::Proposed { .. }) => is_queued = is_resuming,
                 Event::Log(LogEvent::Appended { node, last, .. }) => {
+                    // No event names a request that waited for its node to resume.
+                    if is_queued {
+                        let entry = lab.cluster().and_then(|it| it.entry(*node, *last));
+                        handled = entry.and_then(RequestId::of_write);
+                    }
                     if let Some(request) = handled.take()
                         && let Some(entry) = removed_entry(&events[at..], *last)
                             .or_else(|| lab.entries(*node, *last..=*last).pop())

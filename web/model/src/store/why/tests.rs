@@ -96,6 +96,11 @@ fn check_chain(context: &str, oracle: &Oracle, answer: &mut Answer) {
     ) {
         assert_eq!(cause.0, *commit, "{context}");
     }
+    // A resumed node also handles the requests that waited for it, which have no cause.
+    let is_request = last.effect.call.is_some_and(|call| {
+        let entry = &last.step.calls[cause::entry_point(&last.step.calls, call)];
+        matches!(entry.function.etcd, "Propose" | "ReadIndex")
+    });
     // No row stands for step 0.
     let missed = causes(&chain[chain.len() - 1])
         .first()
@@ -103,7 +108,10 @@ fn check_chain(context: &str, oracle: &Oracle, answer: &mut Answer) {
     match answer.ending {
         Some(Ending::Cut) => {}
         Some(Ending::Complete) => {
-            assert!(has_crashed || !missed, "{context}: {chain:?} ends early")
+            assert!(
+                has_crashed || is_request || !missed,
+                "{context}: {chain:?} ends early"
+            )
         }
         ending => panic!("{context}: {chain:?} ends with {ending:?}"),
     }
