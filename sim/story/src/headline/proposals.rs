@@ -62,7 +62,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
         return Some(if is_change {
             change_appended(step, action, draft, view)
         } else {
-            value_appended(step, draft, view, index)
+            value_appended(step, action, draft, view, index)
         });
     }
     let mut lines = action.events.iter().filter_map(logged);
@@ -110,10 +110,24 @@ fn appended_index(action: Action) -> Option<Index> {
 }
 
 /// Describes a leader that appends a value, which can be a second copy of a request.
-fn value_appended(step: &StepContext, draft: Draft, leader: &NodeView, index: Index) -> Draft {
+fn value_appended(
+    step: &StepContext,
+    action: Action,
+    draft: Draft,
+    leader: &NodeView,
+    index: Index,
+) -> Draft {
+    // A node that resumes can lose the entry to a later message of the same step.
+    let replaced = action.later.iter().find_map(|event| match event {
+        Event::Log(LogEvent::Truncated { removed, .. }) => {
+            removed.iter().find(|it| it.index == index)
+        }
+        _ => None,
+    });
+    let value = replaced.map_or_else(|| Arg::entry_at(step, leader.id, index), Arg::entry);
     let draft = draft
         .with_headline(Sentence::Takes)
-        .with_args(typed_args![value = Arg::entry_at(step, leader.id, index)]);
+        .with_args(typed_args![value]);
     let draft = with_outlook(step, draft, leader, Sentence::TakesWhy);
     match earlier_copy(step, leader, index) {
         Some(earlier) => draft

@@ -165,3 +165,14 @@ fn a_snapshot_is_narrated_after_its_cause_and_with_the_next_index_that_the_diagr
     let chinese = transcript(script, Locale::ZH, Depth::Etcd);
     assert!(chinese.contains("Next 移到 4"), "{chinese}");
 }
+
+#[test]
+fn an_entry_that_a_resumed_leader_loses_in_the_same_step_keeps_its_name() {
+    let script = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\npause 1\npropose 2 x=1\nstabilize\n\
+        campaign 2\nstabilize\nresume 1";
+    assert_narrates(
+        script,
+        &["n1 appends x=1"],
+        &["n1 appends the no-op entry of term 2 to its log"],
+    );
+}
