@@ -281,6 +281,9 @@ impl Store {
             } => self.set_options(*options, is_new_run),
         };
         self.revision += u64::from(changed);
+        if changed && self.study.lesson.is_none() {
+            self.selection.follow_newer_leader(&self.run);
+        }
         self.request_translation();
         if self.run.comparison.is_pending() {
             self.refresh_comparison();

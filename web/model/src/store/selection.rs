@@ -108,6 +108,21 @@ impl RunState {
 }
 
 impl Selection {
+    /// Moves the selection from a stale leader to the newest one, unless the user made it.
+    pub(super) fn follow_newer_leader(&mut self, run: &RunState) {
+        if self.is_user_selected {
+            return;
+        }
+        let nodes = run.lab().node_summaries();
+        let is_selected = |node: &NodeView| Some(node.id) == self.node;
+        if nodes
+            .iter()
+            .any(|node| is_selected(node) && node.role == StateType::Leader)
+        {
+            self.node = current_leader(&nodes).map(|leader| leader.id);
+        }
+    }
+
     /// Selects the leader, or no node if there is none, and marks the selection as not made by the
     /// user. Clears the selected message and the hover.
     pub(super) fn select_leader(&mut self, run: &RunState) {
@@ -153,13 +168,29 @@ pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::View;
+    use crate::action::{Time, View};
 
     /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
     fn click(store: &mut Store, node: u64) -> (Option<u64>, bool) {
         let before = store.revision;
         store.reduce(Select::ClickNode(node));
         (store.screen().highlighted_node(), store.revision != before)
+    }
+
+    #[test]
+    fn the_selection_leaves_a_stale_leader_unless_the_user_chose_it() {
+        for (is_chosen, expected) in [(false, 2), (true, 1)] {
+            let mut store = Store::fresh();
+            store.open_script_text(
+                "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nmark opening\nisolate 1\ncampaign 2\nstabilize\n",
+            );
+            store.reduce(Time::Seek(
+                store.run.timeline.named("opening").expect("it is marked"),
+            ));
+            (store.selection.node, store.selection.is_user_selected) = (Some(1), is_chosen);
+            store.reduce(Time::End);
+            assert_eq!(store.selection.node, Some(expected));
+        }
     }
 
     #[test]

@@ -4,14 +4,14 @@ use super::bands::ProgressLayout;
 use super::label::{Draft, LabelStyle, LabelVm};
 use super::progress::{ShownProgress, block_lines, progress_text};
 use super::{HeadVm, Layout};
-use crate::i18n::{args, keys};
+use crate::i18n::{Key, args, keys};
 use crate::store::why::Variable;
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
-use crate::view_model::style::{RoleStyle, hue};
+use crate::view_model::style::{RoleStyle, hue, proportional_width};
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::{Durability, HostStage, NodeView};
-use raft_core::StateType;
+use raft_core::{Index, StateType};
 use std::rc::Rc;
 
 /// Returns whether the node that `voter` voted for is still a candidate, or the leader, in that
@@ -31,24 +31,48 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
     })
 }
 
-/// Builds the head of a lane, which shows the node's badge, role and term.
-pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProgress>) -> HeadVm {
+/// Returns the line under the role. It has the term, and as much of a vote or a fault as fits.
+fn detail(layout: &Layout, node: &NodeView, role: RoleStyle) -> String {
     let (context, geometry) = (layout.context, layout.geometry);
-    let locale = context.locale;
-    let role = RoleStyle::new(node.up, node.role);
     let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
-    let detail = match role {
-        _ if !node.up && is_removed(context, node) => context.text(keys::PICTURE_HEAD_OUTSIDE),
-        _ if node.up && node.host.disk_stalled => context.text(keys::PICTURE_HEAD_STALLED),
-        RoleStyle::Candidate | RoleStyle::PreCandidate => labels::votes(locale, node),
+    let granted = node
+        .votes
+        .iter()
+        .filter(|(_, is_granted)| *is_granted)
+        .count();
+    let [long, short] = match role {
+        _ if !node.up && is_removed(context, node) => {
+            [keys::PICTURE_HEAD_OUTSIDE, keys::PICTURE_HEAD_REMOVED].map(|key| context.text(key))
+        }
+        _ if node.up && node.host.disk_stalled => {
+            [keys::PICTURE_HEAD_STALLED, keys::PICTURE_HEAD_STALLED_SHORT]
+                .map(|key| context.text(key))
+        }
+        RoleStyle::Candidate | RoleStyle::PreCandidate => [
+            labels::votes(context.locale, node),
+            format!("{granted}/{}", node.config.voters.len()),
+        ],
         RoleStyle::Follower if node.lead == 0 && voted_for_active_node(context, node) => {
-            context.fill(keys::PICTURE_HEAD_VOTED, args![vote = node.vote])
+            let keys = [keys::PICTURE_HEAD_VOTED, keys::PICTURE_HEAD_VOTED_SHORT];
+            keys.map(|key| context.fill(key, args![vote = node.vote]))
         }
         _ if node.isolated && node.up && geometry.progress == ProgressLayout::Block => {
-            context.fill(keys::PICTURE_HEAD_ISOLATED, args![term])
+            return context.fill(keys::PICTURE_HEAD_ISOLATED, args![term]);
         }
-        _ => term,
+        _ => return term,
     };
+    let texts = [format!("{term} · {long}"), format!("{term} · {short}")];
+    let fits = |text: &String| proportional_width(text, geometry.font) <= geometry.name_width;
+    texts
+        .into_iter()
+        .find(fits)
+        .unwrap_or_else(|| format!("t{} · {short}", node.term))
+}
+
+/// Builds the head of a lane, which shows the node's badge, role and term.
+pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProgress>) -> HeadVm {
+    let (context, locale) = (layout.context, layout.context.locale);
+    let role = RoleStyle::new(node.up, node.role);
     let changed = |changed_node: fn(&Event) -> Option<u64>| {
         let mut nodes = context.events.iter().filter_map(changed_node);
         nodes.any(|id| id == node.id)
@@ -58,7 +82,7 @@ pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProg
         role,
         role_label: labels::role(locale, node),
         hue: hue(node.term),
-        detail,
+        detail: detail(layout, node, role),
         labels: Rc::new(match progress {
             Some(progress) => progress.labels(layout),
             None => ready_labels(layout, node),
@@ -85,7 +109,7 @@ pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProg
 
 /// Describes the messages that wait in a node's outbox or for its next Ready, longest text first.
 /// Returns `None` if there are only heartbeats, which come and go too often to be read.
-pub(super) fn outbox_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
+fn outbox_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
     let taken = node.host.outbox.iter().map(|message| message.kind);
     let queued = context.entries.outgoing(node.id).iter();
     let waiting = taken
@@ -104,6 +128,42 @@ pub(super) fn outbox_texts(context: &DiagramContext, node: &NodeView) -> Option<
     Some([long, short])
 }
 
+/// Describes some work on a range of entries, longest text first.
+fn entry_texts(context: &DiagramContext, key: Key, (first, last): (Index, Index)) -> [String; 2] {
+    let texts = [
+        labels::entries(context.locale, first, last),
+        labels::range((first, last)),
+    ];
+    texts.map(|entries| context.fill(key, args![entries]))
+}
+
+/// Describes the entries that a node has yet to persist, if there are any.
+fn persist_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
+    let range = (node.log.unstable_offset, node.log.last);
+    let last = context.entries.in_range(node.id, range.1..=range.1);
+    let is_pending =
+        range.0 <= range.1 && last.iter().any(|it| it.durability != Durability::Stored);
+    is_pending.then(|| entry_texts(context, keys::PICTURE_READY_PERSIST, range))
+}
+
+/// Describes a Ready that has messages in one line. A write that they wait for comes first.
+pub(super) fn compact_work_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
+    let send = outbox_texts(context, node)?;
+    // With asynchronous writes, messages do not wait for the Ready's entries.
+    Some(
+        match persist_texts(context, node).filter(|_| node.host.threads.is_empty()) {
+            Some([long, short]) => [
+                context.fill(
+                    keys::PICTURE_READY_THEN,
+                    args![first = long, then = send[0]],
+                ),
+                short,
+            ],
+            None => send,
+        },
+    )
+}
+
 /// Returns whether the head of a node that has no `Progress` lists its Ready.
 pub(super) fn shows_ready(layout: &Layout, node: &NodeView) -> bool {
     layout.geometry.progress == ProgressLayout::Block && node.up
@@ -115,26 +175,8 @@ fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
         return Vec::new();
     }
     let (context, log) = (layout.context, &node.log);
-    let entries = |first, last, key| {
-        let texts = [
-            labels::entries(context.locale, first, last),
-            labels::range((first, last)),
-        ];
-        texts.map(|entries| context.fill(key, args![entries]))
-    };
     let mut work = Vec::new();
-    let last = context.entries.in_range(node.id, log.last..=log.last);
-    if log.unstable_offset <= log.last
-        && last
-            .iter()
-            .any(|entry| entry.durability != Durability::Stored)
-    {
-        work.push(entries(
-            log.unstable_offset,
-            log.last,
-            keys::PICTURE_READY_PERSIST,
-        ));
-    }
+    work.extend(persist_texts(context, node));
     work.extend(outbox_texts(context, node));
     // With asynchronous storage writes, raft does not hand out unstable entries to apply.
     let applicable = if node.host.threads.is_empty() {
@@ -143,10 +185,10 @@ fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
         log.committed.min(log.unstable_offset.saturating_sub(1))
     };
     if log.machine < applicable {
-        work.push(entries(
-            log.machine + 1,
-            applicable,
+        work.push(entry_texts(
+            context,
             keys::PICTURE_READY_APPLY,
+            (log.machine + 1, applicable),
         ));
     }
     let mut drafts = vec![Draft::new(LabelStyle::Caption, ["Ready".to_owned()])];

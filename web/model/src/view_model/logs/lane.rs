@@ -5,7 +5,7 @@ use super::bars::{UnderLog, prefix_bars};
 use super::cell_size::CellText;
 use super::columns::{Columns, GUTTER, Span};
 use super::geometry::CELL_GAP;
-use super::head::{head, outbox_texts, shows_ready};
+use super::head::{compact_work_texts, head, shows_ready};
 use super::label::{Align, Draft, LabelStyle};
 use super::markers::Markers;
 use super::message_band::{self, Note};
@@ -170,7 +170,7 @@ fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
     let mut remarks = Vec::new();
     if context.is_etcd_view()
         && (has_progress || !shows_ready(layout, node))
-        && let Some(texts) = outbox_texts(context, node)
+        && let Some(texts) = compact_work_texts(context, node)
     {
         let draft = Draft::new(
             LabelStyle::Caption,
@@ -193,13 +193,25 @@ fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Opt
         return None;
     }
     let (x, width) = (GUTTER, columns.right(index) - GUTTER);
-    let args = args![index, term];
-    let title = context.fill(keys::PICTURE_LOGS_SNAPSHOT, args);
-    let short = context.fill(keys::PICTURE_LOGS_SNAPSHOT_SHORT, args);
+    // A node keeps some entries that its snapshot covers, for followers that are a little behind.
+    let files = node.host.snapshots.iter().map(|file| file.index);
+    let snapshot = files
+        .filter(|file| *file <= node.log.machine)
+        .max()
+        .unwrap_or(0);
+    let keys = if snapshot > index {
+        [
+            keys::PICTURE_LOGS_COMPACTED,
+            keys::PICTURE_LOGS_COMPACTED_SHORT,
+        ]
+    } else {
+        [keys::PICTURE_LOGS_SNAPSHOT; 2]
+    };
+    let texts = keys.into_iter().chain([keys::PICTURE_LOGS_SNAPSHOT_SHORT]);
+    let mut texts = texts.map(|key| context.fill(key, args![index, term, snapshot]));
+    let title = texts.clone().next()?;
     let room = width - CELL_GAP - SNAPSHOT_PADDING;
-    let text = [title.clone(), short]
-        .into_iter()
-        .find(|text| text_width(text, FONT_SIZE) <= room);
+    let text = texts.find(|text| text_width(text, FONT_SIZE) <= room);
     Some(SnapshotVm {
         x,
         width,

@@ -97,6 +97,12 @@ fn etcd_fields(message: &MessageView) -> Vec<String> {
                 result(message).to_owned(),
             ]
         }
+        (MessageType::MsgSnap, _) => {
+            let snapshot = message.text.message().snapshot.iter();
+            snapshot
+                .map(|it| format!("Index {}", it.id().index))
+                .collect()
+        }
         (MessageType::MsgReadIndexResp, _) => vec![format!("Index {index}")],
         (MessageType::MsgProp, _) => Vec::from_iter(only_value(message)),
         _ => Vec::new(),

@@ -404,5 +404,36 @@ fn a_lane_reports_a_removed_node_or_a_stalled_disk() {
     let run = script::play(text, &Default::default()).expect("the script is valid");
     let vm = from_context(&diagram_context(&run.timeline), SIZE);
     let details: Vec<&str> = vm.lanes.iter().map(|lane| &*lane.head.detail).collect();
-    assert_eq!(details[2..], ["disk stalled", "term 1", "not a member"]);
+    assert_eq!(
+        details[2..],
+        ["term 1 · disk stalled", "term 1", "term 1 · not a member"]
+    );
+}
+
+fn run_to_end(source: &str) -> Timeline {
+    let mut run = script::open(source, &script::OpenOptions::default()).expect("the script runs");
+    run.seek(run.len());
+    run
+}
+
+#[test]
+fn a_compacted_prefix_is_not_called_the_snapshot_if_that_covers_more() {
+    let run = run_to_end(
+        "cluster nodes=1 clock=off snapshots=10/4\ncampaign 1\nstabilize\nrepeat 9 propose 1 k{n}=1\nstabilize\n",
+    );
+    let vm = from_context(&diagram_context(&run), SIZE);
+    let block = vm.lanes[0].snapshot.as_ref().expect("the log is compacted");
+    assert_eq!(block.title, "compacted ≤ 6, snapshot at 10");
+}
+
+#[test]
+fn the_term_stays_visible_during_an_election_and_a_compact_ready_starts_with_its_write() {
+    let run = run_to_end("cluster nodes=7 clock=off\ncampaign 1\nstabilize 1\ndeliver to=2\n");
+    let vm = from_context(&diagram_context(&run), SIZE);
+    let details = Vec::from_iter(vm.lanes[..3].iter().map(|lane| lane.head.detail.clone()));
+    expect!["term 1 · 1/7 | t1 · for n1 | term 0"].assert_eq(&details.join(" | "));
+
+    let run = run_to_end("cluster nodes=7 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\n");
+    let vm = from_context(&diagram_context(&run), SIZE);
+    assert!(label_texts(&vm.lanes[0].labels).contains("Ready: persist entry 2, send 6 MsgApp"));
 }

@@ -250,7 +250,7 @@ pub struct HeadVm {
     pub role: RoleStyle,
     pub role_label: String,
     pub hue: Hue,
-    /// The line under the role: the term, the votes, or a fault such as a stalled disk.
+    /// The line under the role: the term, and the votes or a fault such as a stalled disk.
     pub detail: String,
     /// The leader's `Progress` for the node, or else the node's Ready.
     pub labels: Rc<Vec<LabelVm>>,

@@ -50,6 +50,8 @@ const TICK_OVERHANG: i32 = 3;
 const VIOLATION_LINE_HEIGHT: i32 = 400;
 /// The height that a lane's name needs.
 const NAME_HEIGHT: i32 = 11;
+/// With more nodes, the small timeline has only rejections, because other lines would hide them.
+const MAX_NODES_WITH_MESSAGES: usize = 4;
 /// The space above the first lane, for the handle of the cursor.
 const TOP_MARGIN: i32 = 13;
 
@@ -65,7 +67,7 @@ pub(super) fn draw(
     let chronicle = timeline.chronicle();
     let bottom = axis.overview_top.map_or(height, |top| top - OVERVIEW_GAP);
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
-    let (flights, omission_note) = visible_messages(chronicle, axis, locale, event_filter);
+    let (flights, omission_note) = visible_messages(chronicle, axis, locale, options);
     let (messages, targets) = message_lines(&flights, axis, &rows, options.depth);
     let lanes = (0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows));
     let client = rows.client_lane;
@@ -178,8 +180,9 @@ fn visible_messages(
     chronicle: &Chronicle,
     axis: &Axis,
     locale: Locale,
-    event_filter: Option<EventFilter>,
+    options: TimelineOptions,
 ) -> (Vec<Flight>, Option<String>) {
+    let is_crowded = !options.tall && chronicle.nodes().count() > MAX_NODES_WITH_MESSAGES;
     let (from, to) = axis.position_range();
     let flights = chronicle.flights();
     let end_index = flights.partition_point(|flight| flight.sent <= to);
@@ -188,7 +191,10 @@ fn visible_messages(
         .saturating_sub(MAX_PENDING);
     let is_visible = |flight: &Flight| {
         flight.end.is_none_or(|(end, _)| end >= from)
-            && event_filter.is_none_or(|filter| matches_filter(filter, flight))
+            && match options.event_filter {
+                Some(filter) => matches_filter(filter, flight),
+                None => !is_crowded || flight.reject && flight.kind == MessageType::MsgAppResp,
+            }
     };
     let mut shown: Vec<Flight> = flights.range(begin..end_index).filter(is_visible).collect();
     let is_not_heartbeat = |flight: &Flight| !is_heartbeat(flight.kind);

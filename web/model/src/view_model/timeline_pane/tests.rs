@@ -153,3 +153,24 @@ fn the_slider_has_a_readable_value() {
     let start = format!("event {event} of {event}");
     assert!(vm.value.starts_with(&start), "{}", vm.value);
 }
+
+#[test]
+fn the_small_timeline_of_a_large_cluster_has_only_rejections() {
+    let mut run = figure_7();
+    run.seek(run.len());
+    while run.len() < 1_500 && run.step() {}
+    let classes = |tall| {
+        let options = TimelineOptions {
+            tall,
+            ..TimelineOptions::default()
+        };
+        let vm = from_timeline(&run, (900, 400), Locale::EN, options);
+        Vec::from_iter(vm.drawing.messages.iter().map(|path| path.class))
+    };
+    assert!(
+        matches!(classes(false)[..], [only] if only.contains("reject")),
+        "{:?}",
+        classes(false)
+    );
+    assert!(classes(true).len() > 1);
+}

@@ -262,7 +262,7 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         narration(&store)
     });
     expect![[r#"
-        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | The leader ignores the RejectHint, because it already knows that the logs match up to index 1. Only the Probe state uses the hint, and this Progress was in Replicate.
+        n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | The leader does not use the RejectHint. It returns to the last acknowledged index, 1. Only the Probe state uses the hint, and this Progress was in Replicate.
         n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint is 1, so the entry just before the rejected index might match, and the leader moves back no further.
         n1 discards a=1: its entry 2 has term 1, but n2’s has term 2. | The entry was not committed, so no acknowledged write is lost. n2 did not have to retry at an earlier index, because the previous entry matched."#]].assert_eq(&explanations.join("\n"));
 }

@@ -83,7 +83,7 @@ fn storage_keeps_stale_entries_until_the_host_overwrites_them() {
         )
     };
     assert_eq!(stale(&run), ["2:∅", "2:z=9"]);
-    expect!["committed 2 → 7* | applied 2 | Storage 1–4 | unstable, offset 3* | stale in Storage until the Ready is persisted"].assert_eq(&lane_labels(&run, 2));
+    expect!["committed 2 → 7* | applied 2 | Storage 1–4 | unstable, offset 3* | stale in Storage until raftStorage.Append"].assert_eq(&lane_labels(&run, 2));
     step_until_stage(&mut run, 3, HostStage::StorageAppend);
     assert!(stale(&run).is_empty());
 }
