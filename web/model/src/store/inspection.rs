@@ -72,6 +72,11 @@ impl Store {
             self.view.notices.show_combined(vec![warning]);
         }
         self.view.prefs.tab = tab;
+        self.reveal_tabs();
+    }
+
+    /// Shows the tabs in the layouts that hide them at first.
+    pub(super) fn reveal_tabs(&mut self) {
         // This dismisses the start page, which has no tabs.
         self.run.has_user_moved |= self.screen().is_on_start_page();
         match &mut self.study.lesson {

@@ -25,6 +25,7 @@ use crate::action::{Direction, Why};
 
 impl Store {
     pub(super) fn reduce_why(&mut self, why: Why) -> bool {
+        let is_opening = matches!(why, Why::Row(_) | Why::Stop(_));
         match why {
             Why::Ask(watch) if self.screen().offers_why() => {
                 // A lesson's run is recorded to its end, and its questions are about what is ahead.
@@ -42,6 +43,10 @@ impl Store {
             Why::More => self.run.why.iter_mut().for_each(Answer::show_more),
             Why::Continue => self.run.why.iter_mut().for_each(Answer::advance),
             Why::Close => return self.run.why.take().is_some(),
+        }
+        // A lesson and an embed show the source only together with their tabs.
+        if is_opening && self.selection.source.is_open {
+            self.reveal_tabs();
         }
         true
     }

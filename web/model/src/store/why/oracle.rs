@@ -193,7 +193,7 @@ impl Oracle {
             (&mut node.msgs_after_append, &internals.msgs_after_append),
         ] {
             let new = queue[labelled.len()..].iter();
-            labelled.extend(new.map(|fields| (fields.clone(), position)));
+            labelled.extend(new.map(|fields| (*fields, position)));
         }
         let committed = std::mem::replace(&mut node.committed, view.log.committed);
         if view.log.committed > committed {

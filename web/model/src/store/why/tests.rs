@@ -470,3 +470,21 @@ fn a_watch_survives_the_attribute_of_the_diagram() {
         assert_eq!(watch.to_string().parse(), Ok(watch));
     }
 }
+
+#[test]
+fn a_row_opens_the_source_in_an_embed_and_in_a_lesson_without_tabs() {
+    let mut lesson = Store::fresh();
+    lesson.reduce(Study::Start(Box::new(lesson_files(
+        "06-probe-replicate-inflights",
+    ))));
+    let embed = Store::with_options(&[("embed", "1"), ("controls", "full")]);
+    for mut store in [lesson, embed] {
+        let leader = store.run.leader().expect("there is a leader");
+        ask(&mut store, leader, Variable::Role);
+        store.repeat(2, Why::Row(0));
+        assert!(store.screen().source_layout().is_some());
+        assert_eq!(store.selected_name(), "becomeLeader");
+        store.reduce(View::Escape);
+        assert!(store.screen().answer().is_some());
+    }
+}
