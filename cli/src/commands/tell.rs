@@ -40,7 +40,7 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
             continue;
         }
         let at = time(timeline.lab().now_ms());
-        for report in story::explain_step(&timeline, depth).reports() {
+        for report in story::explain_step(&timeline, depth).reports_in_order() {
             let line = plain(&report.render_report(locale));
             let is_routine = report.notable_headline().is_some_and(|it| it.is_routine());
             if !is_routine || line != last {

@@ -66,9 +66,10 @@ pub fn probe_key(probe: ProbeStrategy) -> &'static str {
 pub fn tell(lab: &Lab, events: &[Event], depth: Depth) -> Told {
     let description = describe_step(lab, events, depth);
     let key = |sentence: keys::Sentence| sentence.key().as_str();
+    let mut why: Vec<_> = description.keys().map(keys::Key::as_str).collect();
     Told {
-        headline: key(description.headline),
-        why: description.reasons.iter().copied().map(key).collect(),
+        headline: why.remove(0),
+        why,
         next: description.suggestion.map(key),
         forward: description.suggests_step,
         bad: description.is_violation,

@@ -5,33 +5,37 @@ use crate::claims::ClaimChecker;
 use crate::draft::Draft;
 use crate::format::Depth;
 use crate::i18n::Locale;
-use crate::keys::Sentence;
+use crate::keys::{self, Key, Sentence};
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::step_context::StepContext;
 use raft_core::NodeId;
 
 /// The headlines for stages of replication that are too small to stop at.
-const MINOR_HEADLINES: [Sentence; 4] = [
-    Sentence::Ready,
-    Sentence::Written,
-    Sentence::Confirmed,
-    Sentence::Applies,
+const MINOR_HEADLINES: [Key; 4] = [
+    keys::TOLD_READY,
+    keys::TOLD_WRITTEN,
+    keys::TOLD_CONFIRMED,
+    keys::TOLD_APPLIES,
 ];
 
-/// The headlines that follow every proposal or election, once per node.
-const ROUTINE_HEADLINES: [Sentence; 12] = [
-    Sentence::Votes,
-    Sentence::WouldVote,
-    Sentence::Counts,
-    Sentence::PreCounts,
-    Sentence::Sends,
-    Sentence::InMemory,
-    Sentence::OnDisk,
-    Sentence::OnDiskFollower,
-    Sentence::Knows,
-    Sentence::Learns,
-    Sentence::Replicates,
-    Sentence::Lost,
+/// The headlines that follow every proposal, heartbeat or election, once per node.
+const ROUTINE_HEADLINES: [Key; 16] = [
+    keys::TOLD_VOTES,
+    keys::TOLD_WOULD_VOTE,
+    keys::TOLD_COUNTS,
+    keys::TOLD_PRE_COUNTS,
+    keys::TOLD_SENDS,
+    keys::TOLD_IN_MEMORY,
+    keys::TOLD_ON_DISK,
+    keys::TOLD_ON_DISK_FOLLOWER,
+    keys::TOLD_KNOWS,
+    keys::TOLD_LEARNS,
+    keys::TOLD_REPLICATES,
+    keys::TOLD_LOST,
+    keys::REPORT_RESUMES,
+    keys::REPORT_HEARTBEAT_PROMPTS,
+    keys::REPORT_PROBE_PAUSES,
+    keys::REPORT_OLD_APPEND,
 ];
 
 /// The sentences that compare a count of voters with the quorum. In a joint configuration, the
@@ -64,9 +68,11 @@ pub(crate) enum HeadlineSubject {
 /// The sentences that describe a step, with their arguments. It is the same in every language.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StepDescription {
-    /// The sentence that says what happened.
+    /// The sentence that says what happened. It is [`Sentence::Plain`] if no other variant has its
+    /// text.
     pub headline: Sentence,
     /// The sentences that explain the headline, in reading order.
+    /// [`render_reasons`](Self::render_reasons) adds those that [`Sentence`] has no variant for.
     pub reasons: Vec<Sentence>,
     /// The sentence that proposes what to try next, if there is one.
     pub suggestion: Option<Sentence>,
@@ -76,7 +82,13 @@ pub struct StepDescription {
     pub is_violation: bool,
     /// Whether the headline is about an event. Otherwise it describes the state of the cluster.
     pub is_event: bool,
+    /// See [`Draft::wording`].
+    wording: Option<Key>,
+    /// See [`Draft::notes`].
+    notes: Vec<Key>,
     also: Vec<StepDescription>,
+    /// The number of reports in `also` that happened before this one.
+    earlier: usize,
     covered: Vec<usize>,
     args: Vec<(&'static str, Arg)>,
     depth: Depth,
@@ -128,7 +140,10 @@ impl StepDescription {
             suggests_step: suggestion.is_some_and(|suggestion| suggestion.steps_forward),
             is_violation: draft.is_violation,
             is_event: subject != HeadlineSubject::ClusterState,
+            wording: draft.wording,
+            notes: draft.notes,
             also: Vec::new(),
+            earlier: 0,
             covered,
             args: draft.args,
             depth: step.depth,
@@ -136,14 +151,19 @@ impl StepDescription {
         })
     }
 
-    /// Adds the less important reports of the same step.
-    pub(crate) fn followed_by(self, also: Vec<Self>) -> Self {
-        Self { also, ..self }
+    /// Adds the less important reports of the same step, of which the first `earlier` happened
+    /// before this one.
+    pub(crate) fn among(self, also: Vec<Self>, earlier: usize) -> Self {
+        Self {
+            also,
+            earlier,
+            ..self
+        }
     }
 
     /// Returns whether two reports have the same headline, reasons and arguments.
     pub(crate) fn repeats(&self, other: &Self) -> bool {
-        self.headline == other.headline && self.reasons == other.reasons && self.args == other.args
+        self.keys().eq(other.keys()) && self.args == other.args
     }
 
     /// Makes this report also stand for the events of `repetition`.
@@ -159,6 +179,32 @@ impl StepDescription {
     /// Iterates over all reports of the step: this one, then those of [`also`](Self::also).
     pub fn reports(&self) -> impl Iterator<Item = &StepDescription> {
         std::iter::once(self).chain(&self.also)
+    }
+
+    /// Splits [`also`](Self::also) into the reports that happened before this one, and after it.
+    #[doc(hidden)]
+    pub fn before_and_after(&self) -> (&[StepDescription], &[StepDescription]) {
+        self.also.split_at(self.earlier)
+    }
+
+    /// Iterates over all reports of the step in the order in which they happened.
+    #[doc(hidden)]
+    pub fn reports_in_order(&self) -> impl Iterator<Item = &StepDescription> {
+        let (before, after) = self.before_and_after();
+        before.iter().chain([self]).chain(after)
+    }
+
+    /// Iterates over the keys of the headline and of all reasons, in reading order.
+    #[doc(hidden)]
+    pub fn keys(&self) -> impl Iterator<Item = Key> {
+        let told = std::iter::once(&self.headline).chain(&self.reasons);
+        let told = told.map(|sentence| self.key_of(*sentence));
+        told.chain(self.notes.iter().copied())
+    }
+
+    fn key_of(&self, sentence: Sentence) -> Key {
+        let wording = self.wording.filter(|_| sentence == Sentence::Plain);
+        wording.unwrap_or(sentence.key())
     }
 
     /// Returns the positions, among the step's events, of those that this report accounts for.
@@ -179,7 +225,7 @@ impl StepDescription {
 
     /// Renders a sentence in a language, with the arguments of this step.
     pub fn render(&self, locale: Locale, sentence: Sentence) -> RichText {
-        self.render_template(locale, &locale.get(sentence.key()))
+        self.render_template(locale, &locale.get(self.key_of(sentence)))
     }
 
     /// Renders a text with markup and placeholders, with the arguments of this step.
@@ -204,14 +250,16 @@ impl StepDescription {
 
     /// Renders all reasons in a language, one after the other.
     pub fn render_reasons(&self, locale: Locale) -> RichText {
-        let reasons = self.reasons.iter();
-        rich_text::join_sentences(locale, reasons.map(|reason| self.render(locale, *reason)))
+        self.render_all(locale, self.keys().skip(1))
     }
 
     /// Renders the headline in a language, followed by its reasons.
     pub fn render_report(&self, locale: Locale) -> RichText {
-        let sentences = std::iter::once(&self.headline).chain(&self.reasons);
-        let texts = sentences.map(|sentence| self.render(locale, *sentence));
+        self.render_all(locale, self.keys())
+    }
+
+    fn render_all(&self, locale: Locale, keys: impl Iterator<Item = Key>) -> RichText {
+        let texts = keys.map(|key| self.render_template(locale, &locale.get(key)));
         rich_text::join_sentences(locale, texts)
     }
 
@@ -252,9 +300,10 @@ impl StepDescription {
     }
 
     fn own_notable_headline(&self) -> Option<NotableHeadline> {
-        let is_routine = ROUTINE_HEADLINES.contains(&self.headline);
-        (self.is_event && !MINOR_HEADLINES.contains(&self.headline)).then(|| NotableHeadline {
-            headline: self.headline,
+        let headline = self.key_of(self.headline);
+        let is_routine = ROUTINE_HEADLINES.contains(&headline);
+        (self.is_event && !MINOR_HEADLINES.contains(&headline)).then(|| NotableHeadline {
+            headline,
             args: (!is_routine).then(|| self.args.clone()),
         })
     }
@@ -266,12 +315,18 @@ impl StepDescription {
 /// compared without their arguments, so that the same news from several nodes is one stop.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NotableHeadline {
-    headline: Sentence,
+    headline: Key,
     /// The arguments, or `None` for a routine headline.
     args: Option<Vec<(&'static str, Arg)>>,
 }
 
 impl NotableHeadline {
+    /// The routine headline of a node that applies an entry.
+    pub(crate) const APPLIES: Self = NotableHeadline {
+        headline: keys::TOLD_APPLIES,
+        args: None,
+    };
+
     /// Returns whether this kind of headline follows every proposal or election.
     pub fn is_routine(&self) -> bool {
         self.args.is_none()

@@ -1,15 +1,23 @@
 //! The candidate sentences for a step, before their claims are checked.
 
 use crate::arg::{Arg, IntoArg, typed_args};
-use crate::keys::{self, Sentence};
-use crate::step_context::{StepContext, VoterCount};
+use crate::format::Depth;
+use crate::keys::{Key, Sentence};
+use crate::step_context::{Half, StepContext, VoterCount};
 use cluster::event::Event;
 
 /// A headline with its candidate reasons and suggestions.
+///
+/// [`Sentence`] is a released enum that cannot grow, so newer sentences are the keys of the group
+/// `report`. They have no claims: the rule that uses one has checked it.
 pub(crate) struct Draft {
     pub headline: Sentence,
+    /// The text of a [`Sentence::Plain`] headline, if it is from the group `report`.
+    pub wording: Option<Key>,
     /// One list of alternatives per reason. The first alternative whose claims hold is used.
     pub reasons: Vec<Vec<Sentence>>,
+    /// Further reasons, from the group `report`. They follow `reasons`.
+    pub notes: Vec<Key>,
     /// Alternatives for what the user could try next. The first applicable one is used.
     pub suggestions: Vec<Suggestion>,
     /// The placeholder values, which all sentences of the draft share.
@@ -35,12 +43,22 @@ impl Draft {
     pub(crate) fn new(headline: Sentence, args: &[(&'static str, Arg)]) -> Self {
         Draft {
             headline,
+            wording: None,
             args: args.to_vec(),
             reasons: Vec::new(),
+            notes: Vec::new(),
             suggestions: Vec::new(),
             is_violation: false,
             covered: Vec::new(),
             preferred: None,
+        }
+    }
+
+    /// Starts a draft whose headline is from the group `report`.
+    pub(crate) fn worded(headline: Key, args: &[(&'static str, Arg)]) -> Self {
+        Draft {
+            wording: Some(headline),
+            ..Draft::new(Sentence::Plain, args)
         }
     }
 
@@ -87,6 +105,22 @@ impl Draft {
         }
     }
 
+    /// Adds a reason from the group `report`.
+    pub(crate) fn note(mut self, sentence: Key) -> Self {
+        self.notes.push(sentence);
+        self
+    }
+
+    /// Adds a reason from the group `report` only if `condition` is true.
+    pub(crate) fn note_if(self, condition: bool, sentence: Key) -> Self {
+        if condition { self.note(sentence) } else { self }
+    }
+
+    /// Adds a reason from the group `report` only in the etcd view.
+    pub(crate) fn etcd_note(self, step: &StepContext, sentence: Key) -> Self {
+        self.note_if(step.depth == Depth::Etcd, sentence)
+    }
+
     /// Adds a suggestion for something that the user could do.
     pub(crate) fn suggest(mut self, sentence: Sentence) -> Self {
         self.suggestions.push(Suggestion {
@@ -120,14 +154,9 @@ impl Draft {
             outgoing: count.needed_outgoing,
         };
         let draft = self.with_args(typed_args![have = count.have, all = count.all, needed]);
-        let Some([new, old]) = count.halves else {
+        let short = count.halves.as_ref().and_then(Half::short_of_quorum);
+        let (Some([new, old]), Some(short)) = (count.halves, short) else {
             return draft;
-        };
-        let short = match (new.is_quorum, old.is_quorum) {
-            (true, true) => return draft,
-            (false, true) => keys::WORD_NEW_VOTERS,
-            (true, false) => keys::WORD_OLD_VOTERS,
-            (false, false) => keys::WORD_BOTH_HALVES,
         };
         draft.with_args(typed_args![
             short = Arg::Localized(short),

@@ -10,7 +10,10 @@ mod commits;
 mod elections;
 mod faults;
 mod leaders;
+mod machines;
 mod membership;
+mod order;
+mod progress;
 mod proposals;
 mod reads;
 mod repair;
@@ -20,14 +23,13 @@ mod violations;
 mod vocabulary;
 mod votes;
 
-use self::action::Action;
 use crate::arg::{IntoArg, typed_args};
 use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
 use crate::draft::Draft;
 use crate::format::Depth;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NetworkEvent};
+use cluster::event::{Event, LogEvent};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -38,7 +40,7 @@ type HeadlineRule = fn(&StepContext, &Event) -> Option<Draft>;
 const HEADLINE_RULES: &[HeadlineRule] = &[
     violations::invariant_violated,
     next_run_started,
-    faults::node_fault,
+    machines::node_fault,
     faults::network_fault,
     faults::setting_changed,
     faults::self_explanatory_input,
@@ -70,12 +72,15 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     repair::next_lowered,
     repair::rejection_sent,
     repair::probe_sent,
+    replication::early_acknowledgement,
+    replication::old_write_ignored,
+    progress::progress_changed,
+    repair::old_append_answered,
 ];
 
 /// The rules for routine replication, which rank below [`HEADLINE_RULES`]. While there are two
 /// leaders, their routine reports are left out, because the two leaders matter more.
 const REPLICATION_RULES: &[HeadlineRule] = &[
-    replication::progress_changed,
     replication::entry_acknowledged,
     replication::storage_stage_done,
     replication::entries_sent,
@@ -116,16 +121,17 @@ pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
     describe(&StepContext::with_timeline(timeline, depth))
 }
 
-/// Returns the [notable headline](StepDescription::notable_headline) of [`describe_step`]. This is
-/// faster, because it does not describe the cluster's state in a step that has nothing to report.
+/// Returns the headline at which stepping and playback stop: the
+/// [notable one](StepDescription::notable_headline) of [`describe_step`], or that of a node that
+/// applies a single entry, because someone who follows a proposal should see its last stage.
 #[doc(hidden)]
-pub fn notable_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
-    describe_events(&StepContext::new(lab, events, depth))?.notable_headline()
-}
-
-fn describe_events(step: &StepContext) -> Option<StepDescription> {
-    let mut reports = event_reports(step);
-    (!reports.is_empty()).then(|| reports.remove(0).followed_by(reports))
+pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
+    let description = describe_events(&StepContext::new(lab, events, depth))?;
+    let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
+    let applies_one =
+        description.headline == Sentence::Applies && events.iter().filter(is_applied).count() == 1;
+    let applies = applies_one.then_some(NotableHeadline::APPLIES);
+    description.notable_headline().or(applies)
 }
 
 fn describe(step: &StepContext) -> StepDescription {
@@ -152,12 +158,11 @@ fn next_run_started(step: &StepContext, event: &Event) -> Option<Draft> {
     })
 }
 
-/// Returns the reports about a step's events: the most important one, and then the others in the
-/// order of their events, so that causes precede their effects. A minor stage of replication is
-/// reported only if nothing else is.
-fn event_reports(step: &StepContext) -> Vec<StepDescription> {
+/// Returns the most important report about a step's events, with the others in the order in which
+/// they happened. A minor stage of replication is reported only if nothing else is.
+fn describe_events(step: &StepContext) -> Option<StepDescription> {
     let has_two_leaders = step.leaders().len() > 1;
-    let mut reports: Vec<(usize, StepDescription)> = Vec::new();
+    let mut reports: Vec<(order::Rank, StepDescription)> = Vec::new();
     let mut minor = None;
     let mut is_covered = vec![false; step.events.len()];
     for (rank, rule) in HEADLINE_RULES.iter().chain(REPLICATION_RULES).enumerate() {
@@ -184,32 +189,16 @@ fn event_reports(step: &StepContext) -> Vec<StepDescription> {
             } else if let Some((_, same)) = reports.iter_mut().find(|(_, it)| report.repeats(it)) {
                 same.absorb(&report);
             } else {
-                reports.push((causal_rank(step, at), report));
+                reports.push((order::causal_rank(step, at), report));
             }
         }
     }
-    let Some((_, others)) = reports.split_first_mut() else {
-        return Vec::from_iter(minor);
-    };
-    cluster::insertion_sort_by_key(others, |(rank, _)| *rank);
-    reports.into_iter().map(|(_, report)| report).collect()
-}
-
-/// Returns a key that orders the event at position `at` by when it happened.
-///
-/// A call's state changes are listed after the lines that raft logged in it. But raft handles the
-/// term of a message, and then a rejection in it, before it decides anything else.
-fn causal_rank(step: &StepContext, at: usize) -> usize {
-    let event = &step.events[at];
-    let action = Action::containing(step, event);
-    let start = step.events.len() - action.later.len() - action.events.len();
-    let is_delivery = matches!(
-        action.events,
-        [Event::Network(NetworkEvent::Delivered { .. }), ..]
-    );
-    match event {
-        _ if is_delivery && votes::is_term_or_role_change(event) => 2 * start,
-        Event::Log(LogEvent::RejectHandled { .. }) if is_delivery => 2 * start + 1,
-        _ => 2 * at + 1,
+    if reports.is_empty() {
+        return minor;
     }
+    let (main_rank, main) = reports.remove(0);
+    cluster::insertion_sort_by_key(&mut reports, |(rank, _)| *rank);
+    let earlier = reports.partition_point(|(rank, _)| *rank < main_rank);
+    let others = reports.into_iter().map(|(_, report)| report);
+    Some(main.among(others.collect(), earlier))
 }

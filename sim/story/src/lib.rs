@@ -27,7 +27,7 @@ pub use compat::modules::{prose, texts, words};
 pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::{NotableHeadline, StepDescription};
 pub use election_wait::ms_until_election;
-pub use headline::{describe_step, explain_step, notable_headline};
+pub use headline::{describe_step, explain_step, stop_headline};
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;

@@ -4,9 +4,10 @@
 mod verification;
 
 use crate::format::Depth;
+use crate::keys::{self, Key};
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
-use cluster::view::{Durability, EntryView, NodeView};
+use cluster::view::{Durability, EntryView, NodeView, ProgressView};
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -48,6 +49,18 @@ pub(crate) struct Half {
     /// The number of these voters in the counted set.
     pub have: usize,
     pub is_quorum: bool,
+}
+
+impl Half {
+    /// Returns the phrase for the halves that lack a quorum, if any does.
+    pub(crate) fn short_of_quorum([new, old]: &[Half; 2]) -> Option<Key> {
+        match (new.is_quorum, old.is_quorum) {
+            (true, true) => None,
+            (false, true) => Some(keys::WORD_NEW_VOTERS),
+            (true, false) => Some(keys::WORD_OLD_VOTERS),
+            (false, false) => Some(keys::WORD_BOTH_HALVES),
+        }
+    }
 }
 
 /// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
@@ -113,6 +126,19 @@ impl<'a> StepContext<'a> {
 
     pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {
         self.nodes.iter().find(|node| node.id == id)
+    }
+
+    /// Returns the `Progress` that `leader` keeps for `follower`.
+    pub(crate) fn progress(&self, leader: NodeId, follower: NodeId) -> Option<&ProgressView> {
+        let mut rows = self.node(leader)?.progress.iter();
+        rows.find(|row| row.follower == follower)
+    }
+
+    /// Returns a node's state before the step. That costs a seek, so it is available only if the
+    /// description is shown to a reader.
+    pub(crate) fn node_before(&self, id: NodeId) -> Option<NodeView> {
+        let nodes = self.timeline?.previous_lab()?.node_summaries();
+        nodes.into_iter().find(|node| node.id == id)
     }
 
     pub(crate) fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {

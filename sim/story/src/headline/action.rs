@@ -5,9 +5,9 @@
 
 use crate::draft::Draft;
 use crate::step_context::StepContext;
-use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
-use cluster::view::MessageView;
-use raft_core::{NodeId, RaftEvent, StateType, Term};
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::view::{MessageView, ProgressView};
+use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
 
 /// The events of one delivered message, tick, host stage or other input.
 #[derive(Clone, Copy)]
@@ -100,6 +100,61 @@ impl<'a> Action<'a> {
         changed.or(self.step.node(node).map(|view| view.term))
     }
 
+    /// Returns the last index of the log of `node` after the action.
+    pub(super) fn last_index(self, node: NodeId) -> Option<Index> {
+        let before_change = self.later.iter().find_map(|event| match event {
+            Event::Log(LogEvent::Truncated {
+                node: id, removed, ..
+            }) if *id == node => Some(removed.last()?.index),
+            Event::Log(LogEvent::Appended {
+                node: id, first, ..
+            }) if *id == node => Some(first - 1),
+            _ => None,
+        });
+        before_change.or(self.step.node(node).map(|view| view.log.last))
+    }
+
+    /// Returns the commit index that `node` had before the action.
+    pub(super) fn committed_before(self, node: NodeId) -> Option<Index> {
+        let mut events = self.events.iter().chain(self.later);
+        let changed = events.find_map(|event| match event {
+            Event::Log(LogEvent::Committed { node: id, from, .. }) if *id == node => Some(*from),
+            _ => None,
+        });
+        let view = self.step.node(node).filter(|view| view.up);
+        changed.or(view.map(|view| view.log.committed))
+    }
+
+    /// Returns the `Progress` that `leader` keeps for `follower`, before and after its first change
+    /// in this action from the event `from` on. Both are the same if there is no such change.
+    pub(super) fn progress(
+        self,
+        from: &Event,
+        leader: NodeId,
+        follower: NodeId,
+    ) -> Option<(&'a ProgressView, &'a ProgressView)> {
+        let change = |event: &'a Event| match event {
+            Event::Log(LogEvent::ProgressChanged {
+                leader: id,
+                before,
+                after,
+                ..
+            }) if (*id, after.follower) == (leader, follower) => Some((before, after)),
+            _ => None,
+        };
+        let mut own = self.events.iter().skip_while(|it| !std::ptr::eq(*it, from));
+        own.find_map(change).or_else(|| {
+            let later = self.later.iter().find_map(change);
+            let row = later.map(|(before, _)| before);
+            // A leader that steps down later in the step has no `Progress` left.
+            let row = row.or(self.step.progress(leader, follower)).or_else(|| {
+                let mut events = self.step.events.iter().rev();
+                events.find_map(change).map(|(_, after)| after)
+            })?;
+            Some((row, row))
+        })
+    }
+
     /// Returns the leader that `node` knew after the action. Returns `None` if it knew none, or if
     /// it received another message later in the step, which might have changed that.
     pub(super) fn known_leader(self, node: NodeId) -> Option<NodeId> {
@@ -142,6 +197,11 @@ fn starts_action(event: &Event) -> bool {
     matches!(
         event,
         Event::Network(NetworkEvent::Delivered { .. })
-            | Event::Node(NodeEvent::Ticked { .. } | NodeEvent::StageDone { .. })
+            | Event::Node(
+                NodeEvent::Ticked { .. }
+                    | NodeEvent::StageDone { .. }
+                    | NodeEvent::UnreachableReported { .. }
+                    | NodeEvent::SnapshotReported { .. }
+            )
     )
 }

@@ -2,11 +2,12 @@
 //! response. Requests are matched by id, because several can have the same text.
 
 use super::reads;
+use super::vocabulary::message_name;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::waits_for_disk;
-use crate::keys::Sentence;
+use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, RetryReason, UnknownReason};
@@ -213,7 +214,12 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
         .iter()
         .find(|entry| superseded_by(step, entry).is_none());
     let draft = match viable.or(copies.first()) {
-        None => draft.reason(Sentence::GaveUpAbsent),
+        None => draft
+            .with_args(typed_args![
+                append = message_name(step, MessageType::MsgApp)
+            ])
+            .reason(Sentence::GaveUpAbsent)
+            .note_if(is_being_replicated(step, id), keys::REPORT_WRITE_IN_APPEND),
         Some(entry) => {
             let holders =
                 step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term));
@@ -243,6 +249,14 @@ fn superseded_by(step: &StepContext, entry: &EntryView) -> Option<(Index, Term)>
     let (term, _) = step.lab.committed_entry(index)?;
     let conflicts = term > entry.term || (index == entry.index && term != entry.term);
     conflicts.then_some((index, term))
+}
+
+/// Returns whether a `MsgApp` with the write `id` is in flight.
+fn is_being_replicated(step: &StepContext, id: RequestId) -> bool {
+    let is_write = |entry| RequestId::of_write(entry) == Some(id);
+    let in_flight = step.lab.messages();
+    let mut appends = in_flight.iter().filter(|it| it.kind == MessageType::MsgApp);
+    appends.any(|view| view.text.message().entries.iter().any(is_write))
 }
 
 /// Returns whether a `MsgProp` with the write `id` is queued at a node or is in flight.

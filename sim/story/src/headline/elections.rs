@@ -2,14 +2,15 @@
 
 use super::action::{Action, is_term_change, logged};
 use super::vocabulary::{self, ballot, message_name};
-use crate::arg::Arg::{Node, Nodes};
+use crate::arg::Arg::{Localized, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
-use crate::step_context::{StepContext, VoterCount, voters};
+use crate::keys::{self, Sentence};
+use crate::step_context::{Half, StepContext, VoterCount, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
+use cluster::rule::Rule;
 use cluster::view::NodeView;
-use raft_core::{MessageType, RaftEvent, StateType};
+use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
 /// Describes a node that starts an election or a pre-vote, and why.
 pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -42,6 +43,11 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
         () if others.is_empty() => Sentence::StandsAlone,
         () => Sentence::StandsAsks,
     };
+    // With asynchronous writes, only the candidate's own vote waits for the disk.
+    let requests_wait = consequence == Sentence::StandsAsks
+        && view.host.disk_stalled
+        && view.host.threads.is_empty()
+        && step.lab.rules().holds(Rule::PersistBeforeSend);
     let args = typed_args![
         node = Node(node),
         term,
@@ -65,10 +71,11 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
                 () => Sentence::StandsWhy,
             };
             let draft = draft.with_count(step.reachable_voters(view));
-            // A trace does not record why an election starts, and it records the node's vote and
-            // its requests as separate events, which might never happen.
+            // A trace does not record why an election starts or which nodes are the first voters.
+            // It records the node's vote and its requests as separate events, which might never
+            // happen.
             if step.lab.recording().is_some() {
-                draft.first_true_reason(&[Sentence::CannotWin])
+                draft
             } else {
                 draft
                     .reason(cause)
@@ -86,6 +93,7 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
     });
     Some(
         draft
+            .note_if(requests_wait, keys::REPORT_REQUESTS_WAIT)
             .suggest_step(Sentence::VotesNext)
             .suggest(Sentence::StuckNext)
             .suggest(Sentence::PlayNext),
@@ -148,12 +156,8 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
         _ => return None,
     };
     let (view, action) = (step.node(message.to)?, Action::containing(step, event));
-    let Some((granted, denied)) = action.tally() else {
-        // A trace has no tally.
-        let is_campaigning = matches!(view.role, StateType::Candidate | StateType::PreCandidate);
-        let is_trace = step.lab.recording().is_some();
-        return (is_trace && is_campaigning).then(|| vote_count_draft(step, view));
-    };
+    // A trace has no tally, and does not record which nodes are the first voters.
+    let (granted, denied) = action.tally()?;
     let args = typed_args![
         node = Node(view.id),
         from = Node(message.from),
@@ -162,11 +166,41 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
     ];
     let draft = match action.role_change() {
         None => Draft::new(headline, args).reason_if(message.reject, Sentence::CountsDenied),
-        Some((_, StateType::Follower)) => action
-            .cover(Draft::new(Sentence::LosesElection, args), |event| {
+        Some((_, StateType::Follower)) => {
+            let draft = Draft::new(Sentence::LosesElection, args);
+            let draft = with_lost_half(step, draft, view, message.from, denied);
+            action.cover(draft, |event| {
                 matches!(event, Event::Node(NodeEvent::RoleChanged { .. }))
-            }),
+            })
+        }
         Some(_) => return None,
     };
     Some(draft.with_count(count_of(step, view, granted)))
+}
+
+/// If `candidate` is in a joint configuration, adds which half can no longer elect it after the
+/// denial from `last`, which is one of `denied` in total.
+fn with_lost_half(
+    step: &StepContext,
+    draft: Draft,
+    candidate: &NodeView,
+    last: NodeId,
+    denied: usize,
+) -> Draft {
+    let is_joint = !candidate.config.voters_outgoing.is_empty();
+    let Some(before) = is_joint.then(|| step.node_before(candidate.id)).flatten() else {
+        return draft;
+    };
+    let has_denied = |id: &NodeId| *id == last || before.votes.contains(&(*id, false));
+    let (deniers, rest): (Vec<_>, Vec<_>) = voters(candidate).into_iter().partition(has_denied);
+    let halves = step.count_voters(candidate, &rest).halves;
+    match halves.and_then(|halves| Half::short_of_quorum(&halves)) {
+        Some(short) if deniers.len() == denied => draft
+            .with_args(typed_args![
+                deniers = Nodes(deniers),
+                half = Localized(short)
+            ])
+            .note(keys::REPORT_JOINT_ELECTION_LOST),
+        _ => draft,
+    }
 }

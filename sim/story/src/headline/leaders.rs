@@ -6,8 +6,8 @@ use super::{cluster_state, commits, elections, vocabulary, votes};
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
-use crate::step_context::StepContext;
+use crate::keys::{self, Sentence};
+use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
@@ -43,7 +43,14 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
         draft = draft
             .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
             .suggest_step(Sentence::ElectedNext);
+        if voters(view).len() + view.config.learners.len() > 1 {
+            draft = draft.etcd_note(step, keys::REPORT_STARTS_PROBING);
+        }
     }
+    let config = step.lab.config();
+    let has_quota = config.is_some_and(|config| config.max_uncommitted_entries_size > 0);
+    let inherits = noop_index.map_or(view.log.last, |index| index - 1) > view.log.committed;
+    let draft = draft.note_if(has_quota && inherits, keys::REPORT_QUOTA_RESTARTS);
     Some(action.cover(draft, |event| {
         matches!(event, Event::Log(LogEvent::Appended { .. }))
     }))
@@ -164,6 +171,8 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
         Some(RaftEvent::NoLeaderForTransfer { .. }) => ignored.reason(Sentence::TransferNoLeader),
         Some(RaftEvent::LowerTermIgnored { .. }) => ignored.reason(Sentence::TransferStale),
         Some(_) => return None,
+        // A trace has no log lines, so their absence proves nothing.
+        None if step.lab.recording().is_some() => return None,
         None if leader.is_some() => Draft::new(Sentence::TransferForwarded, args),
         // A candidate ignores the request without logging it.
         None if action.later.is_empty() => ignored.reason(Sentence::TransferNoLeader),

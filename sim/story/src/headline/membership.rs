@@ -1,5 +1,6 @@
 //! Headline rules for membership changes that take effect, and for leaving a joint configuration.
 
+use super::progress;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -92,7 +93,9 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
         .node(node)
         .is_some_and(|view| view.role == StateType::Leader);
     let is_voter = voters.contains(&node) || outgoing.contains(&node);
-    draft
+    // A leader sends to its members at once, and no event shows a new member's `Progress`.
+    let rows = step.node(node).into_iter().flat_map(|view| &view.progress);
+    progress::with_paused_followers(step, draft, rows)
         .reason(if is_joint {
             Sentence::Joint
         } else {

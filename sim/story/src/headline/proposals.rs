@@ -2,17 +2,18 @@
 //! each one.
 
 use super::action::{Action, logged};
+use super::progress;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
-use crate::step_context::StepContext;
+use crate::keys::{self, Sentence};
+use crate::step_context::{StepContext, voters};
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
 use cluster::observe::payload_text;
 use cluster::view::NodeView;
 use raft_core::{
-    ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, RaftEvent, StateType,
+    ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, NodeId, RaftEvent, StateType,
 };
 
 /// How far back to look for an earlier copy of a request. The limit keeps each step cheap.
@@ -59,11 +60,13 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     });
     if let Some(index) = appended_index(action) {
         let draft = draft.with_args(typed_args![index]);
-        return Some(if is_change {
+        let draft = if is_change {
             change_appended(step, action, draft, view)
         } else {
             value_appended(step, action, draft, view, index)
-        });
+        };
+        let rows = progress::rows_before(action, view);
+        return Some(progress::with_paused_followers(step, draft, rows));
     }
     let mut lines = action.events.iter().filter_map(logged);
     let dropped = lines.find_map(|line| match line {
@@ -171,8 +174,14 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Sent
             .suggest(Sentence::TakesAloneNext)
     } else if !working.is_quorum {
         let nodes = Nodes(step.node_ids_where(&|node| node.up && node.host.disk_stalled));
-        let draft = draft.with_args(typed_args![nodes]).with_count(working);
-        draft.reason(Sentence::TakesStalled)
+        let is_absent = |id: &NodeId| !step.node(*id).is_some_and(is_reachable);
+        let absent = Vec::from_iter(voters(leader).into_iter().filter(is_absent));
+        let absent_count = absent.len();
+        draft
+            .with_args(typed_args![nodes, absent = Nodes(absent), absent_count])
+            .with_count(working)
+            .reason(Sentence::TakesStalled)
+            .note_if(absent_count > 0, keys::REPORT_ALSO_ABSENT)
     } else {
         let draft = draft.reason(usual);
         match draft.headline {

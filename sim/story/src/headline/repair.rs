@@ -5,17 +5,18 @@
 //! [`next_lowered`].
 
 use super::action::Action;
+use super::progress;
 use super::vocabulary::draft;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::responses_wait_for_disk;
 use crate::format::Depth;
-use crate::keys::Sentence;
+use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
-use cluster::view::{MessageView, ProgressView};
-use raft_core::{Index, MessageType, NodeId, ProbeStrategy, ProgressState, RaftEvent, Rule};
+use cluster::view::MessageView;
+use raft_core::{MessageType, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
 pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -48,7 +49,7 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
     ];
     let reason = [uncommitted_reason, Sentence::DropsCommittedWhy];
     let is_first_try = step.lab.is_interactive()
-        && progress(step, *leader, *node).is_some_and(|progress| {
+        && step.progress(*leader, *node).is_some_and(|progress| {
             progress.state == ProgressState::Probe && progress.rejections == 0
         });
     // With the rule against it disabled, a follower also truncates entries that match.
@@ -74,7 +75,9 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     }
     let next = message.index + 1;
-    let is_at_next = progress(step, message.from, message.to).is_some_and(|row| row.next == next);
+    let is_at_next = step
+        .progress(message.from, message.to)
+        .is_some_and(|row| row.next == next);
     let args = typed_args![
         leader = Node(message.from),
         node = Node(message.to),
@@ -135,7 +138,8 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     else {
         return None;
     };
-    let last = last_index_after(step, event, *follower).unwrap_or(*hint);
+    let last = Action::containing(step, event).last_index(*follower);
+    let last = last.unwrap_or(*hint);
     let args = typed_args![
         node = Node(*follower),
         leader = Node(*leader),
@@ -162,18 +166,25 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     )
 }
 
-/// Returns the last index of a follower's log right after `event`. Later messages of the same step
-/// can have changed the log since.
-fn last_index_after(step: &StepContext, event: &Event, follower: NodeId) -> Option<Index> {
-    let mut later = Action::containing(step, event).later.iter();
-    let before_change = later.find_map(|event| match event {
-        Event::Log(LogEvent::Truncated { node, removed, .. }) if *node == follower => {
-            Some(removed.last()?.index)
-        }
-        Event::Log(LogEvent::Appended { node, first, .. }) if *node == follower => Some(first - 1),
-        _ => None,
-    });
-    before_change.or(step.node(follower).map(|view| view.log.last))
+/// Describes a follower that answers a `MsgApp` from before its commit index without looking at its
+/// log. The paper has no such case.
+pub(super) fn old_append_answered(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Delivered { message }) = event else {
+        return None;
+    };
+    let is_modelled = step.depth == Depth::Etcd && step.lab.recording().is_none();
+    if message.kind != MessageType::MsgApp || !is_modelled {
+        return None;
+    }
+    let action = Action::containing(step, event);
+    let committed = action.committed_before(message.to)?;
+    let is_handled = message.term >= action.term_before(message.to)?
+        && step.node(message.to)?.role != StateType::Leader;
+    (is_handled && message.index < committed).then(|| {
+        let (node, leader) = (Node(message.to), Node(message.from));
+        let args = typed_args![node, leader, index = message.index, committed];
+        Draft::worded(keys::REPORT_OLD_APPEND, args).note(keys::REPORT_OLD_APPEND_WHY)
+    })
 }
 
 /// Describes a `MsgAppResp` in flight that reports a rejection.
@@ -271,26 +282,16 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         ..
     }) = Action::containing(step, event).find_logged(is_snapshot)
     {
-        return Some(
-            draft(Sentence::BackSnapshot)
-                .with_args(typed_args![first = first_index, after = snapshot.index + 1])
-                .reason_if(next_after < first_index, Sentence::BackSnapshotWhy)
-                .reason(Sentence::NeedsSnapshotMoves),
-        );
+        let draft = draft(Sentence::BackSnapshot)
+            .with_args(typed_args![first = first_index, after = snapshot.index + 1])
+            .reason_if(next_after < first_index, Sentence::BackSnapshotWhy)
+            .reason(Sentence::NeedsSnapshotMoves);
+        let draft = progress::with_reaction_to_rejection(step, event, draft, *leader, *follower);
+        return Some(draft.etcd_note(step, keys::REPORT_ENTERS_SNAPSHOT));
     }
     Some(
         draft(headline)
             .reason(reason)
             .suggest_step(Sentence::BackNext),
     )
-}
-
-/// Returns the `Progress` that `leader` keeps for `follower`.
-fn progress<'a>(
-    step: &'a StepContext,
-    leader: NodeId,
-    follower: NodeId,
-) -> Option<&'a ProgressView> {
-    let mut rows = step.node(leader)?.progress.iter();
-    rows.find(|row| row.follower == follower)
 }

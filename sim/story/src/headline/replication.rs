@@ -1,18 +1,19 @@
 //! Headline rules for the replication of an entry, from the leader's memory to the followers'
 //! disks.
 
-use super::action::Action;
+use super::action::logged;
 use super::repair;
 use super::vocabulary::message_name;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::format::Depth;
-use crate::keys::Sentence;
+use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
-use cluster::view::{HostStage, MessageView, NodeView};
-use raft_core::{Index, MessageType, NodeId, ProgressState, StateType};
+use cluster::rule::Rule;
+use cluster::view::{Durability, HostStage, MessageView, NodeView};
+use raft_core::{Index, MessageType, NodeId, RaftEvent, StateType};
 use std::collections::BTreeSet;
 
 /// Describes a node that takes entries from a `Ready`, writes them to its WAL, or fsyncs them.
@@ -32,14 +33,24 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             .reason(Sentence::WrittenWhy)
             .suggest(Sentence::WrittenNext),
         HostStage::WalSync => {
-            let holders = step.durable_holders(&step.entry_at(*node, range.1)?);
-            Draft::new(Sentence::OnDisk, args)
-                .with_count(step.count_voters(step.best_informed_node()?, &holders))
-                .first_true_reason(&[Sentence::OnDiskLeader, Sentence::CountDisks])
-                .suggest_step(Sentence::Forward)
-                .fall_back_to(Sentence::OnDiskFollower)
-                .reason(Sentence::CountDisks)
-                .suggest_step(Sentence::Forward)
+            let entry = step.entry_at(*node, range.1)?;
+            let holders = step.durable_holders(&entry);
+            // The current configuration might not be the one that committed the entry.
+            let explained = |draft: Draft, reasons| {
+                let draft = draft.suggest_step(Sentence::Forward);
+                if step.is_committed(&entry) {
+                    draft.note(keys::REPORT_ALREADY_COMMITTED)
+                } else {
+                    draft.first_true_reason(reasons)
+                }
+            };
+            let draft = Draft::new(Sentence::OnDisk, args)
+                .with_count(step.count_voters(step.best_informed_node()?, &holders));
+            let draft = explained(draft, &[Sentence::OnDiskLeader, Sentence::CountDisks]);
+            explained(
+                draft.fall_back_to(Sentence::OnDiskFollower),
+                &[Sentence::CountDisks],
+            )
         }
         _ => return None,
     })
@@ -128,45 +139,33 @@ pub(super) fn acknowledgers(leader: &NodeView, index: Index) -> Vec<NodeId> {
     rows.map(|row| row.follower).collect()
 }
 
-/// Describes a `Progress` that switches between Probe and Replicate, or whose `Inflights` fill up.
-/// Only the etcd view shows these.
-pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Log(LogEvent::ProgressChanged {
-        leader,
-        follower,
-        before,
-        after,
-    }) = event
+/// Describes a follower that acknowledges an entry which a crash can still lose.
+pub(super) fn early_acknowledgement(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Sent { message }) = event else {
+        return None;
+    };
+    let is_acknowledgement = message.kind == MessageType::MsgAppResp && !message.reject;
+    if !is_acknowledgement || step.lab.rules().holds(Rule::PersistBeforeSend) {
+        return None;
+    }
+    let entry = step.entry_at(message.from, message.index)?;
+    (entry.durability != Durability::Stored && entry.term <= message.term).then(|| {
+        let args = typed_args![node = Node(message.from), value = Arg::entry(&entry)];
+        Draft::worded(keys::REPORT_EARLY_ACKNOWLEDGEMENT, args)
+    })
+}
+
+/// Describes a node that ignores the response to an asynchronous write from an earlier term.
+pub(super) fn old_write_ignored(step: &StepContext, event: &Event) -> Option<Draft> {
+    let RaftEvent::LowerTermAppendIgnored {
+        id, term, msg_term, ..
+    } = *logged(event)?
     else {
         return None;
     };
-    let args = typed_args![
-        leader = Node(*leader),
-        node = Node(*follower),
-        matched = after.matched,
-        next = after.next,
-        count = after.inflights.slots.len()
-    ];
-    match (before.state, after.state) {
-        _ if step.depth == Depth::Paper => None,
-        (ProgressState::Probe, ProgressState::Replicate)
-            if before.matched > 0 || after.matched > 1 =>
-        {
-            Some(Draft::new(Sentence::Replicates, args).reason(Sentence::ReplicatesWhy))
-        }
-        (ProgressState::Replicate, ProgressState::Probe)
-            if Action::containing(step, event).events.iter().any(|event| {
-                matches!(event, Event::Node(NodeEvent::UnreachableReported { peer, .. })
-                    if peer == follower)
-            }) =>
-        {
-            Some(Draft::new(Sentence::Unreachable, args).reason(Sentence::UnreachableWhy))
-        }
-        (_, ProgressState::Replicate) if after.inflights.full && !before.inflights.full => {
-            Some(Draft::new(Sentence::Window, args).reason(Sentence::WindowWhy))
-        }
-        _ => None,
-    }
+    let args = typed_args![node = Node(id), term, old = msg_term];
+    let draft = Draft::worded(keys::REPORT_OLD_WRITE, args).note(keys::REPORT_OLD_WRITE_WHY);
+    (step.depth == Depth::Etcd).then_some(draft)
 }
 
 /// Describes a lost message. The copies of a broadcast that are lost on cut links share a report.

@@ -5,10 +5,10 @@ use super::vocabulary;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
+use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
-use raft_core::{MessageType, NodeId, RaftEvent};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use raft_core::{Index, MessageType, NodeId, RaftEvent};
 
 /// Describes a snapshot that is taken, sent, lost or installed, and a log that is compacted.
 pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -18,10 +18,22 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             event: RaftEvent::SentSnapshot { .. },
             ..
         }) if follows_rejection(step, event) => return None,
+        Event::Node(NodeEvent::Raft {
+            node,
+            event: RaftEvent::RestoredSnapshot { snapshot, .. },
+        }) => restored(Action::containing(step, event), *node, snapshot.index),
         Event::Node(NodeEvent::Raft { node, event }) => return decision(step, *node, event),
         Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgSnap => {
-            let args = typed_args![leader = Node(message.from), node = Node(message.to)];
-            Draft::new(Sentence::SnapshotSent, args).suggest_step(Sentence::Forward)
+            let snapshot = message.text.message().snapshot.as_ref();
+            let index = snapshot.map_or(0, |snapshot| snapshot.metadata.index);
+            let is_fresh = step.lab.cluster().is_some()
+                && step
+                    .node(message.from)
+                    .is_some_and(|it| it.log.snapshot.0 < index);
+            let args = typed_args![leader = Node(message.from), node = Node(message.to), index];
+            Draft::new(Sentence::SnapshotSent, args)
+                .note_if(is_fresh, keys::REPORT_SNAPSHOT_REFRESHED)
+                .suggest_step(Sentence::Forward)
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
             let args = typed_args![node = Node(*node), index];
@@ -56,7 +68,32 @@ fn follows_rejection(step: &StepContext, event: &Event) -> bool {
     events.any(|it| matches!(it, Event::Log(LogEvent::RejectHandled { stale: false, .. })))
 }
 
-/// Describes what raft on `node` decided about sending or restoring a snapshot.
+/// Describes a node that replaces its log with the snapshot at `index`, and what that discards.
+fn restored(action: Action, node: NodeId, index: Index) -> Draft {
+    let draft = Draft::new(
+        Sentence::SnapshotRestored,
+        typed_args![node = Node(node), index],
+    )
+    .reason(Sentence::SnapshotRestoredWhy);
+    let discarded = action.events.iter().find_map(|event| match event {
+        Event::Log(LogEvent::Truncated {
+            removed,
+            reason: TruncateReason::Snapshot { .. },
+            ..
+        }) => Some((removed.first()?.index, removed.last()?.index)),
+        _ => None,
+    });
+    let Some((first, last)) = discarded else {
+        return draft;
+    };
+    let tail = Arg::Indexes(first.max(index + 1), last);
+    draft
+        .with_args(typed_args![discarded = Arg::Indexes(first, last), tail])
+        .note(keys::REPORT_SNAPSHOT_DISCARDS)
+        .note_if(last > index, keys::REPORT_SNAPSHOT_DISCARDS_TAIL)
+}
+
+/// Describes what raft on `node` decided about sending or ignoring a snapshot.
 fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft> {
     Some(match line {
         RaftEvent::SentSnapshot {
@@ -76,6 +113,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
             vocabulary::draft(step, Sentence::NeedsSnapshot, args)
                 .reason_if(progress.next < *first_index, Sentence::NeedsSnapshotWhy)
                 .reason(Sentence::NeedsSnapshotMoves)
+                .etcd_note(step, keys::REPORT_ENTERS_SNAPSHOT)
         }
         RaftEvent::SnapshotToInactive { to } => {
             let args = typed_args![leader = Node(node), node = Node(*to)];
@@ -85,10 +123,6 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
             let is_compacted = rows.any(|row| row.follower == *to && row.next < leader.log.first);
             Draft::new(Sentence::SnapshotWithheld, args)
                 .reason_if(is_compacted, Sentence::SnapshotWithheldWhy)
-        }
-        RaftEvent::RestoredSnapshot { snapshot, .. } => {
-            let args = typed_args![node = Node(node), index = snapshot.index];
-            Draft::new(Sentence::SnapshotRestored, args).reason(Sentence::SnapshotRestoredWhy)
         }
         RaftEvent::IgnoredSnapshot {
             commit, snapshot, ..

@@ -170,7 +170,7 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
         // A trace records the change separately from the message that caused it.
         _ => (
             Sentence::Follows,
-            action.known_leader(*node)?,
+            action.known_leader(*node).filter(|leader| leader != node)?,
             MessageType::MsgApp,
         ),
     };

@@ -198,7 +198,7 @@ fn the_next_run_in_a_trace_file_is_not_a_crash() {
         expected.extend(headlines(at % 3));
         assert_eq!(headlines(at), expected, "step {at}");
     }
-    assert_eq!(headlines(8), [Sentence::CrashSafe]);
+    assert_eq!(text(&steps[8]).trim_end(), "n2 crashes.");
     let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| steps[3].headline_text(it));
     assert!(
         english.starts_with("The next run in the file starts (run 2)."),

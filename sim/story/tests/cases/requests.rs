@@ -148,7 +148,7 @@ fn a_proposal_names_the_stalled_disk_that_leaves_no_quorum() {
             "cluster nodes=3\n{ELECTED}\nstall-disk 2 on\nisolate 3\nput 1 x=1\nrun until unknown(1)"
         ),
         &[
-            "The disk is stalled on n2, so only 1 of 3 voters can persist the entry now.",
+            "In addition, n3 is down, paused or disconnected.",
             "The write is entry 2 on n1, n2, and no node has marked it as committed so far.",
         ],
         &[],

@@ -1,0 +1,212 @@
+//! Headline rules for faults of a process or its disk, and for restarts.
+
+use super::action::Action;
+use super::{vocabulary, votes};
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::{self, Sentence};
+use crate::step_context::StepContext;
+use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, StateAtCrash, TruncateReason};
+use cluster::view::NodeView;
+use raft_core::{Index, MessageType, NodeId, StateType};
+
+/// Describes a node that crashes, panics, restarts, pauses or resumes, or whose disk fails.
+pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Machine(fault) = event else {
+        return None;
+    };
+    let node_draft =
+        |node: &NodeId, headline| Draft::new(headline, typed_args![node = Node(*node)]);
+    Some(match fault {
+        // The call that panics can first update the term, but that update is lost with the process.
+        MachineEvent::Panicked { node, reason } => {
+            let action = Action::containing(step, event);
+            action.cover(
+                panic_draft(step, action, *node, reason),
+                votes::is_term_or_role_change,
+            )
+        }
+        MachineEvent::Crashed {
+            node,
+            was: before_crash,
+            ..
+        } => crash_draft(step, step.node(*node)?, before_crash)
+            .reason(Sentence::CrashBlocksElection)
+            .suggest(Sentence::RestartNext),
+        MachineEvent::DiskLost { node } => node_draft(node, Sentence::DiskLost)
+            .covering(step, &is_recovery)
+            .reason(Sentence::DiskLostWhy)
+            .suggest(Sentence::DiskLostNext),
+        MachineEvent::Restarted { node, commit, .. } => {
+            restart_draft(step, step.node(*node)?, *commit).covering(step, &is_recovery)
+        }
+        MachineEvent::DiskStalled { node, on: true } => {
+            let is_synchronous = step
+                .node(*node)
+                .is_some_and(|view| view.up && view.host.threads.is_empty());
+            node_draft(node, Sentence::Stalled)
+                .reason(Sentence::StalledWhy)
+                .reason_if(is_synchronous, Sentence::StalledBlocks)
+        }
+        MachineEvent::ProcessPaused { node } => node_draft(node, Sentence::Paused)
+            .reason(Sentence::PausedWhy)
+            .reason(Sentence::PausedLeads),
+        MachineEvent::ProcessResumed { node, waiting } => node_draft(node, Sentence::Resumed)
+            .with_args(typed_args![count = waiting])
+            .reason_if(*waiting > 0, Sentence::ResumedWhy),
+        _ => return None,
+    })
+}
+
+/// Returns whether an event of a restart or a disk loss only shows the node taking on the state of
+/// its disk.
+fn is_recovery(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Node(_) | Event::Log(_) | Event::Machine(MachineEvent::TornTailCut { .. })
+    )
+}
+
+/// Describes a panic. A heartbeat causes one only if it commits an entry that the node has lost.
+fn panic_draft(step: &StepContext, action: Action, node: NodeId, reason: &str) -> Draft {
+    let draft = vocabulary::draft(
+        step,
+        Sentence::Panicked,
+        typed_args![node = Node(node), reason],
+    )
+    .reason(Sentence::PanickedWhy)
+    .suggest(Sentence::RestartNext);
+    let limits_commit = step.is_rule_enabled(raft_core::Rule::HeartbeatCommitLimit);
+    match action.message_to(node) {
+        Some(message) if message.kind == MessageType::MsgHeartbeat && limits_commit => draft
+            .with_args(typed_args![
+                leader = Node(message.from),
+                commit = message.commit
+            ])
+            .note(keys::REPORT_COMMIT_BEYOND_LOG),
+        _ => draft,
+    }
+}
+
+/// Describes a crash, what the node loses in it, and what follows if it was the leader.
+fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash) -> Draft {
+    let lost = step.find_event(|event| match event {
+        Event::Log(LogEvent::Truncated {
+            removed,
+            reason: TruncateReason::Crash,
+            ..
+        }) if !removed.is_empty() => Some(removed),
+        _ => None,
+    });
+    let args = typed_args![
+        node = Node(node.id),
+        last = node.log.last,
+        term = before_crash.term
+    ];
+    let draft = |headline| {
+        Draft::new(headline, args).covering(step, &|event| {
+            matches!(
+                event,
+                Event::Log(LogEvent::Truncated {
+                    reason: TruncateReason::Crash,
+                    ..
+                })
+            )
+        })
+    };
+    let cluster = step.lab.cluster();
+    let snapshot = cluster.and_then(|cluster| cluster.snapshot_lost_in_crash(node.id));
+    let with_damage = |draft: Draft| {
+        draft
+            .with_args(typed_args![snapshot = snapshot.unwrap_or(0)])
+            .reason_if(snapshot.is_some(), Sentence::CrashSnapshot)
+            .note_if(node.host.wal_torn, keys::REPORT_CRASH_TEARS)
+    };
+    let was_leader = before_crash.role == StateType::Leader;
+    let Some(lost) = lost else {
+        // A trace records no fsyncs, so only the restart shows what the disk has.
+        let is_trace = step.lab.recording().is_some();
+        let draft = with_damage(if is_trace || node.host.wal_torn {
+            Draft::worded(keys::REPORT_CRASHES, args)
+        } else {
+            draft(Sentence::CrashSafe)
+        });
+        return match before_crash.role {
+            StateType::Leader if step.nodes.len() == 1 => draft.reason(Sentence::CrashLedAlone),
+            StateType::Leader => with_succession(step, node.id, draft.reason(Sentence::CrashLed)),
+            _ if is_trace => draft,
+            _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
+                draft.reason(Sentence::CrashKept)
+            }
+            _ => draft.reason(Sentence::CrashForgot),
+        };
+    };
+    let has_all = |other: &NodeView| {
+        lost.iter()
+            .all(|entry| step.durability_on(other, entry).is_some())
+    };
+    let others = Nodes(step.node_ids_where(&has_all));
+    let only_copy = draft(Sentence::CrashLoses)
+        .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
+        .reason(Sentence::CrashLosesWhy);
+    let one_copy = with_damage(only_copy)
+        .reason_if(was_leader, Sentence::CrashLedAlone)
+        .reason(Sentence::CrashBlocksElection)
+        .suggest(Sentence::RestartNext)
+        .fall_back_to(Sentence::CrashCopy)
+        .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly]);
+    with_damage(one_copy).reason_if(was_leader, Sentence::CrashLedAlone)
+}
+
+/// Adds what follows the crash of the leader `crashed`: another node is the leader already, or a
+/// forecast shows an election.
+fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
+    if let Some(leader) = step.leaders().first() {
+        let args = typed_args![leader = Node(leader.id), next_term = leader.term];
+        return draft.with_args(args).reason(Sentence::CrashOtherLeader);
+    }
+    let mut campaigns = false;
+    let is_elected = step.forecast(&mut |_, event| {
+        let Event::Node(NodeEvent::RoleChanged { node, to, .. }) = *event else {
+            return false;
+        };
+        let followed = step.node(node).is_some_and(|view| view.lead == crashed);
+        campaigns |= followed && to != StateType::Follower;
+        to == StateType::Leader
+    });
+    let draft = draft.reason_if(campaigns, Sentence::CrashElection);
+    match is_elected {
+        Some(true) => draft.suggest(Sentence::CrashLedNext),
+        _ => draft,
+    }
+}
+
+/// Describes a restart and what the node recovers from its disk, whose commit index is `commit`.
+fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
+    let last = node.log.last;
+    let known = step.lab.committed().unwrap_or(0).min(last);
+    let value = Arg::entry_at(step, node.id, known);
+    let args = typed_args![node = Node(node.id), last, value, commit];
+    if step.any_event(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }))) {
+        return Draft::new(Sentence::Torn, args).reason(Sentence::TornWhy);
+    }
+    let draft = Draft::new(Sentence::Restarted, args).first_true_reason(match (last, node.term) {
+        (0, 0) => &[Sentence::RestartedEmpty],
+        _ if known > node.log.committed => &[Sentence::RestartedForgot, Sentence::RestartedWhy],
+        _ => &[Sentence::RestartedWhy],
+    });
+    // The simulator reports such a loss at the crash, but a trace shows it only now.
+    let before = step.lab.recording().and_then(|_| step.node_before(node.id));
+    match before {
+        Some(before) if before.term > node.term => draft
+            .with_args(typed_args![
+                old = before.term,
+                term = node.term,
+                candidate = Node(before.vote)
+            ])
+            .note(keys::REPORT_TERM_LOST)
+            .note_if(before.vote != 0, keys::REPORT_VOTE_LOST),
+        _ => draft,
+    }
+}

@@ -1,0 +1,292 @@
+//! Headline rules for a leader's flow control: why it resumes or pauses replication to a follower,
+//! and why it changes the state of a `Progress`. Only the etcd view shows these.
+
+use super::action::Action;
+use super::vocabulary::message_name;
+use crate::arg::Arg::{Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::format::Depth;
+use crate::keys::{self, Key, Sentence};
+use crate::step_context::StepContext;
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{NodeView, ProgressView};
+use raft_core::ProgressState::{Probe, Replicate, Snapshot};
+use raft_core::{MessageType, NodeId};
+
+/// What a leader has just learned about a follower.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum News {
+    Acceptance,
+    /// A rejection that is not stale.
+    Rejection,
+    HeartbeatResponse,
+    Unreachable,
+    SnapshotArrived,
+    /// Nothing: the leader has only sent to the follower.
+    None,
+}
+
+impl News {
+    fn about(action: Action, leader: NodeId, follower: NodeId) -> Self {
+        match action.events.first() {
+            Some(Event::Node(NodeEvent::UnreachableReported { .. })) => return News::Unreachable,
+            Some(Event::Node(NodeEvent::SnapshotReported { arrived: true, .. })) => {
+                return News::SnapshotArrived;
+            }
+            _ => {}
+        }
+        let is_handled = |event: &Event| {
+            matches!(
+                event,
+                Event::Log(LogEvent::RejectHandled { stale: false, .. })
+            )
+        };
+        let message = action.message_to(leader).filter(|it| it.from == follower);
+        match message.map(|message| (message.kind, message.reject)) {
+            Some((MessageType::MsgAppResp, false)) => News::Acceptance,
+            Some((MessageType::MsgHeartbeatResp, _)) => News::HeartbeatResponse,
+            _ if action.events.iter().any(is_handled) => News::Rejection,
+            _ => News::None,
+        }
+    }
+}
+
+/// Describes what one call to raft does to the `Progress` of one follower. A call can resume
+/// replication, change the state, send and pause again, and the report says so in that order.
+///
+/// The reports about a snapshot say that the `Progress` enters the Snapshot state, or leaves it
+/// because the snapshot was lost.
+pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Log(
+        LogEvent::ProgressChanged {
+            leader, follower, ..
+        }
+        | LogEvent::Resumed { leader, follower },
+    ) = *event
+    else {
+        return None;
+    };
+    if step.depth == Depth::Paper || leader == follower {
+        return None;
+    }
+    let action = Action::containing(step, event);
+    let Some((before, changed)) = action.progress(event, leader, follower) else {
+        return Some(prompted_before_stepping_down(
+            step, action, leader, follower,
+        ));
+    };
+    let after = &with_bytes(step, leader, changed);
+    let news = News::about(action, leader, follower);
+    // The report about such a rejection tells all of its effects.
+    if news == News::Rejection && after.state == Snapshot {
+        return None;
+    }
+    let is_prompted = matches!(event, Event::Log(LogEvent::Resumed { .. }));
+    let draft = match reaction(step, news, is_prompted, before, after) {
+        Some(draft) if news == News::SnapshotArrived => draft,
+        Some(draft) if is_prompted => with_pause(
+            with_prompted_append(action, draft, leader, before, after),
+            after,
+        ),
+        Some(draft) => with_pause(draft, after),
+        None if before.paused => return None,
+        None => pause_draft(after)?,
+    };
+    let draft = with_values(draft, leader, after);
+    // The change that follows a `Resumed` event is part of this report.
+    Some(draft.covering(step, &|other| {
+        matches!(other, Event::Log(LogEvent::ProgressChanged { after: row, .. })
+            if std::ptr::eq(row, changed))
+    }))
+}
+
+/// Fills in the bytes in flight, which events omit. They stay 0 if a later call in the step has
+/// changed `Inflights` again.
+fn with_bytes(step: &StepContext, leader: NodeId, progress: &ProgressView) -> ProgressView {
+    let mut progress = progress.clone();
+    let current = step.progress(leader, progress.follower);
+    if let Some(row) = current.filter(|row| row.inflights.slots == progress.inflights.slots) {
+        progress.inflights.bytes = row.inflights.bytes;
+    }
+    progress
+}
+
+/// Adds what a rejection from `follower` does to its `Progress` before the leader falls back to a
+/// snapshot.
+pub(super) fn with_reaction_to_rejection(
+    step: &StepContext,
+    event: &Event,
+    draft: Draft,
+    leader: NodeId,
+    follower: NodeId,
+) -> Draft {
+    let rows = Action::containing(step, event).progress(event, leader, follower);
+    match rows.map(|(before, _)| (before.state, before.paused)) {
+        Some((Replicate, _)) => draft.etcd_note(step, keys::REPORT_ENTERS_PROBE),
+        Some((Probe, true)) => draft
+            .with_args(typed_args![
+                message = message_name(step, MessageType::MsgAppResp)
+            ])
+            .etcd_note(step, keys::REPORT_RESUMES),
+        _ => draft,
+    }
+}
+
+fn with_values(draft: Draft, leader: NodeId, progress: &ProgressView) -> Draft {
+    draft.with_args(typed_args![
+        leader = Node(leader),
+        node = Node(progress.follower),
+        matched = progress.matched,
+        next = progress.next,
+        count = progress.inflights.slots.len(),
+        limit = progress.inflights.limit,
+        bytes = progress.inflights.bytes
+    ])
+}
+
+/// Describes a heartbeat response that makes the leader send, if no event shows the `Progress` and
+/// the leader no longer has it. The `Progress` is then as it was before the step.
+fn prompted_before_stepping_down(
+    step: &StepContext,
+    action: Action,
+    leader: NodeId,
+    follower: NodeId,
+) -> Draft {
+    let message = message_name(step, MessageType::MsgHeartbeatResp);
+    let args = typed_args![leader = Node(leader), node = Node(follower), message];
+    let draft = Draft::worded(keys::REPORT_HEARTBEAT_PROMPTS, args);
+    let view = step.node_before(leader);
+    let mut rows = view.iter().flat_map(|view| &view.progress);
+    let Some(row) = rows.find(|row| row.follower == follower) else {
+        return draft;
+    };
+    let draft = with_values(draft, leader, row).note_if(row.paused, keys::REPORT_RESUMES);
+    with_pause(with_prompted_append(action, draft, leader, row, row), row)
+}
+
+/// Describes how the leader reacts to `news`, before it sends anything. `is_prompted` says whether
+/// a heartbeat response makes it send.
+fn reaction(
+    step: &StepContext,
+    news: News,
+    is_prompted: bool,
+    before: &ProgressView,
+    after: &ProgressView,
+) -> Option<Draft> {
+    let kind = match news {
+        News::HeartbeatResponse => MessageType::MsgHeartbeatResp,
+        _ => MessageType::MsgAppResp,
+    };
+    let worded = |key| Draft::worded(key, typed_args![message = message_name(step, kind)]);
+    let has_new_state = before.state != after.state;
+    Some(match (news, before.state) {
+        (News::Acceptance, Probe) if has_new_state => {
+            Draft::new(Sentence::Replicates, &[]).reason(Sentence::ReplicatesWhy)
+        }
+        (News::Acceptance, Snapshot) if has_new_state => worded(keys::REPORT_SNAPSHOT_ACKNOWLEDGED),
+        (News::Rejection, Replicate) => worded(keys::REPORT_ENTERS_PROBE),
+        (News::Unreachable, Replicate) => {
+            Draft::new(Sentence::Unreachable, &[]).reason(Sentence::UnreachableWhy)
+        }
+        (News::SnapshotArrived, Snapshot) => {
+            worded(keys::REPORT_SNAPSHOT_ARRIVED).note(keys::REPORT_SNAPSHOT_ARRIVED_WHY)
+        }
+        (_, Snapshot) => return None,
+        (News::Acceptance, _) if after.matched == before.matched => return None,
+        (News::Acceptance | News::Rejection | News::HeartbeatResponse, _) if before.paused => {
+            worded(keys::REPORT_RESUMES)
+        }
+        (News::HeartbeatResponse, _) if is_prompted => worded(keys::REPORT_HEARTBEAT_PROMPTS),
+        _ => return None,
+    })
+}
+
+/// Adds why a heartbeat response makes the leader send a `MsgApp`, and what that message holds.
+fn with_prompted_append(
+    action: Action,
+    draft: Draft,
+    leader: NodeId,
+    before: &ProgressView,
+    after: &ProgressView,
+) -> Draft {
+    let last = action.last_index(leader).unwrap_or(before.matched);
+    let draft = draft
+        .with_args(typed_args![
+            last,
+            first = before.next,
+            index = before.next - 1
+        ])
+        .note_if(before.matched < last, keys::REPORT_MATCH_BEHIND);
+    match after.state {
+        Snapshot => draft,
+        Probe if after.paused => draft.note(keys::REPORT_SENDS_FROM),
+        Replicate if after.next > before.next => draft.note(keys::REPORT_SENDS_FROM),
+        Probe | Replicate => draft.note(keys::REPORT_SENDS_EMPTY),
+    }
+}
+
+/// Returns the sentence that says why sending has paused a `Progress` in Probe or Replicate.
+fn pause_key(progress: &ProgressView) -> Key {
+    let inflights = &progress.inflights;
+    let has_free_slot = (inflights.slots.len() as u64) < inflights.limit;
+    match progress.state {
+        Probe => keys::REPORT_PROBE_PAUSES,
+        _ if has_free_slot && inflights.bytes > 0 => keys::REPORT_WINDOW_BYTES,
+        _ => keys::TOLD_WINDOW,
+    }
+}
+
+/// Adds that sending has paused the `Progress`, if it has.
+fn with_pause(draft: Draft, progress: &ProgressView) -> Draft {
+    match progress.state {
+        Probe => draft.note_if(progress.paused, keys::REPORT_PROBE_PAUSES_AGAIN),
+        Replicate => draft.note_if(progress.paused, pause_key(progress)),
+        Snapshot => draft,
+    }
+}
+
+/// Describes a `Progress` that sending has paused, if it has.
+fn pause_draft(progress: &ProgressView) -> Option<Draft> {
+    if !progress.paused || progress.state == Snapshot {
+        return None;
+    }
+    Some(match pause_key(progress) {
+        keys::TOLD_WINDOW => Draft::new(Sentence::Window, &[]).reason(Sentence::WindowWhy),
+        key => Draft::worded(key, &[])
+            .note_if(progress.state == Replicate, keys::REPORT_WINDOW_BYTES_WHY),
+    })
+}
+
+/// Adds the followers among `rows` that the leader sends nothing to, grouped by the reason.
+pub(super) fn with_paused_followers<'a>(
+    step: &StepContext,
+    mut draft: Draft,
+    rows: impl Iterator<Item = &'a ProgressView> + Clone,
+) -> Draft {
+    for (state, placeholder, key) in [
+        (Probe, "probed", keys::REPORT_PAUSED_PROBING),
+        (Replicate, "full", keys::REPORT_PAUSED_FULL),
+        (Snapshot, "restoring", keys::REPORT_PAUSED_SNAPSHOT),
+    ] {
+        let paused = rows.clone().filter(|row| row.paused && row.state == state);
+        let followers: Vec<_> = paused.map(|row| row.follower).collect();
+        if !followers.is_empty() {
+            draft = draft
+                .with_args(&[(placeholder, Nodes(followers))])
+                .etcd_note(step, key);
+        }
+    }
+    draft
+}
+
+/// Iterates over the `Progress` of each member as `leader` had it when `action` started.
+pub(super) fn rows_before<'a>(
+    action: Action<'a>,
+    leader: &'a NodeView,
+) -> impl Iterator<Item = &'a ProgressView> + Clone {
+    leader.progress.iter().filter_map(move |row| {
+        let (before, _) = action.progress(action.events.first()?, leader.id, row.follower)?;
+        Some(before)
+    })
+}
