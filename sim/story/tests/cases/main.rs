@@ -1,6 +1,7 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
 mod compat;
+mod decisions;
 mod etcd_scripts;
 mod faults;
 mod growth;

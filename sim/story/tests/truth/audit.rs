@@ -1,15 +1,15 @@
 //! Narrates a run step by step, and collects the false sentences and the unreported events.
 
-use crate::coverage;
-use crate::judge::{Judge, Verdict, details};
+use crate::judge::{self, Judge, Verdict, details};
 use crate::oracle::Oracle;
+use crate::{coverage, flow_control, order};
 use cluster::input::Input;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Sentence, StepDescription};
+use story::{Key, Sentence, StepDescription};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -17,15 +17,15 @@ use timeline::lab::Lab;
 #[derive(Clone)]
 pub(crate) struct Report {
     /// The headline, the reasons and the suggestion.
-    pub sentences: Vec<Sentence>,
+    pub sentences: Vec<Key>,
     /// The English text of each placeholder.
     pub args: Vec<(&'static str, String)>,
 }
 
 impl Report {
     fn new(description: &StepDescription) -> Self {
-        let mut sentences = vec![description.headline];
-        sentences.extend(description.reasons.iter().chain(&description.suggestion));
+        let suggestion = description.suggestion.map(Sentence::key);
+        let sentences = description.keys().chain(suggestion).collect();
         // Of several values with the same name, the first one is shown.
         let mut args = description.values(Locale::EN);
         args.sort_by_key(|(name, _)| *name);
@@ -34,27 +34,24 @@ impl Report {
     }
 
     /// Returns whether `sentence` shows an empty value, or the dash that stands for no node.
-    fn shows_blank(&self, sentence: Sentence) -> bool {
+    fn shows_blank(&self, sentence: Key) -> bool {
         let mut blanks = self
             .args
             .iter()
             .filter(|(_, text)| ["", "–"].contains(&text.as_str()));
-        blanks.any(|(name, _)| {
-            Locale::EN
-                .get(sentence.key())
-                .contains(&format!("%{{{name}}}"))
-        })
+        blanks.any(|(name, _)| Locale::EN.get(sentence).contains(&format!("%{{{name}}}")))
     }
 }
 
+/// Returns the reports of a step in reading order.
 pub(crate) fn reports(step: &StepDescription) -> Vec<Report> {
-    step.reports().map(Report::new).collect()
+    step.reports_in_order().map(Report::new).collect()
 }
 
 /// Renders a step's narration and events for a failure message.
 fn transcript(step: &StepDescription, oracle: &Oracle) -> String {
     let mut text = String::new();
-    for description in step.reports() {
+    for description in step.reports_in_order() {
         let reasons = plain(&description.render_reasons(Locale::EN));
         let headline = description.headline_text(Locale::EN);
         write!(text, "\n    > {headline} {reasons}").expect("a string accepts any text");
@@ -75,10 +72,12 @@ struct Occurrences {
 #[derive(Default)]
 pub(crate) struct Audit {
     faults: BTreeMap<String, Occurrences>,
-    seen: BTreeSet<Sentence>,
+    seen: BTreeSet<&'static str>,
     sentences: u64,
     details: u64,
     notable_events: u64,
+    /// The number of pauses, resumptions and state changes of a `Progress`.
+    pub decisions: u64,
 }
 
 impl Audit {
@@ -102,6 +101,7 @@ impl Audit {
         self.sentences += other.sentences;
         self.details += other.details;
         self.notable_events += other.notable_events;
+        self.decisions += other.decisions;
     }
 
     /// Applies `inputs` to `lab` and checks the narration of every step. `name` identifies the run
@@ -122,7 +122,7 @@ impl Audit {
             for report in &reports {
                 let judge = Judge::new(&oracle, &report.args);
                 for &sentence in &report.sentences {
-                    self.seen.insert(sentence);
+                    self.seen.insert(sentence.as_str());
                     self.sentences += 1;
                     match judge.verdict(sentence) {
                         Verdict::True => {}
@@ -143,6 +143,13 @@ impl Audit {
                 self.notable_events += 1;
                 faults.extend(duty.fault(&reports));
             }
+            if depth == Depth::Etcd {
+                for decision in flow_control::decisions(&oracle.calls) {
+                    self.decisions += 1;
+                    faults.extend(decision.fault(&reports));
+                }
+            }
+            faults.extend(order::faults(&mut oracle, &reports));
             for fault in faults {
                 let transcript = transcript(&step, &oracle);
                 self.add(fault, 1, format!("{name}, input {position}{transcript}"));
@@ -164,7 +171,7 @@ impl Audit {
 
     /// Prints how much was checked, and panics if there is any fault.
     pub(crate) fn assert_clean(&self) {
-        let unseen = Sentence::ALL.iter().filter(|s| !self.seen.contains(s));
+        let unseen = judge::all_sentences().filter(|it| !self.seen.contains(it));
         println!(
             "{} sentences, {} details and {} notable events were checked. Never used: {:?}",
             self.sentences,

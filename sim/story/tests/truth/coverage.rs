@@ -9,6 +9,7 @@ use cluster::event::{ClientEvent, Event, LabEvent, LogEvent, MachineEvent, Netwo
 use cluster::event::{NodeEvent, TruncateReason};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 use story::Sentence::{self, *};
+use story::{Key, keys};
 
 /// The headlines for a dropped proposal. Each of them includes the reason.
 const PROPOSAL_DROPPED: &[Sentence] = &[
@@ -58,9 +59,9 @@ const VIOLATIONS: &[Sentence] = &[
 /// A report that a step must have.
 pub(crate) struct Duty {
     /// The report contains one of these sentences.
-    any_of: &'static [Sentence],
+    any_of: Vec<Key>,
     /// The report also contains one of these reasons, unless the list is empty.
-    reasons: &'static [Sentence],
+    reasons: Vec<Key>,
     /// Each of these texts is the value of some placeholder.
     mentions: Vec<String>,
 }
@@ -68,8 +69,8 @@ pub(crate) struct Duty {
 impl Duty {
     fn new(any_of: &'static [Sentence]) -> Self {
         Duty {
-            any_of,
-            reasons: &[],
+            any_of: any_of.iter().map(|it| it.key()).collect(),
+            reasons: Vec::new(),
             mentions: Vec::new(),
         }
     }
@@ -88,16 +89,23 @@ impl Duty {
     }
 
     fn because(self, reasons: &'static [Sentence]) -> Self {
+        let reasons = reasons.iter().map(|it| it.key()).collect();
         Duty { reasons, ..self }
+    }
+
+    /// Also accepts a sentence from the group `report`.
+    fn or(mut self, sentence: Key) -> Self {
+        self.any_of.push(sentence);
+        self
     }
 
     /// Returns what is missing if none of `reports` fulfils the duty.
     pub(crate) fn fault(&self, reports: &[Report]) -> Option<String> {
         let has_any =
-            |report: &Report, list: &[Sentence]| report.sentences.iter().any(|s| list.contains(s));
+            |report: &Report, list: &[Key]| report.sentences.iter().any(|s| list.contains(s));
         let is_fulfilled = reports.iter().any(|report| {
-            has_any(report, self.any_of)
-                && (self.reasons.is_empty() || has_any(report, self.reasons))
+            has_any(report, &self.any_of)
+                && (self.reasons.is_empty() || has_any(report, &self.reasons))
                 && self
                     .mentions
                     .iter()
@@ -303,7 +311,7 @@ fn machine_duty(event: &MachineEvent) -> Option<Duty> {
     Some(match *event {
         MachineEvent::Panicked { node, .. } => Duty::about(node, &[Panicked]),
         MachineEvent::Crashed { node, .. } => {
-            Duty::about(node, &[CrashCopy, CrashLoses, CrashSafe])
+            Duty::about(node, &[CrashCopy, CrashLoses, CrashSafe]).or(keys::REPORT_CRASHES)
         }
         MachineEvent::Restarted { node, .. } => Duty::about(node, &[Restarted, Torn]),
         MachineEvent::TornTailCut { node } => Duty::about(node, &[Torn]),
@@ -336,7 +344,9 @@ fn network_duty(event: &NetworkEvent) -> Option<Duty> {
                 _ => return None,
             },
         ),
-        NetworkEvent::Partitioned { .. } => Duty::new(&[Split]),
+        NetworkEvent::Partitioned { .. } => {
+            Duty::new(&[Split, Healed]).or(keys::REPORT_GROUP_CONNECTED)
+        }
         NetworkEvent::Isolated { node } => Duty::about(*node, &[Isolated, LeaderCut]),
         NetworkEvent::LinkCut { from, to } => Duty::about(*from, &[LinkCut]).and_node(*to),
         NetworkEvent::LinkRestored { from, .. } => Duty::about(*from, &[LinkWhole, Reconnected]),

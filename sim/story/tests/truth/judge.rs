@@ -31,10 +31,12 @@ mod elections;
 mod faults;
 mod leaders;
 mod membership;
+mod progress;
 mod proposals;
 mod reads;
 mod repair;
 mod replication;
+mod reports;
 mod snapshots;
 mod violations;
 mod votes;
@@ -46,7 +48,7 @@ use raft_core::{ConfState, MessageType, NodeId, StateType};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
-use story::Sentence;
+use story::{Key, Sentence};
 
 /// How far the oracle runs ahead to judge a prediction, in virtual ms. It is longer than any
 /// forecast of the narration.
@@ -60,6 +62,9 @@ type Check = fn(&Judge) -> bool;
 
 /// The checks of one topic, each with the sentences that it judges.
 type Checks = &'static [(&'static [Sentence], Check)];
+
+/// Like [`Checks`], for the sentences of the group `report`.
+type KeyChecks = &'static [(&'static [Key], Check)];
 
 /// The check for a sentence that asserts nothing about the run: a general statement about Raft, an
 /// instruction that can always be followed, or a phrase inside another sentence.
@@ -83,11 +88,16 @@ const TOPICS: [Checks; 14] = [
 ];
 
 /// The checks of each sentence. All of them must hold.
-static CHECKS: LazyLock<BTreeMap<Sentence, Vec<Check>>> = LazyLock::new(|| {
+static CHECKS: LazyLock<BTreeMap<Key, Vec<Check>>> = LazyLock::new(|| {
     let mut checks = BTreeMap::<_, Vec<_>>::new();
     for (sentences, check) in TOPICS.into_iter().flatten() {
         for sentence in *sentences {
-            checks.entry(*sentence).or_default().push(*check);
+            checks.entry(sentence.key()).or_default().push(*check);
+        }
+    }
+    for (keys, check) in progress::CHECKS.iter().chain(reports::CHECKS) {
+        for key in *keys {
+            checks.entry(*key).or_default().push(*check);
         }
     }
     checks
@@ -166,7 +176,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    pub(crate) fn verdict(&self, sentence: Sentence) -> Verdict {
+    pub(crate) fn verdict(&self, sentence: Key) -> Verdict {
         CHECKS
             .get(&sentence)
             .map_or(Verdict::Unjudged, |checks| self.run(checks))
@@ -261,7 +271,7 @@ impl<'a> Judge<'a> {
             self.oracle.events.first(),
             Some(Event::Machine(Crashed { .. }))
         );
-        self.oracle.delivered_messages().count() > 1
+        self.oracle.handles_several_inputs
             || happened!(
                 self,
                 Node(NodeEvent::StageDone {
@@ -355,6 +365,12 @@ impl<'a> Judge<'a> {
             .any(|m| (m.from, m.to) == link && test(m))
     }
 
+    /// Returns whether the arguments `from`, `to` and `message` describe `message`.
+    pub(crate) fn names_link_and_type(&self, message: &MessageView) -> bool {
+        (message.from, message.to) == (self.id("from"), self.id("to"))
+            && self.names_message(message.kind)
+    }
+
     /// Like [`delivered`](Self::delivered), for a message of one type that was sent.
     fn sent(
         &self,
@@ -381,9 +397,18 @@ impl<'a> Judge<'a> {
     }
 }
 
+/// Iterates over the keys of all sentences of the narration.
+pub(crate) fn all_sentences() -> impl Iterator<Item = &'static str> {
+    let keys = story::i18n::Locale::EN.texts().keys().map(String::as_str);
+    keys.filter(|key| key.starts_with("told.") || key.starts_with("report."))
+}
+
 #[test]
 fn every_sentence_has_a_check() {
-    let mut unchecked = Sentence::ALL.to_vec();
-    unchecked.retain(|sentence| !CHECKS.contains_key(sentence));
-    assert_eq!(unchecked, [], "add these sentences to a table in judge/");
+    let is_checked = |name: &str| CHECKS.keys().any(|key| key.as_str() == name);
+    let unchecked = Vec::from_iter(all_sentences().filter(|name| !is_checked(name)));
+    assert!(
+        unchecked.is_empty(),
+        "add to a table in judge/: {unchecked:?}"
+    );
 }

@@ -1,13 +1,17 @@
 //! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
 //!
-//! Every sentence of every report must be true, and every notable event must be reported. The
-//! environment variables `RUNS` and `FROM` set the number of random runs and their first seed.
+//! Every sentence of every report must be true, and every notable event must be reported after its
+//! causes. The environment variables `RUNS` and `FROM` set the number of random runs and their
+//! first seed.
 
 mod audit;
 mod coverage;
+mod flow_control;
 mod judge;
 mod oracle;
+mod order;
 mod random_runs;
+mod traces;
 
 use audit::{Audit, Report};
 use cluster::ClusterOptions;
@@ -95,6 +99,7 @@ fn random_runs_have_no_false_sentence_and_no_missing_event() {
         }
     });
     audit.assert_clean();
+    assert!(audit.decisions > 0, "no call changed a Progress");
 }
 
 #[test]
@@ -111,6 +116,19 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
         let (lab, inputs) = random_run(seed, options.clone());
         audit.run(&format!("seed {seed}"), lab, &inputs, Depth::Etcd);
     }
+    audit.assert_clean();
+}
+
+#[test]
+fn a_run_with_a_byte_limit_has_no_false_sentence_and_no_missing_event() {
+    let source = "cluster nodes=3 inflight=8 max-size-per-msg=20 max-inflight-bytes=20
+        campaign 1\nrun until quiet\nisolate 3\nrepeat 6 propose 1 k{n}=123456789012
+        run 300ms\nheal\nrun until quiet";
+    let mut timeline = script::open(source, &Default::default()).expect("the script runs");
+    let inputs = Vec::from_iter(timeline.inputs().iter());
+    timeline.seek(0);
+    let mut audit = Audit::default();
+    audit.run("byte limit", timeline.lab().clone(), &inputs, Depth::Etcd);
     audit.assert_clean();
 }
 
@@ -167,16 +185,16 @@ fn falsified(report: &Report) -> Report {
 }
 
 #[test]
-fn the_oracle_notices_wrong_values_and_missing_reports() {
+fn the_oracle_notices_wrong_values_missing_reports_and_a_wrong_order() {
     let (lab, inputs) = random_run(1, ClusterOptions::default());
     let mut oracle = Oracle::new(lab);
-    let (mut verdicts, mut duties) = (Vec::new(), 0);
+    let (mut verdicts, mut duties, mut decisions, mut reversals) = (Vec::new(), 0, 0, 0);
     for input in &inputs {
         oracle.apply(input);
         let step = story::describe_step(&oracle.lab, &oracle.events, Depth::Etcd);
         for report in audit::reports(&step).iter().map(falsified) {
             let headline = report.sentences[0];
-            if step.is_event && Locale::EN.get(headline.key()).contains("%{") {
+            if step.is_event && Locale::EN.get(headline).contains("%{") {
                 verdicts.push(Judge::new(&oracle, &report.args).verdict(headline));
             }
         }
@@ -184,6 +202,12 @@ fn the_oracle_notices_wrong_values_and_missing_reports() {
             assert!(duty.fault(&[]).is_some());
             duties += 1;
         }
+        for decision in flow_control::decisions(&oracle.calls) {
+            assert!(decision.fault(&[]).is_some());
+            decisions += 1;
+        }
+        let reversed = Vec::from_iter(audit::reports(&step).into_iter().rev());
+        reversals += order::faults(&mut oracle, &reversed).len();
     }
     // A few reports are true of the next node as well.
     let passed = verdicts.iter().filter(|it| **it == Verdict::True).count();
@@ -193,4 +217,6 @@ fn the_oracle_notices_wrong_values_and_missing_reports() {
         verdicts.len()
     );
     assert!(duties > 20, "the run has only {duties} notable events");
+    assert!(decisions > 5, "the run has only {decisions} decisions");
+    assert!(reversals > 0, "no effect before its cause was noticed");
 }

@@ -4,9 +4,10 @@
 mod requests;
 mod tracking;
 
-use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
-use cluster::input::Input;
+use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::input::{Input, RequestId};
 use cluster::view::{Durability, EntryView, MessageView, NodeView};
+use raft_core::calls::{self, Call};
 use raft_core::{ConfState, Index, NodeId, Rule, StateType, Term};
 use requests::RequestEntries;
 pub(crate) use requests::{forwarded_request, request_name};
@@ -23,6 +24,15 @@ pub(crate) type EntryId = (Index, Term);
 pub(crate) fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<NodeId> {
     let all = config.voters.iter().chain(&config.voters_outgoing);
     all.copied().filter(|id| test(*id)).collect()
+}
+
+/// Returns whether `event` hands a message or a proposal to a node.
+pub(crate) fn is_input(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Network(NetworkEvent::Delivered { .. })
+            | Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. })
+    )
 }
 
 /// The term of an entry, and the term in which a node received it.
@@ -42,6 +52,14 @@ pub(crate) struct Oracle {
     pub requests: RequestEntries,
     /// The events of the last step.
     pub events: Vec<Event>,
+    /// The calls of the last step.
+    pub calls: Vec<Call>,
+    /// Whether a node handled several messages or requests in the last step.
+    pub handles_several_inputs: bool,
+    /// The number of client requests that ended in the last step.
+    pub ended_request_count: usize,
+    /// The term and the vote that each node had in memory when it last crashed.
+    pub at_crash: BTreeMap<NodeId, (Term, NodeId)>,
     pub nodes: Vec<NodeView>,
     /// The nodes before the last step.
     before: Vec<NodeView>,
@@ -67,6 +85,10 @@ impl Oracle {
     pub(crate) fn new(lab: Lab) -> Self {
         let mut oracle = Oracle {
             events: Vec::new(),
+            calls: Vec::new(),
+            handles_several_inputs: false,
+            ended_request_count: 0,
+            at_crash: BTreeMap::new(),
             nodes: lab.nodes(),
             before: Vec::new(),
             start: lab.clone(),
@@ -89,7 +111,14 @@ impl Oracle {
 
     /// Applies an input to the simulator, and updates the oracle's facts for that step.
     pub(crate) fn apply(&mut self, input: &Input) {
-        self.events = self.lab.apply(input);
+        (self.events, self.calls) = calls::record(|| self.lab.apply(input));
+        self.handles_several_inputs = self.events.iter().filter(|it| is_input(it)).count() > 1;
+        self.ended_request_count = self.ended_requests().count();
+        for event in &self.events {
+            if let Event::Machine(MachineEvent::Crashed { node, was, .. }) = event {
+                self.at_crash.insert(*node, (was.term, was.vote));
+            }
+        }
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
         self.replaced.clear();
         self.inputs.push(input.clone());
@@ -245,19 +274,16 @@ impl Oracle {
         logs.all(|log| log.contains(&entry) || log.first().is_none_or(|first| first.0 > entry.0))
     }
 
-    /// Counts the client requests that ended in the last step.
-    pub(crate) fn ended_request_count(&self) -> usize {
-        let is_end = |event: &&Event| {
-            matches!(
-                event,
-                Event::Client(
-                    ClientEvent::RequestAnswered { .. }
-                        | ClientEvent::RequestFailed { .. }
-                        | ClientEvent::RequestUnknown { .. }
-                )
-            )
-        };
-        self.events.iter().filter(is_end).count()
+    /// Iterates over the client requests that ended in the last step.
+    pub(crate) fn ended_requests(&self) -> impl Iterator<Item = RequestId> {
+        self.events.iter().filter_map(|event| match event {
+            Event::Client(
+                ClientEvent::RequestAnswered { request, .. }
+                | ClientEvent::RequestFailed { request, .. }
+                | ClientEvent::RequestUnknown { request, .. },
+            ) => Some(*request),
+            _ => None,
+        })
     }
 
     /// Iterates over the messages that were delivered in the last step.

@@ -14,7 +14,10 @@ impl Judge<'_> {
     pub(super) fn request(&self, test: impl Fn(&RequestView) -> bool) -> bool {
         let lab = &self.oracle.lab;
         let mut requests = lab.open_requests();
-        requests.extend(lab.finished_requests(self.oracle.ended_request_count()));
+        // While the order of a batch is judged, the oracle has only the events of one input.
+        let has_ended = |view: &RequestView| self.oracle.ended_requests().any(|id| id == view.id);
+        let finished = lab.finished_requests(self.oracle.ended_request_count);
+        requests.extend(finished.into_iter().filter(has_ended));
         requests.iter().any(|view| {
             request_name(&view.request.to_string()) == self.text("value")
                 && view.node == self.id("node")

@@ -28,7 +28,10 @@ impl Judge<'_> {
     }
 
     /// Returns whether the leader's `Progress` for `node` changed in a way that satisfies `test`.
-    fn progress_changed(&self, test: impl Fn(&ProgressView, &ProgressView) -> bool) -> bool {
+    pub(super) fn progress_changed(
+        &self,
+        test: impl Fn(&ProgressView, &ProgressView) -> bool,
+    ) -> bool {
         happened!(self, Log(LogEvent::ProgressChanged { leader, follower, before, after })
             if (*leader, *follower) == (self.id("leader"), self.id("node")) && test(before, after)
                 && self.state_confirms(self.progress(|row| row.state == after.state))
@@ -96,18 +99,17 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[S::Replicates, S::ReplicatesWhy], |j| {
         j.progress_changed(|before, after| {
-            (before.state, after.state, after.matched)
-                == (
-                    ProgressState::Probe,
-                    ProgressState::Replicate,
-                    j.number("matched"),
-                )
+            // Sending the next entries can move it on to Snapshot.
+            (before.state, after.matched) == (ProgressState::Probe, j.number("matched"))
+                && after.state != ProgressState::Probe
         })
     }),
     (&[S::Window], |j| {
-        j.progress_changed(|_, after| {
-            after.inflights.full && after.inflights.slots.len() as u64 == j.number("count")
-        })
+        j.state_confirms(j.progress(|row| {
+            row.paused
+                && row.inflights.full
+                && row.inflights.slots.len() as u64 == j.number("count")
+        }))
     }),
     (&[S::Unreachable], |j| {
         happened!(j, Node(NodeEvent::UnreachableReported { node, peer })

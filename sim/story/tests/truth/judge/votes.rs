@@ -113,8 +113,13 @@ pub(super) fn is_from_leader(message: &MessageView) -> bool {
 pub(super) const CHECKS: Checks = &[
     (&[S::Votes, S::VotesAgain], |j| {
         let voter = j.node("node");
-        j.granted(MessageType::MsgVote)
-            && j.state_confirms((voter.term, voter.vote) == (j.number("term"), j.id("from")))
+        // The report about a trace has no values of the request, so only the vote is compared.
+        let is_granted = match j.optional_text("ballot") {
+            Some(_) => j.granted(MessageType::MsgVote),
+            None => happened!(j, Node(NodeEvent::VoteCast { node, term, candidate })
+                if (*node, *term, *candidate) == (voter.id, j.number("term"), j.id("from"))),
+        };
+        is_granted && j.state_confirms((voter.term, voter.vote) == (j.number("term"), j.id("from")))
     }),
     (&[S::VotesAgain], |j| {
         j.state_confirms(j.before("node").vote == j.id("from"))

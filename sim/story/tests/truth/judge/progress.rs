@@ -1,0 +1,109 @@
+//! Checks for the sentences about a leader's flow control.
+
+use super::{ASSERTS_NOTHING, Judge, KeyChecks, progress};
+use cluster::event::{LogEvent, NodeEvent};
+use cluster::view::ProgressView;
+use raft_core::ProgressState::{self, Probe, Replicate, Snapshot};
+use raft_core::{Message, MessageType};
+use story::keys::*;
+
+impl Judge<'_> {
+    /// Returns whether the leader's `Progress` for `node` satisfied `test` before the step.
+    fn progress_was(&self, test: impl Fn(&ProgressView) -> bool) -> bool {
+        self.state_confirms(progress(self.before("leader"), self.id("node")).is_some_and(test))
+    }
+
+    fn progress_is(&self, test: impl Fn(&ProgressView) -> bool) -> bool {
+        self.state_confirms(self.progress(test))
+    }
+
+    fn moves(&self, from: ProgressState, to: ProgressState) -> bool {
+        self.progress_changed(|before, after| (before.state, after.state) == (from, to))
+    }
+
+    /// Returns whether the last `MsgApp` that the leader has queued for `node` satisfies `test`.
+    fn queued_append(&self, test: impl Fn(&Message) -> bool) -> bool {
+        let mut queued = self.oracle.lab.outgoing(self.id("leader")).iter();
+        let last = queued.rfind(|m| (m.to, m.msg_type) == (self.id("node"), MessageType::MsgApp));
+        self.state_confirms(last.is_some_and(test))
+    }
+
+    /// Returns whether the leader `node` has paused each follower in the argument, in `state`.
+    fn has_paused(&self, followers: &str, state: ProgressState) -> bool {
+        let is_paused =
+            |id| progress(self.node("node"), id).is_some_and(|it| it.paused && it.state == state);
+        self.state_confirms(self.ids(followers).into_iter().all(is_paused))
+    }
+}
+
+pub(super) const CHECKS: KeyChecks = &[
+    (&[REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS], |j| {
+        j.delivered("node", "leader", |m| j.names_message(m.kind))
+    }),
+    (&[REPORT_RESUMES], |j| {
+        j.progress_was(|row| row.paused && row.state != Snapshot)
+    }),
+    (&[REPORT_HEARTBEAT_PROMPTS], |j| {
+        j.progress_was(|row| !row.paused)
+            && happened!(j, Log(LogEvent::Resumed { follower, .. }) if *follower == j.id("node"))
+    }),
+    (&[REPORT_MATCH_BEHIND], |j| {
+        j.number("matched") < j.number("last")
+            && j.progress_is(|row| row.matched == j.number("matched"))
+            && j.state_confirms(j.node("leader").log.last == j.number("last"))
+    }),
+    (&[REPORT_SENDS_FROM], |j| {
+        j.queued_append(|m| {
+            m.entries
+                .first()
+                .is_some_and(|it| it.index == j.number("first"))
+        })
+    }),
+    (&[REPORT_SENDS_EMPTY], |j| {
+        j.queued_append(|m| m.entries.is_empty() && m.index == j.number("index"))
+    }),
+    (&[REPORT_PROBE_PAUSES], |j| {
+        j.progress_changed(|before, after| !before.paused && after.paused)
+    }),
+    (&[REPORT_PROBE_PAUSES, REPORT_PROBE_PAUSES_AGAIN], |j| {
+        j.progress_is(|row| row.paused && row.state == Probe)
+            && j.queued_append(|m| !m.entries.is_empty())
+    }),
+    (&[REPORT_WINDOW_BYTES], |j| {
+        j.number("count") < j.number("limit")
+            && j.number("bytes") > 0
+            && j.progress_is(|row| {
+                let held = (row.inflights.slots.len() as u64, row.inflights.bytes);
+                row.paused && row.inflights.full && held == (j.number("count"), j.number("bytes"))
+            })
+    }),
+    (&[REPORT_ENTERS_PROBE], |j| {
+        happened!(j, Log(LogEvent::RejectHandled { follower, state: Replicate, stale: false, .. })
+            if *follower == j.id("node"))
+    }),
+    (&[REPORT_ENTERS_SNAPSHOT], |j| {
+        j.progress_is(|row| row.state == Snapshot)
+    }),
+    (&[REPORT_SNAPSHOT_ARRIVED], |j| {
+        happened!(j, Node(NodeEvent::SnapshotReported { node, peer, arrived: true })
+            if (*node, *peer) == (j.id("leader"), j.id("node")))
+    }),
+    (&[REPORT_SNAPSHOT_ARRIVED_WHY], |j| {
+        j.moves(Snapshot, Probe) && j.progress_is(|row| row.paused && row.next == j.number("next"))
+    }),
+    (&[REPORT_SNAPSHOT_ACKNOWLEDGED], |j| {
+        j.moves(Snapshot, Replicate)
+            && j.delivered("node", "leader", |m| m.index == j.number("matched"))
+    }),
+    (&[REPORT_STARTS_PROBING], |j| {
+        let mut rows = j.node("node").progress.iter();
+        let is_probed = |row: &ProgressView| row.state == Probe && row.paused;
+        j.state_confirms(rows.all(|row| row.follower == j.id("node") || is_probed(row)))
+    }),
+    (&[REPORT_PAUSED_PROBING], |j| j.has_paused("probed", Probe)),
+    (&[REPORT_PAUSED_FULL], |j| j.has_paused("full", Replicate)),
+    (&[REPORT_PAUSED_SNAPSHOT], |j| {
+        j.has_paused("restoring", Snapshot)
+    }),
+    (&[REPORT_WINDOW_BYTES_WHY], ASSERTS_NOTHING),
+];
