@@ -19,6 +19,7 @@ use crate::store::why::Watch;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
+use std::ops::RangeInclusive;
 use timeline::EventFilter;
 
 pub use timeline::Direction;
@@ -68,6 +69,8 @@ pub enum Time {
     /// `None`, the timeline shows all events and the search stops at any notable one, such as a
     /// role change, commit, rejection or crash.
     SetEventFilter(Option<EventFilter>),
+    /// Runs on from the end of the run until a follower rejects a `MsgApp`.
+    SkipToRejection,
     Faster,
     Slower,
     SetSpeed(Speed),
@@ -100,6 +103,8 @@ pub enum Select {
     NextMessage,
     /// The pointer entered or left something that can be highlighted.
     Hover(Option<Hover>),
+    /// Shows as many entries of this collapsed range as fit, until the position changes.
+    Expand(RangeInclusive<u64>),
     /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
     /// Pins the Node tab to this node. With `None`, the tab shows the node that acted in each step.

@@ -12,7 +12,7 @@ mod source;
 
 use crate::components::button::on_click;
 use crate::components::deferred::{Part, Redraw};
-use crate::components::focus::{Reveal, Subject};
+use crate::components::focus::{Reveal, RevealLane, Subject};
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
@@ -33,7 +33,6 @@ use model::view_model::lesson::{self, CardVm};
 use model::view_model::logs::LogsVm;
 use model::view_model::narration::NarrationVm;
 use model::view_model::playback_controls::ControlOptions;
-use model::view_model::rich_text::plain;
 use model::view_model::timeline_pane::tracks;
 use model::view_model::{self, menu};
 use std::rc::Rc;
@@ -182,10 +181,7 @@ impl Layout<'_> {
 
     /// Returns the text of the app's only ARIA live region.
     fn live_region_text(&self) -> String {
-        let mut headline = plain(&self.narration.headline);
-        if let Some(others) = &self.narration.other_headlines {
-            headline = format!("{headline} {others}");
-        }
+        let headline = self.narration.announcement.clone();
         match &self.card {
             Some(card) => {
                 lesson::announcement(self.store.scene(), &self.store.study, card, headline)
@@ -392,6 +388,7 @@ impl Layout<'_> {
         html! {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| logs::pane(props, *redraw)) }
+                if self.logs.scrolls && self.store.view.is_narrow() { <RevealLane node={self.narration.subject} height={self.store.view.sizes.logs.height} /> }
             </Measured>
         }
     }

@@ -133,6 +133,47 @@ pub(crate) fn Reveal(props: &RevealProps) -> Html {
     html! { <div ref={marker}></div> }
 }
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct RevealLaneProps {
+    pub node: Option<u64>,
+    /// The height of the pane, because a change can hide the lane again.
+    pub height: f64,
+}
+
+/// An empty marker in the logs pane that scrolls the pane by as little as shows the lane of `node`.
+#[component]
+pub(crate) fn RevealLane(props: &RevealLaneProps) -> Html {
+    let marker = use_node_ref();
+    use_effect_with((props.node, props.height), {
+        let marker = marker.clone();
+        move |(node, _)| {
+            if let Some((marker, node)) = marker.cast::<Element>().zip(*node) {
+                scroll_to_lane(&marker, node);
+            }
+        }
+    });
+    html! { <div ref={marker}></div> }
+}
+
+fn scroll_to_lane(marker: &Element, node: u64) -> Option<()> {
+    let pane = closest(marker, ".logs-pane")?;
+    let find = |selector: &str| {
+        Some(
+            pane.query_selector(selector)
+                .ok()??
+                .get_bounding_client_rect(),
+        )
+    };
+    let (lane, ruler) = (
+        find(&format!("[data-node='{node}']"))?,
+        find(".logs__ruler")?,
+    );
+    let below = lane.bottom() - pane.get_bounding_client_rect().bottom();
+    let distance = below.max(0.0).min(lane.top() - ruler.bottom());
+    pane.set_scroll_top(pane.scroll_top() + distance.round() as i32);
+    Some(())
+}
+
 /// Where the focus is, relative to an element.
 #[derive(Clone, Copy, PartialEq)]
 enum FocusLocation {

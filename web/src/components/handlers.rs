@@ -53,3 +53,18 @@ pub(crate) fn on_files_picked(files: &Callback<Vec<DroppedFile>>) -> Callback<Ev
         }
     })
 }
+
+/// Returns a handler that dispatches `action` on Enter or Space, for an element with the role of a
+/// button.
+pub(crate) fn on_activation_key(
+    dispatch: &Callback<Action>,
+    action: Action,
+) -> Callback<KeyboardEvent> {
+    filter_map_event(dispatch, move |event: KeyboardEvent| {
+        matches!(&*event.key(), "Enter" | " ").then(|| {
+            event.prevent_default();
+            event.stop_propagation();
+            action.clone()
+        })
+    })
+}

@@ -33,7 +33,7 @@ pub(crate) fn pane(props: &Props<LogsVm>, redraw: Redraw) -> Html {
     html! {
         <div class={classes!("logs", format!("zoom-{}", geometry.zoom), format!("font-{}", geometry.font))} role="group" aria-label={vm.label.clone()}>
             { memo((), hatches::hatches) }
-            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
+            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, asks_index, dispatch: props.dispatch.clone() }, ruler::ruler) }
             <div class="logs__field">
                 { redraw.part(Part::Messages, connectors(&vm.messages)) }
                 <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>

@@ -3,7 +3,7 @@
 use super::button::Button;
 use super::props::Props;
 use super::rich_text::rich_text;
-use model::action::{Action, Command, Run};
+use model::action::{Action, Command, Run, Time};
 use model::i18n::{Locale, keys};
 use model::view_model::narration::{NarrationVm, Offer};
 use model::view_model::rich_text::Segment;
@@ -15,11 +15,13 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
     html! {
         <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text(keys::STORY_TITLE)}>
             <h2 class="hidden">{ props.text(keys::STORY_TITLE) }</h2>
+            { for vm.before.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ rich_text(report) }</p> }) }
             <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
-            { for vm.also.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
+            { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
+            if let Some(caption) = &vm.caption { <p class="why scenario-caption" data-name="caption">{ caption.clone() }</p> }
             if !vm.next.is_empty() {
                 <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
             }
@@ -37,6 +39,18 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
             locale.get(keys::COMPARE_OFFER),
             "›",
             Run::CompareStrategies,
+        ),
+        Offer::CauseRejection => Button::new(
+            "offer-rejection",
+            locale.get(keys::REJECTION_CAUSE),
+            "›",
+            Command::CauseRejection,
+        ),
+        Offer::SkipToRejection => Button::new(
+            "skip-to-rejection",
+            locale.get(keys::REJECTION_SKIP),
+            "›",
+            Time::SkipToRejection,
         ),
         Offer::Heal => Button::new("heal", locale.get(keys::DEED_HEAL), "H", Command::Heal),
     };

@@ -155,6 +155,7 @@ impl Store {
     pub(super) fn reduce_time(&mut self, time: Time) -> bool {
         if !matches!(time, Time::Elapsed(_)) {
             self.view.notices.expire();
+            self.selection.expanded = None;
             self.playback.seek_target = match time {
                 Time::Seek(position) => Some(position),
                 _ => None,
@@ -173,6 +174,7 @@ impl Store {
             Time::NextMatch => self.player().seek_match(Direction::Next),
             Time::PrevMatch => self.player().seek_match(Direction::Previous),
             Time::RunToStage { node, stage } => self.player().run_to_stage(node, stage),
+            Time::SkipToRejection => self.player().skip_to_rejection(),
             Time::SetEventFilter(filter) => self.playback.event_filter = filter,
             Time::Faster => self.playback.speed = Speed::new(exponent + 1),
             Time::Slower => self.playback.speed = Speed::new(exponent - 1),
@@ -256,7 +258,7 @@ impl Player<'_> {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
-        let headline = self.run.notable_headline(self.depth);
+        let headline = self.run.stop_headline(self.depth);
         let is_new = headline.is_some() && headline != self.playback.held_headline;
         if is_new {
             let hold_ms = HOLD_VIRTUAL_MS / self.playback.speed.factor();
@@ -419,8 +421,8 @@ impl RunState {
     }
 
     /// Returns the current step's headline if it is worth stopping for.
-    pub(crate) fn notable_headline(&self, depth: Depth) -> Option<NotableHeadline> {
-        self.describe_step(depth).notable_headline()
+    pub(crate) fn stop_headline(&self, depth: Depth) -> Option<NotableHeadline> {
+        story::stop_headline(self.lab(), self.timeline.events(), depth)
     }
 
     /// Returns the virtual time of the next recorded or scheduled step.

@@ -118,6 +118,10 @@ impl<'a> Screen<'a> {
         })
     }
 
+    pub(crate) fn is_narrow(&self) -> bool {
+        self.view.is_narrow()
+    }
+
     pub(crate) fn in_lesson(&self) -> bool {
         self.study.lesson.is_some()
     }

@@ -10,6 +10,7 @@ use crate::store::inspection::Inspector;
 use crate::store::{RunState, StudyState};
 use cluster::view::NodeView;
 use raft_core::StateType;
+use std::ops::RangeInclusive;
 
 /// What the user has selected or is pointing at.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,6 +21,8 @@ pub struct Selection {
     /// The ID of the selected message, which may no longer be in flight.
     pub message: Option<u64>,
     pub hovered: Option<Hover>,
+    /// The collapsed range of entries that the user has expanded.
+    pub expanded: Option<RangeInclusive<u64>>,
     /// The follower whose Progress is shown in detail.
     pub follower: Option<u64>,
     /// The selected field and the expanded branches of the Node tab.
@@ -74,6 +77,7 @@ impl Store {
             }
             Select::NextMessage => self.inspector().select_next_message(),
             Select::Hover(hover) => return replace(&mut self.selection.hovered, hover),
+            Select::Expand(range) => self.selection.expanded = Some(range),
             Select::Follower(follower) => self.selection.follower = follower,
             Select::Inspect(node) => {
                 self.selection
@@ -124,12 +128,13 @@ impl Selection {
     }
 
     /// Selects the leader, or no node if there is none, and marks the selection as not made by the
-    /// user. Clears the selected message and the hover.
+    /// user. Clears the selected message, the hover and the expanded range.
     pub(super) fn select_leader(&mut self, run: &RunState) {
         self.node = run.leader();
         self.is_user_selected = false;
         self.message = None;
         self.hovered = None;
+        self.expanded = None;
     }
 }
 

@@ -92,6 +92,8 @@ pub struct DiagramContext<'a> {
     /// The id of the selected message.
     pub selected_message: Option<u64>,
     pub hovered: Option<Hover>,
+    /// The collapsed range of entries that the user has expanded.
+    pub expanded: Option<RangeInclusive<Index>>,
     pub locale: Locale,
     pub depth: Depth,
     /// Whether to use large type, as on a projector.
@@ -155,6 +157,7 @@ impl<'a> DiagramContext<'a> {
             selected: store.screen().highlighted_node(),
             selected_message: store.selection.message,
             hovered: store.selection.hovered,
+            expanded: store.selection.expanded.clone(),
             locale: store.locale(),
             depth: store.screen().depth(),
             large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,

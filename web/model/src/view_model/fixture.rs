@@ -33,6 +33,7 @@ pub fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         selected: None,
         selected_message: None,
         hovered: None,
+        expanded: None,
         locale: Locale::EN,
         depth: Depth::Etcd,
         large_type: false,

@@ -1,14 +1,11 @@
 //! The legend. The line under the logs always names the markers and, if there is room, explains
-//! other symbols that are visible. The legend panel explains all of them.
+//! other common symbols. The legend panel explains all of them.
 
 use super::diagram_context::DiagramContext;
-use super::logs::{
-    Durability, LaneVm, MessageLayerVm, MessageStyle, PrefixKind, caret_names, marker_names,
-};
+use super::logs::{caret_names, marker_names};
 use super::style::proportional_width;
 use crate::i18n::{Key, args, keys};
 use crate::store::prefs::Depth;
-use std::rc::Rc;
 
 /// A symbol of the diagrams that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -194,15 +191,14 @@ const LARGE_FONT_SIZE: i32 = 16;
 /// The number of rows that fit in the legend line.
 const ROWS: usize = 2;
 
-/// The symbols that the legend line explains while they are visible, most important first. Those
-/// that have no label in the diagram come first.
+/// The symbols that the legend line explains if it has room, most important first.
 const OPTIONAL_ITEMS: [(LegendSymbol, Key); 9] = [
     (LegendSymbol::CommittedElsewhere, keys::MARKS_UNKNOWN),
     (LegendSymbol::QuorumDots, keys::MARKS_DISKS),
+    (LegendSymbol::Entry, keys::MARKS_TERM),
     (LegendSymbol::Written, keys::MARKS_WRITTEN),
     (LegendSymbol::StillUnstable, keys::MARKS_STILL_UNSTABLE),
     (LegendSymbol::RemovedEntry, keys::MARKS_LOST),
-    (LegendSymbol::Entry, keys::MARKS_TERM),
     (LegendSymbol::NoOp, keys::MARKS_EMPTY),
     (LegendSymbol::Changed, keys::MARKS_CHANGED),
     (LegendSymbol::CommitUpdate, keys::MARKS_COMMIT_UPDATE),
@@ -211,20 +207,16 @@ const OPTIONAL_ITEMS: [(LegendSymbol, Key); 9] = [
 /// The legend line under the logs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LegendLine {
-    /// The four markers, followed by other symbols that are visible.
+    /// The four markers, followed by other symbols.
     pub items: LegendItems,
-    /// Whether the markers have the first row to themselves, which keeps them from moving when
-    /// other symbols come and go. In a narrow line they need a part of the second row too.
+    /// Whether the markers have the first row to themselves. In a narrow line they need a part of
+    /// the second row too.
     pub is_split: bool,
 }
 
-/// Returns the four markers, followed by the other visible symbols that fit in `width` pixels.
-pub fn visible(
-    context: &DiagramContext,
-    lanes: &[Rc<LaneVm>],
-    messages: &MessageLayerVm,
-    width: i32,
-) -> LegendLine {
+/// Returns the four markers, followed by the other symbols that fit in `width` pixels. They do not
+/// depend on the step, so that the line does not move.
+pub fn line(context: &DiagramContext, width: i32) -> LegendLine {
     let font = if context.large_type {
         LARGE_FONT_SIZE
     } else {
@@ -251,45 +243,13 @@ pub fn visible(
     } else if rows > ROWS {
         room = 0;
     }
+    let is_in_view = |symbol| context.is_etcd_view() || symbol != LegendSymbol::StillUnstable;
     for (symbol, key) in OPTIONAL_ITEMS {
-        let is_drawn = match symbol {
-            LegendSymbol::CommitUpdate => messages
-                .markers
-                .iter()
-                .any(|marker| marker.style == MessageStyle::CommitUpdate),
-            _ => lanes.iter().any(|lane| is_in_lane(symbol, lane)),
-        };
         let text = context.locale.get(key);
-        if is_drawn && item_width(&text) <= room {
+        if is_in_view(symbol) && item_width(&text) <= room {
             room -= item_width(&text);
             items.push((symbol, text.into_owned()));
         }
     }
     LegendLine { items, is_split }
-}
-
-/// Returns whether a lane shows `symbol`, which is one of the [`OPTIONAL_ITEMS`].
-fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
-    let mut cells = lane.cells.iter();
-    match symbol {
-        LegendSymbol::Written => cells.any(|cell| cell.durability == Durability::Written),
-        LegendSymbol::StillUnstable => cells.any(|cell| cell.is_still_unstable),
-        LegendSymbol::RemovedEntry => lane
-            .removed
-            .as_ref()
-            .is_some_and(|removed| !removed.replaced),
-        LegendSymbol::CommittedElsewhere => lane
-            .prefix_bars
-            .iter()
-            .any(|bar| bar.kind == PrefixKind::CommittedElsewhere),
-        LegendSymbol::Entry => !lane.cells.is_empty(),
-        LegendSymbol::QuorumDots => !lane.dots.is_empty(),
-        LegendSymbol::Changed => lane
-            .labels
-            .iter()
-            .chain(&*lane.head.labels)
-            .any(|label| label.changed),
-        LegendSymbol::NoOp => cells.any(|cell| cell.text == "∅"),
-        _ => false,
-    }
 }

@@ -163,12 +163,7 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
             .filter(|_| geometry.has_timer)
     };
     LogsVm {
-        legend: Rc::new(legend::visible(
-            context,
-            &lanes,
-            &messages,
-            size.width as i32,
-        )),
+        legend: Rc::new(legend::line(context, size.width as i32)),
         dividers: (0..count).filter(|row| rows.starts_side(*row)).collect(),
         timers: rows.nodes.iter().map(timer).collect(),
         scrolls: geometry.scrolls(size, count),

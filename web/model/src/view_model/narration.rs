@@ -11,16 +11,26 @@ use crate::store::selection::Selection;
 use crate::view_model::Scene;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment};
+use cluster::event::{Event, MachineEvent};
+use raft_core::NodeId;
 
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NarrationVm {
+    /// The reports about what led to the headline in the same step, each with its reasons.
+    pub before: Vec<RichText>,
     pub headline: RichText,
+    /// The node that the headline is about.
+    pub subject: Option<NodeId>,
     pub explanation: RichText,
-    /// The step's other reports, each with its reasons, in the order of their events.
-    pub also: Vec<RichText>,
-    /// The headlines of those reports, for places that have no room for reasons.
+    /// The reports about what followed in the same step.
+    pub after: Vec<RichText>,
+    /// The headlines of those other reports, for places that have no room for reasons.
     pub other_headlines: Option<String>,
+    /// The headlines of all reports in order, for screen readers.
+    pub announcement: String,
+    /// The author's caption for this part of a scenario, unless it is the explanation.
+    pub caption: Option<String>,
     /// A suggestion for what to try next.
     pub next: RichText,
     /// Whether the suggestion is to step forward.
@@ -40,6 +50,10 @@ pub enum Offer {
     Fork,
     /// Compares the probe strategies on a backoff that is in progress or has just ended.
     Compare,
+    /// Causes a rejection whose hint matters, after a log repair in which no hint did.
+    CauseRejection,
+    /// Runs to the rejection that a restart has made certain.
+    SkipToRejection,
     /// Restores the links that are cut.
     Heal,
 }
@@ -81,34 +95,68 @@ pub fn narration(
             Segment::Plain(scene.text(keys::STORY_PAUSED)),
         ]);
     }
-    // A scenario's caption replaces the generated explanation, unless an invariant is violated.
-    let explanation = match super::script::caption(scene).filter(|_| !description.is_violation) {
+    // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
+    let mut caption = super::script::caption(scene).filter(|_| !description.is_violation);
+    let is_touring = scene.run.can_start_tour() || !scene.run.tour_stops.is_empty();
+    let has_missed_hint = screen.can_cause_rejection() && scene.run.has_missed_hint(&description);
+    let explanation = match caption.take_if(|_| is_touring) {
         Some(caption) => vec![Segment::Plain(caption)],
-        None if screen.can_cause_rejection() && scene.run.has_missed_hint(&description) => {
+        None if has_missed_hint => {
             let tip = Segment::Plain(scene.text(keys::REJECTION_TIP));
             let tip = vec![::story::rich_text::space(locale), tip];
             [description.render_reasons(locale), tip].concat()
         }
         None => description.render_reasons(locale),
     };
-    let also = description.also().iter();
-    let other_headlines = also.clone().map(|report| report.headline_text(locale));
+    let (before, after) = description.before_and_after();
+    let render_all =
+        |reports: &[StepDescription]| reports.iter().map(|it| it.render_report(locale)).collect();
+    let headlines = description
+        .reports_in_order()
+        .map(|it| it.headline_text(locale));
+    let others = description.also().iter().map(|it| it.headline_text(locale));
+    let headline = render(description.headline);
     let next_input = scene.run.next_recorded_input();
     NarrationVm {
-        headline: render(description.headline),
-        other_headlines: other_headlines.reduce(|all, next| format!("{all} {next}")),
-        also: also.map(|report| report.render_report(locale)).collect(),
+        before: render_all(before),
+        subject: subject(&headline),
+        headline,
+        after: render_all(after),
+        other_headlines: others.reduce(|all, next| format!("{all} {next}")),
+        announcement: Vec::from_iter(headlines).join(" "),
+        caption,
         explanation,
         next,
         suggests_step: description.suggests_step,
         offer: match () {
             () if next_input.is_some() => Some(Offer::Fork),
+            () if has_missed_hint => Some(Offer::CauseRejection),
+            () if is_at_end && restarts_behind(scene) => Some(Offer::SkipToRejection),
             () if scene.run.offers_comparison(scene.depth) => Some(Offer::Compare),
             () => (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal),
         },
         next_input_note: next_input.map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
     }
+}
+
+/// Returns the first node that a headline emphasizes.
+fn subject(headline: &RichText) -> Option<NodeId> {
+    headline.iter().find_map(|segment| match segment {
+        Segment::Strong(name) => name.strip_prefix('n')?.parse().ok(),
+        _ => None,
+    })
+}
+
+/// Returns whether the step restarts a node that lacks the entry before a leader's Next.
+fn restarts_behind(scene: Scene) -> bool {
+    scene.run.timeline.events().iter().any(|event| {
+        let Event::Machine(MachineEvent::Restarted { node, last, .. }) = *event else {
+            return false;
+        };
+        let mut rows = scene.lab().nodes().into_iter().flat_map(|it| it.progress);
+        scene.accepts_input && rows.any(|row| row.follower == node && row.next > last + 1)
+    })
 }
 
 /// Returns an instruction to select a node, if `suggestion` names a shortcut that would otherwise

@@ -9,6 +9,7 @@ use crate::view_model::Scene;
 pub use actions::ActionVm;
 
 use super::labels;
+use crate::action::Command;
 use crate::i18n::{Locale, args, keys};
 use cluster::view::NodeView;
 
@@ -76,13 +77,27 @@ fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
 /// Builds the node panel. Returns `None` if no node is selected.
 pub fn node_panel(
     scene: Scene,
+    screen: Screen,
     selection: &Selection,
     client: &ClientState,
 ) -> Option<NodePanelVm> {
     let view = selection.node.and_then(|id| scene.run.node(id))?;
+    let mut machine = Vec::new();
+    // A narrow toolbar has room only for the first action.
+    if screen.is_narrow() {
+        machine.extend(actions::primary(scene, &view).into_iter().skip(1));
+        machine.extend(screen.can_cause_rejection().then(|| ActionVm {
+            name: "cause-rejection-in-panel",
+            label: scene.text(keys::REJECTION_CAUSE),
+            title: Some(scene.text(keys::REJECTION_CAUSE_HELP)),
+            shortcut: "",
+            action: Command::CauseRejection.into(),
+        }));
+    }
+    machine.extend(actions::secondary(scene, client, &view));
     Some(NodePanelVm {
         name: labels::node(view.id),
-        machine: actions::secondary(scene, client, &view),
+        machine,
         membership: actions::describe_membership(scene, &view),
         members: actions::membership_changes(scene, selection, &view),
     })

@@ -110,7 +110,7 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
         return titles.map(|title| (String::new(), title)).collect();
     }
     let mut ahead = scene.run.timeline.clone();
-    let (mut events, mut last) = (Vec::new(), scene.run.notable_headline(scene.depth));
+    let (mut events, mut last) = (Vec::new(), scene.run.stop_headline(scene.depth));
     for _ in 0..MAX_STEPS {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;

@@ -35,11 +35,15 @@ impl Layout<'_> {
         Some(match view.panel? {
             Panel::Library => return None,
             Panel::Menu => menu::menu(&self.props(vm::menu::menu(store.scene(), &store.view))),
-            Panel::Node => node::panel(&self.props(vm::node::node_panel(
-                store.scene(),
-                &store.selection,
-                &store.client,
-            )?)),
+            Panel::Node => {
+                let vm = vm::node::node_panel(
+                    store.scene(),
+                    store.screen(),
+                    &store.selection,
+                    &store.client,
+                )?;
+                html! { <>{ node::panel(&self.props(vm)) } if view.is_narrow() { { self.edit_logs() } }</> }
+            }
             Panel::Playback => playback_controls::playback_panel(&self.props(
                 vm::playback_controls::playback_panel(store.scene(), &store.playback),
             )),

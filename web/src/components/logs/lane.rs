@@ -33,9 +33,8 @@ const DOT_PITCH: f64 = 10.0;
 const DOT_RADIUS: f64 = 3.5;
 /// The maximum radius of a quorum dot, relative to the distance between dots.
 const DOT_RADIUS_RATIO: f64 = 0.36;
-/// The distance from the top of the commit bar to the centre of the first row of dots. Rows are
-/// this much further apart than the bars.
-const DOT_ROW_GAP: i32 = 2;
+/// The distance from the top of the commit bar to the centre of the dots.
+const DOT_GAP: i32 = 2;
 
 #[derive(Clone, PartialEq)]
 struct LogProps {
@@ -113,12 +112,20 @@ fn on_entry_hover(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<Po
     })
 }
 
-/// Returns a handler that submits the clicked index if a question asks for one, and otherwise asks
-/// why the clicked entry or marker has its value.
+/// Returns a handler that expands a clicked range. It submits any other clicked index if a question
+/// asks for one, and otherwise asks why the clicked entry or marker has its value.
 fn on_log_click(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
     let lane = lane.clone();
     filter_map_event(dispatch, move |event: MouseEvent| {
-        let index = index_at(&lane, event.offset_x());
+        let x = event.offset_x();
+        let fold = lane
+            .folds
+            .iter()
+            .find(|it| (it.x..it.x + it.width).contains(&x));
+        if let Some((fold, _)) = fold.zip(clicked(&event, ".fold")) {
+            return Some(Select::Expand(fold.range.clone()).into());
+        }
+        let index = index_at(&lane, x);
         if lane.asks_index {
             return Some(Study::Answer(index?.to_string()).into());
         }
@@ -198,22 +205,20 @@ fn bracket(bracket: &BracketVm, geometry: &Geometry) -> Html {
 
 /// Renders a dot for each node that a majority needs, in a column `width` pixels wide.
 fn quorum_dots(dots: &QuorumDotsVm, width: i32, geometry: &Geometry) -> Html {
-    let BarMetrics { top, spacing, .. } = geometry.bar_metrics();
-    let row = |(row, QuorumCount { have, needed }): (usize, QuorumCount)| {
-        let step = DOT_PITCH.min(f64::from(width) / needed as f64);
-        let y = f64::from(top + DOT_ROW_GAP + row as i32 * (spacing + DOT_ROW_GAP));
-        let start = f64::from(dots.x) - step * (needed as f64 - 1.0) / 2.0;
-        (0..needed).map(move |at| {
-            let radius = DOT_RADIUS.min(step * DOT_RADIUS_RATIO).min(f64::from(top + DOT_ROW_GAP - geometry.bands.bars.top) - 1.0);
-            html! {
-                <circle class={classes!("dot", (at < have).then_some("is-full"))} cx={px(Tenths(start + step * at as f64))} cy={px(Tenths(y))} r={px(Tenths(radius))} />
-            }
-        })
-    };
+    let top = geometry.bar_metrics().top;
+    let QuorumCount { have, needed } = dots.count;
+    let step = DOT_PITCH.min(f64::from(width) / needed as f64);
+    let start = f64::from(dots.x) - step * (needed as f64 - 1.0) / 2.0;
+    let y = top + DOT_GAP;
+    let radius = DOT_RADIUS
+        .min(step * DOT_RADIUS_RATIO)
+        .min(f64::from(y - geometry.bands.bars.top) - 1.0);
     html! {
         <g class="dots" key={dots.x}>
             <title>{ &dots.title }</title>
-            { for dots.rows.iter().copied().enumerate().flat_map(row) }
+            for at in 0..needed {
+                <circle class={classes!("dot", (at < have).then_some("is-full"))} cx={px(Tenths(start + step * at as f64))} cy={px(y)} r={px(Tenths(radius))} />
+            }
         </g>
     }
 }

@@ -1,8 +1,10 @@
 //! The ruler, which shows the indexes above the columns.
 
 use super::label::label;
+use crate::components::button::on_click;
+use crate::components::handlers::on_activation_key;
 use crate::components::px::{px, view_box};
-use model::action::{Action, Study};
+use model::action::{Action, Select, Study};
 use model::view_model::logs::{Extent, FoldLabelVm, Geometry, RulerVm};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,8 +20,9 @@ const CORNER_RADIUS: i32 = 6;
 pub(super) struct RulerProps {
     pub ruler: Rc<RulerVm>,
     pub geometry: Geometry,
-    /// Receives a clicked index as the answer to a question; `None` unless a question asks for one.
-    pub answer: Option<Callback<Action>>,
+    /// Whether a clicked index answers a question.
+    pub asks_index: bool,
+    pub dispatch: Callback<Action>,
 }
 
 /// Renders the ruler.
@@ -29,8 +32,8 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
     let (width, height) = (geometry.lane_width(), geometry.ruler_height);
     let y = px(height - BASELINE_ABOVE_BOTTOM);
     html! {
-        <div class="logs__ruler" aria-hidden="true">
-            <svg class={classes!("ruler", props.answer.is_some().then_some("ruler--clickable"))} width={px(width)} height={px(height)} viewBox={view_box(width, height)} preserveAspectRatio="xMinYMid">
+        <div class="logs__ruler">
+            <svg class={classes!("ruler", props.asks_index.then_some("ruler--clickable"))} aria-hidden="true" width={px(width)} height={px(height)} viewBox={view_box(width, height)} preserveAspectRatio="xMinYMid">
                 { for ruler.headings.iter().map(label) }
                 <g transform={format!("translate({} 0)", geometry.head_width)}>
                     if let Some(Extent { x, width }) = ruler.highlighted_column {
@@ -43,17 +46,31 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
                     { for ruler.highlights.iter().map(|highlight| html! {
                         <text class={classes!("highlight__symbol", highlight.kind.class())} x={px(highlight.x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
                     }) }
-                    { for ruler.folds.iter().map(|FoldLabelVm { x, text }| html! {
-                        <text class="ruler__index" x={px(*x)} y={y.clone()}>{ text }</text>
-                    }) }
                 </g>
+            </svg>
+            <svg class="ruler__ranges" width={px(width)} height={px(height)} viewBox={view_box(width, height)} preserveAspectRatio="xMinYMid">
+                { for ruler.folds.iter().map(|fold| range_button(fold, props)) }
             </svg>
         </div>
     }
 }
 
+/// Renders the label of a collapsed range as a button that expands it.
+fn range_button(fold: &FoldLabelVm, props: &RulerProps) -> Html {
+    let (geometry, Extent { x, width }) = (&props.geometry, fold.extent);
+    let action = Action::from(Select::Expand(fold.range.clone()));
+    let height = geometry.ruler_height;
+    html! {
+        <g class="ruler__range" role="button" tabindex="0" aria-label={format!("{}: {}", fold.text, fold.action_label)} data-name="expand" transform={format!("translate({} 0)", geometry.head_width + x)}
+            onclick={on_click(&props.dispatch, action.clone())} onkeydown={on_activation_key(&props.dispatch, action)}>
+            <rect width={px(width)} height={px(height)} rx="5" />
+            <text class="ruler__index" x={px(width / 2)} y={px(height - BASELINE_ABOVE_BOTTOM)}>{ &fold.text }</text>
+        </g>
+    }
+}
+
 /// Returns a handler that submits `index` as the answer, if a question asks for an index.
 fn on_answer_click(props: &RulerProps, index: &str) -> Option<Callback<MouseEvent>> {
-    let (answer, index) = (props.answer.clone()?, index.to_owned());
-    Some(answer.reform(move |_| Action::Study(Study::Answer(index.clone()))))
+    let answer = || on_click(&props.dispatch, Study::Answer(index.to_owned()));
+    props.asks_index.then(answer)
 }

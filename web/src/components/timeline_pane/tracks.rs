@@ -1,5 +1,6 @@
 //! Renders branches as tracks under the timeline.
 use crate::components::button::on_click;
+use crate::components::handlers::on_activation_key;
 use crate::components::props::Props;
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
 use model::action::Action;
@@ -26,14 +27,7 @@ fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Htm
     let (x1, x2) = (track.left, track.right);
     let y = track.y;
     let onclick = on_click(dispatch, track.action.clone());
-    let (dispatch, action) = (dispatch.clone(), track.action.clone());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            dispatch.emit(action.clone());
-        }
-    });
+    let onkeydown = on_activation_key(dispatch, track.action.clone());
     let start = if track.forks_before_window {
         format!("M{x1} {y}l7 -5v10Z")
     } else {

@@ -5,7 +5,7 @@ use crate::i18n::{Locale, Sentence};
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
 use crate::store::{Playback, RunState};
-use cluster::event::{Event, LogEvent};
+use cluster::event::Event;
 use cluster::input::Input;
 use std::collections::VecDeque;
 use std::slice;
@@ -77,13 +77,6 @@ impl Itinerary {
 /// Returns how many times longer everything takes at `speed` than at the default speed.
 fn slowdown(speed: Speed) -> f64 {
     Speed::default().factor() / speed.factor()
-}
-
-/// Returns whether a step applies a single entry. The default step skips that, but someone who
-/// follows a proposal should see its last stage.
-fn applies_one_entry(events: &[Event]) -> bool {
-    let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
-    events.iter().filter(is_applied).count() == 1
 }
 
 impl Player<'_> {
@@ -204,23 +197,22 @@ impl RunState {
         is_done: &dyn Fn(&Lab) -> bool,
     ) -> Itinerary {
         let (mut lab, mut stops) = (self.lab().clone(), VecDeque::new());
-        let (mut previous, mut previous_ms) = (self.notable_headline(depth), lab.now_ms());
+        let (mut previous, mut previous_ms) = (self.stop_headline(depth), lab.now_ms());
         let mut is_in_focus = focus == Focus::Everything;
         for steps in 1..=MAX_STEPS {
             if lab.peek().is_none() {
                 break;
             }
             let events = lab.apply(&Input::Next);
-            let description = story::describe_step(&lab, &events, depth);
-            let headline = description.notable_headline();
+            let headline = story::stop_headline(&lab, &events, depth);
             let is_new = headline.is_some() && headline != previous;
             let is_last = is_done(&lab) || steps == MAX_STEPS;
-            let is_apply = description.headline == Sentence::Applies && applies_one_entry(&events);
-            is_in_focus |= matches!(
-                description.headline,
-                Sentence::ProbeSent | Sentence::TooShort | Sentence::RefusesAppend
-            );
-            if is_last || is_in_focus && (is_new || is_apply) {
+            is_in_focus = is_in_focus
+                || matches!(
+                    story::describe_step(&lab, &events, depth).headline,
+                    Sentence::ProbeSent | Sentence::TooShort | Sentence::RefusesAppend
+                );
+            if is_last || is_in_focus && is_new {
                 stops.push_back(GuidedStop {
                     position: self.position() + steps,
                     travel_ms: (lab.now_ms() - previous_ms) as f64,

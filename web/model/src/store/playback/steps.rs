@@ -6,7 +6,7 @@ use crate::store::past::{Past, Step};
 use crate::store::player::Player;
 use crate::store::prefs::{Depth, StopAt};
 use crate::store::{RunState, Store};
-use cluster::event::{Event, NodeEvent};
+use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
 use timeline::{Direction, INPUT_LIMIT, Stop};
@@ -183,6 +183,22 @@ impl Player<'_> {
         self.notices.inform(keys::NOTICE_STAGE_FAR, args);
     }
 
+    /// Pauses and runs until a follower rejects a `MsgApp`. Shows a notice if none does.
+    pub(super) fn skip_to_rejection(&mut self) {
+        self.start_clock();
+        self.seek(usize::MAX);
+        let is_rejection =
+            |event: &Event| matches!(event, Event::Log(LogEvent::AppRejected { .. }));
+        if !self
+            .run
+            .timeline
+            .search(|events| events.iter().any(is_rejection))
+        {
+            self.notify_nothing_found();
+        }
+        self.show_position();
+    }
+
     /// Shows a notice that explains why a step forward found nothing to stop at.
     pub(super) fn notify_nothing_found(&mut self) {
         if self.run.timeline.position() >= INPUT_LIMIT {
@@ -258,14 +274,14 @@ impl RunState {
     /// event after [`IDLE_STEP_MS`], so that a cluster that only waits does not run far ahead.
     /// Searches a copy of the timeline, because the steps after that position must not be recorded.
     fn next_headline_position(&self, depth: Depth) -> usize {
-        let before = self.notable_headline(depth);
+        let before = self.stop_headline(depth);
         let idle_end_ms = self.lab().now_ms() + IDLE_STEP_MS;
         let (mut ahead, mut idle_stop) = (self.timeline.clone(), None);
         for _ in 0..MAX_EVENTS_PER_STEP {
             if !ahead.step_until(Stop::Event) {
                 return ahead.position();
             }
-            let headline = story::notable_headline(ahead.lab(), ahead.events(), depth);
+            let headline = story::stop_headline(ahead.lab(), ahead.events(), depth);
             if headline.is_some() && headline != before {
                 return ahead.position();
             }
@@ -279,7 +295,7 @@ impl RunState {
     /// Returns the position at which the previous headline first appeared. If none is near, returns
     /// that of the last event before [`IDLE_STEP_MS`], as a step forward would.
     fn previous_headline_position(&self, depth: Depth) -> usize {
-        let (timeline, current) = (&self.timeline, self.notable_headline(depth));
+        let (timeline, current) = (&self.timeline, self.stop_headline(depth));
         let is_event = |position: &usize| Stop::Event.matches(&timeline.summary_at(*position));
         let events = (1..self.position()).rev().filter(is_event);
         let mut events = Vec::from_iter(events.take(MAX_EVENTS_PER_STEP));
@@ -288,7 +304,7 @@ impl RunState {
         let mut headlines = events.rchunks(EVENTS_PER_REPLAY).flat_map(|positions| {
             let mut found = Vec::new();
             past.visit(positions, &mut |position, lab, events| {
-                let headline = story::notable_headline(lab, events, depth);
+                let headline = story::stop_headline(lab, events, depth);
                 found.extend(
                     headline
                         .filter(|it| Some(it) != current.as_ref())

@@ -39,7 +39,8 @@ impl RunState {
             first_event =
                 first_event.or_else(|| self.describe_step(depth).is_event.then_some(position));
             let headline = self
-                .notable_headline(depth)
+                .describe_step(depth)
+                .notable_headline()
                 .filter(|headline| last_headline.as_ref() != Some(headline));
             if let Some(headline) =
                 headline.filter(|headline| !headline.is_routine() || caption != last_caption)

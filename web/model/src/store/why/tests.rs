@@ -193,7 +193,7 @@ fn next_goes_back_to_the_heartbeat_after_the_heal() {
         ^ MsgAppResp Reject RejectHint 4 LogTerm 2 | msgsAfterAppend 0.382 s | Ready 0.383 s | Send 0.384 s | Step now
         0.382 s n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 4.
         ^ MsgApp Index 5 LogTerm 3 Entries [6–7]
-        0.333 s n1 sendAppend
+        0.333 s n1 sendAppend n3’s MsgHeartbeatResp resumes n1’s paused replication.
         ^ MsgHeartbeatResp
         0.275 s n3 handleHeartbeat n3 follows n1 in term 4.
         ^ MsgHeartbeat
@@ -376,7 +376,7 @@ fn an_entry_that_arrives_late_names_the_restart_and_the_step_that_created_it() {
         ^ MsgAppResp Reject RejectHint 1 LogTerm 1
         event 111 n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 1.
         ^ MsgApp Index 2 LogTerm 1 Commit 2
-        event 107 n1 sendAppend
+        event 107 n1 sendAppend n3’s MsgHeartbeatResp makes n1 check on that follower’s log.
         ^ MsgHeartbeatResp
         event 97 n3 handleHeartbeat n3 learns that the no-op entry is committed.
         : event 63 n1 appendEntry n1 appends x=1 to its log as entry 2. This step created entry 2.

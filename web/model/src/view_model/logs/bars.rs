@@ -46,15 +46,21 @@ impl UnderLog<'_> {
             .filter(|_| row == 0)
             .unwrap_or(solid_end);
         let width = draft.place(0, line.y, line.font).extent.width;
-        let after_bars = if solid_end + width + MIN_VISIBLE_BAR <= dashed_end {
+        let dots = self.dots.iter().filter(|_| row == 0);
+        let half_column = columns.column_width / 2;
+        let dashes_allow =
+            dashed_end == solid_end || solid_end + width + MIN_VISIBLE_BAR <= dashed_end;
+        let dots_allow = dots
+            .clone()
+            .all(|it| solid_end + width <= it.x - half_column);
+        let left = if dashes_allow && dots_allow {
             solid_end
+        } else if columns.right(0) + MIN_VISIBLE_BAR + width <= solid_end {
+            // What follows the bar is too short to be covered, so the label ends with the bar.
+            solid_end - width - CELL_GAP / 2
         } else {
-            dashed_end
+            dots.fold(dashed_end, |left, it| left.max(it.x + half_column))
         };
-        let dots = self.dots.iter().filter(|dots| dots.rows.len() > row);
-        let left = dots.fold(after_bars, |left, dots| {
-            left.max(dots.x + columns.column_width / 2)
-        });
         draft = draft.at(Align::Start, left);
         let mut label = Line { left, ..line }
             .pack(std::slice::from_ref(&draft))

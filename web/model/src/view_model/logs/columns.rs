@@ -1,7 +1,9 @@
 //! The columns of the logs: which indexes get a column, which ranges are folded, and where each is
 //! placed. All lanes share the columns, so an index has the same x coordinate in every log.
-use super::Extent;
+use super::lane::FONT_SIZE;
+use super::{CELL_GAP, Extent};
 use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::style::text_width;
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{LogView, NodeView};
 use raft_core::{Index, MessageType};
@@ -19,6 +21,10 @@ const COLUMN_GROUP: Index = 4;
 const MIN_SPARE_COLUMN: i32 = 46;
 /// Even the narrowest pane is laid out for this many columns.
 const MIN_VISIBLE_COLUMNS: i32 = 3;
+/// A folded range is widened for its label only as far as this many of them fit in the pane.
+const MIN_RANGES_PER_PANE: i32 = 5;
+/// Labels for higher indexes would take the room of the entries, so only a tooltip has them.
+const MAX_LABELLED_INDEX: Index = 999;
 /// The number of truncated entries that get priority for a column.
 const MAX_TRUNCATED_COLUMNS: usize = 3;
 
@@ -61,6 +67,14 @@ impl Columns {
     pub(super) fn choose(context: &DiagramContext, width: i32, widths: ColumnWidths) -> Self {
         let available = (width - GUTTER - RIGHT_MARGIN).max(widths.min * MIN_VISIBLE_COLUMNS);
         let end = last_needed_index(context);
+        let widest_range = format!("{0}–{0}", end.min(MAX_LABELLED_INDEX));
+        let widest_range = text_width(&widest_range, FONT_SIZE) + CELL_GAP;
+        let widths = ColumnWidths {
+            fold: widths
+                .fold
+                .max(widest_range.min(available / MIN_RANGES_PER_PANE)),
+            ..widths
+        };
         let reserved = reserved_columns(end, available, widths);
         let fits = (available / widths.min) as Index;
         let tight = ColumnWidths {
@@ -314,8 +328,8 @@ fn event_indexes(event: &LogEvent) -> Vec<Index> {
     }
 }
 
-/// Chooses the indexes that get a column in `available` pixels: first the important ones, then as
-/// many as fit from the end of the logs.
+/// Chooses the indexes that get a column in `available` pixels: first those that the user has
+/// expanded, then the important ones, then as many as fit from the end of the logs.
 fn choose_indexes(
     context: &DiagramContext,
     end: Index,
@@ -334,6 +348,11 @@ fn choose_indexes(
             chosen = candidate;
         }
     };
+    // The rest of an expanded range stays folded, so that another click continues there.
+    let expanded = context.expanded.clone().into_iter().flatten();
+    expanded
+        .take((available / widths.min) as usize)
+        .for_each(&mut add);
     indexes_by_priority(context).into_iter().for_each(&mut add);
     let snapshots = context.nodes.iter().map(|node| node.log.snapshot.0);
     let compacted = snapshots.min().unwrap_or(0);

@@ -4,7 +4,7 @@ use super::bands::ProgressLayout;
 use super::label::{Draft, LabelStyle, LabelVm};
 use super::progress::{ShownProgress, block_lines, progress_text};
 use super::{HeadVm, Layout};
-use crate::i18n::{Key, args, keys};
+use crate::i18n::{Key, args, keys, role_key};
 use crate::store::why::Variable;
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
@@ -31,7 +31,42 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
     })
 }
 
-/// Returns the line under the role. It has the term, and as much of a vote or a fault as fits.
+/// Returns the long and the short name for the voters that `node` belongs to, if the leader is in a
+/// joint configuration. Without a leader, the node's own configuration counts.
+fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<[Key; 2]> {
+    let config = &context.leaders().first().copied().unwrap_or(node).config;
+    match [&config.voters, &config.voters_outgoing].map(|half| half.contains(&node.id)) {
+        _ if config.voters_outgoing.is_empty() => None,
+        [true, true] => Some([
+            keys::PICTURE_HEAD_BOTH_VOTER,
+            keys::PICTURE_HEAD_BOTH_VOTER_SHORT,
+        ]),
+        [true, false] => Some([
+            keys::PICTURE_HEAD_NEW_VOTER,
+            keys::PICTURE_HEAD_NEW_VOTER_SHORT,
+        ]),
+        [false, true] => Some([
+            keys::PICTURE_HEAD_OLD_VOTER,
+            keys::PICTURE_HEAD_OLD_VOTER_SHORT,
+        ]),
+        [false, false] => None,
+    }
+}
+
+/// Returns the name of a node's role. A new member is not in its own configuration until it has
+/// caught up, but the leader already counts it.
+fn role_label(context: &DiagramContext, node: &NodeView) -> String {
+    let leader = context.leaders().first().copied();
+    let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, node.id));
+    context.text(match (role_key(node), progress) {
+        (keys::ROLE_OUTSIDE, Some(progress)) if progress.is_learner => keys::ROLE_LEARNER,
+        (keys::ROLE_OUTSIDE, Some(_)) => keys::ROLE_FOLLOWER,
+        (key, _) => key,
+    })
+}
+
+/// Returns the line under the role. It has the term, and as much of a vote, a fault or the node's
+/// place in a joint configuration as fits.
 fn detail(layout: &Layout, node: &NodeView, role: RoleStyle) -> String {
     let (context, geometry) = (layout.context, layout.geometry);
     let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
@@ -56,10 +91,13 @@ fn detail(layout: &Layout, node: &NodeView, role: RoleStyle) -> String {
             let keys = [keys::PICTURE_HEAD_VOTED, keys::PICTURE_HEAD_VOTED_SHORT];
             keys.map(|key| context.fill(key, args![vote = node.vote]))
         }
-        _ if node.isolated && node.up && geometry.progress == ProgressLayout::Block => {
-            return context.fill(keys::PICTURE_HEAD_ISOLATED, args![term]);
-        }
-        _ => return term,
+        _ => match joint_half(context, node) {
+            Some(keys) => keys.map(|key| context.text(key)),
+            None if node.isolated && node.up && geometry.progress == ProgressLayout::Block => {
+                return context.fill(keys::PICTURE_HEAD_ISOLATED, args![term]);
+            }
+            None => return term,
+        },
     };
     let texts = [format!("{term} · {long}"), format!("{term} · {short}")];
     let fits = |text: &String| proportional_width(text, geometry.font) <= geometry.name_width;
@@ -71,7 +109,7 @@ fn detail(layout: &Layout, node: &NodeView, role: RoleStyle) -> String {
 
 /// Builds the head of a lane, which shows the node's badge, role and term.
 pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProgress>) -> HeadVm {
-    let (context, locale) = (layout.context, layout.context.locale);
+    let context = layout.context;
     let role = RoleStyle::new(node.up, node.role);
     let changed = |changed_node: fn(&Event) -> Option<u64>| {
         let mut nodes = context.events.iter().filter_map(changed_node);
@@ -80,7 +118,7 @@ pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProg
     HeadVm {
         name: format!("n{}", node.id),
         role,
-        role_label: labels::role(locale, node),
+        role_label: role_label(context, node),
         hue: hue(node.term),
         detail: detail(layout, node, role),
         labels: Rc::new(match progress {

@@ -21,13 +21,14 @@ use super::{dots, screen_reader, step_effects};
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
+use crate::view_model::labels;
 use crate::view_model::style::{hue, text_width};
 use cluster::view::{Durability, EntryView, NodeView, StorageView};
 use inspector::fields::entry_label;
 use raft_core::Index;
 
 /// The largest font size of the label of a snapshot or a fold.
-const FONT_SIZE: i32 = 13;
+pub(super) const FONT_SIZE: i32 = 13;
 /// The value of a no-op entry in a cell of the etcd view that is wide enough for it.
 pub const NO_OP: &str = "no-op";
 /// The width of [`NO_OP`], which is set in a small font.
@@ -69,7 +70,7 @@ pub(super) fn lane(
         .expanded()
         .flat_map(|span| context.entries.in_range(node.id, span.first..=span.last));
     let entries: Vec<EntryView> = entries.collect();
-    let lane = LaneVm {
+    let mut lane = LaneVm {
         id: node.id,
         head: head(layout, node, progress.as_ref()),
         is_cut_off: layout.rows.is_cut_off(row),
@@ -113,7 +114,24 @@ pub(super) fn lane(
         summary: screen_reader::summary(context, node),
         table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &entries)),
     };
+    keep_one_emphasis(&mut lane);
     (lane, band.markers)
+}
+
+/// Leaves each cell one emphasis: that of a lesson or a rejection, else that of a change, else that
+/// of the open tab.
+fn keep_one_emphasis(lane: &mut LaneVm) {
+    let width = lane.column_width;
+    let column = |x| Extent { x, width };
+    let highlights = lane.highlights.iter().map(|it| column(it.x));
+    let mut taken = Vec::from_iter(highlights.chain(lane.outlines.iter().map(|it| it.extent)));
+    for cell in &mut lane.cells {
+        cell.highlighted &= !taken.iter().any(|it| it.contains(column(cell.x).centre()));
+    }
+    let changed = lane.cells.iter().filter(|cell| cell.highlighted);
+    taken.extend(changed.map(|cell| column(cell.x)));
+    lane.inspected
+        .retain(|inspected| !taken.iter().any(|it| inspected.contains(it.centre())));
 }
 
 /// Returns the columns of the entries that the open tab refers to, as far as the pane has columns.
@@ -163,11 +181,20 @@ fn stale_note(
     })
 }
 
-/// Returns the remarks that a lane shows if its messages leave room: the messages that wait to
-/// be sent, and the side of a partition.
+/// Returns the remarks that a lane shows if its messages leave room: the voters of a joint
+/// configuration, a snapshot beyond the compacted entries, the messages that wait to be sent, and
+/// the side of a partition.
 fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
     let (context, node) = (layout.context, layout.rows.nodes[row]);
-    let mut remarks = Vec::new();
+    let joint = dots::joint_texts(context, node);
+    let joint = joint.map(|texts| Draft::new(LabelStyle::Value, texts).at(Align::Start, GUTTER));
+    let mut remarks = Vec::from_iter(joint);
+    let snapshot = snapshot_index(node);
+    if snapshot > node.log.snapshot.0 {
+        let text = context.fill(keys::PICTURE_LOGS_SNAPSHOT_AT, args![snapshot]);
+        let draft = Draft::new(LabelStyle::Caption, [format!("{text} ↑")]);
+        remarks.push(draft.at(Align::End, layout.columns.right(snapshot)));
+    }
     if context.is_etcd_view()
         && (has_progress || !shows_ready(layout, node))
         && let Some(texts) = compact_work_texts(context, node)
@@ -186,6 +213,14 @@ fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
     remarks
 }
 
+/// Returns the index of a node's latest snapshot. The node keeps some entries that it covers, for
+/// followers that are a little behind.
+fn snapshot_index(node: &NodeView) -> Index {
+    let files = node.host.snapshots.iter().map(|file| file.index);
+    let installed = files.filter(|file| *file <= node.log.machine);
+    installed.max().unwrap_or(0)
+}
+
 /// Returns the block that replaces a node's compacted entries, with the longest label that fits.
 fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Option<SnapshotVm> {
     let (index, term) = node.log.snapshot;
@@ -193,12 +228,7 @@ fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Opt
         return None;
     }
     let (x, width) = (GUTTER, columns.right(index) - GUTTER);
-    // A node keeps some entries that its snapshot covers, for followers that are a little behind.
-    let files = node.host.snapshots.iter().map(|file| file.index);
-    let snapshot = files
-        .filter(|file| *file <= node.log.machine)
-        .max()
-        .unwrap_or(0);
+    let snapshot = snapshot_index(node);
     let keys = if snapshot > index {
         [
             keys::PICTURE_LOGS_COMPACTED,
@@ -254,14 +284,15 @@ fn fold(
         x,
         width,
         runs,
-        text: fold_label(last - first + 1, width),
+        range: span.first..=span.last,
+        text: fold_label(first, last, width),
         title: context.fill(keys::PICTURE_LOGS_FOLD_TITLE, args![first, last]),
     })
 }
 
-/// Returns the number of folded entries between ellipses, or one ellipsis if that does not fit.
-pub(super) fn fold_label(count: Index, width: i32) -> String {
-    let text = format!("…{count}…");
+/// Returns the range of folded entries, or an ellipsis if that does not fit.
+pub(super) fn fold_label(first: Index, last: Index, width: i32) -> String {
+    let text = labels::range((first, last));
     if text_width(&text, FONT_SIZE) <= width {
         text
     } else {

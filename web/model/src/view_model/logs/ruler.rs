@@ -42,14 +42,16 @@ pub(super) fn ruler(layout: &Layout) -> RulerVm {
         highlighted: highlighted == Some(index),
     });
     let folds = columns.folded().map(|span| {
-        let count = span.last - span.first + 1;
-        let text = fold_label(
-            count,
-            span.width - (label_width - columns.column_width).max(0),
-        );
+        let (first, last) = (span.first, span.last);
         FoldLabelVm {
-            x: span.x + span.width / 2,
-            text,
+            extent: columns.extent(first, last),
+            range: first..=last,
+            action_label: context.fill(keys::PICTURE_LOGS_EXPAND, args![first, last]),
+            text: fold_label(
+                first,
+                last,
+                span.width - (label_width - columns.column_width).max(0),
+            ),
         }
     });
     RulerVm {

@@ -1,5 +1,6 @@
 //! Tests of the logs pane at key positions of real runs.
 mod labels;
+mod legibility;
 mod messages;
 mod rejection;
 mod sizing;

@@ -6,6 +6,7 @@ use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::legend::LegendLine;
 use crate::view_model::style::{Hue, RoleStyle};
 pub use cluster::view::Durability;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// A position in pixels.
@@ -144,8 +145,7 @@ pub struct ConnectorVm {
 pub struct QuorumDotsVm {
     /// The centre of the column.
     pub x: i32,
-    /// One row of dots for each majority. Joint consensus has two.
-    pub rows: Vec<QuorumCount>,
+    pub count: QuorumCount,
     pub title: String,
 }
 
@@ -189,8 +189,10 @@ pub struct HighlightVm {
 /// The label of a folded range on the ruler.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoldLabelVm {
-    /// The centre of the range.
-    pub x: i32,
+    pub extent: Extent,
+    pub range: RangeInclusive<u64>,
+    /// The accessible name of the button that expands the range.
+    pub action_label: String,
     pub text: String,
 }
 
@@ -287,6 +289,8 @@ pub struct FoldVm {
     pub width: i32,
     /// The runs of consecutive entries with the same term.
     pub runs: Vec<TermRunVm>,
+    /// The indexes that a click expands.
+    pub range: RangeInclusive<u64>,
     /// The number of hidden entries.
     pub text: String,
     /// The tooltip.

@@ -68,6 +68,10 @@ fn follows_a_value_to_the_disks() {
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n3 sends x=1 to n1, n2. | Press → to see the next step.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. The leader sends an empty MsgApp with Index 2. The response will show whether n2 has that entry.
+            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. The leader sends an empty MsgApp with Index 2. The response will show whether n1 has that entry.
+            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n2 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
             n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n2 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n2 now. Select n2 before you press C.
@@ -78,7 +82,7 @@ fn follows_a_value_to_the_disks() {
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
             n1 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
-            n1 has persisted x=1 and can send its acknowledgement. | The data is persisted on 3 of 3 voters; a commit needs 2. | Press → to see the next step.
+            n1 has persisted x=1 and can send its acknowledgement. | The data is already committed. | Press → to see the next step.
             x=1 is on 3 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
     );
 }
@@ -91,14 +95,14 @@ fn a_crash_names_what_is_lost() {
     assert_text(
         narrate_steps(&mut store, 40),
         expect![[r#"
-            n3 crashes and loses x=1. | The data was not on disk yet, and no other node has a copy. | Press R to restart n3.
+            n3 crashes and loses x=1. | The data was not on disk yet, and no other node has a copy. It was the leader in term 1. | Press R to restart n3.
             n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1’s MsgVote does not reach n3. | n3 is not running.
             n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (last index 1, term 1). The voter persists its vote before it responds.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
-            n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its own term also commits all earlier ones. | Press → to follow the no-op entry.
+            n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its own term also commits all earlier ones. Each Progress starts in Probe and pauses after one MsgApp. | Press → to follow the no-op entry.
             n1 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
             n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
             n1 has persisted the no-op entry of term 2. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
@@ -126,7 +130,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
     assert_text(
         narrate_steps(&mut store, 45),
         expect![[r#"
-            The no-op entry of term 8 is on 0 of 7 disks. | As the leader in term 8, n1 must find where each follower's log diverges from its own. | Press → to see the next step.
+            The no-op entry of term 8 is on 0 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 6. | Press → to see the next step.
             n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now.
             n1 has persisted the no-op entry of term 8. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
@@ -189,9 +193,9 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
             n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot exchange messages with a quorum. | Press P to propose a value to the isolated leader.
             n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3, n4, n5 with MsgVote. | Press → to follow the election.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
-            n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
+            n1 moves n2’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
             n1 knows that the no-op entry of term 2 is committed. | 3 of 5 voters have acknowledged it: n1, n2, n4.
-            n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
+            n1 moves n5’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
             n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
             n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
             n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.

@@ -1,13 +1,14 @@
 //! The axis of the timeline: the window of visible events, and the x coordinate of each position.
 use super::TimelineOptions;
+use super::drawing::is_crowded;
 use timeline::{StepSummaries, Timeline};
 
 /// The space for the names of the nodes.
 const NAME_WIDTH: i32 = 26;
 /// A shorter timeline shows no names.
 pub(super) const MIN_HEIGHT_FOR_NAMES: i32 = 60;
-/// The space for the names if there is a lane of client requests.
-const NAME_WIDTH_WITH_CLIENT: i32 = 46;
+/// The space for the name of the lane of client requests, or for two columns of names.
+const WIDE_NAME_WIDTH: i32 = 46;
 /// The space after the axis, and before it if there are no names.
 const MARGIN: i32 = 8;
 /// The minimum width of an event. If not all events fit, a window around the current one is shown.
@@ -63,7 +64,7 @@ impl Axis {
         let has_requests = options.tall && timeline.chronicle().requests().next().is_some();
         let left = match height {
             ..MIN_HEIGHT_FOR_NAMES => MARGIN,
-            _ if has_requests => NAME_WIDTH_WITH_CLIENT,
+            _ if has_requests || is_crowded(timeline.chronicle(), options) => WIDE_NAME_WIDTH,
             _ => NAME_WIDTH,
         };
         let max_right = (width - MARGIN).max(left + MIN_AXIS_WIDTH);

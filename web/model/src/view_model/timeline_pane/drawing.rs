@@ -49,7 +49,7 @@ const TICK_OVERHANG: i32 = 3;
 /// The length of the vertical line at a violation.
 const VIOLATION_LINE_HEIGHT: i32 = 400;
 /// The height that a lane's name needs.
-const NAME_HEIGHT: i32 = 11;
+const NAME_HEIGHT: i32 = 12;
 /// With more nodes, the small timeline has only rejections, because other lines would hide them.
 const MAX_NODES_WITH_MESSAGES: usize = 4;
 /// The space above the first lane, for the handle of the cursor.
@@ -96,6 +96,11 @@ pub(super) fn draw(
     }
 }
 
+/// Returns whether the timeline is too small for the messages of all nodes.
+pub(super) fn is_crowded(chronicle: &Chronicle, options: TimelineOptions) -> bool {
+    !options.tall && chronicle.nodes().count() > MAX_NODES_WITH_MESSAGES
+}
+
 /// The vertical layout of the lanes.
 struct LaneLayout {
     ids: Vec<NodeId>,
@@ -104,8 +109,6 @@ struct LaneLayout {
     /// The height of a leader's band.
     band_height: i32,
     has_names: bool,
-    /// If the lanes are close together, only one in this many has a name.
-    stride: usize,
     /// The lane of client requests, if it is shown.
     client_lane: Option<ClientLane>,
 }
@@ -128,7 +131,6 @@ impl LaneLayout {
             pitch,
             band_height: (pitch * 3 / 4).clamp(MIN_BAND_HEIGHT, MAX_BAND_HEIGHT),
             has_names: bottom >= MIN_HEIGHT_FOR_NAMES,
-            stride: (NAME_HEIGHT / pitch) as usize + 1,
         }
     }
 
@@ -165,7 +167,8 @@ fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> La
     LaneVm {
         y: rows.y(id).unwrap_or(TOP_MARGIN),
         height: rows.band_height,
-        name: if rows.has_names && row.is_multiple_of(rows.stride) {
+        is_name_staggered: rows.pitch < NAME_HEIGHT && row % 2 == 1,
+        name: if rows.has_names {
             format!("n{id}")
         } else {
             String::new()
@@ -182,7 +185,7 @@ fn visible_messages(
     locale: Locale,
     options: TimelineOptions,
 ) -> (Vec<Flight>, Option<String>) {
-    let is_crowded = !options.tall && chronicle.nodes().count() > MAX_NODES_WITH_MESSAGES;
+    let is_crowded = is_crowded(chronicle, options);
     let (from, to) = axis.position_range();
     let flights = chronicle.flights();
     let end_index = flights.partition_point(|flight| flight.sent <= to);
@@ -363,7 +366,7 @@ fn message_class(flight: &Flight) -> &'static str {
     }
 }
 
-/// Draws a marker for each crash, restart and violation.
+/// Draws a marker for each crash, restart, other fault and violation.
 fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Vec<PathVm> {
     let (from, to) = axis.position_range();
     let mut paths = Vec::new();
@@ -451,6 +454,11 @@ const MARKER_STYLES: &[MarkerStyle] = &[
         draw: draw_circle,
     },
     MarkerStyle {
+        kinds: EventKinds::FAULT,
+        class: "timeline-marker timeline-marker--fault",
+        draw: draw_zigzag,
+    },
+    MarkerStyle {
         kinds: EventKinds::VIOLATION,
         class: "timeline-marker timeline-marker--violation",
         draw: draw_vertical_line,
@@ -468,6 +476,10 @@ fn draw_circle(path: &mut String, x: i32, y: i32) {
 
 fn draw_cross(path: &mut String, x: i32, y: i32) {
     let _ = write!(path, "M{} {}l8 8M{} {}l8 -8", x - 4, y - 4, x - 4, y + 4);
+}
+
+fn draw_zigzag(path: &mut String, x: i32, y: i32) {
+    let _ = write!(path, "M{} {}l-4 4h4l-4 4", x + 2, y - 4);
 }
 
 fn draw_vertical_line(path: &mut String, x: i32, _: i32) {

@@ -3,6 +3,7 @@ use crate::action::{Client, Command, Run, StartAction, Time, View};
 use crate::i18n::Sentence;
 use crate::store::Store;
 use crate::store::prefs::{Depth, StopAt};
+use crate::view_model::narration::Offer;
 use cluster::input::{Input, NodeInput};
 use expect_test::expect;
 
@@ -114,6 +115,18 @@ fn crashing_the_leader_loses_the_proposal_and_ends_with_an_election() {
 }
 
 #[test]
+fn stepping_stops_at_the_sentences_that_playback_stops_at() {
+    let played = watch(&mut start_page(), StartAction::FollowProposal);
+    let mut store = start_page();
+    // The first stop is the opening, and the last is wherever the action ends.
+    for expected in played.lines().skip(1).take(played.lines().count() - 2) {
+        store.reduce(Time::Step);
+        store.watch_playback();
+        assert!(narration(&store).starts_with(expected), "{expected}");
+    }
+}
+
+#[test]
 fn each_action_plays_the_same_after_the_others_and_after_own_inputs() {
     let all = [
         StartAction::CrashLeader,
@@ -158,8 +171,8 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         let mut store = start_page();
         store.reduce(View::Depth(depth));
         store.reduce(Command::Start(StartAction::Reconnect));
-        // The first step shows n3 following the leader.
-        store.reduce(Time::Step);
+        // First n3 follows the leader. In the etcd view, its response then resumes replication.
+        store.repeat(if depth == Depth::Etcd { 2 } else { 1 }, Time::Step);
         let mut stops = Vec::new();
         for _ in 0..4 {
             store.reduce(Time::Step);
@@ -201,7 +214,7 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
         &store.playback,
         &store.selection,
     );
-    expect!["n3 follows n1 in term 2."].assert_eq(&vm.other_headlines.unwrap_or_default());
+    expect!["n3 follows n1 in term 2. n3 rejects the MsgApp: its log ends at index 1."].assert_eq(&vm.announcement);
 }
 
 #[test]
@@ -249,14 +262,14 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         store.run.has_user_input = true;
         let found = (0..500).any(|_| store.run.timeline.step() && has_tip(&store));
         assert!(found, "{fault}");
-        let explanation = crate::view_model::narration::narration(
+        let offer = crate::view_model::narration::narration(
             store.scene(),
             store.screen(),
             &store.playback,
             &store.selection,
         )
-        .explanation;
-        assert!(story::rich_text::plain(&explanation).ends_with("click Cause a rejection."));
+        .offer;
+        assert_eq!(offer, Some(Offer::CauseRejection));
         store.run.has_user_input = false;
         assert!(!has_tip(&store), "a scenario gets no advice");
         narration(&store)

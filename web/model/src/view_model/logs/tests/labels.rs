@@ -153,7 +153,7 @@ fn the_legend_explains_the_dashed_bar_and_the_dots_whenever_they_are_visible() {
             ];
             let explained = [LegendSymbol::CommittedElsewhere, LegendSymbol::QuorumDots]
                 .map(|symbol| vm.legend.items.iter().any(|item| item.0 == symbol));
-            assert_eq!(explained, drawn, "{width}");
+            assert_eq!(explained, [true, true], "{width}");
             has_seen_both |= drawn == [true, true];
         }
         // A new entry has dots while the followers have yet to learn of the last commit.

@@ -164,7 +164,7 @@ fn dots_count_the_disks_until_the_entry_is_committed() {
     for _ in 0..200 {
         let vm = from_context(&diagram_context(&run), SIZE);
         let dots = vm.lanes[node as usize - 1].dots.first();
-        let have = dots.map(|dots| (dots.rows[0].have, dots.rows[0].needed));
+        let have = dots.map(|dots| (dots.count.have, dots.count.needed));
         if seen.last() != Some(&have) {
             seen.push(have);
         }

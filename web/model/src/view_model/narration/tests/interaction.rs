@@ -94,7 +94,7 @@ fn the_other_reports_of_a_step_follow_the_headline() {
         &store.playback,
         &store.selection,
     )
-    .also;
+    .after;
     assert_eq!(also.len(), 1);
     assert!(rich_text::plain(&also[0]).contains("client"));
 }
@@ -129,4 +129,45 @@ fn the_details_of_a_rejection_name_the_terms_as_the_view_does() {
         let fields = details(store.scene()).fields;
         assert_eq!([&fields[1].name, &fields[3].name], expected);
     }
+}
+
+#[test]
+fn a_restart_that_makes_a_rejection_certain_offers_to_skip_to_it() {
+    let mut store = store(&[]);
+    store.open_script_text(
+        "cluster nodes=3\ncampaign 1\nrun until quiet\ncrash 3\npropose 1 a=1\nrun 1s\nrestart 3\n",
+    );
+    store.reduce(Time::End);
+    let vm = |store: &Store| {
+        narration(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.selection,
+        )
+    };
+    assert_eq!(vm(&store).offer, Some(Offer::SkipToRejection));
+    store.reduce(Time::SkipToRejection);
+    assert_eq!(vm(&store).subject, Some(3));
+    assert_eq!(
+        store.run.describe_step(store.screen().depth()).headline,
+        Sentence::TooShort
+    );
+}
+
+#[test]
+fn outside_a_tour_a_caption_does_not_replace_the_explanation() {
+    let store = store(&[("scenario", "joint-auto-leave"), ("step", "100")]);
+    let vm = narration(
+        store.scene(),
+        store.screen(),
+        &store.playback,
+        &store.selection,
+    );
+    let reasons = store
+        .run
+        .explain_step(store.screen().depth())
+        .render_reasons(Locale::EN);
+    assert!(vm.caption.is_some());
+    assert_eq!(vm.explanation, reasons);
 }
