@@ -138,7 +138,7 @@ fn a_lasting_fault_does_not_repeat_its_lost_messages() {
     );
     assert_eq!(
         losses("crash 3", Locale::EN, "does not reach"),
-        ["n1’s AppendEntries does not reach n3. n3 is not running."]
+        ["n1’s AppendEntries does not reach n3. n3 is down."]
     );
     assert_eq!(
         losses("isolate 1", Locale::EN, "n1’s AppendEntries does"),
