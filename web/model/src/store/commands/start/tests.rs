@@ -214,7 +214,8 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
         &store.playback,
         &store.selection,
     );
-    expect!["n3 follows n1 in term 2. n3 rejects the MsgApp: its log ends at index 1."].assert_eq(&vm.announcement);
+    expect!["n3 follows n1 in term 2. n3 rejects the MsgApp: its log ends at index 1."]
+        .assert_eq(&vm.announcement);
 }
 
 #[test]
