@@ -84,5 +84,5 @@ pub(super) fn joint_texts(context: &DiagramContext, node: &NodeView) -> Option<V
         &[keys::PICTURE_JOINT]
     };
     let keys = longer.iter().chain(&[keys::PICTURE_JOINT_SHORT]);
-    Some(keys.map(|key| context.fill(*key, &args)).collect())
+    Some(keys.map(|key| context.fill(*key, args)).collect())
 }
