@@ -3,6 +3,8 @@
 mod generate;
 mod link;
 
+#[doc(hidden)]
+pub use generate::{Random, random_logs};
 pub use link::{ExerciseLink, LinkError};
 
 use crate::{EntryFate, Puzzle, Reachability, Solution};

@@ -49,11 +49,11 @@ enum Flaw {
 }
 
 /// SplitMix64. It is written out here because a library may change its sequence.
-struct Random(u64);
+pub struct Random(pub u64);
 
 impl Random {
     /// Returns a number below `limit`, independently of the width of `usize`.
-    fn below(&mut self, limit: usize) -> usize {
+    pub fn below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut bits = self.0;
         bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -65,7 +65,8 @@ impl Random {
         range.start() + self.below(range.end() - range.start() + 1)
     }
 
-    fn one_in(&mut self, count: usize) -> bool {
+    /// Returns true once in `count` calls, on average.
+    pub fn one_in(&mut self, count: usize) -> bool {
         self.below(count) == 0
     }
 }
@@ -105,6 +106,16 @@ pub(super) fn puzzle(seed: Seed, level: Level) -> (Puzzle, Solution) {
             return (puzzle, solution);
         }
     }
+}
+
+/// Returns logs that Raft can produce on `nodes` nodes in 3 to 5 terms. Predict's practice sets are
+/// drawn from them.
+pub fn random_logs(random: &mut Random, nodes: usize) -> Vec<Vec<Term>> {
+    let size = Size {
+        nodes,
+        ..size(Level::Easy)
+    };
+    random_run(random, &size, None).0
 }
 
 /// Returns the logs after a random run, and the run. With [`Flaw::WrongLeader`], one term has an

@@ -1,0 +1,94 @@
+//! A leader's decisions on a `MsgAppResp`: the follower's `Next`, and the commit index.
+use super::step::Step;
+use crate::Misconception::{
+    CountsOldTerms, Decrements, OneAck, StaysInProbe, TrustsHint, WaitsForAck, WaitsForAll,
+};
+use crate::{Answer, Choice, Kind, Question, View};
+use cluster::insertion_sort_by_key;
+use cluster::view::{MessageView, ProgressView};
+use raft_core::ProgressState::{Probe, Replicate, Snapshot};
+use raft_core::{Index, ProbeStrategy};
+
+pub(super) fn next(step: &Step<'_>, response: &MessageView) -> Option<Question> {
+    let (before, after) = step.progress(response.from)?;
+    if response.term != step.before.term || before.state == Snapshot {
+        return None;
+    }
+    if !response.reject {
+        return next_after_acceptance(step, response, before, after);
+    }
+    if step.lab_before.probe() != ProbeStrategy::TermHint {
+        return None;
+    }
+    let (mut question, choice) = match step.view {
+        View::Etcd => (step.ask(Kind::Next, position(after)), Some(Choice::Probe)),
+        View::Paper if after.state == Probe && after.next < before.next => {
+            let mut question = step.ask(Kind::Next, Answer::at(after.next));
+            question.also_right = before.matched + 1..before.next;
+            (question, None)
+        }
+        View::Paper => return None,
+    };
+    let probe_at = |index| Answer {
+        choice,
+        index: Some(index),
+    };
+    question.consider(Decrements, probe_at(before.next - 1));
+    question.consider(TrustsHint, probe_at(response.reject_hint + 1));
+    Some(question)
+}
+
+/// Asks only if the leader sends all remaining entries, because `Next` otherwise depends on their
+/// size in bytes, which the diagram does not show.
+fn next_after_acceptance(
+    step: &Step<'_>,
+    response: &MessageView,
+    before: &ProgressView,
+    after: &ProgressView,
+) -> Option<Question> {
+    let last = step.before.log.last;
+    let starts_replicating = before.state == Probe && after.state == Replicate;
+    let sends_the_rest = response.index < last && after.next == last + 1;
+    (step.view == View::Etcd && starts_replicating && sends_the_rest).then(|| {
+        let mut question = step.ask(Kind::Next, position(after));
+        question.consider(WaitsForAck, Choice::Replicate.at(response.index + 1));
+        question.consider(StaysInProbe, Choice::Probe.at(response.index + 1));
+        question
+    })
+}
+
+fn position(progress: &ProgressView) -> Answer {
+    match progress.state {
+        Probe => Choice::Probe.at(progress.next),
+        Replicate => Choice::Replicate.at(progress.next),
+        Snapshot => Choice::Snapshot.alone(),
+    }
+}
+
+pub(super) fn commit(step: &Step<'_>, response: &MessageView) -> Option<Question> {
+    let leader = &step.before;
+    let (before, after) = step.progress(response.from)?;
+    let config = &leader.config;
+    let counts = config.voters.contains(&response.from) && config.voters_outgoing.is_empty();
+    if !counts || after.matched <= before.matched {
+        return None;
+    }
+    let mut matches = vec![response.index];
+    for progress in &leader.progress {
+        if progress.follower != response.from && config.voters.contains(&progress.follower) {
+            matches.push(progress.matched);
+        }
+    }
+    insertion_sort_by_key(&mut matches, |index| *index);
+    let (on_all, on_majority) = (matches[0], matches[(matches.len() - 1) / 2]);
+    let advance_to = |index: Index| Answer::at(index.max(leader.log.committed));
+    let if_own_term = |index| {
+        let is_own = step.term_at(leader, index) == Some(leader.term);
+        advance_to(if is_own { index } else { 0 })
+    };
+    let mut question = step.ask(Kind::Commit, Answer::at(step.after.log.committed));
+    question.consider(CountsOldTerms, advance_to(on_majority));
+    question.consider(WaitsForAll, if_own_term(on_all));
+    question.consider(OneAck, if_own_term(response.index));
+    Some(question)
+}

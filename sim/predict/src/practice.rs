@@ -1,0 +1,97 @@
+//! Practice sets: one question per misconception, generated from a seed.
+mod generate;
+mod scenario;
+
+use crate::answer::REVEALED;
+use crate::{Answer, Kind, Kinds, Misconception, Question, View};
+use cluster::insertion_sort_by_key;
+
+/// The version of the generator. Links state it, so that a later generator can take a new number
+/// and leave the sets of this one unchanged.
+pub const VERSION: u32 = 1;
+
+/// A question of a practice set, with the run that leads to it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Item {
+    /// A scenario whose run contains the deciding step.
+    pub script: String,
+    /// The timeline position after the deciding step.
+    pub step: usize,
+    /// The question to ask before that step.
+    pub question: Question,
+}
+
+/// One question for each misconception of some kinds, in random order.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PracticeSet {
+    /// The number from which the set is generated.
+    pub seed: u64,
+    /// The kinds of its questions.
+    pub kinds: Kinds,
+    /// The view in which its questions are asked.
+    pub view: View,
+    /// The questions, in the order of asking.
+    pub items: Vec<Item>,
+}
+
+/// The result of a practice set.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grade {
+    /// The number of right answers.
+    pub right: usize,
+    /// The number of questions.
+    pub count: usize,
+    /// The diagnosed misconceptions, sorted and without duplicates.
+    pub misconceptions: Vec<Misconception>,
+}
+
+impl PracticeSet {
+    /// Generates a set. The same seed and kinds always give the same set.
+    pub fn new(seed: u64, kinds: Kinds) -> Self {
+        let is_in_paper = |kind| matches!(kind, Kind::Vote | Kind::Append | Kind::Commit);
+        let view = if kinds.iter().all(is_in_paper) {
+            View::Paper
+        } else {
+            View::Etcd
+        };
+        Self {
+            seed,
+            kinds,
+            view,
+            items: generate::items(seed, kinds, view),
+        }
+    }
+
+    /// Grades the answers, which are in the order of the items. A revealed answer (`None`) and a
+    /// missing one count as wrong.
+    pub fn grade(&self, answers: &[Option<Answer>]) -> Grade {
+        let (mut right, mut misconceptions) = (0, Vec::new());
+        for (item, answer) in self.items.iter().zip(answers) {
+            let Some(answer) = *answer else { continue };
+            right += usize::from(item.question.is_right(answer));
+            let diagnosed = item.question.diagnose(answer);
+            misconceptions.extend(diagnosed.filter(|it| !misconceptions.contains(it)));
+        }
+        insertion_sort_by_key(&mut misconceptions, |it| *it);
+        Grade {
+            right,
+            count: self.items.len(),
+            misconceptions,
+        }
+    }
+
+    /// Returns the query string of a link to this set with these answers, including the `?`.
+    pub fn query(&self, answers: &[Option<Answer>]) -> String {
+        let mut query = format!("?practice={}&v={VERSION}", self.seed);
+        let mut separator = "&answers=";
+        for answer in answers {
+            query += separator;
+            query += &answer.map_or(REVEALED.to_string(), |it| it.to_string());
+            separator = ",";
+        }
+        if self.kinds != Kinds::ALL {
+            query += &format!("&predict={}", self.kinds);
+        }
+        query
+    }
+}
