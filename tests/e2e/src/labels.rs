@@ -108,7 +108,7 @@ const FIND_PROBLEMS: &str = r"
     for (let x = left + inset; x <= right - inset; x += Math.max(6, (right - left - 2 * inset) / 6)) {
       for (const y of bottom - top > 2 * inset ? [top + inset, bottom - inset] : []) {
         const stack = root.elementsFromPoint(x, y);
-        // SVG text is hit only on its glyphs. Between them, its own background would seem to cover it.
+        // SVG text is hit only on its glyphs. Between them, its background would seem to cover it.
         if (label.element instanceof SVGElement && !stack.includes(label.element)) continue;
         const above = stack.slice(0, stack.findIndex((element) => element.contains(label.element)));
         const cover = above.find((element) =>

@@ -138,7 +138,7 @@ async fn data_directories_are_compared_and_simulated() -> Result {
     page.console().await?;
     // The link opens the simulator with the members' logs.
     follow_link(&app, "[data-name=copy-link]", "data-copy").await?;
-    page.wait_for_text("[data-name=why]", "m1 has three entries")
+    page.wait_for_text("[data-name=caption]", "m1 has three entries")
         .await?;
     app.finish().await
 }
