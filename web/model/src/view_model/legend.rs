@@ -179,8 +179,12 @@ pub fn all(context: &DiagramContext) -> LegendItems {
 const ITEM_PADDING: i32 = 47;
 /// The part of [`ITEM_PADDING`] that the last item of a row does not need.
 const ITEM_GAP: i32 = 16;
-/// The width of the controls that share the line with the legend.
+/// The width of the two controls that share the line with the legend.
 const CONTROLS_WIDTH: i32 = 260;
+/// From this width of the logs, the line has a third control.
+pub const ROOMY_WIDTH: i32 = 940;
+/// The width of all three controls.
+const ROOMY_CONTROLS_WIDTH: i32 = 380;
 /// The space around the legend on a lesson card, which has no controls on that line.
 const LINE_PADDING: i32 = 36;
 /// The font size of the legend line.
@@ -226,6 +230,8 @@ pub fn line(context: &DiagramContext, width: i32) -> LegendLine {
     let mut items = markers(context);
     let reserved = if context.in_lesson {
         LINE_PADDING
+    } else if width >= ROOMY_WIDTH {
+        ROOMY_CONTROLS_WIDTH
     } else {
         CONTROLS_WIDTH
     };
