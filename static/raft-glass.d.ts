@@ -28,6 +28,14 @@ export interface Options {
   /** The cluster size in the default scenario, 1 to 9. */
   nodes?: number | string;
   probe?: 'term-hint' | 'last-index' | 'decrement';
+  /** Turns Predict on. A list such as `hint,next` limits the kinds of question, also in a practice set. */
+  predict?: boolean | string;
+  /** The seed of a practice set. */
+  practice?: number | string;
+  /** The version of the practice set, as in its result link. */
+  v?: number | string;
+  /** The answers to the practice set so far, as in its result link. */
+  answers?: string;
   depth?: 'etcd' | 'paper';
   /** The tab to open. The default is the tab of `call` or `field`, if one is set. */
   tab?: 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'safety';

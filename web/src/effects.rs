@@ -29,15 +29,14 @@ pub(crate) fn preferred_motion() -> Motion {
     }
 }
 
-/// Focuses the proposal field and selects its text. Returns `false` if there is no such field or it
-/// cannot be focused.
-pub(crate) fn focus_proposal(root: Option<Element>) -> bool {
-    let field = root.and_then(|root| root.query_selector("[data-name=value]").ok().flatten());
-    let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
-        return false;
-    };
-    field.select();
-    field.focus().is_ok()
+/// Focuses the text field with this `data-name` and returns it, if there is one that takes the
+/// focus.
+pub(crate) fn focus_field(root: Option<Element>, name: &str) -> Option<HtmlInputElement> {
+    let field = root?
+        .query_selector(&format!("[data-name={name}]"))
+        .ok()??;
+    let field: HtmlInputElement = field.dyn_into().ok()?;
+    field.focus().ok().map(|()| field)
 }
 
 /// Opens a URL in a new tab or window.

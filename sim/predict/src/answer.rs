@@ -58,7 +58,7 @@ impl Choice {
     }
 
     /// Returns the answer that consists of this choice only.
-    pub(crate) fn alone(self) -> Answer {
+    pub fn alone(self) -> Answer {
         Answer {
             choice: Some(self),
             index: None,

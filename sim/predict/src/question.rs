@@ -82,7 +82,8 @@ impl Question {
         }
     }
 
-    fn with_implied_choice(&self, given: Answer) -> Answer {
+    /// Completes an index that stands alone with the choice that it implies.
+    pub fn with_implied_choice(&self, given: Answer) -> Answer {
         match (self.kind, given.choice, given.index) {
             (Kind::Append, None, Some(index)) => Choice::Accept.at(index),
             (Kind::Send, None, Some(index)) => Choice::Append.at(index),

@@ -50,8 +50,17 @@ const REJECTION: Moment = Moment {
     ..OPENING
 };
 
+/// A question of Predict about a proposal.
+const PREDICT: Moment = Moment {
+    name: "predict",
+    query: "nodes=3&depth=etcd&predict",
+    first: "p",
+    condition: "document.querySelector('[data-name=facts]')",
+    ..OPENING
+};
+
 /// All moments, in the order of their screenshots.
-pub const ALL: [Moment; 20] = [
+pub const ALL: [Moment; 23] = [
     Moment {
         name: "start-page",
         query: "",
@@ -172,6 +181,18 @@ pub const ALL: [Moment; 20] = [
         condition: "document.querySelector('.lane.is-candidate') && document.querySelector('.message-marker')",
         ..OPENING
     },
+    PREDICT,
+    Moment {
+        name: "predict-feedback",
+        last: "@solution",
+        ..PREDICT
+    },
+    Moment {
+        name: "practice",
+        query: "practice=4711",
+        condition: "document.querySelector('[data-name=solution]')",
+        ..OPENING
+    },
     Moment {
         name: "presenting",
         query: "nodes=5",
@@ -206,11 +227,23 @@ pub fn variants() -> Vec<(Moment, String)> {
 async fn perform(page: &Page, inputs: &str) -> Result {
     for input in inputs.split_whitespace() {
         match input.strip_prefix('@') {
-            Some(name) => page.click(&format!("[data-name={name}]")).await?,
+            Some(name) => click(page, name).await?,
             None => page.keys(input).await?,
         }
     }
     Ok(())
+}
+
+/// Clicks the control with this `data-name`. A phone has some of the toolbar's under *More*.
+async fn click(page: &Page, name: &str) -> Result {
+    let control = format!("[data-name={name}]");
+    page.wait_for_element(&control).await?;
+    let is_shown = format!("return document.querySelector('{control}').checkVisibility()");
+    if page.read(&is_shown).await? {
+        return page.click(&control).await;
+    }
+    page.click("[data-name=more]").await?;
+    page.click(&format!("[data-name={name}-in-panel]")).await
 }
 
 impl Moment {

@@ -37,6 +37,7 @@ const OUTCOME: &str = "[data-name=start-outcome]";
 const TAB: &str = "[data-name=tab-panel]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
 const WHY: &str = "[data-name=why]";
+const CARD_TITLE: &str = "[data-name=card-title]";
 const CURSOR: &str = ".source__line.is-cursor";
 const TWO_LEADERS: &str = "n2 and n1 are both leaders";
 
@@ -59,8 +60,9 @@ pub const STEPS: &[Step] = &[
     InLane(1, &["Committed up to 7, applied up to 6"]),
     InLane(2, &["Match 6 → 7", "Committed up to 6"]),
     Screenshot("tour-commit", ".sheet"),
-    Forward("n2 learns that x=1 is committed"),
+    Forward("n1 applies x=1"),
     InLane(1, &["applied up to 7"]),
+    Forward("n2 learns that x=1 is committed"),
     // Propose a value
     Click("propose", "Propose to n1"),
     Shows(HEADLINE, "n1 appends x=2 to its log as entry 8"),
@@ -109,6 +111,20 @@ pub const STEPS: &[Step] = &[
     Shows("[data-field='raftLog.unstable.offset']", "5 → 3"),
     Shows("[data-field='raftLog.Storage']", "[1–4]"),
     Screenshot("tour-node", TAB),
+    // Predict a decision
+    Click("home-page", "Raftglass"),
+    Click("begin-predict", "Predict what each node does"),
+    Shows(CARD_TITLE, "You are n3. Accept or reject?"),
+    Keys("5 Enter"),
+    Shows(CARD_TITLE, "Not quite"),
+    Click("card-next", "Next"),
+    Shows(CARD_TITLE, "Which RejectHint?"),
+    Keys("4 Enter"),
+    Shows(CARD_TITLE, "Correct"),
+    Click("card-next", "Next"),
+    Shows(CARD_TITLE, "You are n1. Where is Next for n3"),
+    Screenshot("tour-predict", ".bench"),
+    Click("predict", "Predict"),
     // Crash the leader
     Click("home-page", "Raftglass"),
     Click("start-crash", "Crash the leader"),

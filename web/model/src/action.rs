@@ -35,6 +35,7 @@ pub enum Action {
     Command(Command),
     Run(Run),
     Study(Study),
+    Predict(Predict),
     View(View),
     Export(Export),
     /// The host page changed the options. If `is_new_run` is false, only the appearance and the
@@ -346,6 +347,22 @@ pub enum Study {
     DeleteProgress,
 }
 
+/// Actions for Predict. The card of a question also takes those of a lesson card, in [`Study`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Predict {
+    Toggle,
+    /// Turns Predict on, and plays the start page's rejection.
+    Start,
+    /// Opens the practice set with this seed.
+    Practice(u64),
+    /// Selects Probe or Replicate for the answer.
+    ChooseState(predict::Choice),
+    /// Plays what the diagnosed misconception would cause.
+    ShowHarm,
+    /// Compares the probe strategies on the question's backoff.
+    Compare,
+}
+
 /// Actions that change the appearance without affecting the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum View {
@@ -422,7 +439,7 @@ macro_rules! groups {
     )* };
 }
 groups!(
-    Time, Select, Code, Why, Client, Command, Run, Study, View, Export
+    Time, Select, Code, Why, Client, Command, Run, Study, Predict, View, Export
 );
 
 impl From<Input> for Action {

@@ -59,9 +59,20 @@ mod tests {
     use std::collections::BTreeSet;
     use std::path::Path;
 
-    /// The groups whose keys are derived from data at run time: the names of scenarios and paths.
-    /// Tests of the library check that each of those has its texts.
-    const DERIVED_GROUPS: [&str; 3] = ["scenario", "watch", "path"];
+    /// The groups whose keys are derived from data at run time: the names of scenarios, paths,
+    /// and Predict's kinds and misconceptions. Other tests check that each of those has its texts.
+    const DERIVED_GROUPS: &[&str] = &[
+        "scenario",
+        "watch",
+        "path",
+        "misconception",
+        "predict_answer",
+        "predict_field",
+        "predict_kind",
+        "predict_prompt",
+        "predict_rule",
+        "predict_title",
+    ];
 
     /// The compiler already rejects a key that does not exist.
     #[test]

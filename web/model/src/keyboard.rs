@@ -318,7 +318,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
                 || store.screen().source_layout().is_some()
                 || !view.notices.list().is_empty()
         }
-        Action::Study(_) => store.study.lesson.is_some(),
+        Action::Study(_) => store.study.lesson.is_some() || store.run.card.is_some(),
         Action::Client(_) | Action::Command(_) => store.screen().accepts_input(),
         _ => true,
     }

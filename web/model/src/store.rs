@@ -37,6 +37,7 @@ pub(crate) mod past;
 pub mod path;
 pub mod playback;
 pub mod player;
+pub mod predict;
 pub mod prefs;
 pub mod presentation;
 pub mod progress_changes;
@@ -70,6 +71,7 @@ use lesson_progress::LessonProgress;
 use notice::{NoticeKind, NoticeText};
 use options::Options;
 use playback::Playback;
+use predict::PredictState;
 use prefs::{Motion, Prefs};
 use run::RunState;
 use saved_run::SavedRun;
@@ -143,10 +145,15 @@ impl Store {
             revision: 0,
             effects: Vec::new(),
         };
+        store.study.predict = PredictState::new(options.predict);
         store.selection.select_leader(&store.run);
         store.player().record_step();
         if let Some(link) = &options.link {
             store.open_link(link);
+        }
+        if let Some(practice) = &options.practice {
+            store.open_practice(practice);
+            return store;
         }
         let path = options
             .path
@@ -256,7 +263,23 @@ impl Store {
     /// Applies an action, increments the revision if the state changed, and leaves the effects in
     /// the queue. Also requests the open lesson's translation if it is missing.
     pub(super) fn apply(&mut self, action: Action) {
-        let changed = match action {
+        let changed = self.reduce_on_card(&action).unwrap_or_else(|| {
+            let departure = self.departure(&action);
+            self.dispatch(action) | self.follow_run(departure)
+        });
+        self.revision += u64::from(changed);
+        if changed && self.study.lesson.is_none() && self.run.card.is_none() {
+            self.selection.follow_newer_leader(&self.run);
+        }
+        self.request_translation();
+        if self.run.comparison.is_pending() {
+            self.refresh_comparison();
+        }
+    }
+
+    /// Passes an action to the reducer of its group.
+    fn dispatch(&mut self, action: Action) -> bool {
+        match action {
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
             Action::Code(code) => self.reduce_code(code),
@@ -273,20 +296,13 @@ impl Store {
             }
             Action::Run(run) => self.reduce_run(run),
             Action::Study(study) => self.reduce_study(study),
+            Action::Predict(action) => self.reduce_predict(action),
             Action::View(view) => self.reduce_view(view),
             Action::Export(export) => self.queue_effect(Effect::Export(export)),
             Action::SetOptions {
                 options,
                 is_new_run,
             } => self.set_options(*options, is_new_run),
-        };
-        self.revision += u64::from(changed);
-        if changed && self.study.lesson.is_none() {
-            self.selection.follow_newer_leader(&self.run);
-        }
-        self.request_translation();
-        if self.run.comparison.is_pending() {
-            self.refresh_comparison();
         }
     }
 

@@ -23,6 +23,7 @@ pub mod node;
 pub mod node_tree;
 pub mod notices;
 pub mod playback_controls;
+pub mod predict;
 pub mod progress;
 pub mod puzzle;
 pub mod quorum;

@@ -41,10 +41,9 @@ impl App {
                 let text = store.study.lesson_progress.serialize();
                 download("raftglass-learned.txt", &text);
             }
-            Export::ResultLink => self.copy(
-                ctx,
-                url(store.study.result_link().ok_or(keys::NOTICE_TOO_LONG)?),
-            ),
+            Export::ResultLink => {
+                self.copy(ctx, url(&store.result_link().ok_or(keys::NOTICE_TOO_LONG)?))
+            }
             Export::OpenFullApp => {
                 effects::open_window(&url(&store.share_query().or(Err(keys::NOTICE_TOO_LONG))?))
             }

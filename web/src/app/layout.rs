@@ -10,7 +10,7 @@ mod presentation;
 mod side_panel;
 mod source;
 
-use crate::components::button::on_click;
+use crate::components::button::{Button, on_click};
 use crate::components::deferred::{Part, Redraw};
 use crate::components::focus::{Reveal, RevealLane, Subject};
 use crate::components::measured::Measured;
@@ -23,7 +23,7 @@ use crate::components::{
 };
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
-use model::action::{Action, Panel, View};
+use model::action::{Action, Panel, Study, View};
 use model::i18n::{Locale, keys};
 use model::store::Store;
 use model::store::embedding::Pane;
@@ -157,7 +157,7 @@ impl Layout<'_> {
             self.is_etcd_view().then_some("etcd-view"),
             view.panel.is_some().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
-            self.store.study.lesson.is_some().then_some("in-lesson"),
+            self.card.is_some().then_some("in-lesson"),
             self.store.screen().source_layout().map(|_| "has-source"),
             self.has_card_tabs().then_some("has-card-tabs"),
             self.has_three_columns().then_some("three-columns"),
@@ -253,6 +253,17 @@ impl Layout<'_> {
             .map_or_else(Html::default, link)
     }
 
+    /// Returns the button that returns to the card of a lesson or a question.
+    fn return_to_card(&self) -> Button {
+        let label = self.store.text(keys::PRESENT_RETURN);
+        Button::new("return-to-card", label, "", Study::ReturnToCard)
+    }
+
+    /// Renders that button while the run is away from a question of Predict.
+    fn return_to_question(&self) -> Html {
+        html! { if self.store.run.has_left_question() { <div class="card-return">{ self.return_to_card().primary(true).render(self.dispatch) }</div> } }
+    }
+
     fn notices(&self) -> Html {
         let vm = view_model::notices::notices(self.store.scene(), &self.store.view);
         memo(self.props(vm), notices::notices)
@@ -284,16 +295,16 @@ impl Layout<'_> {
 
     /// Renders the logs with the toolbar above them and the legend below.
     fn logs_section(&self) -> Html {
-        let in_lesson = self.card.is_some() && !self.is_on_goal_card();
+        let has_toolbar = self.store.screen().has_node_toolbar();
         let node_actions = self.node_actions();
         let class = classes!(
             "sheet",
-            (!in_lesson).then_some("has-toolbar"),
+            has_toolbar.then_some("has-toolbar"),
             node_actions.is_some().then_some("has-node-actions"),
         );
         html! {
             <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
-                if !in_lesson {
+                if has_toolbar {
                     <div class={self.toolbar_classes()}>
                         { self.node() }
                         if self.has_editor_in_toolbar() { { self.edit_logs() } }
@@ -317,7 +328,7 @@ impl Layout<'_> {
                 if store.screen().has_node_toolbar() && !store.view.is_small() {
                     if !self.has_editor_in_toolbar() { { self.edit_logs() } }
                     // A lesson chooses its own view.
-                    if self.card.is_none() && !self.is_legend_crowded() {
+                    if !store.screen().is_studying() && !self.is_legend_crowded() {
                         { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store.scene()), self.dispatch) }
                     }
                     <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
@@ -330,10 +341,7 @@ impl Layout<'_> {
 
     /// Renders the actions for the selected node below the logs, unless a toolbar has them.
     fn node_actions(&self) -> Option<Html> {
-        let store = self.store;
-        let has_node =
-            store.screen().accepts_input() && store.screen().highlighted_node().is_some();
-        (has_node && !store.screen().has_node_toolbar())
+        (self.store.screen().shows_node_actions())
             .then(|| html! { <div class="node-actions">{ self.node() }</div> })
     }
 
@@ -361,8 +369,8 @@ impl Layout<'_> {
 
     /// Returns whether *Edit logs* leaves no room beside the legend for the choice of view.
     fn is_legend_crowded(&self) -> bool {
-        let has_editor = self.card.is_none() && !self.has_editor_in_toolbar();
-        has_editor && self.toolbar_width() < ROOMY_TOOLBAR_WIDTH
+        let has_editor = !self.store.screen().is_studying() && !self.has_editor_in_toolbar();
+        has_editor && self.toolbar_width() < f64::from(view_model::legend::ROOMY_WIDTH)
     }
 
     /// Builds the header, which has the choice of view if that does not fit beside the legend.
@@ -409,7 +417,7 @@ impl Layout<'_> {
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
-                { memo(self.props(view_model::playback_controls::pace(self.store.scene(), &self.store.playback, &self.store.view)), playback_controls::pace) }
+                { memo(self.props(view_model::playback_controls::pace(self.store.scene(), self.store.screen(), &self.store.playback, &self.store.view)), playback_controls::pace) }
                 { self.timeline() }
             </footer>
         }
@@ -417,11 +425,13 @@ impl Layout<'_> {
 
     fn playback_controls(&self) -> Html {
         let view = &self.store.view;
-        let shows_clock =
-            !view.embed.is_embedded && !view.presentation.presenting && self.card.is_none();
+        let shows_clock = !view.embed.is_embedded
+            && !view.presentation.presenting
+            && !self.store.screen().is_studying();
         let options = ControlOptions {
             shows_clock,
             step_is_primary: shows_clock
+                && self.card.is_none()
                 && self.narration.suggests_step
                 && view_model::start::start(
                     self.store.scene(),

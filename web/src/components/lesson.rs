@@ -1,9 +1,11 @@
-//! The card of a lesson or a challenge.
+//! The card of a lesson, a challenge or Predict.
+mod facts;
+
 use super::button::Button;
 use super::focus::use_focused_heading;
 use super::handlers::{filter_map_event, input_value};
 use model::action::{Action, Client, Direction, Export, Select, Study};
-use model::i18n::{Key, keys};
+use model::i18n::keys;
 use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
 
@@ -30,7 +32,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             scroll_to_lane(&card, *lane);
         }
     });
-    let has_link = vm.goal.as_ref().is_some_and(|goal| goal.link.is_some());
+    let has_link = vm.result_link.is_some();
     use_effect_with(has_link, {
         let card = card.clone();
         move |_| {
@@ -52,7 +54,9 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
     html! {
         <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
-                <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
+                if count > 0 {
+                    <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
+                }
                 <span class="note" data-name="lesson-step">{ vm.progress_text.clone() }</span>
             </p>
             <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.progress_text.clone()}>
@@ -70,6 +74,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 } else {
                     { blocks(&vm.body) }
                 }
+                { facts::facts(&vm.facts) }
                 if let Some(question) = &vm.question {
                     { self::question(question, props) }
                 }
@@ -78,6 +83,12 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 }
                 if let Some(goal) = &vm.goal {
                     { self::goal(goal, props) }
+                }
+                if let Some(link) = &vm.result_link {
+                    { result_link(link, props) }
+                }
+                if !vm.offers.is_empty() {
+                    <div class="deeds">{ for vm.offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(dispatch)) }</div>
                 }
                 if !vm.left_out.is_empty() || vm.sources.is_some() {
                     <details class="left-out">
@@ -165,7 +176,7 @@ fn scroll_to_lane(card: &NodeRef, lane: Option<u32>) {
 /// one remain.
 fn question(vm: &QuestionVm, props: &CardProps) -> Html {
     let answered = vm.explanation.is_some();
-    let option = |(number, option): (usize, &OptionVm)| {
+    let option = |option: &OptionVm| {
         let given = option.value.clone();
         // An answered option ignores clicks but is not disabled, so that it keeps the focus.
         let onclick = (!answered).then(|| match vm.submit {
@@ -178,11 +189,16 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
         let prefix = match (answered, option.right) {
             (true, true) => html! { <i class="is-right">{ "✓" }</i> },
             (true, false) => html! { <i>{ vm.given_label.clone() }</i> },
-            _ => html! { <kbd aria-hidden="true">{ number + 1 }</kbd> },
+            (false, _) => {
+                html! { if let Some(digit) = option.digit { <kbd aria-hidden="true">{ digit }</kbd> } }
+            }
         };
+        let letter = option
+            .letter
+            .map(|letter| html! { <b class="letter">{ letter }</b> });
         html! {
             <button key={given.clone()} type="button" class={classes!("answer", answered.then_some("is-given"))} data-answer={given}
-                aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ prefix }{ option.label.clone() }</button>
+                aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ prefix }{ for letter }{ option.label.clone() }</button>
         }
     };
     let type_answer = |event: InputEvent| Study::TypeAnswer(input_value(&event)).into();
@@ -191,12 +207,14 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
         (event.key() == "Enter").then(|| Study::Answer(input_value(&event)).into())
     });
     let onclick = on_single_click(&props.dispatch, Study::Answer(vm.typed.clone()));
-    let options = vm.options.iter().enumerate();
-    let options = options.filter(|(_, option)| !answered || option.right || option.selected);
+    let options = vm.options.iter();
+    let options = options.filter(|option| !answered || option.right || option.selected);
     // Short options such as node names share a row, so that all of them fit on a phone.
     let is_short = !answered && vm.options.iter().all(|option| option.label.len() < 4);
     html! {
         <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
+            if let Some(hint) = &vm.input_hint { <p class="note">{ hint.clone() }</p> }
+            if !vm.states.is_empty() { { facts::states(&vm.states, props) } }
             if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {
                 <label class="setting-text"><span>{ prompt.clone() }</span>
                     <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
@@ -223,7 +241,6 @@ fn on_single_click(dispatch: &Callback<Action>, study: Study) -> Callback<MouseE
 
 /// Renders a task with its hints, its status and, once it is solved, the closing text.
 fn goal(vm: &GoalVm, props: &CardProps) -> Html {
-    let button = |name, key: Key, action: Action| Button::new(name, props.text(key), "", action);
     html! {
         <div class="goal" data-name="goal">
             if let Some(count) = &vm.count {
@@ -240,13 +257,6 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                 <div class="verdict good" data-name="goal-reached">
                     <p><strong>{ title.clone() }</strong></p>
                     { blocks(text) }
-                    if let Some(link) = &vm.link {
-                        <p>{ props.text(keys::LESSON_HAND_IN) }</p>
-                        <div class="deeds">
-                            <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ props.text(keys::LESSON_OPEN_RESULT) }</a>
-                            { button("copy-result", keys::LESSON_COPY_RESULT, Export::ResultLink.into()).primary(true).render(&props.dispatch) }
-                        </div>
-                    }
                 </div>
             } else if vm.propose_label.is_some() || vm.hint_label.is_some() {
                 <div class="deeds">
@@ -258,6 +268,25 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                     }
                 </div>
             }
+        </div>
+    }
+}
+
+/// Renders the buttons that open and copy the link to the learner's result.
+fn result_link(link: &str, props: &CardProps) -> Html {
+    let copy = Button::new(
+        "copy-result",
+        props.text(keys::LESSON_COPY_RESULT),
+        "",
+        Export::ResultLink,
+    );
+    html! {
+        <div class="hand-in">
+            <p>{ props.text(keys::LESSON_HAND_IN) }</p>
+            <div class="deeds">
+                <a class="button" data-name="result-link" href={link.to_owned()} target="_blank">{ props.text(keys::LESSON_OPEN_RESULT) }</a>
+                { copy.primary(true).render(&props.dispatch) }
+            </div>
         </div>
     }
 }

@@ -4,7 +4,7 @@ use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::effects::dropped::DroppedFile;
-use model::action::{Action, Export, Panel, Run, Study, View};
+use model::action::{Action, Export, Panel, Predict, Run, Study, View};
 use model::i18n::{Key, keys};
 use model::view_model::library::thumbnail::ThumbnailRowVm;
 use model::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
@@ -38,6 +38,11 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                     <p class="note">{ vm.runs_note.clone() }</p>
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
+                <h3>{ props.text(keys::PRACTICE_TITLE) }</h3>
+                <p class="note">{ props.text(keys::PRACTICE_HELP) }</p>
+                <div class="deeds">
+                    <button type="button" class="button" data-name="practice" onclick={dispatch.reform(|_| Predict::Practice(random_seed()).into())}>{ props.text(keys::PRACTICE_START) }</button>
+                </div>
                 <h3>{ props.text(keys::LIBRARY_CHALLENGES) }</h3>
                 <ul class="item-list">{ for vm.challenges.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
                 <h3>{ props.text(keys::LIBRARY_SCENARIOS) }</h3>
@@ -72,6 +77,11 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
         </div>
     };
     with_focus("library", focus_target, panel)
+}
+
+/// Returns a seed that is short enough to read out or to write on a board.
+fn random_seed() -> u64 {
+    (js_sys::Math::random() * 100_000.0) as u64
 }
 
 /// Renders a learning path with a button for each of its steps.

@@ -3,8 +3,8 @@
 use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use super::props::Props;
-use model::action::{Panel, Time, View};
-use model::i18n::{Key, keys};
+use model::action::{Action, Panel, Predict, Time, View};
+use model::i18n::{Key, Locale, keys};
 use model::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     }
 }
 
-/// Renders the controls for speed, step size and the sequence diagram.
+/// Renders the controls for speed, step size, Predict and the sequence diagram.
 pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let list = |name, label: Key, choices| {
@@ -57,9 +57,20 @@ pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
                 { list("speed", keys::TIME_SPEED, &vm.speeds) }
                 { list("step-size", keys::STOP_LABEL, &vm.step_sizes) }
             </div>
-            <button type="button" class="button sequence-toggle" data-name="sequence-diagram" aria-pressed={vm.shows_sequence_diagram.to_string()}
-                onclick={on_click(dispatch, View::ToggleTallTimeline)}>{ props.text(keys::TIME_SEQUENCE) }<kbd aria-hidden="true">{ "Z" }</kbd></button>
+            <div class="time-toggles">
+                { for vm.predicts.map(|is_on| predict_toggle(is_on, props.locale, dispatch)) }
+                <button type="button" class="button sequence-toggle" data-name="sequence-diagram" aria-pressed={vm.shows_sequence_diagram.to_string()}
+                    onclick={on_click(dispatch, View::ToggleTallTimeline)}>{ props.text(keys::TIME_SEQUENCE) }<kbd aria-hidden="true">{ "Z" }</kbd></button>
+            </div>
         </>
+    }
+}
+
+/// Renders the button that turns Predict on and off.
+pub(crate) fn predict_toggle(is_on: bool, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    html! {
+        <button type="button" class="button predict-toggle" data-name="predict" aria-pressed={is_on.to_string()} title={locale.get(keys::PREDICT_TOGGLE_HELP).into_owned()}
+            onclick={on_click(dispatch, Predict::Toggle)}><i aria-hidden="true">{ if is_on { "✓" } else { "?" } }</i>{ locale.get(keys::PREDICT_TOGGLE).into_owned() }</button>
     }
 }
 

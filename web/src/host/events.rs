@@ -28,10 +28,11 @@ pub(crate) enum HostEvent {
         /// The virtual time in milliseconds.
         ms: u64,
     },
-    /// A question in a lesson was answered.
+    /// A question in a lesson or of Predict was answered.
     Answer {
+        /// The ID of the lesson, or `predict` or `practice`.
         lesson: String,
-        /// The name of the card with the question.
+        /// The name of the card with the question, or its kind in Predict.
         card: String,
         given: String,
         right: bool,
@@ -82,6 +83,8 @@ struct ReportedState {
     answers: BTreeMap<String, String>,
     lesson: Option<String>,
     reached: bool,
+    /// The number of answers to questions of Predict.
+    predictions: usize,
     violations: usize,
     /// The ID of the newest notice, or 0 for none.
     notice: u32,
@@ -151,6 +154,7 @@ impl ReportedState {
             ),
             lesson: lesson.map(|lesson| lesson.id.clone()),
             reached: lesson.is_some_and(|lesson| lesson.goal_result.is_some()),
+            predictions: store.study.predict.outcomes.len(),
             violations: store.lab().violations().len(),
             notice: newest_notice.map_or(0, |notice| notice.id),
         }
@@ -189,6 +193,18 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
             });
         }
     }
+    let predictions = store.study.predict.outcomes.iter().skip(before.predictions);
+    events.extend(predictions.map(|outcome| HostEvent::Answer {
+        lesson: String::from(if outcome.is_practice {
+            "practice"
+        } else {
+            "predict"
+        }),
+        card: outcome.kind.name().to_owned(),
+        given: outcome.answer.to_string(),
+        right: outcome.is_right || outcome.is_revealed,
+        revealed: outcome.is_revealed,
+    }));
     let violations = store.lab().violations();
     let new = violations.iter().skip(before.violations);
     events.extend(new.map(|violation| HostEvent::Violation {

@@ -16,8 +16,8 @@ const MAX_RUNS: usize = 8;
 /// A position on a branch of the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cursor {
-    branch: Arc<str>,
-    position: usize,
+    pub(super) branch: Arc<str>,
+    pub(crate) position: usize,
 }
 
 /// One undoable command: the cursor before and after it.
@@ -35,6 +35,12 @@ pub struct UndoStack {
     done: Vec<UndoEntry>,
     /// Undone commands. The last one is redone first.
     undone: Vec<UndoEntry>,
+}
+
+impl UndoStack {
+    pub(super) fn has_commands(&self) -> bool {
+        !self.done.is_empty()
+    }
 }
 
 /// A run and its lesson, kept while another run is shown.
@@ -197,6 +203,13 @@ impl Player<'_> {
             self.run.timeline.branch_off();
             self.run.timeline.seek(cursor.position);
         }
+        self.on_timeline_changed();
+    }
+
+    /// Pauses and jumps to a position on any branch.
+    pub(super) fn return_to(&mut self, cursor: &Cursor) {
+        self.playback.pause();
+        self.move_to(cursor);
         self.on_timeline_changed();
     }
 

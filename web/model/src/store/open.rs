@@ -96,7 +96,7 @@ impl Store {
 
     /// Starts a run with default settings: that of the start page if the app is the whole page, and
     /// otherwise the default scenario.
-    fn reset(&mut self) -> bool {
+    pub(super) fn reset(&mut self) -> bool {
         let is_page = self.view.is_standalone && !self.view.embed.is_embedded;
         let id = if is_page {
             START_SCENARIO

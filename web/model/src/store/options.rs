@@ -7,25 +7,29 @@ use super::inspection::Inspection;
 use super::notice::{self, Args, NoticeKind, NoticeText};
 use super::path;
 use super::playback::Speed;
+use super::predict::PracticeLink;
 use super::prefs::{self, Depth, Prefs, Tab, Theme};
 use super::setup::{self, NODE_COUNTS};
 use crate::i18n::{Key, Locale, keys};
 use course::link::Link;
+use predict::{Kind, Kinds};
 use raft_core::ProbeStrategy;
 use script::CallSelector;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
 /// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`
 /// and `field` are left out, because they resemble parameters that other sites add, such as `tag`.
-const NAMES: [&str; 19] = [
+const NAMES: [&str; 21] = [
     "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
     "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
+    "predict", "practice",
 ];
 /// The documented options with which the page still opens on the start page.
-const START_PAGE_OPTIONS: [&str; 2] = ["locale", "theme"];
+const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
 /// The options that select the run. Changing any of them starts a new run.
-pub const RUN_OPTIONS: [&str; 10] = [
+pub const RUN_OPTIONS: [&str; 13] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
+    "predict", "practice", "answers",
 ];
 
 /// The options of one app instance, from URL parameters or element attributes.
@@ -57,6 +61,9 @@ pub struct Options {
     pub src: Option<String>,
     /// A shared run.
     pub link: Option<Link>,
+    pub practice: Option<PracticeLink>,
+    /// The kinds of question that Predict asks. `None` leaves it off.
+    pub predict: Option<Kinds>,
     pub start: Option<Start>,
     pub inspection: Inspection,
     pub embed: EmbedOptions,
@@ -94,6 +101,8 @@ impl Default for Options {
             path: None,
             src: None,
             link: None,
+            practice: None,
+            predict: None,
             start: None,
             inspection: Inspection::default(),
             embed: EmbedOptions::default(),
@@ -114,12 +123,18 @@ impl Options {
     pub fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut options = Options::default();
         let mut has_other_option = false;
-        for (name, value) in entries {
-            has_other_option |= NAMES.contains(&&*name) && !START_PAGE_OPTIONS.contains(&&*name);
+        let entries = Vec::from_iter(entries);
+        for (name, value) in &entries {
+            has_other_option |= NAMES.contains(&&**name) && !START_PAGE_OPTIONS.contains(&&**name);
             options.selects_run |= RUN_OPTIONS.contains(&name.as_str());
-            if let Err(notice) = options.set(&name, value.trim()) {
+            if let Err(notice) = options.set(name, value.trim()) {
                 options.notices.push(notice);
             }
+        }
+        let value_of = |name: &str| Some(entries.iter().rfind(|it| it.0 == name)?.1.trim());
+        match PracticeLink::parse(&value_of) {
+            Ok(practice) => options.practice = practice,
+            Err(notice) => options.notices.push(notice),
         }
         options.inspection.has_position = options.start.is_some() || options.link.is_some();
         options.opens_start_page =
@@ -184,6 +199,9 @@ impl Options {
             "lesson" => self.lesson = Some(value.to_owned()),
             "path" => self.path = Some(parse_path(value)?),
             "present" => self.presenting = parse_bool(name, value)?,
+            "predict" => self.predict = parse_predict(value)?,
+            // These are read together, because `v` and `answers` mean nothing without `practice`.
+            "practice" | "v" | "answers" => {}
             "src" => self.src = Some(value.to_owned()),
             "link" => self.link = Some(parse_link(value)?),
             "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
@@ -274,6 +292,16 @@ fn parse_path(value: &str) -> Result<String, NoticeText> {
     let known = path::names().collect::<Vec<_>>().join(", ");
     path::steps(value).map_err(|part| invalid_choice("path", &part, "none", &known))?;
     Ok(value.to_owned())
+}
+
+/// Parses a boolean or a list of kinds.
+fn parse_predict(value: &str) -> Result<Option<Kinds>, NoticeText> {
+    if let Ok(is_on) = parse_bool("predict", value) {
+        return Ok(is_on.then_some(Kinds::ALL));
+    }
+    let known = Kind::ALL.map(Kind::name).join(", ");
+    let invalid = |word: String| invalid_choice("predict", &word, "off", &known);
+    value.parse().map(Some).map_err(invalid)
 }
 
 fn parse_link(value: &str) -> Result<Link, NoticeText> {

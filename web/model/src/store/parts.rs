@@ -62,6 +62,7 @@ impl Store {
 
     fn split(&mut self) -> Parts<'_> {
         let depth = self.screen().depth();
+        let is_readonly = self.view.embed.readonly || self.run.practice.is_some();
         let view = &mut self.view;
         Parts {
             player: Player {
@@ -74,7 +75,7 @@ impl Store {
                 depth,
                 stop: view.prefs.stop,
                 locale: view.prefs.locale,
-                is_readonly: view.embed.readonly,
+                is_readonly,
                 is_presenting: view.presentation.presenting,
             },
             selection: &mut self.selection,

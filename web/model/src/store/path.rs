@@ -260,6 +260,11 @@ impl Store {
             return false;
         };
         if let Some(PathSpan { end, .. }) = self.run.path_span {
+            // With Predict on, the class first predicts what the command leads to.
+            let is_busy = || !self.run.describe_step(self.screen().depth()).is_quiet();
+            if self.study.predict.is_on && self.run.undo_stack.has_commands() && is_busy() {
+                return false;
+            }
             if self.pending.is_some() || self.player().undo_all() {
                 return true;
             }

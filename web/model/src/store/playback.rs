@@ -319,6 +319,19 @@ impl Player<'_> {
         }
     }
 
+    /// Continues `playback`, which was interrupted before the current step.
+    pub(super) fn resume(&mut self, playback: Playback) {
+        *self.playback = Playback {
+            speed: self.playback.speed,
+            display_ms: self.run.now_ms(),
+            fast_forward: None,
+            ..playback
+        };
+        if self.playback.itinerary.is_empty() {
+            self.hold_new_headline();
+        }
+    }
+
     /// Pauses at the current position.
     fn pause_here(&mut self) {
         self.playback.pause();

@@ -7,6 +7,7 @@ use super::explanation::Explanation;
 use super::history::UndoStack;
 use super::log_check::LogCheck;
 use super::options::Options;
+use super::predict::{Practice, QuestionCard};
 use super::progress_changes::ProgressChanges;
 use super::route::ShownRoute;
 use super::saved_run::SaveState;
@@ -32,6 +33,9 @@ pub struct RunState {
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
+    /// The question that Predict is asking.
+    pub card: Option<QuestionCard>,
+    pub practice: Option<Practice>,
     /// Where the run starts and ends if it is a script step of a path.
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
@@ -74,6 +78,8 @@ impl RunState {
             shown_route: ShownRoute::default(),
             progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
+            card: None,
+            practice: None,
             tour_stops: Vec::new(),
             path_span: None,
             start_action: None,

@@ -3,6 +3,7 @@
 //! The text has header lines for the source, settings, position, lesson and other branches, then a
 //! blank line, then the current branch as a script.
 mod branches;
+mod predict;
 #[cfg(test)]
 mod tests;
 
@@ -73,7 +74,13 @@ impl Work<'_> {
     /// Returns whether the tab has something that the user would miss after a reload, apart from
     /// the position.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.run.has_user_input || self.run.is_user_script || self.view.script.is_edited
+        self.has_user_work() || self.run.is_user_script || self.view.script.is_edited
+    }
+
+    /// Returns whether the user has applied an input, or answered a question of a practice set.
+    fn has_user_work(&self) -> bool {
+        let practice = self.run.practice.as_ref();
+        self.run.has_user_input || practice.is_some_and(|it| !it.answers.is_empty())
     }
 
     /// Serializes the run and the edited script for restoring them after a reload. Returns `None`
@@ -172,6 +179,7 @@ impl Work<'_> {
                 let _ = writeln!(text, "reached {} {link}", reached.inputs);
             }
         }
+        predict::write(self, &mut text);
         if timeline.lab().is_interactive() {
             branches::write(timeline, &mut text);
         }
@@ -179,10 +187,10 @@ impl Work<'_> {
         (text.len() <= MAX_BYTES).then_some(text)
     }
 
-    /// Returns the run for the list of saved runs, if the user has applied an input. Lessons are
+    /// Returns the run for the list of saved runs, if the user has worked in it. Lessons are
     /// excluded, because their progress is saved instead.
     pub(super) fn run_to_save(&self) -> Option<RunToSave> {
-        (self.run.has_user_input && self.study.lesson.is_none()).then(|| RunToSave {
+        (self.has_user_work() && self.study.lesson.is_none()).then(|| RunToSave {
             state: self.run.save_state.clone(),
             text: self.serialize_run(),
         })
@@ -294,6 +302,11 @@ impl Store {
     /// Replaces the current run with a saved one, and keeps the old run for undo. Returns whether
     /// the saved text was valid.
     fn restore(&mut self, saved: &SavedText) -> bool {
+        if let Some(practice) = saved.practice() {
+            self.open_practice(&practice);
+            self.restore_question(saved);
+            return true;
+        }
         let Some((mut setup, timeline)) = saved.setup().zip(saved.timeline()) else {
             return false;
         };
@@ -308,6 +321,7 @@ impl Store {
         run.has_user_input = saved.value("changed") != Some("false");
         self.run.has_user_moved = true;
         self.switch_run(run);
+        self.restore_question(saved);
         true
     }
 

@@ -2,6 +2,7 @@
 //! store at once, so they are derived here instead of being stored.
 use super::embedding::{Controls, Pane};
 use super::lesson::StudyState;
+use super::predict::Practice;
 use super::prefs::{Depth, Tab};
 use super::run::RunState;
 use super::selection::Selection;
@@ -41,14 +42,37 @@ pub struct Screen<'a> {
 impl<'a> Screen<'a> {
     /// Returns whether the user may send inputs to the simulator.
     pub fn accepts_input(&self) -> bool {
-        self.run.lab().is_interactive() && !self.view.embed.readonly
+        self.run.lab().is_interactive() && !self.view.embed.readonly && self.run.practice.is_none()
+    }
+
+    /// Returns whether the card of a question or of a practice set's result takes the place of the
+    /// narration and the tabs.
+    pub fn shows_predict_card(&self) -> bool {
+        self.run.shown_question().is_some()
+            || self
+                .run
+                .practice
+                .as_ref()
+                .is_some_and(Practice::is_finished)
+    }
+
+    /// Returns whether Predict is on, or `None` if it has no toggle. Lessons and practice sets have
+    /// their own questions, and only a simulated cluster has any.
+    pub fn predict_toggle(&self) -> Option<bool> {
+        let has_toggle = self.run.lab().is_interactive() && !self.is_studying();
+        has_toggle.then_some(self.study.predict.is_on)
+    }
+
+    /// Returns whether a lesson or a practice set is open.
+    pub fn is_studying(&self) -> bool {
+        self.study.lesson.is_some() || self.run.practice.is_some()
     }
 
     /// Returns whether the tabs are on screen.
     pub fn shows_tabs(&self) -> bool {
         let view = &self.view;
         match &self.study.lesson {
-            _ if self.answer().is_some() => false,
+            _ if self.answer().is_some() || self.shows_predict_card() => false,
             Some(lesson) => lesson.shows_tabs && view.panel.is_none(),
             None if view.presentation.presenting => false,
             None if view.embed.is_embedded => view.shows_embedded_tabs,
@@ -70,9 +94,12 @@ impl<'a> Screen<'a> {
         has_start_page && self.selection.message.is_none()
     }
 
-    /// Returns the level of detail: the one that the open lesson needs, else the etcd view if the
-    /// `panes` option selects the Progress pane, else the preferred one.
+    /// Returns the level of detail: the one that the open lesson or practice set needs, else the
+    /// etcd view if the `panes` option selects the Progress pane, else the preferred one.
     pub fn depth(&self) -> Depth {
+        if let Some(practice) = &self.run.practice {
+            return practice.depth();
+        }
         match &self.study.lesson {
             Some(lesson) => lesson.depth(),
             // The Paper view has nothing to show in the Progress pane.
@@ -95,7 +122,8 @@ impl<'a> Screen<'a> {
     pub fn has_node_toolbar(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
-        is_exploring && !self.view.embed.is_embedded && !self.view.presentation.presenting
+        let is_full_app = !self.view.embed.is_embedded && !self.view.presentation.presenting;
+        is_exploring && is_full_app && self.run.practice.is_none()
     }
 
     /// Returns where the source is, or `None` if it is not on screen.
@@ -132,6 +160,7 @@ impl<'a> Screen<'a> {
         !view.embed.is_embedded
             && !view.presentation.presenting
             && lesson.is_none_or(|lesson| lesson.shows_tabs)
+            && !self.shows_predict_card()
             && self.run.lab().recording().is_none()
     }
 
@@ -141,6 +170,7 @@ impl<'a> Screen<'a> {
         let (view, lesson) = (self.view, self.study.lesson.as_ref());
         !view.presentation.presenting
             && (!view.embed.is_embedded || view.embed.controls == Controls::Full)
+            && !self.shows_predict_card()
             && !lesson.is_some_and(|lesson| lesson.asks_for_node() || lesson.asks_for_index())
     }
 
@@ -178,8 +208,15 @@ impl<'a> Screen<'a> {
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while the toolbar shows its commands.
     pub fn highlighted_node(&self) -> Option<u64> {
-        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar();
+        let is_asked = self.run.shown_question().is_some();
+        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar() || is_asked;
         self.selection.node.filter(|_| is_highlighted)
+    }
+
+    /// Returns whether the selected node's commands appear although there is no toolbar.
+    pub fn shows_node_actions(&self) -> bool {
+        let has_node = self.selection.is_user_selected && self.selection.node.is_some();
+        has_node && self.accepts_input() && !self.has_node_toolbar()
     }
 
     /// Returns whether the start page's actions are available.

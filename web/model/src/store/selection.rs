@@ -52,6 +52,7 @@ impl Store {
             // Without a toolbar, a click shows the node's commands and a second click hides them.
             Select::ClickNode(node) => {
                 let is_open = !self.screen().has_node_toolbar()
+                    && self.selection.is_user_selected
                     && self.screen().highlighted_node() == Some(node);
                 let should_hide = is_open && !self.study.asks_for_node();
                 self.reduce_selection(Select::Node((!should_hide).then_some(node)));

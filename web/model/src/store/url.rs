@@ -1,18 +1,26 @@
 //! Builds the URLs that lead back to the current step.
 use super::Store;
 use super::catalogue::{self, LessonLocation};
-use crate::store::{RunState, StudyState};
+use crate::store::RunState;
 use course::link::{Link, LinkError};
-
-impl StudyState {
-    /// Returns the URL fragment that records the solved challenge, if there is one.
-    pub fn result_link(&self) -> Option<&str> {
-        let lesson = self.lesson.as_ref()?;
-        lesson.goal_result.as_ref()?.link.as_deref()
-    }
-}
+use predict::Kinds;
 
 impl Store {
+    /// Returns the query or the fragment that records the practice set or the solved challenge.
+    pub fn result_link(&self) -> Option<String> {
+        match &self.run.practice {
+            Some(practice) => Some(practice.query()),
+            None => self
+                .study
+                .lesson
+                .as_ref()?
+                .goal_result
+                .as_ref()?
+                .link
+                .clone(),
+        }
+    }
+
     /// Returns the query and fragment of a URL that opens the current step, view, tab and
     /// selection. A card of a built-in lesson is referenced by name, and chooses its own view. Any
     /// other run is encoded in the fragment.
@@ -26,10 +34,18 @@ impl Store {
                 "?locale={locale}&lesson={id}&mark={card}{inspection}"
             ));
         }
+        if let Some(practice) = &self.run.practice {
+            return Ok(format!("{}&locale={locale}", practice.set.query(&[])));
+        }
         let fragment = self.run.share_fragment()?;
+        let predict = match &self.study.predict {
+            state if !state.is_on => String::new(),
+            state if state.kinds == Kinds::ALL => "&predict".to_owned(),
+            state => format!("&predict={}", state.kinds),
+        };
         let depth = self.screen().depth().as_str();
         Ok(format!(
-            "?locale={locale}&depth={depth}{inspection}{fragment}"
+            "?locale={locale}&depth={depth}{predict}{inspection}{fragment}"
         ))
     }
 }

@@ -99,7 +99,10 @@ pub struct DiagramContext<'a> {
     /// Whether to use large type, as on a projector.
     pub large_type: bool,
     pub presenting: bool,
+    /// Whether a lesson or a practice set is open.
     pub in_lesson: bool,
+    /// Whether a question of Predict is on screen. The diagram then shows only what nodes know.
+    pub is_predicting: bool,
     pub is_embedded: bool,
     /// Whether a click on a value asks why.
     pub offers_why: bool,
@@ -128,8 +131,15 @@ impl<'a> DiagramContext<'a> {
     /// Returns the context for the store's current position.
     pub fn from_store(store: &'a Store) -> Self {
         let lab = store.lab();
-        // A first-time visitor sees a still diagram, without messages or highlights.
-        let (messages, events) = if store.screen().is_first_visit() {
+        let card = store.run.shown_question();
+        let (messages, events) = if let Some(card) = card {
+            // Other messages and the last step's changes would distract, or hint at the answer.
+            let asked = card.question.message.as_ref().map(|message| message.id);
+            let mut messages = lab.messages();
+            messages.retain(|message| Some(message.id) == asked);
+            (messages, &[][..])
+        } else if store.screen().is_first_visit() {
+            // A first-time visitor sees a still diagram, without messages or highlights.
             Default::default()
         } else {
             (lab.messages(), store.run.timeline.events())
@@ -162,12 +172,16 @@ impl<'a> DiagramContext<'a> {
             depth: store.screen().depth(),
             large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
-            in_lesson: store.study.lesson.is_some(),
+            in_lesson: store.screen().is_studying(),
+            is_predicting: card.is_some(),
             is_embedded: store.view.embed.is_embedded,
             offers_why: store.screen().offers_why(),
             shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
                 .then(|| involved_nodes(store.scene(), &store.playback)),
-            highlights: LessonHighlights::new(&store.study),
+            highlights: card.map_or_else(
+                || LessonHighlights::new(&store.study),
+                LessonHighlights::for_question,
+            ),
             inspected: Inspected::new(
                 store.scene(),
                 store.screen(),
@@ -245,6 +259,9 @@ impl<'a> DiagramContext<'a> {
     /// Returns the highest index at which a node has a committed entry without knowing that it is
     /// committed. Returns 0 if there is no such entry above the node's commit index.
     pub(crate) fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
+        if self.is_predicting {
+            return 0;
+        }
         let last = node.log.last.min(self.entries.committed());
         let is_committed = |index: &Index| {
             let term = self.term_at(node.id, *index);

@@ -39,6 +39,7 @@ pub fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         large_type: false,
         presenting: false,
         in_lesson: false,
+        is_predicting: false,
         is_embedded: false,
         offers_why: false,
         highlights: Default::default(),

@@ -30,7 +30,7 @@ pub struct HeaderVm {
 
 /// Builds the header.
 pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
-    let lesson = study.lesson.as_ref();
+    let (lesson, practice) = (study.lesson.as_ref(), scene.run.practice.as_ref());
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
     let position = position.map(|position| path_progress(scene.locale, position));
@@ -40,18 +40,21 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
             _ if position.is_some() => position.unwrap_or_default(),
             (Some(number), Some(Kind::Lesson)) => scene.fill(keys::HEADER_LESSON, args![number]),
             (Some(_), Some(_)) => scene.text(keys::HEADER_CHALLENGE),
-            _ => String::new(),
+            _ => practice.map_or_else(String::new, |practice| {
+                scene.fill(keys::PRACTICE_SET, args![seed = practice.set.seed])
+            }),
         },
         disabled_rules_warning: super::settings::disabled_rules_warning(scene),
-        leave: lesson.map(|lesson| match lesson.kind {
-            Kind::Challenge => keys::LESSON_LEAVE_CHALLENGE,
-            Kind::Lesson => keys::LESSON_LEAVE,
-        }),
+        leave: match lesson.map(|lesson| lesson.kind) {
+            Some(Kind::Challenge) => Some(keys::LESSON_LEAVE_CHALLENGE),
+            Some(Kind::Lesson) => Some(keys::LESSON_LEAVE),
+            None => practice.map(|_| keys::PRACTICE_LEAVE),
+        },
         open_panel: view.panel,
         other_locale: Locale::all()
             .find(|locale| *locale != scene.locale)
             .unwrap_or_default(),
-        view_choices: if view.is_small() && lesson.is_none() {
+        view_choices: if view.is_small() && lesson.is_none() && practice.is_none() {
             super::menu::view_choices(scene)
         } else {
             Vec::new()
@@ -79,6 +82,7 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
         return text.title.clone();
     }
     match &scene.run.setup.source {
+        _ if scene.run.practice.is_some() => scene.text(keys::PRACTICE_TITLE),
         Source::Custom(_) if scene.lab().recording().is_some() => scene.text(keys::SCENARIO_TRACE),
         source => run_name(locale, source, scene.lab().nodes().len()),
     }

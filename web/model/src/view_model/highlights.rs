@@ -1,6 +1,7 @@
 //! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
 //! question.
 use crate::store::lesson::StudyState;
+use crate::store::predict::QuestionCard;
 use raft_core::{Index, NodeId};
 use script::{AnswerKind, Datum};
 
@@ -89,6 +90,17 @@ impl LessonHighlights {
             highlights.nodes = answers;
         }
         highlights
+    }
+
+    /// Returns the highlights of a question of Predict: after the answer, the right index.
+    pub(crate) fn for_question(card: &QuestionCard) -> Self {
+        let question = &card.question;
+        let right = question.answer.index.filter(|_| card.reply.is_some());
+        LessonHighlights {
+            asks_index: card.reply.is_none() && card.takes_index(),
+            focus: right.map(|index| (question.node, index)),
+            ..Self::default()
+        }
     }
 
     /// Returns the highlight on a node's head.

@@ -2,6 +2,8 @@
 mod question;
 
 use super::labels;
+use super::predict::FactsVm;
+use crate::action::Action;
 use crate::i18n::{self, Locale, args, keys};
 use crate::store::catalogue;
 use crate::store::embedding::{Controls, Pane};
@@ -13,18 +15,18 @@ use crate::view_model::Scene;
 pub use course::lesson::{Block, Inline};
 use course::lesson::{Card, Kind, Text};
 pub(crate) use question::right_answer;
-pub use question::{OptionVm, QuestionVm};
+pub use question::{OptionVm, QuestionVm, StateVm};
 use question::{datum_text, question_vm};
 use script::{AnswerKind, Datum};
 
-/// The current card of a lesson or challenge.
-#[derive(Clone, Debug, PartialEq)]
+/// The current card of a lesson, a challenge or Predict.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct CardVm {
     /// The title of the lesson.
     pub lesson: String,
     /// The number of this card, counted from 1.
     pub number: usize,
-    /// The number of cards in the lesson.
+    /// The number of cards in the lesson, or 0 if they have no end.
     pub card_count: usize,
     /// For example `5 of 12 · 7 min left`.
     pub progress_text: String,
@@ -32,7 +34,13 @@ pub struct CardVm {
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
     pub body: Vec<Block>,
+    /// The values that the question is about.
+    pub facts: Vec<FactsVm>,
     pub question: Option<QuestionVm>,
+    /// The buttons after the text.
+    pub offers: Vec<OfferVm>,
+    /// The query or the fragment of the link that hands in the result.
+    pub result_link: Option<String>,
     /// The task to solve, if the card has one.
     pub goal: Option<GoalVm>,
     /// Whether the answer or the worked solution can be shown.
@@ -53,7 +61,16 @@ pub struct CardVm {
     pub exam: Option<ExamVm>,
 }
 
-/// The result of an exam.
+/// A button on a card.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OfferVm {
+    /// The `data-name` attribute.
+    pub name: &'static str,
+    pub label: String,
+    pub action: Action,
+}
+
+/// The result of an exam or a practice set.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExamVm {
     /// The score, such as `10 of 12 right`.
@@ -69,8 +86,6 @@ pub struct GoalVm {
     pub count: Option<String>,
     /// In a challenge, a warning that a forbidden command was used.
     pub forbidden: Option<String>,
-    /// After a challenge, the URL fragment of the result.
-    pub link: Option<String>,
     /// A prompt to act, or the conditions of the goal that are not met yet.
     pub status: Option<String>,
     /// `None` until the goal is reached.
@@ -91,7 +106,7 @@ pub struct GoalDoneVm {
     pub text: Vec<Block>,
 }
 
-/// Builds the current card. Returns `None` if no lesson is open.
+/// Builds the current card of the lesson or of Predict, if there is one.
 pub fn card(
     scene: Scene,
     playback: &Playback,
@@ -99,7 +114,9 @@ pub fn card(
     view: &ViewState,
     is_loading: bool,
 ) -> Option<CardVm> {
-    let lesson = study.lesson.as_ref()?;
+    let Some(lesson) = &study.lesson else {
+        return super::predict::card(scene, study, view);
+    };
     let locale = scene.locale;
     let text = lesson.text(locale)?;
     let card = lesson.card(locale)?;
@@ -122,6 +139,11 @@ pub fn card(
         seed_warning: (lesson.unusable_seed)
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
         body: card.body.clone(),
+        facts: Vec::new(),
+        offers: Vec::new(),
+        result_link: (lesson.goal_result.as_ref())
+            .filter(|_| lesson.is_on_goal_card())
+            .and_then(|reached| reached.link.clone()),
         question: lesson
             .question()
             .map(|question| question_vm(scene, lesson, question, card)),
@@ -144,10 +166,6 @@ pub fn card(
                 .forbidden_input
                 .as_ref()
                 .map(|command| locale.format(keys::LESSON_FORBIDDEN, args![command])),
-            link: lesson
-                .goal_result
-                .as_ref()
-                .and_then(|reached| reached.link.clone()),
             hints: card
                 .hints
                 .iter()

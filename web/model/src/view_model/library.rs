@@ -200,7 +200,10 @@ pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
     });
     RunVm {
         name: run.name.clone(),
-        title: header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
+        title: match saved.as_ref().and_then(SavedText::practice) {
+            Some(link) => scene.fill(keys::PRACTICE_SAVED, args![seed = link.seed]),
+            None => header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
+        },
         note: age.map_or_else(String::new, |(key, count)| scene.fill(key, args![count])),
         // Runs saved by the first release have no thumbnail.
         thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),

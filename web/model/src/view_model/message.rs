@@ -1,5 +1,5 @@
 //! The Message tab: the fields of one message, and the list of messages in flight.
-mod fields;
+pub(super) mod fields;
 #[cfg(test)]
 mod tests;
 

@@ -5,6 +5,7 @@ use crate::i18n::{Key, args, keys};
 use crate::store::event_filter::EVENT_FILTERS;
 use crate::store::playback::{Playback, Speed};
 use crate::store::prefs::{Prefs, StopAt};
+use crate::store::screen::Screen;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use timeline::EventFilter;
@@ -26,13 +27,15 @@ pub struct PlaybackControlsVm {
     pub time: String,
 }
 
-/// The controls for speed, step size and the sequence diagram.
+/// The controls for speed, step size, Predict and the sequence diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PaceVm {
     pub speeds: Vec<Choice>,
     /// The choices for where a step stops.
     pub step_sizes: Vec<Choice>,
     pub shows_sequence_diagram: bool,
+    /// Whether Predict is on. `None` if it cannot be switched.
+    pub predicts: Option<bool>,
 }
 
 /// The playback panel, which the clock opens.
@@ -80,8 +83,8 @@ pub fn playback_controls(
     }
 }
 
-/// Builds the controls for speed, step size and the sequence diagram.
-pub fn pace(scene: Scene, playback: &Playback, view: &ViewState) -> PaceVm {
+/// Builds the controls for speed, step size, Predict and the sequence diagram.
+pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState) -> PaceVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
     PaceVm {
         speeds: speeds
@@ -99,6 +102,7 @@ pub fn pace(scene: Scene, playback: &Playback, view: &ViewState) -> PaceVm {
             })
             .to_vec(),
         shows_sequence_diagram: view.presentation.tall_timeline,
+        predicts: screen.predict_toggle(),
     }
 }
 

@@ -59,7 +59,8 @@ const LESSON_BUTTONS: [(&str, Key); 6] = [
 
 /// Builds the content of the speaker window, except for the diagram.
 pub fn speaker(scene: Scene, study: &StudyState) -> SpeakerVm {
-    let notes = lesson_notes(scene, study).or_else(|| {
+    let notes = lesson_notes(scene, study).or_else(|| super::predict::speaker_notes(scene));
+    let notes = notes.or_else(|| {
         let output = script::output(scene)?;
         let mut parts = vec![output.caption, output.command];
         parts.retain(|part| !part.is_empty());
@@ -76,9 +77,9 @@ pub fn speaker(scene: Scene, study: &StudyState) -> SpeakerVm {
         next_title: scene.text(keys::PRESENT_NEXT),
         next: upcoming(scene, study),
         clock_title: scene.text(keys::PRESENT_CLOCK),
-        buttons: match study.lesson {
-            Some(_) => LESSON_BUTTONS,
-            None => BUTTONS,
+        buttons: match study.lesson.is_some() || scene.run.card.is_some() {
+            true => LESSON_BUTTONS,
+            false => BUTTONS,
         }
         .map(|(name, key)| (name, scene.text(key)))
         .to_vec(),

@@ -2,7 +2,7 @@
 //! about its actions afterwards.
 
 use super::library;
-use crate::action::{Action, Client, Command, Panel, Run, StartAction, Study, View};
+use crate::action::{Action, Client, Command, Panel, Predict, Run, StartAction, Study, View};
 use crate::i18n::{Key, args, keys};
 use crate::store::catalogue;
 use crate::store::lesson::StudyState;
@@ -80,7 +80,7 @@ pub fn start(
         title: scene.text(title),
         text: scene.text(text),
         actions,
-        links: links(scene, study, saved_runs),
+        links: links(scene, screen, study, saved_runs),
     })
 }
 
@@ -158,8 +158,14 @@ fn propose_action(scene: Scene) -> StartActionVm {
     }
 }
 
-/// Returns the links to the last saved run, to a lesson, and to the panel that opens traces.
-fn links(scene: Scene, study: &StudyState, saved_runs: &[SavedRun]) -> Vec<StartLinkVm> {
+/// Returns the links to the last saved run, to a lesson, to Predict, and to the panel that opens
+/// traces.
+fn links(
+    scene: Scene,
+    screen: Screen,
+    study: &StudyState,
+    saved_runs: &[SavedRun],
+) -> Vec<StartLinkVm> {
     let run = saved_runs.first().map(|run| StartLinkVm {
         name: "begin-run",
         question: None,
@@ -174,9 +180,15 @@ fn links(scene: Scene, study: &StudyState, saved_runs: &[SavedRun]) -> Vec<Start
         details: None,
         action: View::Open(Panel::Script).into(),
     };
-    run.into_iter()
-        .chain([lesson_link(scene, study), trace])
-        .collect()
+    let predict = screen.has_start_actions().then(|| StartLinkVm {
+        name: "begin-predict",
+        question: Some(scene.text(keys::PREDICT_START_ASK)),
+        label: scene.text(keys::PREDICT_START),
+        details: None,
+        action: Predict::Start.into(),
+    });
+    let links = [run, Some(lesson_link(scene, study)), predict, Some(trace)];
+    links.into_iter().flatten().collect()
 }
 
 /// Returns the link to the first lesson or to the one that the learner should continue with.

@@ -142,6 +142,7 @@ pub fn timeline(
         event_filter: playback.event_filter,
         tall: presentation.tall_timeline,
         depth: scene.depth,
+        hides_overview: scene.run.shown_question().is_some(),
         visible_to: study.lesson.as_ref().map(|lesson| {
             let position = scene.position();
             position.max(lesson.anchor().position)
@@ -149,7 +150,14 @@ pub fn timeline(
     };
     let height = height as i32 - tracks::height(scene, view);
     let size = (width as i32, height.max(MIN_HEIGHT));
-    let vm = from_timeline(&scene.run.timeline, size, scene.locale, options);
+    // The steps after a question are not drawn at all, because they contain its answer.
+    let past = scene.run.shown_question().map(|_| {
+        let mut past = scene.run.timeline.clone();
+        past.branch_off();
+        past
+    });
+    let timeline = past.as_ref().unwrap_or(&scene.run.timeline);
+    let vm = from_timeline(timeline, size, scene.locale, options);
     let mut targets = vm.drawing.message_targets.iter();
     let selected = targets.find(|target| selection.message == Some(target.id));
     TimelineVm {
@@ -174,6 +182,7 @@ pub struct TimelineOptions {
     pub depth: Depth,
     /// The last visible position; `None` shows the whole run.
     pub visible_to: Option<usize>,
+    pub hides_overview: bool,
 }
 
 /// Lays out a timeline of `size` (width and height) pixels.

@@ -18,6 +18,8 @@ impl Layout<'_> {
         let store = self.store;
         let propose = embedded_propose_label(store.scene(), &store.study, &store.view)
             .map(|text| Button::new("propose", text, "P", Client::ProposeDraft));
+        let back = store.run.has_left_question().then(|| self.return_to_card());
+        let button = back.or(propose);
         html! {
             <>
                 { self.notices() }
@@ -30,8 +32,8 @@ impl Layout<'_> {
                 </div>
                 { self.source_below() }
                 if self.shows(Pane::Logs) { { for self.node_actions() } }
-                if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
-                    { self.redraw.part(Part::Text, narration::caption(&self.narration, None, propose, self.dispatch)) }
+                if self.card.is_none() && (self.shows(Pane::Explain) || button.is_some()) {
+                    { self.redraw.part(Part::Text, narration::caption(&self.narration, None, button, self.dispatch)) }
                 }
                 { self.redraw.part(Part::Timeline, self.embedded_footer()) }
             </>

@@ -6,8 +6,9 @@ use crate::components::button::Button;
 use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::narration;
+use crate::components::playback_controls::predict_toggle;
 use crate::components::presenter_controls::PresenterControls;
-use model::action::{Client, Command, Study, View};
+use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::view_model::rich_text::plain;
 use model::view_model::{header, script};
@@ -44,21 +45,16 @@ impl Layout<'_> {
             Some(card) if !store.study.has_left_card(&store.run) => {
                 html! { <LessonCard ..self.shared_props(card) /> }
             }
-            Some(_) => {
-                let back = Button::new(
-                    "return-to-card",
-                    store.text(keys::PRESENT_RETURN),
-                    "",
-                    Study::ReturnToCard,
-                );
-                let explanation =
-                    Some(plain(&self.narration.explanation)).filter(|text| !text.is_empty());
-                narration::caption(&self.narration, explanation, Some(back), self.dispatch)
-            }
-            None => {
+            None if !store.run.has_left_question() => {
                 let others = || self.narration.other_headlines.clone();
                 let explanation = script::caption(store.scene()).or_else(others);
                 narration::caption(&self.narration, explanation, None, self.dispatch)
+            }
+            _ => {
+                let back = self.return_to_card();
+                let explanation =
+                    Some(plain(&self.narration.explanation)).filter(|text| !text.is_empty());
+                narration::caption(&self.narration, explanation, Some(back), self.dispatch)
             }
         }
     }
@@ -66,8 +62,7 @@ impl Layout<'_> {
     /// Renders the controls. They stay visible while the lecturer is acting on the cluster.
     fn presenter_controls(&self) -> Html {
         let store = self.store;
-        let has_node =
-            store.screen().accepts_input() && store.screen().highlighted_node().is_some();
+        let has_node = store.screen().shows_node_actions();
         let can_heal = store.screen().accepts_input() && !store.lab().cuts().is_empty();
         let heal = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
         let propose = Button::new(
@@ -88,6 +83,7 @@ impl Layout<'_> {
                 if has_node { { self.node() } }
                 if can_heal { { heal.render(self.dispatch) } }
                 { self.playback_controls() }
+                { for store.screen().predict_toggle().map(|is_on| predict_toggle(is_on, self.locale, self.dispatch)) }
                 if store.screen().accepts_input() { { propose.render(self.dispatch) } }
                 { exit.render(self.dispatch) }
             </PresenterControls>

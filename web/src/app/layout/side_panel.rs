@@ -48,6 +48,7 @@ impl Layout<'_> {
         html! {
             <div class="column">
                 if !view.is_small() && !self.has_three_columns() { <Splitter ..self.props(view.panel_width()) /> }
+                { self.return_to_question() }
                 { content }
             </div>
         }
@@ -56,6 +57,10 @@ impl Layout<'_> {
     /// Renders the narration with a minimum height, so that `below` rarely moves from step to step.
     /// Notices come last for the same reason.
     fn narration_above(&self, below: Html) -> Html {
+        // The narration can foretell the answer to a question.
+        if self.store.screen().shows_predict_card() {
+            return html! { <>{ below }{ self.notices() }</> };
+        }
         let has_tabs = self.store.view.panel.is_none();
         let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
         let offer = self

@@ -8,6 +8,7 @@ use crate::store::embedding::Start;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::notice::{NoticeKind, NoticeText, Notices, Offer};
 use crate::store::path::PathPosition;
+use crate::store::predict::PredictState;
 use crate::store::setup::{Setup, Source};
 use crate::store::{Store, replace};
 use course::challenge::count_actions;
@@ -27,6 +28,7 @@ pub struct StudyState {
     /// The lesson that was closed last, so that the learner can return to it.
     left_lesson: Option<Lesson>,
     pub lesson_progress: LessonProgress,
+    pub predict: PredictState,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
     pub path_position: Option<PathPosition>,

@@ -1,4 +1,5 @@
 //! The question on a lesson card, with its options and its answer.
+use crate::action::Action;
 use crate::i18n::{Locale, args, keys};
 use crate::store::lesson::Lesson;
 use crate::view_model::{Scene, labels};
@@ -6,12 +7,16 @@ use course::lesson::{Block, Card};
 use script::{AnswerKind, Datum, Question, format_node_set, parse_node_set};
 
 /// The question on a card.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct QuestionVm {
     /// Answers to click; empty if the answer is typed.
     pub options: Vec<OptionVm>,
     /// The prompt of the input field, such as `an index`; `None` if the answer is chosen.
     pub input_prompt: Option<String>,
+    /// Says how to fill the input field.
+    pub input_hint: Option<String>,
+    /// The radio buttons that complete the typed answer.
+    pub states: Vec<StateVm>,
     /// The text in the input field.
     pub typed: String,
     /// The explanation of the learner's answer; `None` until the question is answered.
@@ -22,6 +27,14 @@ pub struct QuestionVm {
     pub answer: Option<String>,
     /// While the learner selects a set of nodes, the button that submits the set.
     pub submit: Option<SubmitVm>,
+}
+
+/// A radio button for a `Progress` state.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StateVm {
+    pub label: &'static str,
+    pub selected: bool,
+    pub action: Action,
 }
 
 /// The button that submits a set of nodes.
@@ -36,6 +49,10 @@ pub struct SubmitVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct OptionVm {
     pub label: String,
+    /// The digit key that chooses the option.
+    pub digit: Option<usize>,
+    /// The letter by which an audience votes for the option.
+    pub letter: Option<char>,
     /// Whether the learner chose this option.
     pub selected: bool,
     /// Whether this option is correct.
@@ -54,12 +71,14 @@ pub(super) fn question_vm(
     let given = lesson.given_answer().unwrap_or_default();
     let option = |label: String, answer: String| OptionVm {
         label,
+        digit: None,
+        letter: None,
         selected: given == answer,
         right: question.is_right(&answer),
         value: answer,
     };
     let is_picking = question.takes_set() && given.is_empty();
-    let options: Vec<OptionVm> = match &question.kind {
+    let mut options: Vec<OptionVm> = match &question.kind {
         _ if is_picking => {
             let nodes = scene.run.timeline.lab().nodes().into_iter();
             let toggle = |id| OptionVm {
@@ -97,6 +116,9 @@ pub(super) fn question_vm(
         }
         AnswerKind::Number | AnswerKind::Index => Vec::new(),
     };
+    for (number, option) in (1..).zip(&mut options).filter(|_| given.is_empty()) {
+        option.digit = Some(number);
+    }
     let explanation = lesson.given_answer().map(|given| {
         let text = card
             .answer_to(question, given)
@@ -120,6 +142,8 @@ pub(super) fn question_vm(
             value: format_node_set(&lesson.picked_nodes),
         }),
         options,
+        input_hint: None,
+        states: Vec::new(),
         typed: lesson.typed_answer.clone(),
         given_label: locale.get(keys::LESSON_YOU).into_owned(),
         explanation,

@@ -115,7 +115,11 @@ impl Fields {
 }
 
 /// Lists the fields that the type of `message` uses, including those that are zero.
-pub(super) fn fields(locale: Locale, depth: Depth, message: &MessageView) -> Vec<FieldVm> {
+pub(in crate::view_model) fn fields(
+    locale: Locale,
+    depth: Depth,
+    message: &MessageView,
+) -> Vec<FieldVm> {
     let mut fields = Fields {
         locale,
         depth,

@@ -94,7 +94,9 @@ impl Axis {
             from,
             ordinals,
             overview_positions,
-            overview_top: (is_partial && height > MAX_HEIGHT_WITHOUT_OVERVIEW)
+            overview_top: (is_partial
+                && !options.hides_overview
+                && height > MAX_HEIGHT_WITHOUT_OVERVIEW)
                 .then_some(height - OVERVIEW_HEIGHT),
         }
     }

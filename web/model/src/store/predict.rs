@@ -1,0 +1,241 @@
+//! Predict: stops a run before a node's decision, and asks the learner to make it.
+//!
+//! The run moves as usual. Afterwards, the steps that it has passed are searched for a question,
+//! and the run returns to the position before the first one.
+mod answers;
+mod card;
+mod practice;
+#[cfg(test)]
+mod tests;
+
+pub use card::{QuestionCard, Reply};
+pub use practice::{Practice, PracticeLink};
+
+use super::history::Cursor;
+use super::playback::Playback;
+use super::prefs::Depth;
+use super::{RunState, Store, toggle};
+use crate::action::{Action, Command, Direction, Predict, StartAction, Time};
+use crate::i18n::keys;
+use predict::{Kind, Kinds, Misconception, Question};
+use timeline::Stop;
+
+/// The state of Predict that outlasts a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PredictState {
+    pub is_on: bool,
+    /// The kinds of question to ask.
+    pub kinds: Kinds,
+    /// The topics of the questions that the learner has solved or revealed.
+    known: Vec<Topic>,
+    /// Every answer since the page was opened, oldest first.
+    pub outcomes: Vec<Outcome>,
+}
+
+/// What a question tests: its kind, and the misconceptions that apply to it.
+type Topic = (Kind, Vec<Misconception>);
+
+/// An answered question.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outcome {
+    pub kind: Kind,
+    /// The learner's answer, or the right one if it was revealed.
+    pub answer: predict::Answer,
+    /// Whether the learner gave a right answer.
+    pub is_right: bool,
+    pub is_revealed: bool,
+    pub is_practice: bool,
+}
+
+impl PredictState {
+    /// Creates the state from the `predict` option.
+    pub(super) fn new(kinds: Option<Kinds>) -> Self {
+        PredictState {
+            is_on: kinds.is_some(),
+            kinds: kinds.unwrap_or(Kinds::ALL),
+            known: Vec::new(),
+            outcomes: Vec::new(),
+        }
+    }
+
+    fn wants(&self, question: &Question) -> bool {
+        self.kinds.contains(question.kind) && !self.known.contains(&topic(question))
+    }
+}
+
+impl Default for PredictState {
+    fn default() -> Self {
+        Self::new(None)
+    }
+}
+
+fn topic(question: &Question) -> Topic {
+    let applying = question.misconceptions.iter().map(|(it, _)| *it);
+    (question.kind, applying.collect())
+}
+
+/// The state before an action that can pass a decision.
+pub(super) enum Departure {
+    /// A step or playback, which can pass several.
+    Playing(Cursor, Box<Playback>),
+    /// A command. The steps that prepare it, as in *Cause a rejection*, are not asked about.
+    Acting(Cursor),
+}
+
+impl Store {
+    pub(super) fn reduce_predict(&mut self, action: Predict) -> bool {
+        match action {
+            Predict::Toggle => {
+                self.run.card = None;
+                toggle(&mut self.study.predict.is_on)
+            }
+            Predict::Start => {
+                self.study.predict.is_on = true;
+                self.apply(Command::Start(StartAction::Reconnect).into());
+                true
+            }
+            Predict::Practice(seed) => {
+                self.open_practice(&PracticeLink::new(seed));
+                true
+            }
+            Predict::ChooseState(state) => self.run.card.as_mut().is_some_and(|card| {
+                card.state = Some(state);
+                true
+            }),
+            Predict::ShowHarm => self.show_harm(),
+            Predict::Compare => self.compare_from_card(),
+        }
+    }
+
+    /// Applies an action that means something else while a question's card exists. Returns `None`
+    /// for every other action.
+    pub(super) fn reduce_on_card(&mut self, action: &Action) -> Option<bool> {
+        if let Action::Study(study) = action {
+            return self.reduce_card_control(study);
+        }
+        let is_clicker = matches!(action, Action::Time(Time::Clicker(_)));
+        if self.run.has_left_question() {
+            return is_clicker.then(|| self.return_to_question());
+        }
+        if self.run.practice.is_some() && is_clicker && self.run.card.is_none() {
+            return Some(false);
+        }
+        let is_open = self.run.card.as_ref()?.reply.is_none();
+        let is_practice = self.run.practice.is_some();
+        Some(match action {
+            _ if is_clicker && self.view.panel.is_some() => return None,
+            Action::Time(Time::Clicker(Direction::Next)) if !is_open => self.leave_question(),
+            Action::Time(Time::Clicker(Direction::Next)) if self.view.presentation.presenting => {
+                self.reply(Reply::Revealed)
+            }
+            Action::Time(Time::Step | Time::TogglePlay) if !is_open && !is_practice => {
+                self.leave_question()
+            }
+            Action::Select(select) if is_open => return self.select_on_card(select),
+            _ if is_open && card::would_skip_question(action, is_practice) => {
+                self.notify(keys::PREDICT_ANSWER_FIRST, Vec::new())
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns the state to compare with after `action`, if Predict has to watch that action.
+    pub(super) fn departure(&self, action: &Action) -> Option<Departure> {
+        let is_free_run = self.study.lesson.is_none() && self.run.practice.is_none();
+        if !self.study.predict.is_on || !is_free_run || self.run.has_left_question() {
+            return None;
+        }
+        let cursor = self.run.cursor();
+        match action {
+            Action::Time(
+                Time::Elapsed(_)
+                | Time::Step
+                | Time::Clicker(Direction::Next)
+                | Time::RunToStage { .. },
+            ) => Some(Departure::Playing(cursor, Box::new(self.playback.clone()))),
+            Action::Command(_) | Action::Client(_) => Some(Departure::Acting(cursor)),
+            _ => None,
+        }
+    }
+
+    /// Closes a card that the run has left, and opens one if the action has passed a decision.
+    /// Returns whether it opened one.
+    pub(super) fn follow_run(&mut self, departure: Option<Departure>) -> bool {
+        let (cursor, depth) = (self.run.cursor(), self.screen().depth());
+        let is_stale = |card: &mut QuestionCard| card.cursor != cursor && !card.is_kept;
+        self.run.card.take_if(is_stale);
+        // The two views ask different questions.
+        let has_other_view = |card: &mut QuestionCard| card.depth != depth && card.reply.is_none();
+        if let Some(card) = self.run.card.take_if(has_other_view) {
+            self.ask_about_next_step(card.resumed);
+            return true;
+        }
+        let (first, playback) = match departure {
+            Some(Departure::Playing(from, playback)) if from.branch == cursor.branch => {
+                (from.position + 1, *playback)
+            }
+            Some(Departure::Acting(from)) if from != cursor => {
+                (cursor.position, self.playback.clone())
+            }
+            _ => return false,
+        };
+        self.ask_first_question(first..=cursor.position, Some(playback))
+    }
+
+    /// Opens the card for the step after the current position, if that has a question.
+    pub(super) fn ask_about_next_step(&mut self, playback: Option<Playback>) -> bool {
+        let step = self.position() + 1;
+        step <= self.run.timeline.len() && self.ask_first_question(step..=step, playback)
+    }
+
+    /// Returns to the position before the first of the recorded `steps` that has a question, and
+    /// opens its card. Returns whether there is such a step.
+    fn ask_first_question(
+        &mut self,
+        steps: std::ops::RangeInclusive<usize>,
+        playback: Option<Playback>,
+    ) -> bool {
+        let depth = self.screen().depth();
+        let Some((step, questions)) = self.run.find_questions(steps, depth, &self.study.predict)
+        else {
+            return false;
+        };
+        self.player().seek(step - 1);
+        self.open_card(questions, playback.filter(Playback::is_playing_on));
+        true
+    }
+}
+
+impl RunState {
+    /// Returns the first of the recorded `steps` that has questions to ask, and those questions.
+    fn find_questions(
+        &self,
+        steps: std::ops::RangeInclusive<usize>,
+        depth: Depth,
+        state: &PredictState,
+    ) -> Option<(usize, Vec<Question>)> {
+        let view = match depth {
+            Depth::Etcd => predict::View::Etcd,
+            Depth::Paper => predict::View::Paper,
+        };
+        let mut copy = None;
+        let mut events = steps.filter(|step| Stop::Event.matches(&self.timeline.summary_at(*step)));
+        events.find_map(|step| {
+            let timeline = copy.get_or_insert_with(|| self.timeline.clone());
+            timeline.seek(step);
+            let mut questions = predict::questions(timeline, view);
+            questions.retain(|question| state.wants(question));
+            (!questions.is_empty()).then_some((step, questions))
+        })
+    }
+
+    /// Returns the card of the question, if the run is at its position.
+    pub fn shown_question(&self) -> Option<&QuestionCard> {
+        (self.card.as_ref()).filter(|card| card.cursor == self.cursor())
+    }
+
+    /// Returns whether the run has moved away from a card to which the user can return.
+    pub fn has_left_question(&self) -> bool {
+        self.card.is_some() && self.shown_question().is_none()
+    }
+}

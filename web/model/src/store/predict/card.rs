@@ -1,0 +1,195 @@
+//! The card of one question: opening it, and the ways that lead on from it.
+use crate::action::{Action, Direction, Panel, Run, Time, View};
+use crate::store::Store;
+use crate::store::history::Cursor;
+use crate::store::playback::{MAX_CARD_ANIMATION_MS, Playback};
+use crate::store::prefs::Depth;
+use cluster::input::Input;
+use predict::{Answer, Choice, Kind, Question};
+use timeline::Stop;
+
+/// A question about the step after the position `cursor`, and the learner's work on it.
+#[derive(Clone, Debug)]
+pub struct QuestionCard {
+    pub cursor: Cursor,
+    pub question: Question,
+    /// The view in which the question was asked.
+    pub depth: Depth,
+    /// `None` while the question is open.
+    pub reply: Option<Reply>,
+    /// The text in the index field.
+    pub typed: String,
+    /// The `Progress` state that is selected for the answer.
+    pub state: Option<Choice>,
+    /// The branch that shows the harm of the diagnosed misconception, if there is one.
+    pub(crate) harm: Option<Harm>,
+    /// Whether the card waits while the run is elsewhere. Otherwise it closes.
+    pub(super) is_kept: bool,
+    /// The step's remaining questions.
+    later: Vec<Question>,
+    /// The playback that the question interrupted.
+    pub(super) resumed: Option<Playback>,
+}
+
+/// How a question was closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reply {
+    Given(Answer),
+    /// With *Show me*, which counts as wrong.
+    Revealed,
+}
+
+/// A branch on which a misconception violates an invariant.
+#[derive(Clone, Debug)]
+pub(crate) enum Harm {
+    Unplayed(Vec<Input>),
+    /// The branch is recorded, and ends here.
+    Recorded(Cursor),
+}
+
+impl Reply {
+    pub fn given(self) -> Option<Answer> {
+        match self {
+            Self::Given(answer) => Some(answer),
+            Self::Revealed => None,
+        }
+    }
+}
+
+impl QuestionCard {
+    /// Returns whether the answer includes a log index.
+    pub(crate) fn takes_index(&self) -> bool {
+        self.question.kind != Kind::Vote
+    }
+
+    /// Returns whether an index needs a `Progress` state to be a complete answer.
+    pub(crate) fn takes_state(&self) -> bool {
+        self.question.kind == Kind::Next && self.depth == Depth::Etcd
+    }
+
+    /// Returns the answers that have no index, each of which gets a button.
+    pub(crate) fn plain_choices(&self) -> &'static [Choice] {
+        match self.question.kind {
+            Kind::Vote => &[Choice::Grant, Choice::Deny],
+            Kind::Append => &[Choice::Reject],
+            Kind::Next if self.takes_state() => &[Choice::Snapshot],
+            Kind::Send => &[Choice::Nothing],
+            Kind::Hint | Kind::Next | Kind::Commit | Kind::Crash => &[],
+        }
+    }
+}
+
+/// Returns whether an action would play or show the decision of an open question. A practice set
+/// does not let the run move at all, because it has no other way back to its question.
+pub(super) fn would_skip_question(action: &Action, is_practice: bool) -> bool {
+    match action {
+        Action::Time(Time::Step | Time::TogglePlay | Time::Clicker(Direction::Next)) => true,
+        Action::Time(Time::Elapsed(_) | Time::Faster | Time::Slower | Time::SetSpeed(_)) => false,
+        Action::Time(_) => is_practice,
+        Action::Code(_)
+        | Action::Why(_)
+        | Action::Run(Run::CompareStrategies)
+        | Action::View(View::Open(Panel::Compare)) => true,
+        _ => false,
+    }
+}
+
+impl Store {
+    /// Shows the first of `questions`, which are about the step after the current position, and
+    /// closes everything that would hide the card or give its answer away.
+    pub(super) fn open_card(&mut self, mut questions: Vec<Question>, resumed: Option<Playback>) {
+        let question = questions.remove(0);
+        self.selection.select_leader(&self.run);
+        self.selection.node = Some(question.node);
+        self.selection.source.is_open = false;
+        self.view.panel = None;
+        self.run.card = Some(QuestionCard {
+            cursor: self.run.cursor(),
+            question,
+            depth: self.screen().depth(),
+            reply: None,
+            typed: String::new(),
+            state: None,
+            harm: None,
+            is_kept: self.run.practice.is_some(),
+            later: questions,
+            resumed,
+        });
+    }
+
+    /// Goes on from an answered question: to the next one of the practice set or of the step, or
+    /// else plays the step and resumes the interrupted playback.
+    pub(super) fn leave_question(&mut self) -> bool {
+        self.view.notices.expire();
+        if let Some(practice) = &self.run.practice {
+            return self.show_practice_item(practice.index + 1);
+        }
+        let Some(mut card) = self.run.card.take() else {
+            return false;
+        };
+        card.later.retain(|it| self.study.predict.wants(it));
+        if card.later.is_empty() {
+            self.player().step_forward(Stop::Input);
+            self.playback.seek_target = None;
+            if let Some(playback) = card.resumed {
+                self.player().resume(playback);
+            }
+        } else {
+            self.open_card(card.later, card.resumed);
+        }
+        true
+    }
+
+    /// Returns to the position of the card that the run has left.
+    pub(super) fn return_to_question(&mut self) -> bool {
+        let Some(card) = &mut self.run.card else {
+            return false;
+        };
+        card.is_kept = self.run.practice.is_some();
+        let (cursor, node) = (card.cursor.clone(), card.question.node);
+        self.view.panel = None;
+        self.player().return_to(&cursor);
+        self.selection.select_leader(&self.run);
+        self.selection.node = Some(node);
+        self.selection.source.is_open = false;
+        true
+    }
+
+    /// Plays the branch on which the diagnosed misconception violates an invariant.
+    pub(super) fn show_harm(&mut self) -> bool {
+        let Some(mut card) = self.run.card.take_if(|card| card.harm.is_some()) else {
+            return false;
+        };
+        let start = card.cursor.position;
+        match &card.harm {
+            Some(Harm::Recorded(end)) => self.player().return_to(end),
+            Some(Harm::Unplayed(inputs)) => {
+                self.player().return_to(&card.cursor);
+                for input in inputs {
+                    let _ = self.run.timeline.push(input.clone());
+                }
+                self.player().on_timeline_changed();
+            }
+            None => {}
+        }
+        let end = self.run.cursor();
+        if !self.playback.has_reduced_motion() {
+            self.player().seek(start);
+            self.player()
+                .play_until(end.position, MAX_CARD_ANIMATION_MS);
+        }
+        (card.harm, card.is_kept) = (Some(Harm::Recorded(end)), true);
+        self.run.card = Some(card);
+        true
+    }
+
+    /// Plays the step, and compares the probe strategies on the backoff that it belongs to.
+    pub(super) fn compare_from_card(&mut self) -> bool {
+        let Some(card) = self.run.card.as_mut().filter(|it| it.reply.is_some()) else {
+            return false;
+        };
+        card.is_kept = true;
+        self.player().step_forward(Stop::Input);
+        self.compare_strategies()
+    }
+}
