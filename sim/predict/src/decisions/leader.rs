@@ -20,22 +20,21 @@ pub(super) fn next(step: &Step<'_>, response: &MessageView) -> Option<Question> 
     if step.lab_before.probe() != ProbeStrategy::TermHint {
         return None;
     }
-    let (mut question, choice) = match step.view {
-        View::Etcd => (step.ask(Kind::Next, position(after)), Some(Choice::Probe)),
-        View::Paper if after.state == Probe && after.next < before.next => {
-            let mut question = step.ask(Kind::Next, Answer::at(after.next));
-            question.also_right = before.matched + 1..before.next;
-            (question, None)
-        }
-        View::Paper => return None,
-    };
-    let probe_at = |index| Answer {
-        choice,
-        index: Some(index),
-    };
-    question.consider(Decrements, probe_at(before.next - 1));
-    question.consider(TrustsHint, probe_at(response.reject_hint + 1));
+    if step.view == View::Paper {
+        return next_in_paper(step, before, after);
+    }
+    let mut question = step.ask(Kind::Next, position(after));
+    question.consider(Decrements, Choice::Probe.at(before.next - 1));
+    question.consider(TrustsHint, Choice::Probe.at(response.reject_hint + 1));
     Some(question)
+}
+
+/// No misconception applies, because the paper has no hint and allows decrementing `nextIndex`.
+fn next_in_paper(step: &Step<'_>, before: &ProgressView, after: &ProgressView) -> Option<Question> {
+    (after.state == Probe && after.next < before.next).then(|| Question {
+        also_right: before.matched + 1..before.next,
+        ..step.ask(Kind::Next, Answer::at(after.next))
+    })
 }
 
 /// Asks only if the leader sends all remaining entries, because `Next` otherwise depends on their
