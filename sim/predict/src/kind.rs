@@ -1,4 +1,5 @@
 //! The kinds of decision, and the views in which they are asked.
+use crate::Misconception;
 use std::fmt;
 use std::str::FromStr;
 
@@ -61,6 +62,13 @@ impl Kinds {
     /// Returns whether `kind` is in the set.
     pub fn contains(self, kind: Kind) -> bool {
         self.0 & 1 << kind as u8 != 0
+    }
+
+    /// Returns the misconceptions of these kinds, in order. A practice set has a question for each.
+    pub fn misconceptions(self) -> Vec<Misconception> {
+        let mut all = Misconception::ALL.to_vec();
+        all.retain(|misconception| self.contains(misconception.kind()));
+        all
     }
 
     pub(crate) fn iter(self) -> impl Iterator<Item = Kind> {

@@ -1,8 +1,115 @@
-//! Practice sets.
-use predict::{Kinds, PracticeSet};
+//! Practice sets, their grades and their links.
+use crate::support::{answer, before, describe};
+use cluster::SimulatorVersion;
+use expect_test::expect_file;
+use predict::{Grade, Kind, Kinds, Misconception, PracticeSet, Question, VERSION, View, questions};
+
+fn kinds(text: &str) -> Kinds {
+    text.parse().expect("these are kinds")
+}
+
+/// Returns whether `misconception` is the only one that predicts its wrong answer.
+fn singles_out(question: &Question, misconception: Misconception) -> bool {
+    let all = &question.misconceptions;
+    let is_unique = |own| all.iter().filter(|(_, answer)| answer == own).count() == 1;
+    all.iter()
+        .any(|(it, own)| *it == misconception && is_unique(own))
+}
+
+/// Students' links depend on these sets. If they change, restore them and add a new version.
+#[test]
+fn the_sets_of_version_1_never_change() {
+    assert_eq!(VERSION, 1);
+    let mut text = String::new();
+    for (seed, kinds) in [
+        (4711, Kinds::ALL),
+        (u64::MAX, Kinds::ALL),
+        (1, kinds("hint,next")),
+        (2, kinds("vote,append,commit")),
+    ] {
+        text += &format!("practice={seed} predict={kinds}\n");
+        for item in PracticeSet::new(seed, kinds).items {
+            let script = Vec::from_iter(item.script.lines()).join("; ");
+            let question = describe(&item.question);
+            text += &format!("  step {}, {question}\n    {script}\n", item.step);
+        }
+    }
+    expect_file!["sets-v1.txt"].assert_eq(&text);
+}
 
 #[test]
-fn a_set_has_a_question_for_each_misconception() {
-    let set = PracticeSet::new(4711, Kinds::ALL);
-    assert_eq!(set.items.len(), 25);
+fn every_run_pins_simulator_version_3() {
+    for item in PracticeSet::new(4711, Kinds::ALL).items {
+        assert!(item.script.contains(" simulator=3 "), "{}", item.script);
+        assert_eq!(before(&item).lab().version(), SimulatorVersion::V3);
+    }
+}
+
+#[test]
+fn each_question_is_asked_in_its_run_whose_logs_fit_the_diagram() {
+    for seed in 0..10 {
+        let set = PracticeSet::new(seed, Kinds::ALL);
+        for item in &set.items {
+            let mut timeline = before(item);
+            timeline.step();
+            assert!(questions(&timeline, set.view).contains(&item.question));
+            while timeline.position() < timeline.len() {
+                let nodes = timeline.lab().node_summaries();
+                assert!(nodes.iter().all(|it| it.log.last <= 10), "{}", item.script);
+                timeline.step();
+            }
+            assert_eq!(timeline.lab().violations(), [], "{}", item.script);
+        }
+    }
+}
+
+#[test]
+fn a_limited_set_singles_out_each_misconception_of_its_kinds() {
+    for (text, count, view) in [
+        ("vote", 3, View::Paper),
+        ("append", 4, View::Paper),
+        ("hint", 3, View::Etcd),
+        ("next", 4, View::Etcd),
+        ("commit", 4, View::Paper),
+        ("crash", 4, View::Etcd),
+        ("send", 3, View::Etcd),
+        ("vote,append,commit", 11, View::Paper),
+        ("vote,crash", 7, View::Etcd),
+    ] {
+        let set = PracticeSet::new(7, kinds(text));
+        assert_eq!((set.items.len(), set.view), (count, view), "{text}");
+        let asked = || set.items.iter().map(|item| &item.question);
+        assert!(asked().all(|it| set.kinds.contains(it.kind)), "{text}");
+        for wanted in set.kinds.misconceptions() {
+            assert!(asked().any(|it| singles_out(it, wanted)), "{wanted:?}");
+        }
+    }
+}
+
+#[test]
+fn the_kinds_of_a_set_are_shuffled() {
+    let items = PracticeSet::new(4711, Kinds::ALL).items;
+    let order: Vec<Kind> = items.iter().map(|item| item.question.kind).collect();
+    assert!(!order.is_sorted() && !order.iter().rev().is_sorted());
+}
+
+#[test]
+fn revealed_missing_and_unexplained_answers_are_wrong_without_a_diagnosis() {
+    let set = PracticeSet::new(7, kinds("crash"));
+    let answers = [Some(set.items[0].question.answer), None, Some(answer("99"))];
+    let expected = Grade {
+        right: 1,
+        count: 4,
+        misconceptions: Vec::new(),
+    };
+    assert_eq!(set.grade(&answers), expected);
+}
+
+#[test]
+fn a_link_has_the_seed_the_version_the_answers_and_any_limit() {
+    let answers = [Some(answer("deny")), Some(answer("accept7")), None];
+    let query = PracticeSet::new(4711, Kinds::ALL).query(&answers);
+    assert_eq!(query, "?practice=4711&v=1&answers=deny,accept7,-");
+    let query = PracticeSet::new(7, kinds("next,hint")).query(&[]);
+    assert_eq!(query, "?practice=7&v=1&predict=hint,next");
 }

@@ -13,8 +13,7 @@ use script::OpenOptions;
 /// misconception, and reveals it with a fixed probability.
 pub(super) fn items(seed: u64, kinds: Kinds, view: View) -> Vec<Item> {
     let mut random = Random(seed);
-    let mut missing = Misconception::ALL.to_vec();
-    missing.retain(|misconception| kinds.contains(misconception.kind()));
+    let mut missing = kinds.misconceptions();
     let mut items = Vec::new();
     while let Some(&wanted) = missing.first() {
         let script = scenario::draw(&mut random, wanted);

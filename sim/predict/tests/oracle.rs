@@ -1,0 +1,121 @@
+//! Compares the questions of every step with the decisions of the [model](crate::model).
+use crate::model::{self, Decision};
+use crate::support::{answer, describe, open, scenario_dir};
+use cluster::Cluster;
+use cluster::input::Input;
+use predict::{Kind, Misconception, Question, View, questions};
+use std::collections::BTreeMap;
+use std::fs;
+use std::ops::Range;
+use swarm::{RUN_LENGTH, RandomRun, Recipe};
+use timeline::Timeline;
+use timeline::lab::Lab;
+
+/// Keeps the replay short that `questions` needs for the state before a step.
+const CHECKPOINT_GAP: usize = 8;
+
+/// Counts the confirmed questions by kind, and their misconceptions by name.
+#[derive(Default)]
+struct Oracle(BTreeMap<&'static str, usize>);
+
+impl Oracle {
+    /// Plays the inputs that are valid, and checks each step in both views.
+    fn check_run(&mut self, name: &str, origin: &Lab, inputs: impl Iterator<Item = Input>) {
+        let mut timeline = Timeline::new(origin.clone());
+        timeline.set_checkpoint_gap(CHECKPOINT_GAP);
+        let mut before = origin.clone();
+        for input in inputs {
+            if timeline.push(input.clone()).is_ok() {
+                let decisions =
+                    model::decisions(&before, &input, timeline.events(), timeline.lab());
+                self.check_step(name, &timeline, &decisions);
+                before.apply(&input);
+            }
+        }
+    }
+
+    fn check_step(&mut self, name: &str, timeline: &Timeline, decisions: &[Decision]) {
+        let in_paper = Vec::from_iter(decisions.iter().filter_map(Decision::in_paper));
+        for (view, expected) in [(View::Etcd, decisions), (View::Paper, &in_paper)] {
+            let asked = questions(timeline, view);
+            assert_eq!(
+                Vec::from_iter(asked.iter().map(describe)),
+                Vec::from_iter(expected.iter().map(Decision::to_string)),
+                "{name}, step {}, {view:?} view",
+                timeline.position()
+            );
+            for (question, decision) in asked.iter().zip(expected) {
+                check_options(question);
+                if view == View::Paper && question.kind == Kind::Next {
+                    check_right_indexes(question, &decision.paper_next);
+                }
+            }
+        }
+        for decision in decisions {
+            let mistakes = decision.mistakes.iter().map(|(name, _)| *name);
+            for name in mistakes.chain([decision.kind]) {
+                *self.0.entry(name).or_default() += 1;
+            }
+        }
+    }
+
+    fn check_random_runs(&mut self, seeds: Range<u64>) {
+        for seed in seeds {
+            let mut run = RandomRun::new(seed, Recipe::Everything, None);
+            run.play(RUN_LENGTH);
+            let cluster = Cluster::new(run.config().clone()).expect("the configuration is valid");
+            let inputs = run.inputs().iter().cloned();
+            self.check_run(&format!("seed {seed}"), &Lab::Cluster(cluster), inputs);
+        }
+    }
+
+    #[track_caller]
+    fn assert_saw(&self, names: &[&str]) {
+        let unseen = Vec::from_iter(names.iter().filter(|name| !self.0.contains_key(*name)));
+        assert!(unseen.is_empty(), "no question has {unseen:?}");
+    }
+}
+
+fn check_options(question: &Question) {
+    let options = question.options();
+    let right = options.iter().filter(|it| question.is_right(**it));
+    assert_eq!(right.count(), 1, "{question:?}");
+    assert!(options.len() > 1, "{question:?}");
+    assert!(options.is_sorted_by(|a, b| a < b), "{question:?}");
+}
+
+fn check_right_indexes(question: &Question, allowed: &Range<u64>) {
+    for index in 0..allowed.end + 2 {
+        let is_right = question.is_right(answer(&index.to_string()));
+        assert_eq!(is_right, allowed.contains(&index), "{index}: {question:?}");
+    }
+}
+
+#[test]
+fn the_model_confirms_every_question_of_every_scenario() {
+    let mut oracle = Oracle::default();
+    for dir in [scenario_dir(), scenario_dir().join("modified")] {
+        let entries = fs::read_dir(dir).expect("the directory exists").flatten();
+        for path in entries.map(|it| it.path()).filter(|path| path.is_file()) {
+            let timeline = open(&fs::read_to_string(&path).expect("the scenario is text"));
+            let name = path.display().to_string();
+            oracle.check_run(&name, timeline.origin(), timeline.inputs().iter());
+        }
+    }
+    oracle.assert_saw(&Kind::ALL.map(Kind::name));
+}
+
+#[test]
+fn the_model_confirms_every_question_of_a_few_random_runs() {
+    let mut oracle = Oracle::default();
+    oracle.check_random_runs(0..30);
+    oracle.assert_saw(&Kind::ALL.map(Kind::name));
+}
+
+#[test]
+#[ignore = "takes long: cargo xtask test"]
+fn the_model_confirms_every_question_of_1000_random_runs() {
+    let mut oracle = Oracle::default();
+    oracle.check_random_runs(0..1_000);
+    oracle.assert_saw(&Misconception::ALL.map(Misconception::name));
+}
