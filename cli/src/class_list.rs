@@ -35,7 +35,7 @@ pub(crate) struct Student {
 /// A link that a student handed in.
 #[derive(Debug)]
 pub(crate) struct Submission {
-    /// The URL fragment, including the `#`.
+    /// The URL fragment with its `#`, or the query of a practice link with its `?`.
     pub fragment: String,
     /// The text before the link on its line, unless that text is the student's name.
     pub label: String,

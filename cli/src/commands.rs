@@ -10,6 +10,7 @@ pub(crate) mod link;
 pub(crate) mod logs;
 pub(crate) mod man;
 pub(crate) mod poster;
+pub(crate) mod questions;
 pub(crate) mod run;
 pub(crate) mod serve;
 pub(crate) mod solve;

@@ -18,6 +18,8 @@ pub(crate) const EXAMPLES: &[(&str, &str, &str)] = &[
     ("tell", "Narrate a scenario with etcd's names", "raftglass tell split-vote --details"),
     ("tell", "Narrate it in Chinese", "raftglass tell split-vote --language zh"),
     ("calls", "Follow the calls on one node", "raftglass calls life-of-an-entry --node 2"),
+    ("questions", "List the decisions in Figure 7 of the Raft paper", "raftglass questions figure-7 --format json"),
+    ("questions", "Keep only the votes", "raftglass questions split-vote | jq 'select(.kind == \"vote\")'"),
     ("solve", "Answer a puzzle with three logs", "echo '1 1 2 / 1 1 / 1' | raftglass solve -"),
     ("solve", "Narrate a run in which the second node wins", "raftglass solve logs.txt --elect 2 | raftglass tell -"),
     ("worksheet", "Write a sheet for each student in a list", "raftglass worksheet names.txt --out homework"),

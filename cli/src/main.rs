@@ -28,6 +28,7 @@ mod out_of_memory;
 mod outcome;
 mod output;
 mod panics;
+mod practice_link;
 mod progress;
 mod script;
 mod seeds;
@@ -35,8 +36,8 @@ mod table;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
-    calls, check, completions, conformance, find, fmt, link, logs, man, poster, run, serve, solve,
-    swarm, tell, trace, wal, worksheet,
+    calls, check, completions, conformance, find, fmt, link, logs, man, poster, questions, run,
+    serve, solve, swarm, tell, trace, wal, worksheet,
 };
 use error::CliError;
 use language::LanguageOption;
@@ -89,6 +90,10 @@ enum Command {
     Tell(tell::Options),
     /// Print the tree of etcd functions that each step of a script calls.
     Calls(calls::Options),
+    /// Print the questions that Predict can ask about a scenario, with their answers.
+    ///
+    /// Each line also has the wrong answers that common misconceptions lead to.
+    Questions(questions::Options),
     /// Answer a log puzzle: can these logs arise, who can win, and which entries are safe?
     ///
     /// The input lists the terms in each log, such as `n1: 1 1 2`. `solve` can also print an
@@ -177,6 +182,7 @@ fn dispatch(cli: &Cli) -> Result<Outcome, CliError> {
         Command::Run(options) => run::run(options),
         Command::Tell(options) => tell::run(options, cli.language.into()),
         Command::Calls(options) => calls::run(options),
+        Command::Questions(options) => questions::run(options),
         Command::Solve(options) => solve::run(options, cli.language.into()),
         Command::Worksheet(options) => worksheet::run(options, cli.language.into()),
         Command::Serve(options) => serve::run(options),

@@ -1,4 +1,5 @@
 //! Finds links in text, including those that a mail program wrapped or redirected.
+use crate::practice_link::PracticeLink;
 use course::link::{LINK_LIMIT, Link};
 use puzzle::exercise::ExerciseLink;
 use std::ops::Range;
@@ -20,6 +21,13 @@ const HASHES: [(&str, Encoding); 4] = [
     ("*", Encoding::Proofpoint),
 ];
 
+/// How the `?` of a practice link is written.
+const QUESTION_MARKS: [(&str, Encoding); 3] = [
+    ("?", Encoding::Plain),
+    ("%3F", Encoding::Percent),
+    ("%253F", Encoding::Percent),
+];
+
 /// A line of this many link characters is part of a link, because no name is such a long word.
 const MIN_WRAPPED_LINE: usize = 40;
 
@@ -30,18 +38,19 @@ const MAX_WRAPPED_LINES: usize = LINK_LIMIT / 60;
 pub(super) struct Found {
     /// The position of the whole URL.
     pub range: Range<usize>,
-    /// The decoded fragment, including the `#`.
+    /// The decoded fragment with its `#`, or the query of a practice link with its `?`.
     pub fragment: String,
 }
 
-/// Returns all challenge results and exercises in `text`. Each ends at the first character that
-/// cannot be part of it.
+/// Returns all challenge results, exercises and practice sets in `text`. Each ends at the first
+/// character that cannot be part of it.
 pub(super) fn find(text: &str) -> Vec<Found> {
     let mut found: Vec<Found> = Vec::new();
-    for (at, _) in text.match_indices(['#', '%', '*']) {
+    for (at, _) in text.match_indices(['#', '%', '*', '?']) {
         let from = found.last().map_or(0, |last| last.range.end);
         if at >= from
-            && let Some((fragment, length)) = read_fragment(&text[at..])
+            && let Some((fragment, length)) =
+                read_fragment(&text[at..]).or_else(|| read_practice_query(&text[at..]))
         {
             let range = from + url_start(&text[from..at])..at + length;
             found.push(Found { range, fragment });
@@ -108,6 +117,39 @@ fn read_fragment(text: &str) -> Option<(String, usize)> {
     Some((fragment, text.len() - after.len()))
 }
 
+/// Reads the query of a practice link at the start of `text`. Also returns the length of the rest
+/// of its URL.
+fn read_practice_query(text: &str) -> Option<(String, usize)> {
+    let (rest, encoding) = strip_question_mark(text)?;
+    // In a redirect, a plain `&` starts the next parameter of the redirect itself.
+    let punctuation = match encoding {
+        Encoding::Percent => "%,-_",
+        _ => "%,-_&=",
+    };
+    let is_end = |&(at, c): &(usize, char)| {
+        let is_part = c.is_ascii_alphanumeric() || punctuation.contains(c);
+        let starts_link = ["https://", "http://"].map(|scheme| rest[at..].starts_with(scheme));
+        !is_part || starts_link.contains(&true) || strip_question_mark(&rest[at..]).is_some()
+    };
+    let end = rest.char_indices().find(is_end);
+    let (body, mut after) = rest.split_at(end.map_or(rest.len(), |(at, _)| at));
+    // The rest of a redirect, or Proofpoint's signature after `__;`, is not the student's name.
+    if body.ends_with("__") || after.starts_with('&') {
+        after = after.trim_start_matches(';');
+        after = after.trim_start_matches(is_url_char);
+    }
+    let decoded = unescape(&unescape(body, b'%'), b'%');
+    let query = format!("?{}", decoded.trim_end_matches([',', '.', ')', '_']));
+    let is_practice = PracticeLink::parse(&query).is_some() && !query.contains(char::is_control);
+    is_practice.then_some((query, text.len() - after.len()))
+}
+
+fn strip_question_mark(text: &str) -> Option<(&str, Encoding)> {
+    QUESTION_MARKS
+        .iter()
+        .find_map(|(mark, encoding)| Some((text.strip_prefix(mark)?, *encoding)))
+}
+
 fn is_url_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || "-_.~:/?@!$&+=%".contains(c)
 }
@@ -138,6 +180,9 @@ pub(super) fn unescape(text: &str, escape: u8) -> String {
 
 /// Whether nothing is missing from a link: its checksum is right, or it answers every question.
 fn is_complete(fragment: &str) -> bool {
+    if let Some(link) = PracticeLink::parse(fragment) {
+        return link.is_ok_and(|link| link.is_complete());
+    }
     match ExerciseLink::parse(fragment) {
         Some(link) => link.is_ok_and(|link| link.answers.is_some() && link.open().is_ok()),
         None => Link::parse(fragment).is_ok(),
@@ -191,14 +236,18 @@ fn unquote(line: &str) -> &str {
 /// Removes trailing spaces, and the `=` with which a mail's source continues a challenge result.
 fn without_soft_break<'a>(line: &'a str, next: &str) -> &'a str {
     let line = line.trim_end();
-    let is_exercise = line.contains("exercise") || next.contains("exercise");
-    (line.strip_suffix('=').filter(|_| !is_exercise)).unwrap_or(line)
+    let mentions = |word| line.contains(word) || next.contains(word);
+    let has_parameters = mentions("exercise") || mentions("practice");
+    (line.strip_suffix('=').filter(|_| !has_parameters)).unwrap_or(line)
 }
 
 /// Returns how many of the `following` lines continue a link that starts in `line`.
 fn continuation_lines(line: &str, following: &[&str]) -> usize {
     let line = line.trim_end();
-    let is_part = |c: char| is_url_char(c) || "#*".contains(c);
+    // Only a practice link has commas. Elsewhere, they separate a link from a name.
+    let start = [line, following.first().map_or("", |next| unquote(next))].concat();
+    let is_practice = start.contains("practice=");
+    let is_part = |c: char| is_url_char(c) || "#*".contains(c) || (is_practice && c == ',');
     let mut url = line[line.trim_end_matches(is_part).len()..].to_owned();
     let fragment = |url: &str| find(url).pop().map(|link| link.fragment);
     let own = fragment(&url);

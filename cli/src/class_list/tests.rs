@@ -1,19 +1,25 @@
-//! Tests of the forms that class lists take. `{A}`, `{B}` and `{E}` stand for links.
+//! Tests of the forms that class lists take. `{A}`, `{B}`, `{E}` and `{P}` stand for links.
 use super::parse;
 use course::challenge::result_link;
 use std::sync::LazyLock;
 
 const SITE: &str = "https://example.org/raft/";
 const EXERCISE: &str = "#exercise=2&level=easy&v=1&reachable=yes&winners=13&fates=slslu";
+const PRACTICE: &str = "?practice=4711&v=1&answers=probe3,4,replicate10,-,nothing,append12,2,\
+    probe11,0,-&predict=hint,next,send";
 
-static FRAGMENTS: LazyLock<[(&str, String); 3]> = LazyLock::new(|| {
+static FRAGMENTS: LazyLock<[(&str, String); 4]> = LazyLock::new(|| {
     let result = |nodes: usize| {
         let script = String::from_iter((0..40).map(|key| format!("put {nodes} k{key}={key}\n")));
         let link = result_link("01-two-leaders", script, 0);
         link.encode().expect("the link is short")
     };
-    let exercise = EXERCISE.to_owned();
-    [("A", result(1)), ("B", result(2)), ("E", exercise)]
+    [
+        ("A", result(1)),
+        ("B", result(2)),
+        ("E", EXERCISE.to_owned()),
+        ("P", PRACTICE.to_owned()),
+    ]
 });
 
 fn expand(template: &str) -> String {
@@ -21,7 +27,7 @@ fn expand(template: &str) -> String {
     for (letter, fragment) in &*FRAGMENTS {
         let url = format!("{SITE}{fragment}");
         let mut encoded = url.clone();
-        for c in ":/#&=".chars() {
+        for c in ":/#&=?,".chars() {
             encoded = encoded.replace(c, &format!("%{:02X}", c as u8));
         }
         text = text.replace(&format!("{{{letter}}}"), &url);
@@ -142,6 +148,7 @@ fn a_link_ends_at_punctuation() {
         assert_reads(line, "Ada=A");
         if !line.contains("#r1") {
             assert_reads(&line.replace("{A}", "{E}"), "Ada=E");
+            assert_reads(&line.replace("{A}", "{P}"), "Ada=P");
         }
     }
 }
@@ -154,6 +161,18 @@ fn every_link_of_a_row_is_found() {
 }
 
 #[test]
+fn the_commas_of_a_practice_link_do_not_separate_cells() {
+    assert_reads("Name,Link,Group\nAda,\"{P}\",4", "Ada=P");
+    assert_reads("Name,Link\nAda,{P}\nBen,{P}", "Ada=P / Ben=P");
+    assert_reads("Ada,{P},{A}", "Ada=PA");
+    assert_reads(&format!("Ada {}", PRACTICE.replace(',', "%2C")), "Ada=P");
+    assert_reads(
+        &format!("Ada {SITE}?lang=zh"),
+        &format!("Ada {SITE}?lang=zh="),
+    );
+}
+
+#[test]
 fn redirects_are_decoded() {
     for line in [
         "Ada https://safelinks.example/?url={%A}&data=05%7C02&reserved=0",
@@ -163,6 +182,7 @@ fn redirects_are_decoded() {
     ] {
         assert_reads(line, "Ada=A");
         assert_reads(&line.replace("A}", "E}"), "Ada=E");
+        assert_reads(&line.replace("A}", "P}"), "Ada=P");
     }
 }
 
@@ -172,6 +192,7 @@ fn wrapped_links_are_joined_at_any_width() {
         for (line, expected) in [
             ("Ada {A}", "Ada=A"),
             ("Ada {E}", "Ada=E"),
+            ("Ada {P}", "Ada=P"),
             (
                 "Ada <https://safelinks.example/?url={%A}&data=05>.",
                 "Ada=A",

@@ -24,7 +24,8 @@ pub(crate) struct Options {
     /// the name of a built-in scenario, or `-` for standard input.
     #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
     paths: Vec<PathBuf>,
-    /// Grade a file of challenge results and exercises. Each line has an optional name and a link.
+    /// Grade a file of challenge results, exercises and practice sets. Each line has an optional
+    /// name and a link.
     #[arg(
         long,
         visible_alias = "submissions",

@@ -16,6 +16,8 @@ mod manual;
 mod memory;
 mod out;
 mod poster;
+mod practice;
+mod questions;
 mod released;
 mod run;
 mod scripts;

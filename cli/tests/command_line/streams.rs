@@ -6,11 +6,12 @@ const PASSES: &str = "cluster nodes=3\nrun until leader\n";
 const FAILS: &str = "cluster nodes=3\nrun until leader\nrun 5s\nexpect count(leaders) == 2\n";
 
 /// Each command that reads a file, with `…` for the file, and a file that it accepts.
-const READERS: [(&str, &str); 15] = [
+const READERS: [(&str, &str); 16] = [
     ("run …", "a.raft"),
     ("check …", "a.raft"),
     ("tell …", "a.raft"),
     ("calls …", "a.raft"),
+    ("questions …", "a.raft"),
     ("link …", "a.raft"),
     ("poster …", "a.raft"),
     ("trace … --format jsonl", "a.raft"),

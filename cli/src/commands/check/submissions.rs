@@ -1,4 +1,4 @@
-//! `raftglass check --links`: grades the challenge results and exercises that a class submitted.
+//! `raftglass check --links`: grades a class's challenge results, exercises and practice sets.
 mod grade;
 mod worker;
 
@@ -32,7 +32,7 @@ pub(super) enum Format {
 /// One graded link, or a student without a link.
 struct Row {
     name: String,
-    /// The URL fragment, or empty.
+    /// The URL fragment or query, or empty.
     link: String,
     graded: Graded,
 }

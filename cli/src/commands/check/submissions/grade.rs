@@ -1,7 +1,9 @@
-//! Grades one link: replays a challenge result, or checks the answers to an exercise.
+//! Grades one link: a challenge result, an exercise or a practice set.
 use crate::files::{self, PathError};
+use crate::practice_link::PracticeLink;
 use course::challenge::{Challenge, challenge_id};
 use course::link::Link;
+use predict::{Kinds, PracticeSet};
 use puzzle::exercise::{ExerciseLink, LinkError};
 use puzzle::report::Language;
 use serde::{Deserialize, Serialize};
@@ -40,7 +42,7 @@ pub(super) struct Graded {
     pub par: String,
     /// The reason for a rejection, or remarks on an accepted submission.
     pub reason: String,
-    /// The number of correct answers and of questions, if the link has answers to an exercise.
+    /// The number of correct answers and of questions, if the link has answers.
     pub score: Option<(usize, usize)>,
 }
 
@@ -106,9 +108,12 @@ impl Challenges {
     /// Grades a link.
     pub(super) fn grade(&mut self, link: &str) -> Graded {
         let mut graded = Graded::default();
-        let grade = match ExerciseLink::parse(link) {
-            Some(link) => grade_exercise(link, &mut graded),
-            None => self.replay(link, &mut graded),
+        let grade = if let Some(link) = PracticeLink::parse(link) {
+            link.and_then(|link| grade_practice(&link, &mut graded))
+        } else if let Some(link) = ExerciseLink::parse(link) {
+            grade_exercise(link, &mut graded)
+        } else {
+            self.replay(link, &mut graded)
         };
         match grade {
             Ok(grade) => graded.grade = grade,
@@ -168,5 +173,35 @@ fn grade_exercise(
         return Ok(Grade::Reached);
     }
     graded.reason = format!("wrong: {}", mistakes.join(", "));
+    Ok(Grade::NotReached)
+}
+
+/// Grades the answers to a practice set and fills in `graded`. The error is the reason for
+/// rejecting the link.
+fn grade_practice(link: &PracticeLink, graded: &mut Graded) -> Result<Grade, String> {
+    graded.challenge = match link.kinds {
+        Kinds::ALL => format!("practice {}", link.seed),
+        kinds => format!("practice {} {kinds}", link.seed),
+    };
+    if link.answers.is_empty() {
+        return Err("the link has no answers".to_owned());
+    }
+    let grade = PracticeSet::new(link.seed, link.kinds).grade(&link.answers);
+    graded.score = Some((grade.right, grade.count));
+    if grade.right == grade.count {
+        return Ok(Grade::Reached);
+    }
+    if !link.is_complete() {
+        let (answered, count) = (link.answers.len(), grade.count);
+        graded.note(&format!(
+            "the link ends after {answered} of {count} answers"
+        ));
+    }
+    let names = Vec::from_iter(grade.misconceptions.iter().map(|it| it.name()));
+    if names.is_empty() {
+        graded.note("no misconception matches");
+    } else {
+        graded.note(&format!("misconceptions: {}", names.join(", ")));
+    }
     Ok(Grade::NotReached)
 }
