@@ -55,7 +55,7 @@ const PREDICT: Moment = Moment {
     name: "predict",
     query: "nodes=3&depth=etcd&predict",
     first: "p",
-    condition: "document.querySelector('[data-name=facts]')",
+    condition: "document.querySelector('[data-name=card-facts]')",
     ..OPENING
 };
 

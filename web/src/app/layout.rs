@@ -157,7 +157,11 @@ impl Layout<'_> {
             self.is_etcd_view().then_some("etcd-view"),
             view.panel.is_some().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
-            self.card.is_some().then_some("in-lesson"),
+            self.store.screen().is_studying().then_some("in-lesson"),
+            self.store
+                .screen()
+                .shows_predict_card()
+                .then_some("predicting"),
             self.store.screen().source_layout().map(|_| "has-source"),
             self.has_card_tabs().then_some("has-card-tabs"),
             self.has_three_columns().then_some("three-columns"),

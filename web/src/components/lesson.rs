@@ -23,7 +23,15 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         heading.clone(),
         (vm.lesson.clone(), vm.number, vm.card_count),
     );
-    let shown_card = (vm.lesson.clone(), vm.number, vm.card_count, vm.lane);
+    // The facts are long, so the verdict above them must be brought back into view.
+    let verdict = (!vm.facts.is_empty()).then(|| vm.title.clone());
+    let shown_card = (
+        vm.lesson.clone(),
+        vm.number,
+        vm.card_count,
+        verdict,
+        vm.lane,
+    );
     use_effect_with(shown_card, {
         let card = card.clone();
         // A new card starts at its top.
@@ -210,7 +218,9 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
     let options = vm.options.iter();
     let options = options.filter(|option| !answered || option.right || option.selected);
     // Short options such as node names share a row, so that all of them fit on a phone.
-    let is_short = !answered && vm.options.iter().all(|option| option.label.len() < 4);
+    let is_short = !answered
+        && vm.input_prompt.is_none()
+        && vm.options.iter().all(|option| option.label.len() < 4);
     html! {
         <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
             if let Some(hint) = &vm.input_hint { <p class="note">{ hint.clone() }</p> }

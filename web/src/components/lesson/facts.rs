@@ -13,7 +13,7 @@ pub(super) fn facts(groups: &[FactsVm]) -> Html {
     let group = |group: &FactsVm| {
         html! { <div><h3>{ group.title.clone() }</h3><dl>{ for group.values.iter().map(value) }</dl></div> }
     };
-    html! { if !groups.is_empty() { <div class="card-facts" data-name="facts">{ for groups.iter().map(group) }</div> } }
+    html! { if !groups.is_empty() { <div class="card-facts" data-name="card-facts">{ for groups.iter().map(group) }</div> } }
 }
 
 /// Renders the radio buttons for the `Progress` states.

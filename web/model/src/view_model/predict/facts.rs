@@ -6,7 +6,7 @@ use crate::view_model::message::fields::fields;
 use crate::view_model::{Scene, labels};
 use cluster::view::{MessageView, NodeView};
 use predict::Kind;
-use raft_core::{NodeId, ProgressState};
+use raft_core::{MessageType, NodeId, ProgressState};
 
 /// A titled group of names and values.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,8 +61,13 @@ fn message_fields(scene: Scene, message: &MessageView) -> FactsVm {
         labels::message(scene.depth, message.kind),
         labels::node(message.from),
     );
+    // The paper has one name for a request and its response.
+    let title = match (scene.depth, message.kind) {
+        (Depth::Paper, MessageType::MsgAppResp) => keys::PREDICT_RESPONSE_FROM,
+        _ => keys::PREDICT_MESSAGE_FROM,
+    };
     FactsVm {
-        title: scene.fill(keys::PREDICT_MESSAGE_FROM, args![message = kind, peer]),
+        title: scene.fill(title, args![message = kind, peer]),
         values: values.collect(),
     }
 }
