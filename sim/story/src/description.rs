@@ -84,6 +84,8 @@ pub struct StepDescription {
     pub is_event: bool,
     /// See [`Draft::wording`].
     wording: Option<Key>,
+    /// See [`Draft::preface`].
+    preface: Option<Key>,
     /// See [`Draft::notes`].
     notes: Vec<Key>,
     also: Vec<StepDescription>,
@@ -141,6 +143,7 @@ impl StepDescription {
             is_violation: draft.is_violation,
             is_event: subject != HeadlineSubject::ClusterState,
             wording: draft.wording,
+            preface: draft.preface,
             notes: draft.notes,
             also: Vec::new(),
             earlier: 0,
@@ -171,6 +174,12 @@ impl StepDescription {
         self.covered.extend(&repetition.covered);
     }
 
+    /// Appends a reason from the group `report`, with the arguments that only it uses.
+    pub(crate) fn add_note(&mut self, sentence: Key, args: &[(&'static str, Arg)]) {
+        self.notes.push(sentence);
+        self.args.extend_from_slice(args);
+    }
+
     /// Returns the step's other reports, in the order of their events. Their own lists are empty.
     pub fn also(&self) -> &[StepDescription] {
         &self.also
@@ -197,9 +206,9 @@ impl StepDescription {
     /// Iterates over the keys of the headline and of all reasons, in reading order.
     #[doc(hidden)]
     pub fn keys(&self) -> impl Iterator<Item = Key> {
-        let told = std::iter::once(&self.headline).chain(&self.reasons);
-        let told = told.map(|sentence| self.key_of(*sentence));
-        told.chain(self.notes.iter().copied())
+        let reasons = self.reasons.iter().map(|sentence| self.key_of(*sentence));
+        let opening = std::iter::once(self.key_of(self.headline)).chain(self.preface);
+        opening.chain(reasons).chain(self.notes.iter().copied())
     }
 
     fn key_of(&self, sentence: Sentence) -> Key {

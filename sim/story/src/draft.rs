@@ -14,6 +14,8 @@ pub(crate) struct Draft {
     pub headline: Sentence,
     /// The text of a [`Sentence::Plain`] headline, if it is from the group `report`.
     pub wording: Option<Key>,
+    /// A reason from the group `report` that precedes `reasons`, because it happened first.
+    pub preface: Option<Key>,
     /// One list of alternatives per reason. The first alternative whose claims hold is used.
     pub reasons: Vec<Vec<Sentence>>,
     /// Further reasons, from the group `report`. They follow `reasons`.
@@ -44,6 +46,7 @@ impl Draft {
         Draft {
             headline,
             wording: None,
+            preface: None,
             args: args.to_vec(),
             reasons: Vec::new(),
             notes: Vec::new(),

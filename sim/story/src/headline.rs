@@ -196,6 +196,7 @@ fn describe_events(step: &StepContext) -> Option<StepDescription> {
     if reports.is_empty() {
         return minor;
     }
+    machines::note_crashed_senders(step, &mut reports);
     let (main_rank, main) = reports.remove(0);
     cluster::insertion_sort_by_key(&mut reports, |(rank, _)| *rank);
     let earlier = reports.partition_point(|(rank, _)| *rank < main_rank);

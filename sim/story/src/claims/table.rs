@@ -36,8 +36,7 @@ pub(super) fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::Confirmed => &[InLog("node")],
         Sentence::InMemory | Sentence::TakesWhy => &[OnlyInMemory("node")],
         Sentence::Written => &[Written("node")],
-        Sentence::OnDisk => &[OnDisk("node"), IsLeader("node")],
-        Sentence::OnDiskFollower => &[OnDisk("node")],
+        Sentence::OnDisk | Sentence::OnDiskFollower => &[OnDisk("node")],
         Sentence::OnDiskLeader => &[Uncommitted, Not(&OnQuorum("node")), GuaranteesHold],
         Sentence::UnderWayWhy => &[Uncommitted, Not(&OnQuorum("leader"))],
         Sentence::UnderWayAcks => &[OnQuorum("leader")],
@@ -103,7 +102,9 @@ pub(super) fn claims(sentence: Sentence) -> &'static [Claim] {
         Sentence::ProbeSent | Sentence::ProbeWhy | Sentence::DropsWithoutBackoff => {
             &[RuleEnabled(Raft(LogMatchingCheck))]
         }
-        Sentence::ReadyWhy | Sentence::RejectionWaits => &[RuleEnabled(PersistBeforeSend)],
+        Sentence::ReadyWhy | Sentence::RejectionWaits | Sentence::StalledBlocks => {
+            &[RuleEnabled(PersistBeforeSend)]
+        }
         Sentence::RestartedWhy => &[RuleEnabled(PersistVote)],
         Sentence::AppliesWhy | Sentence::ReplicatesWhy => &[GuaranteesHold],
 

@@ -5,7 +5,7 @@ use super::{replication, vocabulary};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
+use crate::keys::{self, Sentence};
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{EntryView, HostStage, NodeView};
@@ -94,7 +94,14 @@ pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Op
     let entry = entries.rfind(|entry| entry.term < leader.term && Arg::has_client_data(entry))?;
     let (value, old, term) = (Arg::entry(&entry), entry.term, leader.term);
     let args = typed_args![value, leader = Node(*node), old, term, last = to];
-    Some(Draft::new(Sentence::Survived, args).reason(Sentence::SurvivedWhy))
+    // The fsync explains nothing in a run in which no node has lost its memory.
+    let has_crashed = |node: &NodeView| {
+        let cluster = step.lab.cluster();
+        cluster.is_some_and(|cluster| cluster.replay(node.id).is_some())
+    };
+    let is_owed_to_fsync = step.guarantees_hold() && step.nodes.iter().any(has_crashed);
+    let draft = Draft::new(Sentence::Survived, args).reason(Sentence::SurvivedWhy);
+    Some(draft.note_if(is_owed_to_fsync, keys::REPORT_SURVIVES_CRASHES))
 }
 
 /// Describes a leader or follower whose commit index advances.

@@ -1,13 +1,17 @@
 //! Headline rules for faults of a process or its disk, and for restarts.
 
 use super::action::Action;
+use super::order::Rank;
 use super::{vocabulary, votes};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
+use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, StateAtCrash, TruncateReason};
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::event::{StateAtCrash, TruncateReason};
+use cluster::rule::Rule;
 use cluster::view::NodeView;
 use raft_core::{Index, MessageType, NodeId, StateType};
 
@@ -45,9 +49,14 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             let is_synchronous = step
                 .node(*node)
                 .is_some_and(|view| view.up && view.host.threads.is_empty());
+            let sends_first = !step.lab.rules().holds(Rule::PersistBeforeSend);
             node_draft(node, Sentence::Stalled)
                 .reason(Sentence::StalledWhy)
                 .reason_if(is_synchronous, Sentence::StalledBlocks)
+                .note_if(
+                    is_synchronous && sends_first,
+                    keys::REPORT_STALLED_SENDS_FIRST,
+                )
         }
         MachineEvent::ProcessPaused { node } => node_draft(node, Sentence::Paused)
             .reason(Sentence::PausedWhy)
@@ -57,6 +66,24 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             .reason_if(*waiting > 0, Sentence::ResumedWhy),
         _ => return None,
     })
+}
+
+/// Explains each message from a node that is down, in the first of `reports` about its delivery.
+/// Otherwise a crashed node would seem to be sending.
+pub(super) fn note_crashed_senders(step: &StepContext, reports: &mut [(Rank, StepDescription)]) {
+    for (at, event) in step.events.iter().enumerate() {
+        // In a trace, a node that is not running might not have recorded its start yet.
+        if let Event::Network(NetworkEvent::Delivered { message }) = event
+            && step.lab.recording().is_none()
+            && step.node(message.from).is_some_and(|sender| !sender.up)
+        {
+            let about_it = reports.iter_mut().filter(|((start, ..), _)| *start == at);
+            if let Some((_, report)) = about_it.min_by_key(|(rank, _)| *rank) {
+                let args = typed_args![sender = Node(message.from)];
+                report.add_note(keys::REPORT_SENT_BEFORE_CRASH, args);
+            }
+        }
+    }
 }
 
 /// Returns whether an event of a restart or a disk loss only shows the node taking on the state of

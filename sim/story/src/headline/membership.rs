@@ -95,7 +95,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     let is_voter = voters.contains(&node) || outgoing.contains(&node);
     // A leader sends to its members at once, and no event shows a new member's `Progress`.
     let rows = step.node(node).into_iter().flat_map(|view| &view.progress);
-    progress::with_paused_followers(step, draft, rows)
+    progress::with_paused_followers(step, draft, node, rows)
         .reason(if is_joint {
             Sentence::Joint
         } else {

@@ -122,15 +122,13 @@ pub(super) fn with_reaction_to_rejection(
     follower: NodeId,
 ) -> Draft {
     let rows = Action::containing(step, event).progress(event, leader, follower);
-    match rows.map(|(before, _)| (before.state, before.paused)) {
-        Some((Replicate, _)) => draft.etcd_note(step, keys::REPORT_ENTERS_PROBE),
-        Some((Probe, true)) => draft
-            .with_args(typed_args![
-                message = message_name(step, MessageType::MsgAppResp)
-            ])
-            .etcd_note(step, keys::REPORT_RESUMES),
-        _ => draft,
-    }
+    let preface = match rows.map(|(before, _)| (before.state, before.paused)) {
+        _ if step.depth == Depth::Paper => None,
+        Some((Replicate, _)) => Some(keys::REPORT_FIRST_ENTERS_PROBE),
+        Some((Probe, true)) => Some(keys::REPORT_FIRST_RESUMES),
+        _ => None,
+    };
+    Draft { preface, ..draft }
 }
 
 fn with_values(draft: Draft, leader: NodeId, progress: &ProgressView) -> Draft {
@@ -253,15 +251,19 @@ fn pause_draft(progress: &ProgressView) -> Option<Draft> {
     }
     Some(match pause_key(progress) {
         keys::TOLD_WINDOW => Draft::new(Sentence::Window, &[]).reason(Sentence::WindowWhy),
-        key => Draft::worded(key, &[])
-            .note_if(progress.state == Replicate, keys::REPORT_WINDOW_BYTES_WHY),
+        key if progress.state == Probe => {
+            Draft::worded(key, &[]).note(keys::REPORT_HEARTBEAT_KEEPS_PAUSE)
+        }
+        key => Draft::worded(key, &[]).note(keys::REPORT_WINDOW_BYTES_WHY),
     })
 }
 
-/// Adds the followers among `rows` that the leader sends nothing to, grouped by the reason.
+/// Adds the followers among `rows` that `leader` has paused, grouped by the reason, and those of
+/// them for which a later step still sends a `MsgApp`.
 pub(super) fn with_paused_followers<'a>(
     step: &StepContext,
     mut draft: Draft,
+    leader: NodeId,
     rows: impl Iterator<Item = &'a ProgressView> + Clone,
 ) -> Draft {
     for (state, placeholder, key) in [
@@ -277,7 +279,24 @@ pub(super) fn with_paused_followers<'a>(
                 .etcd_note(step, key);
         }
     }
+    let waiting = rows.filter(|row| row.paused && has_queued_append(step, leader, row.follower));
+    let queued: Vec<_> = waiting.map(|row| row.follower).collect();
+    if queued.is_empty() {
+        return draft;
+    }
     draft
+        .with_args(typed_args![queued = Nodes(queued)])
+        .etcd_note(step, keys::REPORT_ALREADY_QUEUED)
+}
+
+/// Returns whether a `MsgApp` for `follower` waits for the leader's next `Ready` or in its outbox.
+fn has_queued_append(step: &StepContext, leader: NodeId, follower: NodeId) -> bool {
+    let in_raft = step.lab.outgoing(leader).iter();
+    let in_host = step.node(leader).into_iter().flat_map(|it| &it.host.outbox);
+    let mut queued = in_raft
+        .map(|it| (it.msg_type, it.to))
+        .chain(in_host.map(|it| (it.kind, it.to)));
+    queued.any(|it| it == (MessageType::MsgApp, follower))
 }
 
 /// Iterates over the `Progress` of each member as `leader` had it when `action` started.

@@ -66,7 +66,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
             value_appended(step, action, draft, view, index)
         };
         let rows = progress::rows_before(action, view);
-        return Some(progress::with_paused_followers(step, draft, rows));
+        return Some(progress::with_paused_followers(step, draft, node, rows));
     }
     let mut lines = action.events.iter().filter_map(logged);
     let dropped = lines.find_map(|line| match line {

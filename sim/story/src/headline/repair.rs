@@ -112,9 +112,11 @@ fn is_headed_for_rejection(step: &StepContext, append: &MessageView) -> bool {
         return false;
     }
     // In the Replicate state, the previous entry is usually in a message that is still in flight.
+    // A message that was sent later does not help, because it usually arrives later too.
     let supplies_entry = |earlier: &MessageView| {
         let has_entry = |(first, last)| (first..=last).contains(&append.index);
         (earlier.from, earlier.to) == (append.from, append.to)
+            && earlier.id < append.id
             && (earlier.kind == MessageType::MsgSnap || earlier.entries.is_some_and(has_entry))
     };
     let in_flight = step.lab.messages();
@@ -138,8 +140,11 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     else {
         return None;
     };
-    let last = Action::containing(step, event).last_index(*follower);
-    let last = last.unwrap_or(*hint);
+    let action = Action::containing(step, event);
+    let last = action.last_index(*follower).unwrap_or(*hint);
+    // No report says that a leader sends its commit index, so this one introduces the message.
+    let append = action.message_to(*follower);
+    let is_empty = step.lab.recording().is_none() && append.is_some_and(|it| it.entries.is_none());
     let args = typed_args![
         node = Node(*follower),
         leader = Node(*leader),
@@ -162,6 +167,7 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
             .reason_if(*hint_term > 0, Sentence::Hint)
             .reason_if(hints_last_index, Sentence::HintLast)
             .reason_if(is_held_back, Sentence::RejectionWaits)
+            .note_if(is_empty, keys::REPORT_REJECTED_EMPTY)
             .suggest_step(Sentence::Forward),
     )
 }
@@ -283,15 +289,23 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     }) = Action::containing(step, event).find_logged(is_snapshot)
     {
         let draft = draft(Sentence::BackSnapshot)
-            .with_args(typed_args![first = first_index, after = snapshot.index + 1])
+            .with_args(typed_args![
+                first = first_index,
+                stored = snapshot.index,
+                after = snapshot.index + 1
+            ])
             .reason_if(next_after < first_index, Sentence::BackSnapshotWhy)
             .reason(Sentence::NeedsSnapshotMoves);
         let draft = progress::with_reaction_to_rejection(step, event, draft, *leader, *follower);
         return Some(draft.etcd_note(step, keys::REPORT_ENTERS_SNAPSHOT));
     }
+    // Unless it loses data, a follower never rejects an index that it has acknowledged.
+    let rows = Action::containing(step, event).progress(event, *leader, *follower);
+    let is_late = step.guarantees_hold() && rows.is_some_and(|(row, _)| *rejected <= row.matched);
     Some(
         draft(headline)
             .reason(reason)
+            .note_if(is_late, keys::REPORT_LATE_REJECTION)
             .suggest_step(Sentence::BackNext),
     )
 }

@@ -13,7 +13,7 @@ use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{Durability, HostStage, MessageView, NodeView};
-use raft_core::{Index, MessageType, NodeId, RaftEvent, StateType};
+use raft_core::{Index, Message, MessageType, NodeId, RaftEvent, StateType};
 use std::collections::BTreeSet;
 
 /// Describes a node that takes entries from a `Ready`, writes them to its WAL, or fsyncs them.
@@ -35,25 +35,37 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
         HostStage::WalSync => {
             let entry = step.entry_at(*node, range.1)?;
             let holders = step.durable_holders(&entry);
-            // The current configuration might not be the one that committed the entry.
-            let explained = |draft: Draft, reasons| {
-                let draft = draft.suggest_step(Sentence::Forward);
-                if step.is_committed(&entry) {
-                    draft.note(keys::REPORT_ALREADY_COMMITTED)
-                } else {
-                    draft.first_true_reason(reasons)
-                }
+            let is_leader = view.role == StateType::Leader;
+            let headline = if !is_leader && holds_acknowledgement(step, *node) {
+                Sentence::OnDiskFollower
+            } else {
+                Sentence::OnDisk
             };
-            let draft = Draft::new(Sentence::OnDisk, args)
-                .with_count(step.count_voters(step.best_informed_node()?, &holders));
-            let draft = explained(draft, &[Sentence::OnDiskLeader, Sentence::CountDisks]);
-            explained(
-                draft.fall_back_to(Sentence::OnDiskFollower),
-                &[Sentence::CountDisks],
-            )
+            let draft = Draft::new(headline, args)
+                .with_count(step.count_voters(step.best_informed_node()?, &holders))
+                .suggest_step(Sentence::Forward);
+            // The current configuration might not be the one that committed the entry.
+            if step.is_committed(&entry) {
+                draft.note(keys::REPORT_ALREADY_COMMITTED)
+            } else if is_leader {
+                draft.first_true_reason(&[Sentence::OnDiskLeader, Sentence::CountDisks])
+            } else {
+                draft.reason(Sentence::CountDisks)
+            }
         }
         _ => return None,
     })
+}
+
+/// Returns whether the host of `node` has kept an acknowledgement back until its fsync. The rule
+/// alone does not show that, because it might have been off when the host took the `Ready`.
+fn holds_acknowledgement(step: &StepContext, node: NodeId) -> bool {
+    let is_acknowledgement = |message: &Message| {
+        message.msg_type == MessageType::MsgAppResp && !message.reject && message.to != node
+    };
+    let cluster = step.lab.cluster();
+    step.lab.rules().holds(Rule::PersistBeforeSend)
+        && cluster.is_none_or(|cluster| cluster.taken_messages(node).any(is_acknowledgement))
 }
 
 /// Describes a leader that sends entries to followers. A probe has its own report.

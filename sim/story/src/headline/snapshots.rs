@@ -5,10 +5,11 @@ use super::vocabulary;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::format::Depth;
 use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
-use raft_core::{Index, MessageType, NodeId, RaftEvent};
+use raft_core::{Index, MessageType, NodeId, ProgressState, RaftEvent};
 
 /// Describes a snapshot that is taken, sent, lost or installed, and a log that is compacted.
 pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -30,9 +31,18 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
                 && step
                     .node(message.from)
                     .is_some_and(|it| it.log.snapshot.0 < index);
-            let args = typed_args![leader = Node(message.from), node = Node(message.to), index];
+            let progress = step.progress(message.from, message.to);
+            let pending = progress.filter(|row| row.state == ProgressState::Snapshot);
+            let next = pending.map_or(0, |row| row.next);
+            let (leader, node) = (Node(message.from), Node(message.to));
+            let args = typed_args![leader, node, index, next];
+            let keeps_next = is_fresh && (1..=index).contains(&next);
             Draft::new(Sentence::SnapshotSent, args)
                 .note_if(is_fresh, keys::REPORT_SNAPSHOT_REFRESHED)
+                .note_if(
+                    keeps_next && step.depth == Depth::Etcd,
+                    keys::REPORT_SNAPSHOT_KEEPS_NEXT,
+                )
                 .suggest_step(Sentence::Forward)
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
@@ -108,6 +118,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 node = Node(*to),
                 next = progress.next,
                 first = first_index,
+                stored = snapshot.index,
                 after = snapshot.index + 1
             ];
             vocabulary::draft(step, Sentence::NeedsSnapshot, args)

@@ -89,6 +89,7 @@ const LATE_SNAPSHOT: &str = "propose 1 a=1; propose 1 b=2; stabilize 1; stabiliz
 fn probe_pauses_until_a_heartbeat_response() {
     let expected = [
         (REPORT_PROBE_PAUSES, "leader=n1; node=n3"),
+        (REPORT_HEARTBEAT_KEEPS_PAUSE, "node=n3"),
         (REPORT_PAUSED_PROBING, "value=b=2; probed=n3"),
         (REPORT_RESUMES, "node=n3; message=MsgHeartbeatResp"),
         (REPORT_MATCH_BEHIND, "matched=1; last=3"),
@@ -164,9 +165,14 @@ fn a_leader_sends_its_current_state_to_a_member_that_its_snapshot_lacks() {
     let commands = "propose 1 a=1; stabilize; snapshot 1; add-node; propose-conf-change 1 l3; \
         clock on; run until quiet";
     let expected = [
-        (REPORT_RESUMES, "node=n3; message=MsgAppResp"),
+        (REPORT_PAUSED_PROBING, "probed=n3"),
+        (REPORT_ALREADY_QUEUED, "queued=n3"),
+        (REPORT_FIRST_RESUMES, "node=n3"),
+        (TOLD_BACK_SNAPSHOT_WHY, "next=1"),
+        (TOLD_NEEDS_SNAPSHOT_MOVES, "stored=2; after=3"),
         (REPORT_ENTERS_SNAPSHOT, "node=n3"),
         (REPORT_SNAPSHOT_REFRESHED, "index=3"),
+        (REPORT_SNAPSHOT_KEEPS_NEXT, "next=3"),
     ];
     assert_tells(&run("voters=(1,2)", commands), &expected);
 }
@@ -176,7 +182,8 @@ fn a_rejection_moves_a_progress_through_probe_to_snapshot() {
     let commands = "crash 3; propose 1 a=1; stabilize; snapshot 1; restart 3; tick 1; stabilize";
     let expected = [
         (TOLD_BACK_SNAPSHOT, "node=n3"),
-        (REPORT_ENTERS_PROBE, "node=n3"),
+        (REPORT_FIRST_ENTERS_PROBE, "node=n3"),
+        (TOLD_BACK_SNAPSHOT_WHY, "next=2"),
         (REPORT_ENTERS_SNAPSHOT, "node=n3"),
     ];
     assert_tells(&run("nodes=3", commands), &expected);
@@ -187,10 +194,61 @@ fn an_acknowledgement_before_the_fsync_explains_the_panic() {
     let commands = "rule persist-before-send off; stall-disk 3 on; propose 1 a=1; stabilize; \
         crash 3; stall-disk 3 off; restart 3; tick 1; stabilize";
     let expected = [
+        (REPORT_STALLED_SENDS_FIRST, "node=n3"),
         (REPORT_EARLY_ACKNOWLEDGEMENT, "node=n3; value=a=1"),
         (REPORT_COMMIT_BEYOND_LOG, "node=n3; commit=2"),
     ];
-    assert_tells(&run("nodes=3", commands), &expected);
+    let told = run("nodes=3", commands);
+    assert_tells(&told, &expected);
+    assert_eq!(count(&told, TOLD_STALLED_BLOCKS), 0);
+}
+
+#[test]
+fn an_acknowledgement_that_was_sent_early_is_not_announced_after_the_fsync() {
+    let stalled = "rule persist-before-send off; stall-disk 3 on; propose 1 a=1; stabilize";
+    for rule in ["off", "on"] {
+        let commands =
+            format!("{stalled}; rule persist-before-send {rule}; stall-disk 3 off; stabilize");
+        let expected = [
+            (REPORT_EARLY_ACKNOWLEDGEMENT, "node=n3; value=a=1"),
+            (TOLD_ON_DISK, "node=n3; value=a=1"),
+        ];
+        assert_tells(&run("nodes=3", &commands), &expected);
+    }
+}
+
+#[test]
+fn an_entry_survives_a_power_cut_because_of_the_fsync() {
+    let election = "campaign 2; stabilize";
+    let commands = format!(
+        "propose 1 a=1; stabilize; crash 1; crash 2; crash 3; restart 2; restart 3; {election}"
+    );
+    let expected = [(REPORT_SURVIVES_CRASHES, "value=a=1; leader=n2")];
+    assert_tells(&run("nodes=3", &commands), &expected);
+    let told = run("nodes=3", &format!("propose 1 a=1; stabilize; {election}"));
+    assert_tells(&told, &[(TOLD_SURVIVED, "value=a=1")]);
+    assert_eq!(count(&told, REPORT_SURVIVES_CRASHES), 0);
+}
+
+#[test]
+fn a_message_from_a_crashed_leader_was_already_in_flight() {
+    let told = run("nodes=3", "propose 1 a=1; stabilize 1; crash 1; stabilize");
+    let expected = [
+        (REPORT_SENT_BEFORE_CRASH, "node=n2; sender=n1"),
+        (REPORT_SENT_BEFORE_CRASH, "node=n3; sender=n1"),
+    ];
+    assert_tells(&told, &expected);
+    assert_eq!(count(&told, REPORT_SENT_BEFORE_CRASH), 2);
+}
+
+#[test]
+fn a_pause_does_not_hold_back_a_queued_append() {
+    let commands = "report-unreachable 1 3; propose 1 a=1; propose 1 b=2; stabilize 1; \
+        propose 1 c=3";
+    let told = run("nodes=3", commands);
+    assert_tells(&told, &[(REPORT_ALREADY_QUEUED, "value=b=2; queued=n3")]);
+    assert_eq!(count(&told, REPORT_PAUSED_PROBING), 2);
+    assert_eq!(count(&told, REPORT_ALREADY_QUEUED), 1);
 }
 
 #[test]
@@ -289,12 +347,18 @@ fn the_hint_is_unused_in_replicate() {
 }
 
 #[test]
-fn a_stale_rejection_names_the_index_that_is_being_probed() {
+fn a_late_rejection_names_the_append_that_it_responds_to() {
     let commands = "isolate 3; propose 1 a=1; propose 1 b=2; stabilize 1; hold to=2; \
         deliver to=2 type=MsgApp last; stabilize 2; hold from=2; release to=2; stabilize 2; \
         deliver from=2 last; report-unreachable 1 2; deliver from=2 type=MsgAppResp; stabilize";
-    let expected = (TOLD_BACK_STALE_WHY, "index=3; matched=2");
-    assert_tells(&run("nodes=3", commands), &[expected]);
+    let expected = [
+        (TOLD_TOO_SHORT_WHY, "index=2"),
+        (REPORT_LATE_REJECTION, "index=2"),
+        (TOLD_PROBE_SENT, "node=n2; index=3"),
+        (REPORT_REJECTED_EMPTY, "node=n2; index=3"),
+        (TOLD_BACK_STALE_WHY, "index=3; matched=2"),
+    ];
+    assert_tells(&run("nodes=3", commands), &expected);
 }
 
 #[test]

@@ -67,7 +67,7 @@ fn a_candidate_that_grants_a_vote_gets_one_report() {
         campaign 1
         campaign 1
         stabilize",
-        &["n2 votes for n1 in term 2. It abandons its own campaign."],
+        &["n2 votes for n1 in term 2. It abandons its campaign."],
         &["n2 updates its term"],
     );
 }

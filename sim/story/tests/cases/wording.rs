@@ -153,9 +153,9 @@ fn a_snapshot_is_narrated_after_its_cause_and_with_the_next_index_that_the_diagr
     assert_narrates(
         script,
         &[
-            "n3 rejected the MsgApp, so n1 falls back to sending a snapshot. n1 sets Next to 2, \
-             but it has compacted the entries before index 4. Next moves to 4, just after the \
-             snapshot.",
+            "n3 rejected the MsgApp, so n1 falls back to sending a snapshot.",
+            "n1 sets Next to 2, but it has compacted the entries before index 4. Next moves to 4, \
+             just after the stored snapshot at index 3.",
         ],
         &[
             "moves Next back to 2",

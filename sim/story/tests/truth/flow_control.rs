@@ -18,10 +18,15 @@ const PAUSES: &[Key] = &[
 ];
 
 /// Entering Replicate says that the leader no longer waits.
-const RESUMPTIONS: &[Key] = &[keys::REPORT_RESUMES, keys::TOLD_REPLICATES];
+const RESUMPTIONS: &[Key] = &[
+    keys::REPORT_RESUMES,
+    keys::REPORT_FIRST_RESUMES,
+    keys::TOLD_REPLICATES,
+];
 
 const ENTERS_PROBE: &[Key] = &[
     keys::REPORT_ENTERS_PROBE,
+    keys::REPORT_FIRST_ENTERS_PROBE,
     keys::REPORT_SNAPSHOT_ACKNOWLEDGED,
     keys::REPORT_SNAPSHOT_ARRIVED_WHY,
     keys::TOLD_SNAPSHOT_LOST_WHY,

@@ -356,6 +356,11 @@ impl<'a> Judge<'a> {
         self.oracle.lab.rules().raft().holds(rule)
     }
 
+    fn persists_before_sending(&self) -> bool {
+        let rules = self.oracle.lab.rules();
+        rules.holds(cluster::rule::Rule::PersistBeforeSend)
+    }
+
     /// Returns whether a message that satisfies `test` was delivered in this step between the nodes
     /// in the arguments `from` and `to`.
     fn delivered(&self, from: &str, to: &str, test: impl Fn(&MessageView) -> bool) -> bool {

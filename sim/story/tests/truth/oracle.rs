@@ -60,6 +60,8 @@ pub(crate) struct Oracle {
     pub ended_request_count: usize,
     /// The term and the vote that each node had in memory when it last crashed.
     pub at_crash: BTreeMap<NodeId, (Term, NodeId)>,
+    /// The entries that each node has acknowledged without persisting them, since its last crash.
+    pub acknowledged_early: BTreeSet<(NodeId, EntryId)>,
     pub nodes: Vec<NodeView>,
     /// The nodes before the last step.
     before: Vec<NodeView>,
@@ -89,6 +91,7 @@ impl Oracle {
             handles_several_inputs: false,
             ended_request_count: 0,
             at_crash: BTreeMap::new(),
+            acknowledged_early: BTreeSet::new(),
             nodes: lab.nodes(),
             before: Vec::new(),
             start: lab.clone(),
@@ -126,6 +129,7 @@ impl Oracle {
         self.is_unmodified &=
             self.lab.rules().all_hold() && self.lab.nodes_without_disk().is_empty();
         self.update();
+        self.update_early_acknowledgements();
     }
 
     /// Returns whether `input` is among the inputs so far.

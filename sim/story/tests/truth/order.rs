@@ -48,8 +48,34 @@ const CAUSES_AND_EFFECTS: &[(&[Key], &[Key])] = &[
     (CRASHES, &[TOLD_GAVE_UP, TOLD_FAILED]),
 ];
 
+/// The reasons for a fallback to a snapshot, in the order in which the leader takes these steps.
+const FALLBACK_STEPS: &[&[Key]] = &[
+    &[
+        REPORT_ENTERS_PROBE,
+        REPORT_FIRST_ENTERS_PROBE,
+        REPORT_FIRST_RESUMES,
+        REPORT_RESUMES,
+    ],
+    &[TOLD_BACK_SNAPSHOT_WHY, TOLD_NEEDS_SNAPSHOT_WHY],
+    &[TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT],
+];
+
 /// Returns what is wrong with the order of `reports`, which are those of the oracle's last step.
 pub(crate) fn faults(oracle: &mut Oracle, reports: &[Report]) -> Vec<String> {
+    let mut faults = faults_between(oracle, reports);
+    faults.extend(reports.iter().filter_map(fault_within));
+    faults
+}
+
+/// Judges the order of the sentences in one report.
+fn fault_within(report: &Report) -> Option<String> {
+    let step_of = |key| FALLBACK_STEPS.iter().position(|keys| keys.contains(key));
+    let is_in_order = report.sentences.iter().filter_map(step_of).is_sorted();
+    (!is_in_order).then(|| format!("Reasons out of order: {:?}", report.sentences[0]))
+}
+
+/// Judges the order of the reports by their headlines.
+fn faults_between(oracle: &mut Oracle, reports: &[Report]) -> Vec<String> {
     let is_resumption = matches!(
         oracle.events.first(),
         Some(Event::Machine(MachineEvent::ProcessResumed { .. }))

@@ -179,7 +179,10 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[S::StalledBlocks], |j| {
         let node = j.node("node");
-        node.up && node.host.disk_stalled && node.host.threads.is_empty()
+        node.up
+            && node.host.disk_stalled
+            && node.host.threads.is_empty()
+            && j.persists_before_sending()
     }),
     (&[S::Paused, S::PausedWhy], |j| j.node("node").paused),
     (&[S::PausedLeads, S::LeaderCut, S::LeaderCutNext], |j| {

@@ -1,7 +1,7 @@
 //! Checks for the sentences about a leader's flow control.
 
-use super::{ASSERTS_NOTHING, Judge, KeyChecks, progress};
-use cluster::event::{LogEvent, NodeEvent};
+use super::{ASSERTS_NOTHING, BLOCKED_HORIZON_MS, Judge, KeyChecks, progress};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::ProgressView;
 use raft_core::ProgressState::{self, Probe, Replicate, Snapshot};
 use raft_core::{Message, MessageType};
@@ -22,7 +22,7 @@ impl Judge<'_> {
     }
 
     /// Returns whether the last `MsgApp` that the leader has queued for `node` satisfies `test`.
-    fn queued_append(&self, test: impl Fn(&Message) -> bool) -> bool {
+    pub(super) fn queued_append(&self, test: impl Fn(&Message) -> bool) -> bool {
         let mut queued = self.oracle.lab.outgoing(self.id("leader")).iter();
         let last = queued.rfind(|m| (m.to, m.msg_type) == (self.id("node"), MessageType::MsgApp));
         self.state_confirms(last.is_some_and(test))
@@ -40,7 +40,10 @@ pub(super) const CHECKS: KeyChecks = &[
     (&[REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS], |j| {
         j.delivered("node", "leader", |m| j.names_message(m.kind))
     }),
-    (&[REPORT_RESUMES], |j| {
+    (&[REPORT_FIRST_RESUMES], |j| {
+        j.delivered("node", "leader", |m| m.reject)
+    }),
+    (&[REPORT_RESUMES, REPORT_FIRST_RESUMES], |j| {
         j.progress_was(|row| row.paused && row.state != Snapshot)
     }),
     (&[REPORT_HEARTBEAT_PROMPTS], |j| {
@@ -69,6 +72,44 @@ pub(super) const CHECKS: KeyChecks = &[
         j.progress_is(|row| row.paused && row.state == Probe)
             && j.queued_append(|m| !m.entries.is_empty())
     }),
+    (&[REPORT_HEARTBEAT_KEEPS_PAUSE], |j| {
+        let link = (j.id("leader"), j.id("node"));
+        let resumes = |event: &Event| {
+            matches!(event, Event::Log(LogEvent::ProgressChanged { leader, before, after, .. })
+                if (*leader, after.follower) == link
+                    && (before.state, before.paused, after.paused) == (Probe, true, false))
+        };
+        let is_response = |event: &Event| {
+            matches!(event, Event::Network(NetworkEvent::Delivered { message: m })
+                if (m.to, m.from) == link)
+        };
+        !j.oracle.happens_within(BLOCKED_HORIZON_MS, |_, events| {
+            events.iter().any(resumes) && !events.iter().any(is_response)
+        })
+    }),
+    (&[REPORT_ALREADY_QUEUED], |j| {
+        let (lab, leader) = (&j.oracle.lab, j.id("node"));
+        let taken = lab
+            .cluster()
+            .into_iter()
+            .flat_map(|it| it.taken_messages(leader));
+        let appends = taken
+            .chain(lab.outgoing(leader))
+            .filter(|m| m.msg_type == MessageType::MsgApp);
+        let receivers = Vec::from_iter(appends.map(|m| m.to));
+        j.ids("queued").iter().all(|id| receivers.contains(id))
+    }),
+    (&[REPORT_SNAPSHOT_KEEPS_NEXT], |j| {
+        j.number("next") <= j.number("index")
+            && j.progress_was(|row| row.next == j.number("next"))
+            && j.progress_is(|row| row.next == j.number("next"))
+    }),
+    (&[REPORT_LATE_REJECTION], |j| {
+        j.delivered("node", "leader", |m| {
+            m.reject && m.index == j.number("index")
+        }) && j.progress_was(|row| row.matched >= j.number("index"))
+    }),
+    (&[REPORT_WINDOW_BYTES], |j| j.queued_append(|_| true)),
     (&[REPORT_WINDOW_BYTES], |j| {
         j.number("count") < j.number("limit")
             && j.number("bytes") > 0
@@ -77,7 +118,7 @@ pub(super) const CHECKS: KeyChecks = &[
                 row.paused && row.inflights.full && held == (j.number("count"), j.number("bytes"))
             })
     }),
-    (&[REPORT_ENTERS_PROBE], |j| {
+    (&[REPORT_ENTERS_PROBE, REPORT_FIRST_ENTERS_PROBE], |j| {
         happened!(j, Log(LogEvent::RejectHandled { follower, state: Replicate, stale: false, .. })
             if *follower == j.id("node"))
     }),

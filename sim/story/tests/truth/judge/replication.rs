@@ -70,6 +70,9 @@ pub(super) const CHECKS: Checks = &[
     (&[S::OnDisk, S::OnDiskFollower], |j| {
         j.entry(|entry| j.oracle.has_persisted(j.id("node"), entry))
     }),
+    (&[S::OnDiskFollower], |j| {
+        j.entry(|entry| !j.oracle.acknowledged_early.contains(&(j.id("node"), entry)))
+    }),
     (&[S::OnDiskLeader], |j| {
         j.entry(|entry| {
             !j.oracle.is_quorum(&j.node("node").config, |id| {
@@ -104,6 +107,7 @@ pub(super) const CHECKS: Checks = &[
                 && after.state != ProgressState::Probe
         })
     }),
+    (&[S::Window], |j| j.queued_append(|_| true)),
     (&[S::Window], |j| {
         j.state_confirms(j.progress(|row| {
             row.paused

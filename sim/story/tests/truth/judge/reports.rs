@@ -37,6 +37,27 @@ pub(super) const CHECKS: KeyChecks = &[
                         && (m.from, m.index) == (j.id("node"), entry.0))
         })
     }),
+    (&[REPORT_STALLED_SENDS_FIRST], |j| {
+        let host = &j.node("node").host;
+        host.disk_stalled && host.threads.is_empty() && !j.persists_before_sending()
+    }),
+    (&[REPORT_SURVIVES_CRASHES], |j| {
+        let config = &j.node("leader").config;
+        j.oracle.acknowledged_early.is_empty()
+            && j.entry(|entry| {
+                j.oracle
+                    .is_quorum(config, |id| j.oracle.has_persisted(id, entry))
+            })
+    }),
+    (&[REPORT_SENT_BEFORE_CRASH], |j| {
+        let mut delivered = j.oracle.delivered_messages();
+        !j.before("sender").up && delivered.any(|m| m.from == j.id("sender"))
+    }),
+    (&[REPORT_REJECTED_EMPTY], |j| {
+        j.delivered("leader", "node", |m| {
+            m.index == j.number("index") && m.text.message().entries.is_empty()
+        })
+    }),
     (&[REPORT_ALREADY_COMMITTED], |j| {
         j.entry(|entry| j.oracle.is_committed(entry))
     }),

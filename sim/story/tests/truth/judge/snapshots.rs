@@ -51,6 +51,7 @@ pub(super) const CHECKS: Checks = &[
     (&[S::NeedsSnapshotMoves], |j| {
         logged!(j, RaftEvent::SentSnapshot { to, snapshot, .. }
             if (*to, snapshot.index + 1) == (j.id("node"), j.number("after")))
+            && j.number("stored") + 1 == j.number("after")
             && j.state_confirms(j.progress(|row| row.next == j.number("after")))
     }),
     (&[S::NeedsSnapshotWhy, S::BackSnapshotWhy], |j| {

@@ -1,7 +1,7 @@
 //! Keeps the oracle's copies of the logs up to date, and derives from them what is committed.
 
 use super::{Oracle, Receipt};
-use cluster::event::{Event, NodeEvent};
+use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, MessageView};
 use raft_core::{Index, MessageType, NodeId, StateType, Term};
 
@@ -37,6 +37,23 @@ impl Oracle {
             }
         }
         self.update_committed();
+    }
+
+    /// Records the acknowledgements of the last step for entries that are not persisted.
+    pub(super) fn update_early_acknowledgements(&mut self) {
+        for event in &self.events {
+            if let Event::Machine(MachineEvent::Crashed { node, .. }) = event {
+                self.acknowledged_early.retain(|(id, _)| id != node);
+            } else if let Event::Network(NetworkEvent::Sent { message: m }) = event
+                && (m.kind, m.reject) == (MessageType::MsgAppResp, false)
+                && let Some(entry) = self.entry_at(m.from, m.index)
+                && entry.durability != Durability::Stored
+                && entry.term <= m.term
+            {
+                self.acknowledged_early
+                    .insert((m.from, (entry.index, entry.term)));
+            }
+        }
     }
 
     /// Copies a node's log into `logs`, adds the previous copy to `replaced`, and records the term

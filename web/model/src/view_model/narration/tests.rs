@@ -68,9 +68,9 @@ fn follows_a_value_to_the_disks() {
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n3 sends x=1 to n1, n2. | Press → to see the next step.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
-            n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. The leader sends an empty MsgApp with Index 2. The response will show whether n2 has that entry.
+            n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2. The response will show whether n2 has that entry.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
-            n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. The leader sends an empty MsgApp with Index 2. The response will show whether n1 has that entry.
+            n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2. The response will show whether n1 has that entry.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n2 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
             n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
@@ -95,21 +95,21 @@ fn a_crash_names_what_is_lost() {
     assert_text(
         narrate_steps(&mut store, 40),
         expect![[r#"
-            n3 crashes and loses x=1. | The data was not on disk yet, and no other node has a copy. It was the leader in term 1. | Press R to restart n3.
-            n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+            n3 crashes and loses x=1. | The data was not persisted, and no copy exists. It was the leader in term 1. | Press R to restart n3.
+            n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
-            n1’s MsgVote does not reach n3. | n3 is not running.
-            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (last index 1, term 1). The voter persists its vote before it responds.
+            n1’s MsgVote does not reach n3. | n3 is down.
+            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (index 1, term 1). The voter persists its vote before responding.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
-            n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its own term also commits all earlier ones. Each Progress starts in Probe and pauses after one MsgApp. | Press → to follow the no-op entry.
+            n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp. | Press → to follow the no-op entry.
             n1 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
             n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
             n1 has persisted the no-op entry of term 2. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
             The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1 sends the no-op entry of term 2 to n2, n3. | Press → to see the next step.
             The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
-            n1’s MsgApp does not reach n3. | n3 is not running.
+            n1’s MsgApp does not reach n3. | n3 is down.
             n2 appends the no-op entry of term 2 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
             n2 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n2 now. Select n2 before you press C.
@@ -118,7 +118,7 @@ fn a_crash_names_what_is_lost() {
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.
             n1 has yet to apply entry 2. | Press → to see the next step.
             n2 does not know yet that entry 2 is committed. | Press → to see the next step.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
             n2 has yet to apply entry 2. | Press → to see the next step.
             All quiet: every running member has every entry. | Press R to restart a node that is down."#]],
     );
@@ -191,18 +191,18 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
         lines.join("\n"),
         expect![[r#"
             n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot exchange messages with a quorum. | Press P to propose a value to the isolated leader.
-            n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It votes for itself and requests votes from n2, n3, n4, n5 with MsgVote. | Press → to follow the election.
+            n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It votes for itself and requests votes from n2, n3, n4, n5 (MsgVote). | Press → to follow the election.
             n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
             n1 moves n2’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
             n1 knows that the no-op entry of term 2 is committed. | 3 of 5 voters have acknowledged it: n1, n2, n4.
             n1 moves n5’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
-            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies an entry only after it learns that the entry is committed.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
             All links are restored. | n3 is the leader in term 1, but n1 is the leader in a later term. If nothing else changes, n3 steps down. | Press → to see the messages that the nodes exchange. Playback is paused: use the play or step button below."#]],
     );
 }
@@ -286,7 +286,7 @@ fn says_that_a_candidate_without_a_reachable_majority_cannot_win() {
     assert_text(
         sentences(&store),
         expect![
-            "n1 starts an election for term 2. | Its election timer expired before it heard from a current leader. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node, or H to heal the network."
+            "n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node, or H to heal the network."
         ],
     );
 }
@@ -318,14 +318,14 @@ fn names_the_actual_cause_of_an_election() {
     assert_text(
         causes("transfer"),
         expect![[r#"
-            n1 starts an election for term 1. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-            n2 starts an election for term 2, because n1 is transferring leadership to it. | A node that receives a MsgTimeoutNow does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 with MsgVote. | Press → to follow the election."#]],
+            n1 starts an election for term 1. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
+            n2 starts an election for term 2, because n1 is transferring leadership to it. | A node that receives a MsgTimeoutNow does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 (MsgVote). | Press → to follow the election."#]],
     );
     assert_text(
         causes("prevote"),
         expect![[r#"
-            n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
-            n1 starts an election for term 5. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 with MsgVote. | Press → to follow the election.
+            n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
+            n1 starts an election for term 5. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
             n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
     );
 }
