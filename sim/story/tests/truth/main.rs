@@ -119,16 +119,37 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
     audit.assert_clean();
 }
 
-#[test]
-fn a_run_with_a_byte_limit_has_no_false_sentence_and_no_missing_event() {
-    let source = "cluster nodes=3 inflight=8 max-size-per-msg=20 max-inflight-bytes=20
+/// Scripts for situations that the default random runs do not reach, each with its name.
+const RARE_SCRIPTS: [(&str, &str); 3] = [
+    (
+        "byte limit",
+        "cluster nodes=3 inflight=8 max-size-per-msg=20 max-inflight-bytes=20
         campaign 1\nrun until quiet\nisolate 3\nrepeat 6 propose 1 k{n}=123456789012
-        run 300ms\nheal\nrun until quiet";
-    let mut timeline = script::open(source, &Default::default()).expect("the script runs");
-    let inputs = Vec::from_iter(timeline.inputs().iter());
-    timeline.seek(0);
+        run 300ms\nheal\nrun until quiet",
+    ),
+    (
+        "late rejection",
+        "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nisolate 3\npropose 1 a=1\npropose 1 b=2
+        stabilize 1\nhold to=2\ndeliver to=2 type=MsgApp last\nstabilize 2\nhold from=2
+        release to=2\nstabilize 2\ndeliver from=2 last\nreport-unreachable 1 2
+        deliver from=2 type=MsgAppResp\nstabilize",
+    ),
+    (
+        "snapshot older than a member",
+        "cluster voters=(1,2) clock=off\ncampaign 1\nstabilize\npropose 1 a=1\nstabilize
+        snapshot 1\nadd-node\npropose-conf-change 1 l3\nclock on\nrun until quiet",
+    ),
+];
+
+#[test]
+fn rare_scripts_have_no_false_sentence_and_no_missing_event() {
     let mut audit = Audit::default();
-    audit.run("byte limit", timeline.lab().clone(), &inputs, Depth::Etcd);
+    for (name, source) in RARE_SCRIPTS {
+        let mut timeline = script::open(source, &Default::default()).expect("the script runs");
+        let inputs = Vec::from_iter(timeline.inputs().iter());
+        timeline.seek(0);
+        audit.run(name, timeline.lab().clone(), &inputs, Depth::Etcd);
+    }
     audit.assert_clean();
 }
 
