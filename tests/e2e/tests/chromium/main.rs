@@ -21,6 +21,7 @@ mod offline;
 mod one_entry;
 mod panels;
 mod posters;
+mod predict;
 mod presenting;
 mod puzzle;
 mod rejection;

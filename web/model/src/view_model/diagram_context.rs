@@ -155,11 +155,11 @@ impl<'a> DiagramContext<'a> {
             } else {
                 logs_before_advance(&store.run.timeline)
             },
-            backoffs: store
-                .run
-                .timeline
-                .chronicle()
-                .backoffs_until(store.position()),
+            // The hint of an earlier rejection would look like the answer to a question.
+            backoffs: match card {
+                Some(_) => &[],
+                None => (store.run.timeline.chronicle()).backoffs_until(store.position()),
+            },
             probe: lab.probe(),
             entries: lab,
             display_ms: store.playback.display_ms,

@@ -209,7 +209,8 @@ pub(super) fn shows_ready(layout: &Layout, node: &NodeView) -> bool {
 
 /// Lists the work that a node's host has left to do.
 fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
-    if !shows_ready(layout, node) {
+    // Beside a question, the work that is left from earlier steps would look like its answer.
+    if !shows_ready(layout, node) || layout.context.is_predicting {
         return Vec::new();
     }
     let (context, log) = (layout.context, &node.log);

@@ -196,6 +196,7 @@ fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
         remarks.push(draft.at(Align::End, layout.columns.right(snapshot)));
     }
     if context.is_etcd_view()
+        && !context.is_predicting
         && (has_progress || !shows_ready(layout, node))
         && let Some(texts) = compact_work_texts(context, node)
     {

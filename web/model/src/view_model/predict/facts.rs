@@ -78,7 +78,7 @@ fn entry_terms(scene: Scene, message: &MessageView) -> String {
     let runs = entries
         .chunk_by(|one, other| one.term == other.term)
         .map(|run| {
-            let range = labels::range((run[0].index, run[run.len() - 1].index));
+            let range = labels::index_list(Some((run[0].index, run[run.len() - 1].index)));
             scene.fill(
                 keys::PREDICT_ENTRIES_OF_TERM,
                 args![range, term = run[0].term],

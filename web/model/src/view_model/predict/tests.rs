@@ -54,7 +54,7 @@ fn an_open_question_shows_nothing_of_its_step() {
             Vec::from_iter(context.messages.iter().map(|it| it.id)),
             Vec::from_iter(asked)
         );
-        assert!(context.events.is_empty());
+        assert!(context.events.is_empty() && context.backoffs.is_empty());
         for node in &context.nodes {
             assert_eq!(context.last_unknowingly_committed_index(node), 0);
             assert_eq!(context.highlights.in_log(node.id).count(), 0);
