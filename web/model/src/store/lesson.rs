@@ -9,7 +9,7 @@ mod tests;
 pub use study::StudyState;
 
 use super::catalogue;
-use super::path::PathPosition;
+use super::path::{PathPosition, PathStep};
 use super::prefs::Depth;
 use crate::i18n::{Locale, keys};
 use course::challenge::count_actions;
@@ -140,26 +140,16 @@ impl Lesson {
         named(name).or_else(|| named(legacy_names::card(&self.id, name)?))
     }
 
-    /// Keeps only the cards in the given inclusive ranges, such as `start..committed`, and marks
-    /// the lesson as an excerpt. Keeps all cards if the ranges select none.
+    /// Keeps only the cards that a path step shows, and marks the lesson as an excerpt if the step
+    /// has ranges.
     ///
     /// # Errors
     /// Returns the first name that does not match a card.
-    fn retain_cards(&mut self, ranges: &[String]) -> Result<(), String> {
-        let mut kept = BTreeSet::new();
-        for range in ranges {
-            let (first, last) = range.split_once("..").unwrap_or((range, range));
-            let find = |name: &str, end| match name {
-                "" => Ok(end),
-                _ => self.find_card(name).ok_or_else(|| name.to_owned()),
-            };
-            kept.extend(find(first, 0)?..=find(last, self.anchors.len() - 1)?);
-        }
-        self.is_excerpt = !kept.is_empty();
-        if self.is_excerpt {
-            let places = kept.into_iter().map(|at| self.anchors[at].clone());
-            self.anchors = places.collect();
-        }
+    fn retain_cards(&mut self, step: &PathStep) -> Result<(), String> {
+        let names = Vec::from_iter(self.anchors.iter().map(|anchor| anchor.name.as_str()));
+        let mut shown = step.shown_cards(&self.id, &names)?.into_iter();
+        self.anchors.retain(|_| shown.next() == Some(true));
+        self.is_excerpt = !step.cards.is_empty();
         Ok(())
     }
 

@@ -1,7 +1,4 @@
-//! Paths: sequences of lessons, card ranges, custom lessons and scripts.
-//!
-//! A path is written as one line, so that it fits in a URL:
-//! `01:whose-log..committed,26:survive,my-lesson/`.
+//! Follows a path from step to step. [`activity::path`] has the syntax.
 #[cfg(test)]
 mod tests;
 
@@ -11,24 +8,13 @@ use super::run::PathSpan;
 use super::{PendingStart, Store, catalogue};
 use crate::action::{Run, Study};
 use crate::store::StudyState;
+use activity::path::is_script_url;
+pub use activity::path::{PathStep, names, split_query};
 use timeline::Stop;
-
-/// The built-in paths. Each line holds a name followed by the steps.
-const PATHS: &str = include_str!("../../../../lessons/paths.txt");
 
 /// A script step continues past its last command if the cluster becomes quiet within this many
 /// events, as it does after the repair in Figure 7.
 const MAX_EVENTS_UNTIL_QUIET: usize = 300;
-
-/// One step of a path.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PathStep {
-    /// The ID of a built-in lesson, or the URL of a custom lesson or script.
-    pub target: String,
-    /// The cards or card ranges to show, such as `start` or `start..committed`. Empty means all
-    /// cards.
-    pub cards: Vec<String>,
-}
 
 /// A position on a path: a step and a card within it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,69 +33,12 @@ impl PathPosition {
     }
 }
 
-impl PathStep {
-    /// Returns the name that the first range starts with. It is empty for an open range.
-    fn first_card(&self) -> Option<&str> {
-        let range = self.cards.first()?;
-        Some(range.split_once("..").map_or(range, |(first, _)| first))
-    }
-
-    /// Returns the name that the last range ends with. It is empty for an open range.
-    fn last_card(&self) -> Option<&str> {
-        let range = self.cards.last()?;
-        Some(range.split_once("..").map_or(range, |(_, last)| last))
-    }
-}
-
-/// Returns the names of the built-in paths.
-pub fn names() -> impl Iterator<Item = &'static str> {
-    PATHS.lines().filter_map(|line| line.split(' ').next())
-}
-
-/// Splits a URL into its path and the rest, which is its query and its fragment.
-pub fn split_query(url: &str) -> (&str, &str) {
-    let end = url.bytes().position(|byte| matches!(byte, b'?' | b'#'));
-    url.split_at(end.unwrap_or(url.len()))
-}
-
-fn is_script_url(url: &str) -> bool {
-    url.ends_with(".raft") || split_query(url).0.ends_with(".raft")
-}
-
 /// Returns the steps of a path, given its name or its list of steps.
 ///
 /// # Errors
 /// Returns the first part that is neither a lesson nor a URL.
 pub fn steps(path: &str) -> Result<Vec<PathStep>, String> {
-    let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
-    let line = named
-        .find(|(name, _)| *name == path)
-        .map_or(path, |(_, line)| line);
-    let mut steps: Vec<PathStep> = Vec::new();
-    for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {
-        // Do not split at the colon of `https://`, which is followed by a slash.
-        let split = part
-            .rsplit_once(':')
-            .filter(|(_, cards)| !cards.contains('/'));
-        let (target, cards) = split.unwrap_or((part, ""));
-        let built_in_id = catalogue::locate(target).map(|location| location.id);
-        let url = (target.contains('/') || is_script_url(target)).then_some(target);
-        match (built_in_id.or(url), steps.last_mut()) {
-            (Some(target), _) => steps.push(PathStep {
-                target: target.to_owned(),
-                cards: Vec::from_iter((!cards.is_empty()).then(|| cards.to_owned())),
-            }),
-            (None, Some(step)) if !step.cards.is_empty() && split.is_none() => {
-                step.cards.push(part.to_owned());
-            }
-            _ => return Err(part.to_owned()),
-        }
-    }
-    if steps.is_empty() {
-        Err(path.to_owned())
-    } else {
-        Ok(steps)
-    }
+    activity::path::steps(path, &|id| Some(catalogue::locate(id)?.id))
 }
 
 /// Returns the index of the step at which a learner continues: the first unfinished one, starting

@@ -319,7 +319,7 @@ impl Store {
             forbidden_input: None,
             unusable_seed,
         };
-        if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step.cards)) {
+        if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step)) {
             self.notify_error(
                 NoticeKind::InvalidOption,
                 keys::OPTION_START,

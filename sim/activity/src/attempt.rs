@@ -1,0 +1,129 @@
+//! A learner's way through a lesson, an exam or a path. It is both the state to resume from and
+//! the result to hand in.
+use crate::fields;
+use course::link::Link;
+
+/// What is attempted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The lesson or exam with this ID.
+    Lesson(String),
+    /// The path with this name or list of steps.
+    Path(String),
+}
+
+/// The first answer to a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GivenAnswer {
+    /// The ID of the lesson.
+    pub lesson: String,
+    /// The name of the card with the question.
+    pub card: String,
+    /// `None` if the answer was revealed, which counts as wrong.
+    pub given: Option<String>,
+    /// What the app found, so that it can score a path without loading all of its lessons. A grader
+    /// must not trust it.
+    pub is_right: bool,
+}
+
+/// One attempt at a [`Subject`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Attempt {
+    /// What is attempted.
+    pub subject: Subject,
+    /// Counts the attempts at this subject in one browser, from 1.
+    pub number: u32,
+    /// The index of the current step of a path.
+    pub step: usize,
+    /// The name of the current card. It is empty if the step has shown none.
+    pub card: String,
+    /// Whether the last card was reached.
+    pub is_complete: bool,
+    answers: Vec<GivenAnswer>,
+}
+
+impl Attempt {
+    /// Returns an attempt that has not begun.
+    pub fn new(subject: Subject, number: u32) -> Self {
+        Self {
+            subject,
+            number,
+            step: 0,
+            card: String::new(),
+            is_complete: false,
+            answers: Vec::new(),
+        }
+    }
+
+    /// Returns the answers, of which there is at most one per question.
+    pub fn answers(&self) -> &[GivenAnswer] {
+        &self.answers
+    }
+
+    /// Returns the answer to the question on a card.
+    pub fn answer(&self, lesson: &str, card: &str) -> Option<&GivenAnswer> {
+        (self.answers.iter()).find(|it| it.lesson == lesson && it.card == card)
+    }
+
+    /// Records an answer, unless its question has one.
+    pub fn record(&mut self, answer: GivenAnswer) {
+        if self.answer(&answer.lesson, &answer.card).is_none() {
+            self.answers.push(answer);
+        }
+    }
+
+    /// Adds the attempt to a link, which may already contain a [`Bundle`](crate::Bundle).
+    pub fn write(&self, link: &mut Link) {
+        let view = &mut link.view;
+        let (kind, name) = match &self.subject {
+            Subject::Lesson(id) => ("lesson", id),
+            Subject::Path(path) => ("path", path),
+        };
+        fields::push(view, "attempt", &[kind, name, &self.number.to_string()]);
+        let state = if self.is_complete { "complete" } else { "open" };
+        fields::push(view, "at", &[&self.step.to_string(), &self.card, state]);
+        for answer in &self.answers {
+            let (lesson, card) = (answer.lesson.as_str(), answer.card.as_str());
+            let verdict = if answer.is_right { "right" } else { "wrong" };
+            match &answer.given {
+                Some(given) => fields::push(view, "answer", &[lesson, card, given, verdict]),
+                None => fields::push(view, "answer", &[lesson, card]),
+            }
+        }
+    }
+
+    /// Returns a link with nothing but the attempt.
+    pub fn to_link(&self) -> Link {
+        let mut link = Link::default();
+        self.write(&mut link);
+        link
+    }
+
+    /// Reads the attempt in a link. Returns `None` if there is none or it is malformed.
+    pub fn from_link(link: &Link) -> Option<Self> {
+        let field = |name| fields::all(&link.view, name).next()?.try_into().ok();
+        let [kind, name, number]: [String; 3] = field("attempt")?;
+        let [step, card, state] = field("at")?;
+        let subject = match kind.as_str() {
+            "lesson" => Subject::Lesson(name),
+            "path" => Subject::Path(name),
+            _ => return None,
+        };
+        let mut attempt = Self {
+            step: step.parse().ok()?,
+            card,
+            is_complete: state == "complete",
+            ..Self::new(subject, number.parse().ok()?)
+        };
+        for parts in fields::all(&link.view, "answer") {
+            let mut parts = parts.into_iter();
+            attempt.record(GivenAnswer {
+                lesson: parts.next()?,
+                card: parts.next()?,
+                given: parts.next(),
+                is_right: parts.next().is_some_and(|verdict| verdict == "right"),
+            });
+        }
+        Some(attempt)
+    }
+}

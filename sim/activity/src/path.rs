@@ -1,0 +1,124 @@
+//! Paths: sequences of lessons, card ranges, custom lessons and scripts.
+//!
+//! A path is written as one line, so that it fits in a URL:
+//! `01:whose-log..committed,26:survive,my-lesson/`.
+use course::legacy_names;
+
+/// The built-in paths. Each line holds a name followed by the steps.
+const PATHS: &str = include_str!("../../../lessons/paths.txt");
+
+/// One step of a path.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PathStep {
+    /// The ID of a built-in lesson, or the URL of a custom lesson or script.
+    pub target: String,
+    /// The cards or card ranges to show, such as `start` or `start..committed`. Empty means all
+    /// cards.
+    pub cards: Vec<String>,
+}
+
+impl PathStep {
+    /// Returns the name that the first range starts with. It is empty for an open range.
+    pub fn first_card(&self) -> Option<&str> {
+        let range = self.cards.first()?;
+        Some(range.split_once("..").map_or(range, |(first, _)| first))
+    }
+
+    /// Returns the name that the last range ends with. It is empty for an open range.
+    pub fn last_card(&self) -> Option<&str> {
+        let range = self.cards.last()?;
+        Some(range.split_once("..").map_or(range, |(_, last)| last))
+    }
+
+    /// Returns the ID of the step's lesson, which is the name of its directory. A script has none.
+    pub fn lesson_id(&self) -> Option<&str> {
+        let (directory, query) = split_query(&self.target);
+        // The query can name the directory, as in `files?path=courses/my-lesson`.
+        let directory = if query.contains('/') {
+            query
+        } else {
+            directory
+        };
+        let id = directory.trim_end_matches('/').rsplit('/').next();
+        id.filter(|_| !is_script_url(&self.target))
+    }
+
+    /// Returns whether the step shows each of a lesson's cards, given their names in order. If its
+    /// ranges select no card, it shows all.
+    ///
+    /// # Errors
+    /// Returns the first name in the ranges that does not match a card.
+    pub fn shown_cards(&self, lesson: &str, names: &[&str]) -> Result<Vec<bool>, String> {
+        let named = |name| names.iter().position(|it| *it == name);
+        let find = |name, open_end| match name {
+            "" => Ok(open_end),
+            _ => (named(name).or_else(|| named(legacy_names::card(lesson, name)?)))
+                .ok_or_else(|| name.to_owned()),
+        };
+        let mut ranges = Vec::new();
+        for range in &self.cards {
+            let (first, last) = range.split_once("..").unwrap_or((range, range));
+            ranges.push(find(first, 0)?..=find(last, names.len())?);
+        }
+        let is_selected = |at| ranges.iter().any(|range| range.contains(&at));
+        let selects_none = !(0..names.len()).any(is_selected);
+        Ok(Vec::from_iter(
+            (0..names.len()).map(|at| selects_none || is_selected(at)),
+        ))
+    }
+}
+
+/// Returns the names of the built-in paths.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    PATHS.lines().filter_map(|line| line.split(' ').next())
+}
+
+/// Splits a URL into its path and the rest, which is its query and its fragment.
+pub fn split_query(url: &str) -> (&str, &str) {
+    let end = url.bytes().position(|byte| matches!(byte, b'?' | b'#'));
+    url.split_at(end.unwrap_or(url.len()))
+}
+
+/// Returns whether the target of a step is a script.
+pub fn is_script_url(url: &str) -> bool {
+    url.ends_with(".raft") || split_query(url).0.ends_with(".raft")
+}
+
+/// Returns the steps of a path, given its name or its list of steps. `built_in` returns the ID of
+/// the built-in lesson or challenge with an ID or a two-digit number.
+///
+/// # Errors
+/// Returns the first part that is neither a lesson nor a URL.
+pub fn steps(
+    path: &str,
+    built_in: &dyn Fn(&str) -> Option<&'static str>,
+) -> Result<Vec<PathStep>, String> {
+    let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
+    let line = named
+        .find(|(name, _)| *name == path)
+        .map_or(path, |(_, line)| line);
+    let mut steps: Vec<PathStep> = Vec::new();
+    for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {
+        // Do not split at the colon of `https://`, which is followed by a slash.
+        let split = part
+            .rsplit_once(':')
+            .filter(|(_, cards)| !cards.contains('/'));
+        let (target, cards) = split.unwrap_or((part, ""));
+        let url = (target.contains('/') || is_script_url(target)).then_some(target);
+        match (built_in(target).or(url), steps.last_mut()) {
+            (Some(target), _) => steps.push(PathStep {
+                target: target.to_owned(),
+                cards: Vec::from_iter((!cards.is_empty()).then(|| cards.to_owned())),
+            }),
+            (None, Some(step)) if !step.cards.is_empty() && split.is_none() => {
+                step.cards.push(part.to_owned());
+            }
+            _ => return Err(part.to_owned()),
+        }
+    }
+    if steps.is_empty() {
+        Err(path.to_owned())
+    } else {
+        Ok(steps)
+    }
+}
