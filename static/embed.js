@@ -1,5 +1,6 @@
 // The element in a frame. Query parameters become its attributes. The host page can control it by messages if it has the origin
 // in the parameter `origin`, which defaults to the origin of the frame's URL. See docs/embedding.md.
+import { connectResults, listen, post, reportHeight } from './host-page.js';
 import { NAMES } from './raft-glass.js';
 
 const query = new URLSearchParams(location.search);
@@ -17,23 +18,14 @@ document.documentElement.lang = (query.get('locale') ?? navigator.language).star
 if (window.frameElement) document.documentElement.style.color = getComputedStyle(window.frameElement).color;
 document.body.append(element);
 
-const host = window.parent === window ? null : window.parent;
-const origin = (() => {
-  try {
-    return new URL(query.get('origin') ?? location.origin).origin;
-  } catch {
-    return location.origin;
-  }
-})();
-const post = (message, to = origin) => {
-  // A sandboxed frame has the origin "null", which is no valid target.
-  if (host && to !== 'null') host.postMessage({ raftglass: 1, ...message }, to);
-};
-
 for (const name of ['ready', 'step', 'answer', 'goal', 'violation', 'error']) {
   element.addEventListener(`raftglass-${name}`, ({ detail }) => post({ type: 'event', name, detail }));
 }
-element.addEventListener('raftglass-resize', ({ detail }) => post({ type: 'resize', height: detail.height }, '*'));
+element.addEventListener('raftglass-resize', ({ detail }) => reportHeight(detail.height));
+const report = connectResults((state) => {
+  if (state || !element.hasAttribute('state')) element.setAttribute('state', state);
+});
+element.addEventListener('raftglass-result', ({ detail }) => report(detail));
 
 const api = element.glass(1);
 // A host page that echoes messages must not start an endless exchange of replies.
@@ -47,7 +39,6 @@ const call = ({ raftglass: version, type, args }) => {
   const found = typeof type === 'string' ? type.slice(0, 40) : 'no name';
   return { ok: false, error: { code: 'call-unknown', message: `type: expected one of ${calls.join(', ')}, found ${found}` } };
 };
-addEventListener('message', async (event) => {
-  if (!host || event.source !== host || event.origin !== origin || !isCall(event.data)) return;
-  post({ id: event.data.id, type: 'reply', ...await call(event.data) });
+listen(async (data) => {
+  if (isCall(data)) post({ id: data.id, type: 'reply', ...await call(data) });
 });

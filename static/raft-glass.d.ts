@@ -36,6 +36,8 @@ export interface Options {
   v?: number | string;
   /** The answers to the practice set so far, as in its result link. */
   answers?: string;
+  /** The `state` of an earlier result, to resume from. If it is set, even to `''`, the browser stores no progress. */
+  state?: string;
   depth?: 'etcd' | 'paper';
   /** The tab to open. The default is the tab of `call` or `field`, if one is set. */
   tab?: 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'safety';
@@ -86,6 +88,17 @@ export interface State {
   violations: number;
 }
 
+/** The result of a lesson, exam, path, challenge, practice set or exercise so far. */
+export interface ActivityResult {
+  /** From 0 to 1. Only the first answer to each question counts. */
+  score: number;
+  complete: boolean;
+  /** The URL to hand in, if there is one. */
+  link: string | null;
+  /** An opaque value for the option `state`. */
+  state: string;
+}
+
 /** The API that `element.glass(1)` returns. Every call waits until the element is ready. */
 export interface Glass {
   readonly version: 1;
@@ -118,6 +131,7 @@ export interface RaftGlassEvents {
   'raftglass-step': CustomEvent<{ position: number; length: number; ms: number }>;
   'raftglass-answer': CustomEvent<{ lesson: string; card: string; given: string; right: boolean; revealed: boolean }>;
   'raftglass-goal': CustomEvent<{ lesson: string; inputs: number; link: string | null }>;
+  'raftglass-result': CustomEvent<ActivityResult>;
   'raftglass-violation': CustomEvent<{ invariant: string; evidence: string }>;
   'raftglass-error': CustomEvent<{ code: string; message: string }>;
   /** Reports the height in px that the element needs to show all its content. */

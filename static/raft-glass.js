@@ -11,10 +11,10 @@ for (const [family, file] of [['Raftglass Sans', 'inter'], ['Raftglass Mono', 'j
 }
 /** Attributes that are passed to the page as options. */
 export const NAMES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'depth', 'panes',
-  'controls', 'theme', 'locale', 'autoplay', 'speed', 'readonly', 'tab', 'call', 'field', 'predict', 'practice', 'v', 'answers'];
+  'controls', 'theme', 'locale', 'autoplay', 'speed', 'readonly', 'tab', 'call', 'field', 'predict', 'practice', 'v', 'answers', 'state'];
 /** Attributes that select the run: `load` replaces all of them. */
 const RUN_ATTRIBUTES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'call', 'field',
-  'predict', 'practice', 'v', 'answers'];
+  'predict', 'practice', 'v', 'answers', 'state'];
 const CALLS = ['play', 'pause', 'step', 'back', 'seek', 'input', 'state', 'link', 'export'];
 /** Distance from the viewport at which an element starts to load. */
 const MARGIN = '300px';
@@ -304,7 +304,7 @@ export class RaftGlass extends HTMLElement {
     line.textContent = `${reason.message} `;
     // There, neither helps: opened from a file, and no WebAssembly.
     if (!['file', 'wasm'].includes(reason.code)) {
-      const { base, home, keys, theme, link = '', ...options } = this.#options();
+      const { base, home, keys, theme, state, link = '', ...options } = this.#options();
       const way = document.createElement('a');
       way.href = `${home}?${new URLSearchParams(options)}${link}`;
       way.target = '_blank';
