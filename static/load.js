@@ -72,7 +72,7 @@ const start = async () => {
     timer = setTimeout(() => stalled.abort(new Error('the download stalled')), TIMEOUT);
   };
   restartTimer();
-  const [{ default: init, mount, needs, learn, setSolver, length }, response] = await Promise.all([
+  const [{ default: init, mount, needs, learn, setSolver, setPackager, length }, response] = await Promise.all([
     import(`${BASE}raftglass-web.js`),
     fetch(`${BASE}raftglass-web_bg.wasm`, { signal: stalled.signal }),
   ]);
@@ -93,6 +93,7 @@ const start = async () => {
   await init({ module_or_path: new Response(counted, { headers: { 'Content-Type': 'application/wasm' } }) });
   clearTimeout(timer);
   setSolver(checkLogs);
+  setPackager?.(downloadPackage);
   return { mount, needs, learn };
 };
 
@@ -107,6 +108,9 @@ const checkLogs = async (logs, locale) => {
   solver.catch(() => { solver = undefined; }); // allow another attempt
   return (await solver).checkLogs(logs, locale);
 };
+
+/** Starts the download of the SCORM package for an activity in JSON. The first call loads the code that builds it. */
+export const downloadPackage = async (activity) => (await import(`${BASE}scorm-package.js`)).download(JSON.parse(activity));
 
 /** When the service worker caches all files, in milliseconds after the start. Earlier, it would compete with the first steps. */
 const OFFLINE_AFTER = 10_000;

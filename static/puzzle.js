@@ -1,23 +1,35 @@
 // @ts-check
 // Starts the puzzle page. Site generators may add this script to other pages, where it does nothing.
-import { cacheLater } from './load.js';
+import { connectResults, reportHeight } from './host-page.js';
+import { cacheLater, downloadPackage } from './load.js';
 import init, { mount, version } from './raftglass-puzzle.js';
 
 /** @type {HTMLElement | null} */
 const root = document.querySelector('[data-page=puzzle]');
 if (root) {
   addEventListener('hashchange', () => location.reload());
-  const isEmbedded = parent !== window && new URLSearchParams(location.search).has('embed');
+  const query = new URLSearchParams(location.search);
+  const isEmbedded = parent !== window && query.has('embed');
   // Reports the height of the content to a host page, as `embed.js` does.
   if (isEmbedded) {
     root.classList.add('is-framed');
     new ResizeObserver(() => {
-      if (root.querySelector('.puzzle')) parent.postMessage({ raftglass: 1, type: 'resize', height: root.offsetHeight }, '*');
+      if (root.querySelector('.puzzle')) reportHeight(root.offsetHeight);
     }).observe(root);
   }
+  let state = query.get('state') ?? undefined;
+  /** @type {ReturnType<typeof mount> | undefined} */
+  let page;
+  /** @param {string} saved */
+  const restore = (saved) => {
+    state = saved || (state ?? '');
+    page?.resume(state);
+  };
+  const isExercise = new URLSearchParams(location.hash.slice(1)).has('exercise');
+  const report = isEmbedded && isExercise ? connectResults(restore) : undefined;
   try {
     await init();
-    mount(root);
+    page = mount(root, state, report, downloadPackage);
     document.documentElement.dataset.ready = 'true';
     if (isEmbedded) parent.postMessage({ raftglass: 1, type: 'event', name: 'ready', detail: { version: version() } }, '*');
     cacheLater();

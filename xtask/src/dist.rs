@@ -16,6 +16,7 @@ use crate::{
     output_dir,
     page::{self, APP, Profile, files_in, root},
     process::{Binaries, run},
+    scorm_files,
 };
 
 /// The policy is inserted after this element, before anything that it governs.
@@ -59,8 +60,9 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
         .command("posters")?
         .arg(dir.join(APP).join("posters")))?;
     add_policy(&dir)?;
-    add_content_hash(&dir)?;
     licenses.write(&dir)?;
+    scorm_files::write(&dir)?;
+    add_content_hash(&dir)?;
     complete_service_worker(&dir)?;
     Ok(dir)
 }

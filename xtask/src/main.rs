@@ -18,6 +18,7 @@ mod page;
 mod process;
 mod released_sources;
 mod report;
+mod scorm_files;
 mod serve;
 mod single_file;
 mod suite;

@@ -15,7 +15,10 @@ use walkdir::WalkDir;
 use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::process::{cargo, output, run};
+use crate::{
+    process::{cargo, output, run},
+    scorm_files,
+};
 
 /// The compilation target of the web app.
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
@@ -267,7 +270,7 @@ pub(crate) fn add_pages(dir: &Path, reload_script: &str) -> Result<()> {
             html.replace("</body>", &format!("{reload_script}\n</body>")),
         )?;
     }
-    Ok(())
+    scorm_files::write(dir)
 }
 
 /// Returns a directory with the output of [`bind`] for `module`. Reuses the output while neither

@@ -83,6 +83,11 @@ impl Autosave {
         (autosave, state)
     }
 
+    /// Returns the fragment that the page was first opened with.
+    pub(crate) fn origin(&self) -> &str {
+        &self.origin
+    }
+
     /// Saves the state if it has changed, or if the last attempt failed.
     pub(crate) fn save(&mut self, tab: &mut impl Tab, state: &State, entry: Entry) {
         if state.fragment() != self.saved {

@@ -60,6 +60,12 @@ impl Options {
         self.url_with(page, None, fragment)
     }
 
+    /// Returns the URL of the full puzzle page. The launch page of a SCORM package is an embed with
+    /// another file name.
+    pub(crate) fn full_page_url(&self, fragment: &str) -> String {
+        self.url(if self.is_embedded { "puzzle.html" } else { "" }, fragment)
+    }
+
     /// Returns the URL of this page for an iframe.
     pub(crate) fn embed_url(&self, fragment: &str) -> String {
         self.url_with("", Some("embed"), fragment)
@@ -117,7 +123,12 @@ impl Tab for Options {
     }
 
     fn write_url(&mut self, entry: Entry, fragment: &str, origin: &str) {
-        let url = self.url_with("", self.is_embedded.then_some("embed"), fragment);
+        // An embed must keep its whole query, which names the origin of its host page.
+        let url = if self.is_embedded {
+            fragment.to_owned()
+        } else {
+            self.url("", fragment)
+        };
         let write = match entry {
             Entry::Current => replace_state,
             Entry::New => push_state,

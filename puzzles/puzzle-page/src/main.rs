@@ -5,6 +5,7 @@
 mod analysis;
 mod autosave;
 mod browser;
+mod host;
 mod link;
 mod page;
 #[cfg(test)]
@@ -13,15 +14,43 @@ mod state;
 mod templates;
 mod view;
 
+use js_sys::Function;
 use puzzle::{Reachability, report};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 fn main() {}
 
-/// Shows the page for the current URL in `root`.
+/// A mounted page.
 #[wasm_bindgen]
-pub fn mount(root: web_sys::Element) {
-    yew::Renderer::<page::Page>::with_root(root).render();
+#[expect(missing_debug_implementations, reason = "only JavaScript holds it")]
+pub struct Handle(yew::AppHandle<page::Page>);
+
+#[wasm_bindgen]
+impl Handle {
+    /// Continues the exercise from a `state` that arrived after [`mount`].
+    pub fn resume(&self, state: String) {
+        self.0.send_message(page::Message::Resume(state));
+    }
+}
+
+/// Shows the page for the current URL in `root`.
+///
+/// With a `state`, even an empty one, the host page keeps the work on an exercise instead of the
+/// browser. `on_result` gets each new result of that exercise. `packager` downloads the SCORM
+/// package of an activity in JSON, and returns a promise.
+#[wasm_bindgen]
+pub fn mount(
+    root: web_sys::Element,
+    state: Option<String>,
+    on_result: Option<Function>,
+    packager: Option<Function>,
+) -> Handle {
+    let host = host::Host {
+        state,
+        on_result,
+        packager,
+    };
+    Handle(yew::Renderer::with_root_and_props(root, host).render())
 }
 
 /// Returns the version of Raftglass, for the `ready` event of an embed.

@@ -1,7 +1,8 @@
 //! The root component, which connects the state to the browser.
 
-use crate::autosave::{Autosave, Entry};
+use crate::autosave::{Autosave, Entry, Tab};
 use crate::browser::{self, Options};
+use crate::host::{self, Host};
 use crate::link::Proof;
 use crate::state::{Action, Edit, Notice, State};
 use crate::{templates, view};
@@ -31,12 +32,30 @@ pub(crate) enum Message {
     /// Copies the field with this `data-name`.
     Copy(&'static str),
     SetLanguage(Language),
+    /// Continues the exercise from the host page's state.
+    Resume(String),
+    DownloadPackage,
+    SetDownload(Download),
+}
+
+/// The progress of a SCORM package.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Download {
+    Building,
+    Started,
+    Failed,
 }
 
 pub(crate) struct Page {
     pub state: State,
     pub options: Options,
-    pub autosave: Autosave,
+    /// `None` if the host page keeps the work. The page then offers no other puzzle.
+    pub autosave: Option<Autosave>,
+    /// The fragment that the page was opened with, without answers. Only its results are reported.
+    assigned: String,
+    /// The fragment of the last reported result.
+    reported: Option<String>,
+    pub download: Option<Download>,
     pub panel: Option<Panel>,
     /// The `data-name` of the field that was just copied.
     pub copied: Option<&'static str>,
@@ -61,7 +80,37 @@ impl Page {
     }
 
     fn save(&mut self, entry: Entry) {
-        self.autosave.save(&mut self.options, &self.state, entry);
+        if let Some(autosave) = &mut self.autosave {
+            autosave.save(&mut self.options, &self.state, entry);
+        }
+    }
+
+    /// Reports the result of the assigned exercise if it has changed.
+    fn report(&mut self, host: &Host) -> Option<()> {
+        let attempt = self.state.attempt.as_ref()?;
+        let fragment = attempt.fragment();
+        if attempt.blank_fragment() != self.assigned || self.reported.as_ref() == Some(&fragment) {
+            return None;
+        }
+        let url = self.options.full_page_url(&fragment);
+        self.reported = Some(fragment);
+        host.report(&host::result(attempt, &url))
+    }
+
+    fn download_package(&mut self, context: &Context<Self>) -> Option<()> {
+        let attempt = self.state.attempt.as_ref()?;
+        let title = view::View::new(self, context.link()).package_title(attempt);
+        let activity = host::activity(attempt, &title, browser::tag(self.options.language));
+        let download = context.props().clone().download_package(activity);
+        context.link().send_future(async {
+            Message::SetDownload(
+                download
+                    .await
+                    .map_or(Download::Failed, |()| Download::Started),
+            )
+        });
+        self.download = Some(Download::Building);
+        Some(())
     }
 
     /// Opens a run in the main app. An embed uses a new tab, because its iframe is too small.
@@ -84,23 +133,34 @@ impl Page {
 
 impl Component for Page {
     type Message = Message;
-    type Properties = ();
+    type Properties = Host;
 
-    fn create(_: &Context<Self>) -> Self {
+    fn create(context: &Context<Self>) -> Self {
         let mut options = Options::read();
         let is_embedded = options.is_embedded;
-        let (autosave, state) = Autosave::open(&mut options, is_embedded);
+        let fragment = options.fragment();
+        let (autosave, state) = match &context.props().state {
+            Some(saved) => (None, State::resume(&fragment, saved)),
+            None => {
+                let (autosave, state) = Autosave::open(&mut options, is_embedded);
+                (Some(autosave), state)
+            }
+        };
+        let origin = autosave.as_ref().map_or(&*fragment, Autosave::origin);
         Self {
+            assigned: State::open(origin).shared_fragment(),
             state,
             options,
             autosave,
+            reported: None,
+            download: None,
             panel: None,
             copied: None,
             focus: None,
         }
     }
 
-    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         self.copied = None;
         match message {
             Message::Apply(action) => self.apply(action),
@@ -108,7 +168,10 @@ impl Component for Page {
                 self.apply(action);
                 self.focus = Some(SELECTED_CELL);
             }
-            Message::Toggle(panel) => self.panel = (self.panel != Some(panel)).then_some(panel),
+            Message::Toggle(panel) => {
+                self.panel = (self.panel != Some(panel)).then_some(panel);
+                self.download.take_if(|it| *it != Download::Building);
+            }
             Message::NewExercise(level) => {
                 let link = ExerciseLink {
                     seed: browser::random_seed(),
@@ -126,9 +189,19 @@ impl Component for Page {
             },
             Message::SetLanguage(language) => {
                 self.options.set_language(language);
-                self.autosave
-                    .write(&mut self.options, &self.state, Entry::Current);
+                if let Some(autosave) = &mut self.autosave {
+                    autosave.write(&mut self.options, &self.state, Entry::Current);
+                }
             }
+            Message::Resume(saved) => {
+                self.state = State::resume(&self.assigned, &saved);
+                (self.autosave, self.panel) = (None, None);
+                // The host page expects a result whenever it restores a state.
+                self.reported.take_if(|_| !saved.is_empty());
+            }
+            Message::DownloadPackage if self.download == Some(Download::Building) => {}
+            Message::DownloadPackage => _ = self.download_package(context),
+            Message::SetDownload(download) => self.download = Some(download),
         }
         true
     }
@@ -143,5 +216,6 @@ impl Component for Page {
         if let Some(selector) = self.focus.take() {
             browser::focus(selector);
         }
+        self.report(context.props());
     }
 }

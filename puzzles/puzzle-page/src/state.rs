@@ -34,6 +34,9 @@ pub(crate) const PRESETS: [(Localized, &str); 3] = [
     ),
 ];
 
+/// The parameter of an exercise's fragment that keeps its solution hidden.
+pub(crate) const HIDDEN_SOLUTION: &str = "&solution=hidden";
+
 /// The number of edits that can be undone.
 const UNDO_LIMIT: usize = 200;
 
@@ -42,11 +45,36 @@ const UNDO_LIMIT: usize = 200;
 pub(crate) struct Attempt {
     pub exercise: Exercise,
     pub answers: Answers,
-    /// Whether the answers are final, so that the solution can be shown.
+    /// Whether the answers are final.
     pub is_submitted: bool,
+    /// Whether the solution and the score stay hidden after the answers are final.
+    pub is_solution_hidden: bool,
 }
 
 impl Attempt {
+    /// Returns the URL fragment that restores this attempt.
+    pub(crate) fn fragment(&self) -> String {
+        let link = if self.is_submitted {
+            self.exercise.link(Some(&self.answers)).to_string()
+        } else {
+            self.exercise.link(None).to_string() + &draft::encode(&self.answers)
+        };
+        link + self.solution_parameter()
+    }
+
+    /// Returns the URL fragment of the exercise without the answers.
+    pub(crate) fn blank_fragment(&self) -> String {
+        self.exercise.link(None).to_string() + self.solution_parameter()
+    }
+
+    fn solution_parameter(&self) -> &'static str {
+        if self.is_solution_hidden {
+            HIDDEN_SOLUTION
+        } else {
+            ""
+        }
+    }
+
     /// Returns whether every question has an answer. Some node can always win an election.
     pub(crate) fn is_complete(&self) -> bool {
         let answers = &self.answers;
@@ -162,17 +190,27 @@ impl State {
 
     /// Returns the URL fragment that restores this state.
     pub(crate) fn fragment(&self) -> String {
-        match &self.attempt {
-            None => link::encode(&self.text),
-            Some(it) if it.is_submitted => it.exercise.link(Some(&it.answers)).to_string(),
-            Some(it) => it.exercise.link(None).to_string() + &draft::encode(&it.answers),
-        }
+        let attempt = self.attempt.as_ref();
+        attempt.map_or_else(|| link::encode(&self.text), Attempt::fragment)
     }
 
     /// Returns the URL fragment to share, which does not include a student's answers.
     pub(crate) fn shared_fragment(&self) -> String {
-        let exercise = self.attempt.as_ref().map(|it| it.exercise.link(None));
-        exercise.map_or_else(|| self.fragment(), |link| link.to_string())
+        let attempt = self.attempt.as_ref();
+        attempt.map_or_else(|| self.fragment(), Attempt::blank_fragment)
+    }
+
+    /// Returns the exercise in the fragment `assigned`, with the answers in the fragment `saved`.
+    /// A host page supplies `saved`, so it can be empty or belong to anything else.
+    pub(crate) fn resume(assigned: &str, saved: &str) -> Self {
+        let (mut fresh, resumed) = (Self::open(assigned), Self::open(saved));
+        if resumed.shared_fragment() == fresh.shared_fragment() {
+            return resumed;
+        }
+        if !saved.is_empty() {
+            fresh.notice = Some(Notice::Text(templates::FOREIGN_STATE));
+        }
+        fresh
     }
 
     /// Replaces the state with the one in `fragment`. Undo returns to the text that it replaces.
@@ -187,9 +225,14 @@ impl State {
         self.analysis.puzzle()
     }
 
-    /// Returns the answers, unless the text has an error or a student is still answering.
+    /// Returns the answers, unless the text has an error or an exercise hides them.
     pub(crate) fn visible_answers(&self) -> Option<&Analysis> {
-        (self.reading.is_ok() && !self.is_asking()).then_some(&self.analysis)
+        (self.reading.is_ok() && !self.hides_solution()).then_some(&self.analysis)
+    }
+
+    pub(crate) fn hides_solution(&self) -> bool {
+        let attempt = self.attempt.as_ref();
+        attempt.is_some_and(|it| !it.is_submitted || it.is_solution_hidden)
     }
 
     /// Returns whether a student is still answering an exercise.
@@ -320,6 +363,7 @@ fn open_exercise(fragment: &str) -> Option<Result<Attempt, LinkError>> {
             exercise,
             answers,
             is_submitted,
+            is_solution_hidden: fragment.contains(HIDDEN_SOLUTION),
         })
     }))
 }

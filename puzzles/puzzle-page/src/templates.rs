@@ -28,6 +28,26 @@ etcd_text::templates! {
     pub(crate) const SHARE = { en: "Share", zh: "分享" };
     pub(crate) const LINK = { en: "Link", zh: "链接" };
     pub(crate) const EMBED = { en: "Embed", zh: "嵌入" };
+    pub(crate) const WITHOUT_SOLUTION = { en: "Link without solution", zh: "不显示答案的链接" };
+    pub(crate) const DOWNLOAD_PACKAGE = { en: "Download SCORM package", zh: "下载 SCORM 课件包" };
+    pub(crate) const PACKAGE_TITLE = {
+        en: "Raft log exercise ({level})",
+        zh: "Raft 日志练习（{level}）",
+    };
+    pub(crate) const PACKAGE_HELP = {
+        en: "In your LMS, each student gets their own exercise of this level, and the gradebook \
+             gets the score.",
+        zh: "在学习管理系统中，每位学生会得到一道同等难度的练习，成绩会记入成绩册。",
+    };
+    pub(crate) const PACKAGE_BUILDING = { en: "Building the package…", zh: "正在生成课件包……" };
+    pub(crate) const PACKAGE_STARTED = {
+        en: "The download has started. Upload the zip file to your course as a SCORM 1.2 package.",
+        zh: "已开始下载。请把 zip 文件作为 SCORM 1.2 课件包上传到课程。",
+    };
+    pub(crate) const PACKAGE_FAILED = {
+        en: "The package could not be built. Check your connection, reload the page and try again.",
+        zh: "无法生成课件包。请检查网络连接，刷新页面后重试。",
+    };
     pub(crate) const COPY = { en: "Copy", zh: "复制" };
     pub(crate) const COPIED = { en: "Copied", zh: "已复制" };
     pub(crate) const OPEN_FULL_PAGE = {
@@ -218,6 +238,16 @@ etcd_text::templates! {
         en: "Checking shows the solution with its proofs, and gives you a link to hand in.",
         zh: "检查后会显示答案和证明，并给出用于交作业的链接。",
     };
+    pub(crate) const FINISH = { en: "Finish", zh: "完成作答" };
+    pub(crate) const FINISH_HELP = {
+        en: "Finishing makes your answers final, and gives you a link to hand in.",
+        zh: "完成后答案不能再修改，并会给出用于交作业的链接。",
+    };
+    pub(crate) const ANSWERS_FINAL = { en: "Your answers are final.", zh: "你的答案已确定。" };
+    pub(crate) const SOLUTION_HIDDEN = {
+        en: "This assignment does not show its solution.",
+        zh: "这份作业不显示正确答案。",
+    };
     pub(crate) const YOUR_ANSWERS = { en: "Your answers", zh: "你的答案" };
     pub(crate) const SCORE = {
         en: "{correct} of {total} correct.",
@@ -277,6 +307,10 @@ etcd_text::templates! {
     pub(crate) const BAD_EXERCISE = {
         en: "The exercise cannot be opened: {cause}. The page shows an example instead.",
         zh: "无法打开练习：{cause}。页面显示的是示例。",
+    };
+    pub(crate) const FOREIGN_STATE = {
+        en: "The saved answers do not belong to this exercise, so it starts over.",
+        zh: "保存的答案不属于这道练习，因此重新开始。",
     };
     pub(crate) const INCOMPLETE = {
         en: "Answer every question before you check.",

@@ -7,7 +7,7 @@ mod toolbar;
 
 use crate::browser::tag;
 use crate::page::{Message, Page, Panel};
-use crate::state::{Action, Notice, State};
+use crate::state::{Action, Attempt, Notice, State};
 use crate::templates as text;
 use etcd_text::{Args, Language, Localized};
 use puzzle::report;
@@ -45,7 +45,7 @@ impl<'a> View<'a> {
             "raftglass",
             "puzzle",
             options.is_embedded.then_some("is-embedded"),
-            self.state.is_asking().then_some("is-asking")
+            self.state.hides_solution().then_some("is-asking")
         );
         html! {
             <div {class} data-theme={options.theme.clone()}>
@@ -65,9 +65,9 @@ impl<'a> View<'a> {
                     if let Some(analysis) = self.state.visible_answers() {
                         { self.answers(analysis) }
                     }
-                    if options.is_embedded {
+                    if options.is_embedded && !self.is_assigned() {
                         <a class="puzzle-link" data-name="open-full-page" target="_blank"
-                            href={options.url("", &self.state.fragment())}>
+                            href={options.full_page_url(&self.state.fragment())}>
                             { self.text(text::OPEN_FULL_PAGE) }
                         </a>
                     }
@@ -83,6 +83,17 @@ impl<'a> View<'a> {
         let level = self.text(exercise::level_name(attempt.exercise.level));
         let args = Args::new().text("seed", attempt.exercise.seed);
         self.format(text::EXERCISE_TITLE, args.text("level", level))
+    }
+
+    /// Returns a title without the exercise's number, which differs between students.
+    pub(crate) fn package_title(&self, attempt: &Attempt) -> String {
+        let level = self.text(exercise::level_name(attempt.exercise.level));
+        self.format(text::PACKAGE_TITLE, Args::new().text("level", level))
+    }
+
+    /// Returns whether the host page records the exercise, so that nothing should lead away from it.
+    fn is_assigned(&self) -> bool {
+        self.page.autosave.is_none() && self.state.attempt.is_some()
     }
 
     fn header(&self) -> Html {
@@ -129,9 +140,9 @@ impl<'a> View<'a> {
                 self.format(text::BAD_EXERCISE, args)
             }
         });
-        let autosave = &self.page.autosave;
-        let failure = autosave.failure.map(|template| self.text(template));
-        let restored = autosave.is_restored.then(|| self.text(text::RESTORED));
+        let autosave = self.page.autosave.as_ref();
+        let failure = autosave.and_then(|it| Some(self.text(it.failure?)));
+        let restored = autosave.and_then(|it| it.is_restored.then(|| self.text(text::RESTORED)));
         html! {
             <>
                 <p class="puzzle-notice" data-name="notice" role="alert">{ for message }</p>

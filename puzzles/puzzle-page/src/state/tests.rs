@@ -186,3 +186,30 @@ fn typing_in_the_diagram_works_like_typing_text() {
         assert_eq!(state.text, text, "{keys}");
     }
 }
+
+#[test]
+fn a_hidden_solution_stays_hidden_in_the_link_to_hand_in() {
+    let mut state = State::open("#exercise=7&level=easy&solution=hidden");
+    state.apply(Action::Answer(Answer::Reachable(false)));
+    let mut state = State::open(&state.fragment());
+    state.apply(Action::Submit);
+    let link = state.fragment();
+    assert_eq!(
+        link,
+        "#exercise=7&level=easy&v=1&reachable=no&solution=hidden"
+    );
+    let reopened = State::open(&link);
+    assert!(!reopened.is_asking() && reopened.visible_answers().is_none());
+}
+
+#[test]
+fn only_a_state_of_the_assigned_exercise_is_resumed() {
+    let resume = |saved| State::resume("#exercise=7&level=easy", saved);
+    assert!(!resume("#exercise=7&level=easy&v=1&reachable=no").is_asking());
+    assert_eq!(resume("").notice, None);
+    for foreign in ["#exercise=8&level=easy&reachable=no", "#logs=1", "x"] {
+        let state = resume(foreign);
+        assert_eq!(state.fragment(), "#exercise=7&level=easy&v=1");
+        assert!(state.notice.is_some(), "{foreign}");
+    }
+}

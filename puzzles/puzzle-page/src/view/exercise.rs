@@ -22,6 +22,11 @@ impl View<'_> {
         if attempt.is_submitted {
             return self.grade(attempt);
         }
+        let (submit, help) = if attempt.is_solution_hidden {
+            (text::FINISH, text::FINISH_HELP)
+        } else {
+            (text::SUBMIT, text::SUBMIT_HELP)
+        };
         let answers = &attempt.answers;
         let reachable = |(value, label)| {
             let is_chosen = answers.reachable == Some(value);
@@ -68,9 +73,9 @@ impl View<'_> {
                 }
                 <button type="button" class="button go" data-name="submit"
                     onclick={self.send(Message::Apply(Action::Submit))}>
-                    { self.text(text::SUBMIT) }
+                    { self.text(submit) }
                 </button>
-                <p class="note">{ self.text(text::SUBMIT_HELP) }</p>
+                <p class="note">{ self.text(help) }</p>
             </div>
         }
     }
@@ -89,15 +94,22 @@ impl View<'_> {
         let grade = attempt.exercise.grade(&attempt.answers);
         let score = Args::new().text("correct", grade.correct());
         let score = score.text("total", grade.total());
-        let link = self.page.options.url("", &self.state.fragment());
+        let link = self.page.options.full_page_url(&attempt.fragment());
         let another = Message::NewExercise(attempt.exercise.level);
         html! {
             <section class="puzzle-answer puzzle-grade" data-name="grade" tabindex="-1">
                 <h2>{ self.text(text::YOUR_ANSWERS) }</h2>
-                <p class="puzzle-verdict">{ self.format(text::SCORE, score) }</p>
-                <ul>{ for self.mistakes(attempt) }</ul>
+                if attempt.is_solution_hidden {
+                    <p class="puzzle-verdict">{ self.text(text::ANSWERS_FINAL) }</p>
+                    <p>{ self.text(text::SOLUTION_HIDDEN) }</p>
+                } else {
+                    <p class="puzzle-verdict">{ self.format(text::SCORE, score) }</p>
+                    <ul>{ for self.mistakes(attempt) }</ul>
+                }
                 { self.copy_field("hand-in", text::HAND_IN, link) }
-                { self.button("another", text::ANOTHER, another) }
+                if !self.is_assigned() {
+                    { self.button("another", text::ANOTHER, another) }
+                }
             </section>
         }
     }

@@ -2,8 +2,8 @@
 
 use super::{View, exercise::level_name};
 use crate::link::Proof;
-use crate::page::{Message, Panel};
-use crate::state::{Action, Edit, Field, PRESETS};
+use crate::page::{Download, Message, Panel};
+use crate::state::{Action, Attempt, Edit, Field, HIDDEN_SOLUTION, PRESETS};
 use crate::templates as text;
 use etcd_text::Localized;
 use etcd_text::html::escape;
@@ -32,15 +32,17 @@ impl View<'_> {
                         </button>
                         { self.button("add-node", text::ADD_NODE,
                             Message::ApplyAndFocus(Action::Edit(Edit::AddNode))) }
-                    } else if !self.state.is_asking() {
+                    } else if !self.state.hides_solution() && !self.is_assigned() {
                         { self.button("edit-logs", text::TITLE, edit) }
                     }
-                    <button type="button" class="button" data-name="new-puzzle"
-                        aria-expanded={is_open.to_string()}
-                        onclick={self.send(Message::Toggle(Panel::NewPuzzle))}>
-                        { self.text(text::NEW_PUZZLE) }
-                    </button>
-                    if !self.state.is_asking() {
+                    if !self.is_assigned() {
+                        <button type="button" class="button" data-name="new-puzzle"
+                            aria-expanded={is_open.to_string()}
+                            onclick={self.send(Message::Toggle(Panel::NewPuzzle))}>
+                            { self.text(text::NEW_PUZZLE) }
+                        </button>
+                    }
+                    if !self.state.hides_solution() {
                         <button type="button" class="button go" data-name="run"
                             onclick={self.send(Message::Play(Proof::Start))}>
                             { self.text(text::RUN) }
@@ -89,7 +91,30 @@ impl View<'_> {
             <div class="puzzle-panel">
                 { self.copy_field("link", text::LINK, options.url("", &fragment)) }
                 { self.copy_field("iframe", text::EMBED, iframe) }
+                { for self.state.attempt.as_ref().map(|attempt| self.homework(attempt)) }
             </div>
+        }
+    }
+
+    /// Renders the two ways to assign an exercise: a link that hides the solution, and a package.
+    fn homework(&self, attempt: &Attempt) -> Html {
+        let fragment = attempt.exercise.link(None).to_string() + HIDDEN_SOLUTION;
+        let link = self.page.options.url("", &fragment);
+        let status = self.page.download.map(|download| match download {
+            Download::Building => text::PACKAGE_BUILDING,
+            Download::Started => text::PACKAGE_STARTED,
+            Download::Failed => text::PACKAGE_FAILED,
+        });
+        html! {
+            <>
+                { self.copy_field("assignment", text::WITHOUT_SOLUTION, link) }
+                <div class="puzzle-package">
+                    { self.button("share-package", text::DOWNLOAD_PACKAGE, Message::DownloadPackage) }
+                    <p class="note" data-name="package-status" role="status">
+                        { self.text(status.unwrap_or(text::PACKAGE_HELP)) }
+                    </p>
+                </div>
+            </>
         }
     }
 

@@ -1,0 +1,62 @@
+// @ts-check
+// Writes a zip archive of up to 65,535 files and 4 GB. The format is in PKWARE's APPNOTE.TXT, section 4.3.
+
+const LOCAL_HEADER = 0x04034b50;
+const CENTRAL_HEADER = 0x02014b50;
+const END_OF_DIRECTORY = 0x06054b50;
+/** Version 2.0 of the format introduced DEFLATE. */
+const VERSION = 20;
+const UTF8_NAME = 1 << 11;
+const DEFLATE = 8;
+/** 1 January 1980, the earliest date. A fixed date gives the same archive for the same files. */
+const DATE = (1 << 5) | 1;
+
+const GZIP_HEADER_LENGTH = 10;
+const GZIP_TRAILER_LENGTH = 8;
+
+/** @param {number} value */
+const u16 = (value) => [value & 0xff, (value >>> 8) & 0xff];
+/** @param {number} value */
+const u32 = (value) => [...u16(value), ...u16(value >>> 16)];
+
+/**
+ * Compresses a file. The gzip format wraps the same DEFLATE data as zip, and ends with the CRC-32 that zip needs.
+ * @param {Blob} file
+ */
+const compress = async (file) => {
+  const stream = file.stream().pipeThrough(new CompressionStream('gzip'));
+  const gzip = new Uint8Array(await new Response(stream).arrayBuffer());
+  const trailer = gzip.subarray(-GZIP_TRAILER_LENGTH);
+  return { data: gzip.subarray(GZIP_HEADER_LENGTH, -GZIP_TRAILER_LENGTH), crc: trailer.subarray(0, 4) };
+};
+
+/**
+ * Returns an archive of these files.
+ * @param {[path: string, content: Blob][]} files
+ */
+export const zip = async (files) => {
+  const entries = [];
+  const directory = [];
+  let offset = 0;
+  for (const [path, content] of files) {
+    const name = new TextEncoder().encode(path);
+    const { data, crc } = await compress(content);
+    // Both headers have these fields. The zeros are the time of day and the length of the extra field.
+    const fields = [
+      ...u16(VERSION), ...u16(UTF8_NAME), ...u16(DEFLATE), ...u16(0), ...u16(DATE),
+      ...crc, ...u32(data.length), ...u32(content.size), ...u16(name.length), ...u16(0),
+    ];
+    const header = Uint8Array.of(...u32(LOCAL_HEADER), ...fields, ...name);
+    entries.push(header, data);
+    // There is no comment, disk number, or internal or external attribute.
+    const unused = [...u16(0), ...u16(0), ...u16(0), ...u32(0)];
+    directory.push(...u32(CENTRAL_HEADER), ...u16(VERSION), ...fields, ...unused, ...u32(offset), ...name);
+    offset += header.length + data.length;
+  }
+  // The zeros are two disk numbers and the length of the comment.
+  const end = [
+    ...u32(END_OF_DIRECTORY), ...u16(0), ...u16(0), ...u16(files.length), ...u16(files.length),
+    ...u32(directory.length), ...u32(offset), ...u16(0),
+  ];
+  return new Blob([...entries, Uint8Array.from([...directory, ...end])], { type: 'application/zip' });
+};
