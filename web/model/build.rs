@@ -53,11 +53,29 @@ fn catalogue(directory: &Path, script: &str) -> String {
             );
             minutes = value_after("minutes:").parse().unwrap_or(minutes);
         }
+        let script = fs::read_to_string(directory.join(script)).expect("the script is readable");
+        let cards = cards(&script);
         let _ = writeln!(
             code,
-            "    CatalogueEntry {{ id: {id:?}, minutes: {minutes}, summaries: &[{texts}] }},"
+            "    CatalogueEntry {{ id: {id:?}, minutes: {minutes}, summaries: &[{texts}], cards: &{cards:?} }},"
         );
     }
     code.push_str("]\n");
     code
+}
+
+/// Returns the name of each card that a script anchors, and whether it has a question. A test
+/// compares the result with the script's run.
+fn cards(script: &str) -> Vec<(&str, bool)> {
+    let mut cards = Vec::new();
+    for line in script.lines() {
+        match line.split_whitespace().take(2).collect::<Vec<_>>()[..] {
+            ["mark", name] => cards.push((name, false)),
+            ["ask", name] => cards.push((name, true)),
+            ["goal", _] if !cards.contains(&("goal", false)) => cards.push(("goal", false)),
+            _ => {}
+        }
+    }
+    cards.push(("leaves-out", false));
+    cards
 }

@@ -128,7 +128,8 @@ impl Component for App {
         } else {
             Vec::new()
         };
-        let store = Store::new(options, prefs, motion);
+        let mut store = Store::new(options, prefs, motion);
+        store.view.has_packager = crate::effects::packager::is_available();
         let store = store.with_saved_state(progress::load(&local), runs, saved);
         let mut app = App {
             redraw_throttle: RedrawThrottle::new(store.revision),

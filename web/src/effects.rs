@@ -5,6 +5,7 @@ pub(crate) mod files;
 pub(crate) mod image;
 pub(crate) mod key_events;
 pub(crate) mod lessons;
+pub(crate) mod packager;
 pub(crate) mod prefs;
 pub(crate) mod solver;
 pub(crate) mod speaker;

@@ -20,5 +20,6 @@ mod host;
 #[cfg(test)]
 mod tests;
 
+pub use effects::packager::set_packager;
 pub use effects::solver::set_solver;
 pub use host::mount::{Handle, learn, mount, needs};

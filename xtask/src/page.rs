@@ -221,6 +221,11 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     fs::write(dir.join(APP).join("inspector/source.json"), sources)?;
     let names = serde_json::to_string(&etcd_names::collect(&root())?)?;
     fs::write(dir.join(APP).join("inspector/names.json"), names)?;
+    for language in ["en", "zh"] {
+        let texts = site_sources::library_texts::collect(&root(), language)?;
+        let file = format!("inspector/library.{language}.json");
+        fs::write(dir.join(APP).join(file), serde_json::to_string(&texts)?)?;
+    }
     Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
 }
 

@@ -302,6 +302,8 @@ pub enum FileErrorKind {
     LegacyEncoding,
     /// The file is part of an etcd data directory, which the logs page opens.
     EtcdWal,
+    /// The file is the script of a lesson, to whose name an editor has added `.txt`.
+    DoubleExtension,
     /// Only hidden or system files were dropped, or none at all.
     NoFile,
 }
@@ -316,6 +318,12 @@ pub enum Study {
     OpenPath { path: String, step: Option<usize> },
     /// Starts a lesson or challenge whose files have been loaded.
     Start(Box<LessonFiles>),
+    /// Opens the lesson or challenge that a link contains.
+    OpenLinked(Box<LessonFiles>),
+    /// Starts a lesson or challenge that its author has dropped, and lists its problems.
+    StartDropped(Box<LessonFiles>),
+    /// Opens a card of a built-in lesson or challenge.
+    OpenCard { lesson: String, card: String },
     /// The files of the lesson with this ID could not be fetched.
     Missing(String),
     /// The Markdown `text` of lesson `id` has been fetched in the language `tag`.
@@ -340,7 +348,7 @@ pub enum Study {
     Return,
     /// Restores the current card's position after the user has left it.
     ReturnToCard,
-    /// Shows the first card.
+    /// Starts the lesson again.
     FirstCard,
     /// Deletes the lesson progress and the saved runs. The first time, it only asks the user to
     /// confirm.
@@ -384,6 +392,8 @@ pub enum View {
     ResizePanel(Option<u16>),
     /// Fetches a table of the inspector's texts if necessary, and shows it.
     LoadTexts(Table),
+    /// Replaces the text in the library's search field.
+    SearchLibrary(String),
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.
@@ -408,7 +418,7 @@ pub enum View {
     AssetFetchFailed,
 }
 
-/// A table of the inspector's texts, which is fetched on demand.
+/// A table of texts that is fetched on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Table {
     /// The source of each traced function, by its name. The site's build writes it.
@@ -419,6 +429,8 @@ pub enum Table {
     Functions,
     /// The explanation of each field in the Node tab.
     Fields,
+    /// The text of each card and scenario, for the library's search. The site's build writes it.
+    Library,
 }
 
 /// The direction in which to zoom by one level.
@@ -472,8 +484,10 @@ pub enum Export {
     Text,
     /// Downloads the text in the script panel.
     Script,
-    /// Copies the result link of a solved challenge.
+    /// Copies the link to the result of the open activity.
     ResultLink,
+    /// Downloads the open activity as a SCORM package.
+    Package,
     /// Downloads the lesson progress.
     LessonProgress,
     /// Opens the current step in the full app, in a new window.

@@ -1,4 +1,4 @@
-//! The texts of the inspector that are fetched only when a tab shows them.
+//! The texts of the inspector and of the library's search, which are fetched only when needed.
 
 use crate::action::Table;
 use crate::i18n::Locale;
@@ -23,6 +23,7 @@ pub fn file(table: Table, locale: Locale) -> String {
         Table::Names => format!("{DIRECTORY}names.json"),
         Table::Functions => format!("{DIRECTORY}functions.{language}.json"),
         Table::Fields => format!("{DIRECTORY}fields.{language}.json"),
+        Table::Library => format!("{DIRECTORY}library.{language}.json"),
     }
 }
 
@@ -51,7 +52,7 @@ pub fn texts(table: Table, locale: Locale) -> Option<&'static Texts> {
         tables.find_map(|(name, texts)| (*name == file).then_some(*texts))
     });
     #[cfg(any(test, feature = "fixtures"))]
-    let found = found.or_else(|| Some(insert(&file, read_from_repository(table, &file))));
+    let found = found.or_else(|| Some(insert(&file, read_from_repository(table, locale, &file))));
     found
 }
 
@@ -67,11 +68,14 @@ pub fn get(table: Table, locale: Locale, key: &str) -> Option<&'static str> {
 
 /// Returns a table as the site's build would write it.
 #[cfg(any(test, feature = "fixtures"))]
-fn read_from_repository(table: Table, file: &str) -> Texts {
+fn read_from_repository(table: Table, locale: Locale, file: &str) -> Texts {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     match table {
         Table::Source => return site_sources::traced_functions::collect(&root).expect("readable"),
         Table::Names => return site_sources::etcd_names::collect(&root).expect("readable"),
+        Table::Library => {
+            return site_sources::library_texts::collect(&root, locale.tag()).expect("readable");
+        }
         Table::Functions | Table::Fields => {}
     }
     let json = std::fs::read_to_string(root.join("static").join(file)).expect("the table exists");

@@ -10,6 +10,7 @@
 //! Unless its comment says otherwise, a method of `Store` that returns `bool` returns whether the
 //! app must be redrawn.
 
+pub mod attempt;
 pub mod calls;
 pub mod catalogue;
 pub mod client;
@@ -62,7 +63,9 @@ pub mod why;
 
 use crate::action::{Action, Code, Command, Run, Study, Why};
 use crate::i18n::{Key, Locale, keys};
+use activity::Attempt;
 use client::ClientState;
+use course::link::Link;
 use effect::Effect;
 use embedding::Start;
 use history::RunHistory;
@@ -99,6 +102,8 @@ pub struct PendingStart {
     offset_in_step: Option<usize>,
     /// Whether the fetched script is a step of a path.
     is_path_script: bool,
+    /// The attempt or the challenge's run to resume, from a link or a host page.
+    state: Option<Link>,
     /// The simulator version of the saved run that the fetched script continues.
     version: cluster::SimulatorVersion,
 }
@@ -148,7 +153,8 @@ impl Store {
         store.study.predict = PredictState::new(options.predict);
         store.selection.select_leader(&store.run);
         store.player().record_step();
-        if let Some(link) = &options.link {
+        let linked = options.link.as_ref().and_then(attempt::opening_action);
+        if let (Some(link), None) = (&options.link, &linked) {
             store.open_link(link);
         }
         if let Some(practice) = &options.practice {
@@ -165,9 +171,10 @@ impl Store {
             autoplay: options.autoplay,
             opens_inspection: true,
             seed: options.given_seed,
+            state: (options.state).or(options.link.filter(|it| Attempt::from_link(it).is_some())),
             ..PendingStart::default()
         };
-        match lesson.or(source) {
+        match linked.or(lesson).or(source) {
             // The start position can only be applied once the fetch has finished.
             Some(fetch) => {
                 store.pending = Some(pending);
@@ -180,17 +187,22 @@ impl Store {
 
     /// Restores the lesson progress and the saved runs of earlier visits and, after a reload, the
     /// `saved` text of this tab. Without that text, reopens the path from the options at the step
-    /// that the progress selects.
+    /// that the progress selects. A host page that keeps the state gets none of this.
     pub fn with_saved_state(
         mut self,
         lesson_progress: LessonProgress,
         saved_runs: Vec<SavedRun>,
         saved: Option<String>,
     ) -> Self {
+        if self.view.embed.has_host_state {
+            return self;
+        }
         self.study.lesson_progress = lesson_progress;
         self.saved_runs = saved_runs;
-        match (saved, self.study.path_position.take()) {
+        let has_state = (self.pending.as_ref()).is_none_or(|it| it.state.is_some());
+        match (saved, self.study.path_position.take_if(|_| !has_state)) {
             (Some(saved), _) => {
+                self.study.path_position = None;
                 self.resume(&saved);
             }
             // Reopen the path, because the step to continue at depends on the progress.
@@ -270,6 +282,9 @@ impl Store {
         self.revision += u64::from(changed);
         if changed && self.study.lesson.is_none() && self.run.card.is_none() {
             self.selection.follow_newer_leader(&self.run);
+        }
+        if changed {
+            self.study.update_attempt(self.view.presentation.presenting);
         }
         self.request_translation();
         if self.run.comparison.is_pending() {
@@ -403,9 +418,12 @@ impl Store {
         let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
         self.effects
             .extend(before.work().run_to_save().map(Effect::SavePrevious));
-        self.study.lesson_progress = before.study.lesson_progress;
+        if !self.view.embed.has_host_state {
+            self.study.lesson_progress = before.study.lesson_progress;
+        }
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;
+        self.view.has_packager = before.view.has_packager;
         self.revision = before.revision;
         true
     }

@@ -54,8 +54,10 @@ impl Autosave {
             self.prefs = store.view.prefs;
             effects::prefs::save(self.prefs);
         }
-        let problem = self.saver.save_progress(&store.study.lesson_progress);
-        self.report(problem);
+        if !store.view.embed.has_host_state {
+            let problem = self.saver.save_progress(&store.study.lesson_progress);
+            self.report(problem);
+        }
         if self.is_standalone && self.revision != store.revision && self.timeout.is_none() {
             let delay = if store.playback.playing {
                 DELAY_PLAYING_MS

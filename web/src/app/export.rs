@@ -1,7 +1,7 @@
 //! Performs exports: downloads images and files, and copies texts and links.
 
 use super::{App, Msg};
-use crate::effects::{self, files, image};
+use crate::effects::{self, files, image, packager};
 use model::action::{Export, View};
 use model::i18n::{Key, keys};
 use model::view_model::{share, text};
@@ -42,7 +42,19 @@ impl App {
                 download("raftglass-learned.txt", &text);
             }
             Export::ResultLink => {
-                self.copy(ctx, url(&store.result_link().ok_or(keys::NOTICE_TOO_LONG)?))
+                let link = store.activity_result().and_then(|result| result.link);
+                self.copy(ctx, url(&link.ok_or(keys::NOTICE_TOO_LONG)?));
+            }
+            Export::Package => {
+                let activity = share::package(store).ok_or(keys::SHARE_NO_PACKAGE)?;
+                self.send(View::Notify(keys::NOTICE_PACKAGING));
+                ctx.link().send_future(async move {
+                    let key = match packager::download(&activity).await {
+                        Some(()) => keys::NOTICE_PACKAGED,
+                        None => keys::NOTICE_NOT_PACKAGED,
+                    };
+                    Msg::Dispatch(View::Notify(key).into())
+                });
             }
             Export::OpenFullApp => {
                 effects::open_window(&url(&store.share_query().or(Err(keys::NOTICE_TOO_LONG))?))

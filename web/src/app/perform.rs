@@ -75,6 +75,10 @@ impl App {
                     }
                 });
             }
+            Effect::StartLesson(files) => link.send_message(Msg::Fetched {
+                request: self.pending_fetch.begin(),
+                action: Study::Start(files).into(),
+            }),
             Effect::FetchTranslation { id, file, tag } => {
                 let url = format!("{}{file}", self.store.view.base_url);
                 link.send_future(async move {
@@ -138,7 +142,7 @@ impl App {
     }
 
     /// Dispatches an action through the component's message queue.
-    fn send(&self, action: impl Into<Action>) {
+    pub(super) fn send(&self, action: impl Into<Action>) {
         self.dispatch.emit(action.into());
     }
 
@@ -152,7 +156,7 @@ impl App {
                 Err(error) => return Msg::Dispatch(Run::FileUnreadable(error).into()),
             };
             let open = Msg::Dispatch(match opened.content {
-                Loaded::Lesson(files) => Study::Start(Box::new(files)).into(),
+                Loaded::Lesson(files) => Study::StartDropped(Box::new(files)).into(),
                 Loaded::Script(text) => Run::ScriptLoaded {
                     text,
                     open_now: false,

@@ -32,13 +32,12 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                 if !vm.view_choices.is_empty() { { segmented_control("depth", props.text(keys::DEPTH_LABEL), &vm.view_choices, dispatch) } }
                 if let Some(leave) = vm.leave {
                     <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(leave) }</button>
-                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 } else {
                     { panel_button("learn", keys::HEADER_LEARN, Panel::Library) }
                     { panel_button("open", keys::HEADER_OPEN, Panel::Script) }
-                    { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
-                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 }
+                { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
+                <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 <button type="button" class="top" data-name="language" lang={vm.other_locale.tag()} title={props.text(keys::HEADER_LANGUAGE)}
                     onclick={on_click(dispatch, View::Locale(vm.other_locale))}>{ vm.other_locale.name() }</button>
                 <button type="button" class={classes!("top", "dots", (vm.open_panel == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"

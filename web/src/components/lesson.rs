@@ -40,7 +40,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             scroll_to_lane(&card, *lane);
         }
     });
-    let has_link = vm.result_link.is_some();
+    let has_link = vm.result_link.is_some() && vm.goal.is_some();
     use_effect_with(has_link, {
         let card = card.clone();
         move |_| {
@@ -72,10 +72,20 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 if let Some(warning) = &vm.seed_warning {
                     <p class="problem" data-name="seed-warning">{ warning.clone() }</p>
                 }
+                if !vm.warnings.is_empty() {
+                    <details class="problem author-warnings" open=true data-name="lesson-warnings">
+                        <summary>{ props.text(keys::LESSON_WARNINGS) }</summary>
+                        <ul>{ for vm.warnings.iter().map(|warning| html! { <li lang="en">{ warning.clone() }</li> }) }</ul>
+                    </details>
+                }
                 // The score comes first because the summary of an exam can be long.
-                if let Some(exam) = &vm.exam {
-                    <p data-name="exam"><strong>{ exam.count.clone() }</strong></p>
-                    <ul>{ for exam.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
+                if let Some(score) = &vm.score {
+                    { for score.context.iter().map(|line| html! { <p data-name="score-context">{ line.clone() }</p> }) }
+                    <p data-name="exam"><strong>{ score.count.clone() }</strong></p>
+                    if !score.wrong.is_empty() {
+                        <ul>{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
+                    }
+                    { for vm.result_link.iter().map(|link| result_link(link, props)) }
                 }
                 if explanation.is_some() {
                     <div class="note">{ blocks(&blocks_kept_after_answer(&vm.body)) }</div>
@@ -92,7 +102,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 if let Some(goal) = &vm.goal {
                     { self::goal(goal, props) }
                 }
-                if let Some(link) = &vm.result_link {
+                if let (Some(link), None) = (&vm.result_link, &vm.score) {
                     { result_link(link, props) }
                 }
                 if !vm.offers.is_empty() {
@@ -295,7 +305,7 @@ fn result_link(link: &str, props: &CardProps) -> Html {
             <p>{ props.text(keys::LESSON_HAND_IN) }</p>
             <div class="deeds">
                 <a class="button" data-name="result-link" href={link.to_owned()} target="_blank">{ props.text(keys::LESSON_OPEN_RESULT) }</a>
-                { copy.primary(true).render(&props.dispatch) }
+                { copy.primary(props.vm.goal.is_some() || props.vm.next.is_none()).render(&props.dispatch) }
             </div>
         </div>
     }

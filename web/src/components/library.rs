@@ -1,4 +1,6 @@
 //! The library: lessons, challenges, scenarios and saved runs.
+mod search;
+
 use super::button::{Button, on_click};
 use super::focus::with_focus;
 use super::handlers::on_files_picked;
@@ -21,7 +23,8 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
     let focus_target = NodeRef::default();
     let panel = html! {
         <div ref={focus_target.clone()} tabindex="-1" class="library scrolls" data-name="library" role="region" aria-label={props.text(keys::LIBRARY_TITLE)}>
-            <div class="course">
+            { search::search(props) }
+            <div class="course" hidden={vm.found.is_some()}>
                 <section class="hero">
                     <span class="only-narrow">{ Button::new("close", props.text(keys::APP_CLOSE), "Esc", View::Close).render(dispatch) }</span>
                     <h2 class="big-title">{ vm.headline.clone() }</h2>
@@ -32,7 +35,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <h3>{ props.text(keys::LIBRARY_MORE) }</h3>
                 <ul class="item-list more">{ for vm.lessons.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
             </div>
-            <div class="others">
+            <div class="others" hidden={vm.found.is_some()}>
                 if !vm.runs.is_empty() {
                     <h3>{ props.text(keys::LIBRARY_RUNS) }</h3>
                     <p class="note">{ vm.runs_note.clone() }</p>

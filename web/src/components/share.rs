@@ -14,6 +14,13 @@ pub(crate) fn panel(props: &Props) -> Html {
         |name, key, export| Button::new(name, props.text(key), "", export).render(&props.dispatch);
     let body = html! {
         <>
+            if let Some(note) = &vm.package_note {
+                <p class="note" data-name="package-note">{ note.clone() }</p>
+                if vm.has_package {
+                    <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }</div>
+                }
+                <h3>{ props.text(keys::SHARE_LINKS) }</h3>
+            }
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             if let Some(note) = &vm.local_note {
                 <p class="note" data-name="share-local">{ note.clone() }</p>

@@ -165,7 +165,11 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
         let directory = path.strip_suffix(kind.script()).unwrap_or_default();
         let mut texts = Vec::new();
         for DroppedFile { path, file } in &files {
-            if let Some(tag) = path.strip_prefix(directory).and_then(language) {
+            // An editor may have saved `en.md` as `en.md.txt`.
+            let name = path
+                .strip_prefix(directory)
+                .map(|it| it.replace(".md.txt", ".md"));
+            if let Some(tag) = name.as_deref().and_then(language) {
                 texts.push((tag.to_owned(), read_text(file).await?));
             }
         }
@@ -181,6 +185,15 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
             content: Loaded::Lesson(lesson),
             subset_names: scripts.next().map(|_| id),
         });
+    }
+    let is_renamed = |item: &&DroppedFile| {
+        let scripts = [Kind::Lesson, Kind::Challenge].map(Kind::script);
+        (name(&item.path).strip_suffix(".txt")).is_some_and(|name| scripts.contains(&name))
+    };
+    if let Some(DroppedFile { file, .. }) =
+        files.iter().find(is_renamed).filter(|_| files.len() > 1)
+    {
+        return Err(file_error(FileErrorKind::DoubleExtension, file));
     }
     let mut opened: Option<(String, String)> = None;
     let mut is_all = true;

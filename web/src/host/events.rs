@@ -1,9 +1,11 @@
-//! Reports events to the host page: `ready`, `step`, `answer`, `goal`, `violation` and `error`.
+//! Reports events to the host page: `ready`, `step`, `answer`, `goal`, `result`, `violation` and
+//! `error`.
 //!
 //! Events are plain values, found by comparing the store with its state at the previous report.
 //! Only their delivery uses the browser.
 use js_sys::Function;
 use model::store::Store;
+use model::store::attempt::ActivityResult;
 use model::store::history::Cursor;
 use model::store::notice::NoticeKind;
 use serde::Serialize;
@@ -47,6 +49,16 @@ pub(crate) enum HostEvent {
         /// The result link, if the lesson is a challenge.
         link: Option<String>,
     },
+    /// The score or the state of a lesson, path, challenge or practice set has changed.
+    Result {
+        /// From 0 to 1.
+        score: f64,
+        complete: bool,
+        /// The URL to hand in.
+        link: Option<String>,
+        /// The value of the `state` option that resumes the activity.
+        state: String,
+    },
     /// A safety invariant was violated.
     Violation {
         invariant: &'static str,
@@ -69,6 +81,7 @@ impl HostEvent {
             Self::Step { .. } => "step",
             Self::Answer { .. } => "answer",
             Self::Goal { .. } => "goal",
+            Self::Result { .. } => "result",
             Self::Violation { .. } => "violation",
             Self::Error { .. } => "error",
         }
@@ -94,6 +107,10 @@ struct ReportedState {
 pub(crate) struct HostEvents {
     callback: Option<Function>,
     last: ReportedState,
+    /// The last result that was reported.
+    result: Option<ActivityResult>,
+    /// The revision of the store from which that result was computed.
+    result_revision: Option<u64>,
     is_ready: bool,
 }
 
@@ -106,6 +123,8 @@ impl HostEvents {
         Self {
             callback,
             last,
+            result: None,
+            result_revision: None,
             is_ready: false,
         }
     }
@@ -117,7 +136,7 @@ impl HostEvents {
 
     /// Reports the events since the previous report. Does nothing while a fetch is pending.
     pub(crate) fn report(&mut self, store: &Store) {
-        let (Some(callback), None) = (&self.callback, &store.pending) else {
+        let (Some(callback), None) = (self.callback.clone(), &store.pending) else {
             return;
         };
         let mut events = Vec::new();
@@ -127,12 +146,34 @@ impl HostEvents {
         }
         let now = ReportedState::from_store(store);
         events.extend(events_between(&self.last, &now, store));
+        let has_answer = events
+            .iter()
+            .any(|it| matches!(it.name(), "answer" | "goal"));
+        // Encoding a challenge's run is too slow for every frame of playback.
+        if has_answer || !store.playback.playing {
+            events.extend(self.changed_result(store));
+        }
         self.last = now;
         for event in events {
             let detail = to_js(&event);
             // Ignore exceptions thrown by the host page's callback.
             let _ = callback.call2(&JsValue::NULL, &event.name().into(), &detail);
         }
+    }
+
+    /// Returns the result of the open activity if it differs from the last one reported.
+    fn changed_result(&mut self, store: &Store) -> Option<HostEvent> {
+        if self.result_revision.replace(store.revision) == Some(store.revision) {
+            return None;
+        }
+        let result = store.activity_result()?;
+        let is_new = self.result.replace(result.clone()).as_ref() != Some(&result);
+        is_new.then(|| HostEvent::Result {
+            score: result.score.fraction(),
+            complete: result.score.is_complete,
+            link: result.link.map(|link| store.view.app_url.clone() + &link),
+            state: result.state,
+        })
     }
 }
 

@@ -3,6 +3,7 @@
 //! This crate is internal. It has no dependencies, so that it delays no build.
 
 pub mod etcd_names;
+pub mod library_texts;
 pub mod traced_functions;
 
 /// The files and directories that the site is built from, relative to the repository root.

@@ -1,6 +1,7 @@
 //! The catalogue of built-in lessons and challenges, which `build.rs` generates.
 
 use crate::i18n::Locale;
+use activity::path::PathStep;
 use course::lesson::Kind;
 
 /// A built-in lesson or challenge.
@@ -10,6 +11,9 @@ pub struct CatalogueEntry {
     /// The estimated duration.
     pub minutes: u32,
     pub summaries: &'static [Summary],
+    /// The name of each card in order, and whether it has a question. With these, a path can be
+    /// scored without fetching its lessons.
+    pub cards: &'static [(&'static str, bool)],
 }
 
 /// What the library shows about a lesson in one language.
@@ -22,6 +26,14 @@ pub struct Summary {
 }
 
 impl CatalogueEntry {
+    /// Returns the names of the questions that a path step shows.
+    pub(crate) fn questions(&self, step: &PathStep) -> impl Iterator<Item = &'static str> + use<> {
+        let names = Vec::from_iter(self.cards.iter().map(|(name, _)| *name));
+        let shown = step.shown_cards(self.id, &names);
+        let cards = (self.cards.iter()).zip(shown.unwrap_or(vec![true; names.len()]));
+        cards.filter_map(|((name, asks), is_shown)| (*asks && is_shown).then_some(*name))
+    }
+
     /// Returns the summary in `locale`, or else in the lesson's first language.
     pub fn summary(&self, locale: Locale) -> Option<&'static Summary> {
         let mut summaries = self.summaries.iter();
@@ -44,6 +56,14 @@ pub struct LessonLocation {
     pub kind: Kind,
     /// The language tags of its texts.
     pub languages: Vec<&'static str>,
+}
+
+/// Returns the built-in lesson or challenge with this ID.
+pub(crate) fn lesson(id: &str) -> Option<&'static CatalogueEntry> {
+    LESSONS
+        .iter()
+        .chain(CHALLENGES)
+        .find(|entry| entry.id == id)
 }
 
 /// Looks up a lesson or challenge. `id` can also be just the two-digit number, such as `07`.

@@ -1,6 +1,7 @@
 //! Side effects as values. `Store::reduce` returns them and the root component performs them.
 
 use super::catalogue::LessonLocation;
+use super::lesson::LessonFiles;
 use super::saved_run::RunToSave;
 use crate::action::Export;
 
@@ -9,6 +10,8 @@ use crate::action::Export;
 pub enum Effect {
     /// Fetches and starts a built-in lesson or challenge.
     FetchLesson(LessonLocation),
+    /// Starts a lesson as if it had been fetched, and therefore after the progress is loaded.
+    StartLesson(Box<LessonFiles>),
     /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.
     FetchTranslation {
         id: &'static str,

@@ -81,6 +81,9 @@ pub struct EmbedOptions {
     pub controls: Controls,
     /// Whether commands are disabled. The user can still step and answer questions.
     pub readonly: bool,
+    /// Whether the host page keeps the learner's state. Students share computers, so the progress
+    /// in this browser is then neither read nor written.
+    pub has_host_state: bool,
     /// Whether the compact embed layout is used. A standalone app also uses it if the options
     /// select only some panes or controls.
     pub is_embedded: bool,

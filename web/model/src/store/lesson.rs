@@ -12,6 +12,7 @@ use super::catalogue;
 use super::path::{PathPosition, PathStep};
 use super::prefs::Depth;
 use crate::i18n::{Locale, keys};
+use activity::GivenAnswer;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
@@ -91,6 +92,8 @@ pub struct Lesson {
     pub solution_shown: bool,
     /// The first input that the challenge does not allow, as a script command.
     pub forbidden_input: Option<String>,
+    /// What `raftglass check` would report. Only the author sees it, after dropping the files.
+    pub warnings: Vec<String>,
     /// The seed from the URL, if the challenge cannot use it because its solution fails.
     pub unusable_seed: Option<u64>,
 }
@@ -169,11 +172,27 @@ impl Lesson {
         })
     }
 
-    /// Returns whether the learner answered the card's question correctly without revealing the
-    /// answer.
-    pub(crate) fn answered_right(&self, name: &str) -> bool {
-        let is_right = |answer: Answer| answer.card == name && answer.is_right;
-        !self.revealed_answers.contains(name) && self.answers().any(is_right)
+    /// Returns the names of the cards that have a question.
+    pub(crate) fn question_names(&self) -> impl Iterator<Item = &str> {
+        let names = self.anchors.iter().map(|anchor| anchor.name.as_str());
+        names.filter(|name| self.questions.iter().any(|it| *it.id == **name))
+    }
+
+    /// Replaces the answers with those of an attempt that belong to this lesson.
+    pub(super) fn restore_answers(&mut self, answers: &[GivenAnswer]) {
+        self.given_answers.clear();
+        self.revealed_answers.clear();
+        for answer in answers.iter().filter(|answer| answer.lesson == self.id) {
+            let question = self.questions.iter().find(|it| *it.id == *answer.card);
+            let Some(right) = question.and_then(Question::right_answer) else {
+                continue;
+            };
+            if answer.given.is_none() {
+                self.revealed_answers.insert(answer.card.clone());
+            }
+            let given = answer.given.clone().unwrap_or(right);
+            self.given_answers.insert(answer.card.clone(), given);
+        }
     }
 
     /// Returns the lesson's text in `locale`. Falls back to English, then to any language.

@@ -1,9 +1,12 @@
 //! The learner's progress and its storage format.
 //!
 //! For each lesson and challenge it records the furthest card, which questions were answered
-//! correctly on the first try, and how many inputs it took to reach the goal.
+//! correctly on the first try, and how many inputs it took to reach the goal. For each lesson and
+//! path it also has the latest attempt.
 
+use activity::{Attempt, Subject};
 use course::legacy_names;
+use course::link::Link;
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,6 +64,8 @@ impl LessonRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     records: LiteMap<String, LessonRecord>,
+    /// At most one for each subject.
+    attempts: Vec<Attempt>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     unknown_lines: BTreeSet<String>,
 }
@@ -72,7 +77,7 @@ impl LessonProgress {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.records.is_empty() && self.unknown_lines.is_empty()
+        self.records.is_empty() && self.attempts.is_empty() && self.unknown_lines.is_empty()
     }
 
     /// Returns whether the learner has done more than open a lesson.
@@ -111,8 +116,41 @@ impl LessonProgress {
         );
     }
 
+    /// Returns the latest attempt at a lesson or a path.
+    pub(crate) fn attempt(&self, subject: &Subject) -> Option<&Attempt> {
+        self.attempts.iter().find(|it| it.subject == *subject)
+    }
+
+    /// Records an attempt, unless a later one is known. If it continues the known one, for example
+    /// in another tab, the answers that were recorded first count.
+    pub(crate) fn record_attempt(&mut self, new: &Attempt) {
+        match self
+            .attempts
+            .iter_mut()
+            .find(|it| it.subject == new.subject)
+        {
+            Some(known) if known.number == new.number => {
+                new.answers().iter().for_each(|it| known.record(it.clone()));
+                (known.step, known.card) = (new.step, new.card.clone());
+                known.is_complete |= new.is_complete;
+            }
+            Some(known) if known.number < new.number => *known = new.clone(),
+            None if !new.answers().is_empty() => self.attempts.push(new.clone()),
+            _ => {}
+        }
+    }
+
+    /// Makes the next visit to a lesson begin a new attempt.
+    pub(crate) fn abandon_attempt(&mut self, subject: &Subject) {
+        let known = self.attempts.iter_mut().filter(|it| it.subject == *subject);
+        known.for_each(|attempt| attempt.is_complete = true);
+    }
+
     /// Merges in the progress from another visit or tab.
     pub fn merge(&mut self, other: &LessonProgress) {
+        for attempt in &other.attempts {
+            self.record_attempt(attempt);
+        }
         for (id, record) in &other.records {
             self.records.entry(id.clone()).or_default().merge(record);
         }
@@ -120,13 +158,14 @@ impl LessonProgress {
             .extend(other.unknown_lines.iter().cloned());
     }
 
-    /// Serializes the progress, one line per lesson.
+    /// Serializes the progress, one line per lesson and per attempt.
     pub fn serialize(&self) -> String {
         let records = self
             .records
             .iter()
             .map(|(id, record)| format_record(id, record));
         let lines = std::iter::once(HEADER.to_owned()).chain(records);
+        let lines = lines.chain(self.attempts.iter().map(|it| it.to_link().view));
         let lines = lines.chain(self.unknown_lines.iter().cloned());
         lines.map(|line| line + "\n").collect()
     }
@@ -136,6 +175,10 @@ impl LessonProgress {
     pub fn parse(text: &str) -> Self {
         let mut progress = Self::default();
         for stored in text.lines().filter(|line| !["", HEADER].contains(line)) {
+            if let Some(attempt) = parse_attempt(stored) {
+                progress.record_attempt(&attempt);
+                continue;
+            }
             let parsed = parse_record(stored);
             if let Some((id, record)) = &parsed {
                 let legacy = legacy_names::lesson(id).filter(|_| record.is_finished());
@@ -157,9 +200,16 @@ impl LessonProgress {
         let lines = text.lines().map(str::trim_end);
         let lines = lines.filter(|line| !line.is_empty() && !is_progress_file(line));
         let (records, others): (Vec<_>, Vec<_>) =
-            lines.partition(|line| parse_record(line).is_some());
+            lines.partition(|line| parse_record(line).is_some() || parse_attempt(line).is_some());
         (Self::parse(&records.join("\n")), others.len())
     }
+}
+
+fn parse_attempt(line: &str) -> Option<Attempt> {
+    Attempt::from_link(&Link {
+        view: line.to_owned(),
+        ..Link::default()
+    })
 }
 
 /// Formats one line of the stored text, such as `01-a 3/10 who=wrong,why=right -`.

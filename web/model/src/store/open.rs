@@ -120,6 +120,7 @@ impl Store {
             FileErrorKind::NotText => keys::NOTICE_FILE,
             FileErrorKind::LegacyEncoding => keys::NOTICE_FILE_ENCODING,
             FileErrorKind::EtcdWal => keys::NOTICE_FILE_ETCD,
+            FileErrorKind::DoubleExtension => keys::NOTICE_FILE_EXTENSION,
             FileErrorKind::NoFile => keys::NOTICE_FILE_NONE,
         };
         let limit = (MAX_TRACE_BYTES >> 20).to_string();
@@ -290,6 +291,9 @@ impl Store {
         if self.reject_if_too_big(&text) {
             return true;
         }
+        if Link::parse(&text).is_ok_and(|link| self.open_activity_link(&link)) {
+            return true;
+        }
         // Keep a seed that the script names, because its message and stage numbers only fit that
         // run.
         let names_seed = |line: &str| line.starts_with("cluster ") && line.contains(" seed=");
@@ -306,6 +310,10 @@ impl Store {
                 self.replace_run(setup, timeline)
             }
             Err(error) => {
+                let pasted = &self.view.script.text;
+                if course::lesson::read("en.md", pasted).is_ok_and(|it| !it.cards.is_empty()) {
+                    self.notify(keys::NOTICE_LESSON_TEXT, Vec::new());
+                }
                 self.view.script.error = Some(error);
                 true
             }

@@ -27,9 +27,9 @@ const NAMES: [&str; 21] = [
 /// The documented options with which the page still opens on the start page.
 const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
 /// The options that select the run. Changing any of them starts a new run.
-pub const RUN_OPTIONS: [&str; 13] = [
+pub const RUN_OPTIONS: [&str; 14] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
-    "predict", "practice", "answers",
+    "predict", "practice", "answers", "state",
 ];
 
 /// The options of one app instance, from URL parameters or element attributes.
@@ -61,6 +61,8 @@ pub struct Options {
     pub src: Option<String>,
     /// A shared run.
     pub link: Option<Link>,
+    /// The attempt or the challenge's run to resume. That of a practice set is in `practice`.
+    pub state: Option<Link>,
     pub practice: Option<PracticeLink>,
     /// The kinds of question that Predict asks. `None` leaves it off.
     pub predict: Option<Kinds>,
@@ -101,6 +103,7 @@ impl Default for Options {
             path: None,
             src: None,
             link: None,
+            state: None,
             practice: None,
             predict: None,
             start: None,
@@ -135,6 +138,14 @@ impl Options {
         match PracticeLink::parse(&value_of) {
             Ok(practice) => options.practice = practice,
             Err(notice) => options.notices.push(notice),
+        }
+        if let Some(state) = value_of("state") {
+            options.embed.has_host_state = true;
+            if !state.is_empty() && options.set_state(state).is_none() {
+                options
+                    .notices
+                    .push(option_error(keys::OPTION_STATE, Vec::new()));
+            }
         }
         options.inspection.has_position = options.start.is_some() || options.link.is_some();
         options.opens_start_page =
@@ -200,8 +211,8 @@ impl Options {
             "path" => self.path = Some(parse_path(value)?),
             "present" => self.presenting = parse_bool(name, value)?,
             "predict" => self.predict = parse_predict(value)?,
-            // These are read together, because `v` and `answers` mean nothing without `practice`.
-            "practice" | "v" | "answers" => {}
+            // These are read together, because the meaning of the others depends on `practice`.
+            "practice" | "v" | "answers" | "state" => {}
             "src" => self.src = Some(value.to_owned()),
             "link" => self.link = Some(parse_link(value)?),
             "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
@@ -228,6 +239,17 @@ impl Options {
             _ => return misspelling_notice(name).map_or(Ok(()), Err),
         }
         Ok(())
+    }
+
+    /// Reads a host page's state. Returns `None` if it is invalid or from another practice set.
+    fn set_state(&mut self, state: &str) -> Option<()> {
+        let Some(practice) = &mut self.practice else {
+            self.state = Some(Link::parse(state).ok()?);
+            return Some(());
+        };
+        let saved = PracticeLink::from_query(state)?;
+        let is_same_set = (saved.seed, saved.kinds) == (practice.seed, practice.kinds);
+        is_same_set.then(|| practice.answers = saved.answers)
     }
 
     /// Sets `tab`, `call` or `field`. An empty value selects nothing. Whether a call or a field

@@ -71,6 +71,7 @@ impl Store {
         let Ok(steps) = steps(path) else {
             return false;
         };
+        let step_index = step_index.or_else(|| self.attempted_step(path));
         let progress = &mut self.study.lesson_progress;
         let is_built_in = names().any(|name| name == path);
         let next = match step_index {

@@ -21,6 +21,7 @@ use crate::store::player::Player;
 use crate::store::{StudyState, ViewState};
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
+use course::link::Link;
 use script::{self, OpenOptions};
 use std::cell::Cell;
 use std::fmt::Write;
@@ -162,6 +163,9 @@ impl Work<'_> {
             for Answer { card, given, .. } in lesson.answers() {
                 let _ = writeln!(text, "answer {card} {given}");
             }
+            if let Some(attempt) = self.study.current_attempt() {
+                let _ = writeln!(text, "attempt {}", attempt.to_link().view);
+            }
             for node in &lesson.picked_nodes {
                 let _ = writeln!(text, "picked {node}");
             }
@@ -230,6 +234,10 @@ impl Store {
             let pending = pending.unwrap_or_default();
             self.pending = Some(super::PendingStart {
                 saved_text: Some(text.to_owned()),
+                state: saved.value("attempt").map(|view| Link {
+                    view: view.to_owned(),
+                    ..Link::default()
+                }),
                 version: saved.version(),
                 ..pending
             });
@@ -385,7 +393,7 @@ impl Player<'_> {
     /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
     /// `other` from where the two runs diverge. Otherwise a position after that point means
     /// nothing in this run, which then stays where it is.
-    fn replay(&mut self, other: &Timeline, has_user_input: bool) {
+    pub(super) fn replay(&mut self, other: &Timeline, has_user_input: bool) {
         let timeline = &mut self.run.timeline;
         let inputs = other.inputs();
         let shared = inputs.common_prefix(timeline.inputs());

@@ -1,38 +1,21 @@
 //! Builds the URLs that lead back to the current step.
 use super::Store;
-use super::catalogue::{self, LessonLocation};
 use crate::store::RunState;
 use course::link::{Link, LinkError};
 use predict::Kinds;
 
 impl Store {
-    /// Returns the query or the fragment that records the practice set or the solved challenge.
-    pub fn result_link(&self) -> Option<String> {
-        match &self.run.practice {
-            Some(practice) => Some(practice.query()),
-            None => self
-                .study
-                .lesson
-                .as_ref()?
-                .goal_result
-                .as_ref()?
-                .link
-                .clone(),
-        }
-    }
-
     /// Returns the query and fragment of a URL that opens the current step, view, tab and
-    /// selection. A card of a built-in lesson is referenced by name, and chooses its own view. Any
-    /// other run is encoded in the fragment.
+    /// selection. A lesson's card is referenced by name, and chooses its own view. An author's own
+    /// lesson, like any other run, is encoded in the fragment.
     pub fn share_query(&self) -> Result<String, LinkError> {
         let (locale, inspection) = (self.locale().tag(), self.inspection_query());
-        if let Some(lesson) = &self.study.lesson
-            && let Some(LessonLocation { id, .. }) = catalogue::locate(&lesson.id)
-        {
-            let card = &lesson.anchor().name;
-            return Ok(format!(
-                "?locale={locale}&lesson={id}&mark={card}{inspection}"
-            ));
+        if let Some(lesson) = &self.study.lesson {
+            let (id, card) = (&lesson.id, &lesson.anchor().name);
+            return Ok(match lesson.bundle_link() {
+                Some(link) => format!("?locale={locale}&mark={card}{inspection}{}", link.encode()?),
+                None => format!("?locale={locale}&lesson={id}&mark={card}{inspection}"),
+            });
         }
         if let Some(practice) = &self.run.practice {
             return Ok(format!("{}&locale={locale}", practice.set.query(&[])));

@@ -41,6 +41,10 @@ pub struct ViewState {
     /// The tab, call and field that the options ask for.
     pub requested_inspection: Inspection,
     pub script: ScriptDraft,
+    /// The text in the library's search field.
+    pub library_query: String,
+    /// Whether this build can write a SCORM package. The single file cannot.
+    pub has_packager: bool,
     pub notices: Notices,
     pub sizes: Sizes,
     /// The URL of the full app, without query and fragment.
@@ -69,6 +73,8 @@ impl ViewState {
             shows_embedded_tabs: false,
             requested_inspection: options.inspection.clone(),
             script: ScriptDraft::default(),
+            library_query: String::new(),
+            has_packager: false,
             notices,
             sizes: Sizes::default(),
             app_url: options.app_url.clone(),
@@ -200,6 +206,7 @@ impl Store {
             }
             // The texts have been fetched by now, so they only need to be drawn.
             View::LoadTexts(_) => true,
+            View::SearchLibrary(query) => replace(&mut state.library_query, query),
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {

@@ -81,7 +81,7 @@ fn library_lists() -> String {
     let (lessons, challenges) = (numbered_items(LESSONS), numbered_items(CHALLENGES));
     let paths: Vec<String> = path::names().map(path_row).collect();
     let store = Store::fresh();
-    let topics = library::library(store.scene(), &store.study, &[]).topics;
+    let topics = library::library(store.scene(), &store.study, &[], "").topics;
     let scenarios: usize = topics.iter().map(|topic| topic.scenarios.len()).sum();
     let topics: Vec<String> = topics.iter().map(topic_row).collect();
     [

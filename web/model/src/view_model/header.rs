@@ -62,10 +62,15 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     }
 }
 
+/// Returns the title of a built-in path.
+pub(crate) fn path_name(locale: Locale, path: &str) -> Option<String> {
+    let named = path::names().find(|name| *name == path);
+    named.map(|name| i18n::path_title(locale, name))
+}
+
 /// Returns the name of a learning path and the current step, such as `Raft in an hour 2/8`.
 fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
-    let named = path::names().find(|name| *name == position.path);
-    let name = named.map(|name| i18n::path_title(locale, name));
+    let name = path_name(locale, &position.path);
     let count = path::steps(&position.path).map_or(0, |steps| steps.len());
     format!(
         "{} {}/{count}",

@@ -1,5 +1,6 @@
-//! The current card of a lesson, and the result of an exam.
+//! The current card of a lesson.
 mod question;
+mod result;
 
 use super::labels;
 use super::predict::FactsVm;
@@ -17,6 +18,7 @@ use course::lesson::{Card, Kind, Text};
 pub(crate) use question::right_answer;
 pub use question::{OptionVm, QuestionVm, StateVm};
 use question::{datum_text, question_vm};
+pub use result::ScoreVm;
 use script::{AnswerKind, Datum};
 
 /// The current card of a lesson, a challenge or Predict.
@@ -33,13 +35,15 @@ pub struct CardVm {
     pub title: String,
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
+    /// On the first card of a dropped lesson, the problems that `raftglass check` reports.
+    pub warnings: Vec<String>,
     pub body: Vec<Block>,
     /// The values that the question is about.
     pub facts: Vec<FactsVm>,
     pub question: Option<QuestionVm>,
     /// The buttons after the text.
     pub offers: Vec<OfferVm>,
-    /// The query or the fragment of the link that hands in the result.
+    /// The URL that hands in the result.
     pub result_link: Option<String>,
     /// The task to solve, if the card has one.
     pub goal: Option<GoalVm>,
@@ -57,8 +61,8 @@ pub struct CardVm {
     pub sources: Option<String>,
     /// On the last card, the topics that the lesson omits.
     pub left_out: Vec<Block>,
-    /// On the last card of an exam, the result.
-    pub exam: Option<ExamVm>,
+    /// On the last card, the score.
+    pub score: Option<ScoreVm>,
 }
 
 /// A button on a card.
@@ -68,15 +72,6 @@ pub struct OfferVm {
     pub name: &'static str,
     pub label: String,
     pub action: Action,
-}
-
-/// The result of an exam or a practice set.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ExamVm {
-    /// The score, such as `10 of 12 right`.
-    pub count: String,
-    /// The title of each wrongly answered question, with a link to the card that teaches it.
-    pub wrong: Vec<(String, Inline)>,
 }
 
 /// The task on a card and the learner's progress on it.
@@ -124,11 +119,12 @@ pub fn card(
     let is_open = lesson.has_open_question();
     // A lesson without a summary can end with a question, whose answer comes before the score.
     let is_last = at == count && !is_open;
-    // A presentation does not end with a button to the library.
-    let is_last_slide = view.presentation.presenting
-        && lesson.is_on_last_card()
+    // A presentation does not end with a button to the library, and a host page that records the
+    // score gets no other lesson.
+    let is_last_slide = lesson.is_on_last_card()
         && study.next_path_step(is_loading).is_none()
-        && lesson.next_lesson_id().is_none();
+        && (view.embed.has_host_state
+            || view.presentation.presenting && lesson.next_lesson_id().is_none());
     Some(CardVm {
         lesson: text.title.clone(),
         number: at,
@@ -141,9 +137,8 @@ pub fn card(
         body: card.body.clone(),
         facts: Vec::new(),
         offers: Vec::new(),
-        result_link: (lesson.goal_result.as_ref())
-            .filter(|_| lesson.is_on_goal_card())
-            .and_then(|reached| reached.link.clone()),
+        warnings: (lesson.warnings.iter().filter(|_| at == 1).cloned()).collect(),
+        result_link: result::link(study, view, lesson).map(|link| view.app_url.clone() + &link),
         question: lesson
             .question()
             .map(|question| question_vm(scene, lesson, question, card)),
@@ -186,7 +181,9 @@ pub fn card(
         next: (!is_open && !is_last_slide).then(|| next_label(scene, study, is_loading, lesson)),
         is_turning: lesson.pending_card.is_some(),
         left_out: card.left_out.clone(),
-        exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
+        score: is_last
+            .then(|| result::score(locale, study, view, lesson, text))
+            .flatten(),
         sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),
     })
 }
@@ -278,36 +275,6 @@ fn format_citations(locale: Locale, sources: &str) -> String {
         })
         .collect();
     parts.join(&locale.get(keys::LESSON_AND))
-}
-
-/// Returns the result of an exam, or `None` for any other lesson. An exam is a lesson whose
-/// explanations link to the cards that teach the answers.
-fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
-    let questions = lesson.anchors.iter().filter_map(|anchor| {
-        let card = text.card(&anchor.name)?;
-        let link = card
-            .answers
-            .iter()
-            .find_map(|answer| answer.text.iter().find_map(Block::link))?;
-        Some((anchor, card, link))
-    });
-    let questions: Vec<_> = questions.collect();
-    let is_wrong = |name: &str| !lesson.answered_right(name);
-    let wrong = questions
-        .iter()
-        .filter(|(anchor, ..)| is_wrong(&anchor.name));
-    let wrong: Vec<_> = wrong
-        .map(|(_, card, link)| (card.title.clone(), (*link).clone()))
-        .collect();
-    let (right, all) = (questions.len() - wrong.len(), questions.len());
-    (all > 0).then(|| ExamVm {
-        count: if wrong.is_empty() {
-            locale.format(keys::LESSON_EXAM_ALL, args![all])
-        } else {
-            locale.format(keys::LESSON_EXAM, args![right, all])
-        },
-        wrong,
-    })
 }
 
 /// Returns the label of the button that leads to the next card, the next lesson or the library.

@@ -1,4 +1,5 @@
 //! The library: lessons, challenges, scenarios by topic, and saved runs.
+pub mod search;
 pub mod thumbnail;
 
 use crate::i18n::{self, Key, Locale, args, keys};
@@ -134,6 +135,10 @@ pub struct TopicVm {
 /// The content of the library.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LibraryVm {
+    /// The text in the search field.
+    pub query: String,
+    /// The results, which replace the lists unless the query is blank.
+    pub found: Option<search::FoundVm>,
     /// The progress in the course, and the next lesson.
     pub headline: String,
     /// What to watch for in the next lesson.
@@ -211,7 +216,12 @@ pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
 }
 
 /// Builds the library.
-pub fn library(scene: Scene, study: &StudyState, saved_runs: &[SavedRun]) -> LibraryVm {
+pub fn library(
+    scene: Scene,
+    study: &StudyState,
+    saved_runs: &[SavedRun],
+    query: &str,
+) -> LibraryVm {
     let done = |entry: &&CatalogueEntry| is_done(study, entry.id);
     let (path, next) = next_lesson(study);
     let count = LESSONS.iter().filter(done).count();
@@ -242,6 +252,8 @@ pub fn library(scene: Scene, study: &StudyState, saved_runs: &[SavedRun]) -> Lib
     };
     let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
     LibraryVm {
+        query: query.to_owned(),
+        found: search::search(scene, query),
         headline,
         watch: watch.to_owned(),
         start_path: path,
@@ -370,7 +382,7 @@ mod tests {
     #[test]
     fn every_lesson_and_challenge_is_listed_in_every_language() {
         let store = Store::fresh();
-        let library = library(store.scene(), &store.study, &store.saved_runs);
+        let library = library(store.scene(), &store.study, &store.saved_runs, "");
         for (name, listed) in [
             ("lessons", {
                 let on_paths = library.paths.into_iter().flat_map(|path| path.steps);

@@ -7,7 +7,7 @@ mod wording;
 pub use facts::FactsVm;
 
 use super::Scene;
-use super::lesson::{Block, CardVm, ExamVm, Inline, OfferVm, OptionVm, QuestionVm, StateVm};
+use super::lesson::{Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, ScoreVm, StateVm};
 use crate::action::Predict;
 use crate::i18n::{args, keys};
 use crate::store::catalogue::LESSONS;
@@ -209,7 +209,6 @@ fn lesson_link(scene: Scene, view: &ViewState, kind: Kind) -> Inline {
 
 fn result_card(scene: Scene, view: &ViewState, practice: &Practice) -> CardVm {
     let grade = practice.set.grade(&practice.answers);
-    let (right, all) = (grade.right, grade.count);
     // A miss that matches no misconception still has a lesson to read.
     let missed_kinds = Kind::ALL.into_iter().filter(|kind| {
         let mut answered = practice.set.items.iter().zip(&practice.answers);
@@ -222,23 +221,22 @@ fn result_card(scene: Scene, view: &ViewState, practice: &Practice) -> CardVm {
     let diagnosed = (grade.misconceptions.iter())
         .map(|it| (wording::misconception_name(scene, *it), it.kind()));
     let topics = diagnosed.chain(missed_kinds.map(|kind| (wording::kind_name(scene, kind), kind)));
+    let wrong = topics.map(|(name, kind)| (name, lesson_link(scene, view, kind)));
+    // A host page records the score of one set.
+    let another = (!view.embed.has_host_state).then(|| OfferVm {
+        name: "another-set",
+        label: scene.text(keys::PRACTICE_ANOTHER),
+        action: Predict::Practice(practice.set.seed.wrapping_add(1)).into(),
+    });
     CardVm {
         title: scene.text(keys::PRACTICE_RESULT),
-        exam: Some(ExamVm {
-            count: match right == all {
-                true => scene.fill(keys::LESSON_EXAM_ALL, args![all]),
-                false => scene.fill(keys::LESSON_EXAM, args![right, all]),
-            },
-            wrong: Vec::from_iter(
-                topics.map(|(name, kind)| (name, lesson_link(scene, view, kind))),
-            ),
-        }),
-        result_link: Some(practice.query()),
-        offers: vec![OfferVm {
-            name: "another-set",
-            label: scene.text(keys::PRACTICE_ANOTHER),
-            action: Predict::Practice(practice.set.seed.wrapping_add(1)).into(),
-        }],
+        score: Some(ScoreVm::new(
+            scene.locale,
+            (grade.right, grade.count),
+            wrong.collect(),
+        )),
+        result_link: Some(view.app_url.clone() + &practice.query()),
+        offers: Vec::from_iter(another),
         ..CardVm::default()
     }
 }

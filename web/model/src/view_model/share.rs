@@ -1,5 +1,9 @@
 //! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
-//! element and a QR code.
+//! element and a QR code, and the current activity as a SCORM package.
+mod package;
+
+pub use package::package;
+
 use crate::action::{Export, ShareFormat};
 use crate::i18n::{args, keys};
 use crate::store::Store;
@@ -23,6 +27,9 @@ pub struct ShareVm {
     pub note: String,
     /// A warning that the link points to this computer.
     pub local_note: Option<String>,
+    /// What the SCORM package does, or why the activity has none. `None` outside an activity.
+    pub package_note: Option<String>,
+    pub has_package: bool,
     /// The QR code of the link; `None` if the URL is too long.
     pub code: Option<QrCodeVm>,
 }
@@ -91,11 +98,20 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
 
 /// Builds the share panel.
 pub fn share(store: &Store) -> ShareVm {
+    let lesson = store.study.lesson.as_ref();
+    let is_activity = store.view.has_packager && store.screen().is_studying();
+    let has_package = is_activity && package(store).is_some();
+    let package_note = is_activity.then(|| match has_package {
+        true => store.text(keys::SHARE_PACKAGE_HELP),
+        false => store.text(keys::SHARE_NO_PACKAGE),
+    });
     let Some(texts) = snippets(store) else {
         return ShareVm {
             rows: Vec::new(),
-            note: store.text(keys::NOTICE_TOO_LONG),
+            note: store.text(lesson.map_or(keys::NOTICE_TOO_LONG, |_| keys::SHARE_LESSON_TOO_LONG)),
             local_note: None,
+            package_note,
+            has_package,
             code: None,
         };
     };
@@ -103,8 +119,10 @@ pub fn share(store: &Store) -> ShareVm {
     let has_disks =
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
-    let key = match store.study.lesson {
+    let key = match lesson {
+        Some(lesson) if lesson.custom_files.is_some() => keys::SHARE_HOLDS_OWN_LESSON,
         Some(_) => keys::SHARE_HOLDS_LESSON,
+        None if store.run.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
         None if !is_built_in && has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
         None => keys::SHARE_HOLDS_RUN,
     };
@@ -116,6 +134,8 @@ pub fn share(store: &Store) -> ShareVm {
     ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),
         local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
+        package_note,
+        has_package,
         code: qr_code(&url),
         rows: texts
             .into_iter()

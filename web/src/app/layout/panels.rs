@@ -24,6 +24,7 @@ impl Layout<'_> {
                 self.store.scene(),
                 &self.store.study,
                 &self.store.saved_runs,
+                &self.store.view.library_query,
             )),
             &self.on_files_chosen(),
         )

@@ -89,6 +89,8 @@ impl Store {
                 path: next.path,
                 step: Some(next.step_index),
             }),
+            // A host page records the score of one activity.
+            _ if self.view.embed.has_host_state => return false,
             (None, Some(lesson)) => lesson.next_lesson_id().map(|id| Study::Open(id.to_owned())),
             (None, None) => None,
         };

@@ -2,6 +2,7 @@
 use super::{Lesson, LessonFiles};
 use crate::action::{Panel, Study, View};
 use crate::i18n::{args, keys};
+use crate::store::attempt::OpenAttempt;
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::effect::Effect;
 use crate::store::embedding::Start;
@@ -10,7 +11,8 @@ use crate::store::notice::{NoticeKind, NoticeText, Notices, Offer};
 use crate::store::path::PathPosition;
 use crate::store::predict::PredictState;
 use crate::store::setup::{Setup, Source};
-use crate::store::{Store, replace};
+use crate::store::{PendingStart, Store, replace};
+use activity::Subject;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Kind, LEAVES_OUT};
@@ -21,6 +23,9 @@ use std::rc::Rc;
 /// Maximum number of errors that the notice about an invalid lesson lists.
 const MAX_LISTED_ERRORS: usize = 5;
 
+/// The number of consecutive seeds that are tried until a challenge's solution works.
+const MAX_SEED_TRIES: u64 = 100;
+
 /// The open lesson and the learner's progress.
 #[derive(Default)]
 pub struct StudyState {
@@ -28,6 +33,7 @@ pub struct StudyState {
     /// The lesson that was closed last, so that the learner can return to it.
     left_lesson: Option<Lesson>,
     pub lesson_progress: LessonProgress,
+    pub(in crate::store) attempt: Option<OpenAttempt>,
     pub predict: PredictState,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
@@ -45,7 +51,17 @@ impl Store {
             Study::Open(id) => self.open_lesson(&id),
             Study::OpenPath { path, step } => self.open_path(&path, step),
             Study::Start(files) => self.on_lesson_loaded(*files),
-            Study::FirstCard => self.show_card(0),
+            Study::OpenLinked(files) => self.queue_effect(Effect::StartLesson(files)),
+            Study::StartDropped(files) => self.on_lesson_dropped(*files),
+            Study::OpenCard { lesson, card } => {
+                self.pending = Some(PendingStart {
+                    start: Some(Start::Mark(card)),
+                    ..PendingStart::default()
+                });
+                self.study.path_position = None;
+                self.open_lesson(&lesson)
+            }
+            Study::FirstCard => self.restart_lesson(),
             Study::Missing(id) => {
                 self.finish_fetch();
                 self.notify_error(
@@ -88,11 +104,17 @@ impl Store {
         let seed = self.pending.as_ref().and_then(|pending| pending.seed);
         let mut unusable_seed = None;
         if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
-            let seeded = lesson::with_seed(&files.script, seed);
-            if lesson::run(&seeded).is_ok() {
-                files.script = seeded;
+            // A host page derives the seed from the student's ID, so nobody can choose another.
+            let tries = if self.view.embed.has_host_state {
+                MAX_SEED_TRIES
             } else {
-                unusable_seed = Some(seed);
+                1
+            };
+            let mut seeded =
+                (0..tries).map(|more| lesson::with_seed(&files.script, seed.wrapping_add(more)));
+            match seeded.find(|script| lesson::run(script).is_ok()) {
+                Some(script) => files.script = script,
+                None => unusable_seed = Some(seed),
             }
         }
         let record = self.study.lesson_progress.get(&files.id);
@@ -102,6 +124,24 @@ impl Store {
         self.finish_fetch();
         if let Some((card, count)) = progress.filter(|(card, count)| *card > 1 && card < count) {
             self.resume_at_card(card, count);
+        }
+        true
+    }
+
+    /// Starts an author's lesson at its first card, with the problems that `check` would report.
+    fn on_lesson_dropped(&mut self, files: LessonFiles) -> bool {
+        let named = |(tag, text): &(String, String)| (format!("{tag}.md"), text.clone());
+        let sources = Vec::from_iter(files.texts.iter().map(named));
+        let report = lesson::check(files.kind, &files.script, &sources);
+        // An author wants to see the lesson as a new learner would.
+        self.study
+            .lesson_progress
+            .abandon_attempt(&Subject::Lesson(files.id.clone()));
+        self.start_lesson(&files, None);
+        let is_dropped = |it: &&mut Lesson| it.custom_files.as_deref() == Some(&files);
+        if let Some(lesson) = self.study.lesson.as_mut().filter(is_dropped) {
+            let problems = report.problems.iter().chain(&report.remarks);
+            lesson.warnings = problems.map(ToString::to_string).collect();
         }
         true
     }
@@ -189,6 +229,7 @@ impl Store {
         if std::mem::replace(&mut self.study.is_confirming_delete, true) {
             self.study.is_confirming_delete = false;
             self.study.lesson_progress = LessonProgress::default();
+            self.study.attempt = None;
             self.saved_runs.clear();
             self.queue_effect(Effect::DeleteSavedWork);
         }
@@ -221,11 +262,7 @@ impl Store {
         let count = self.study.lesson.as_ref().map(Lesson::card_count);
         if count == Some(earlier_count) {
             self.show_card(card - 1);
-            let first = Offer::new(keys::NOTICE_FROM_START, Study::FirstCard);
-            let args = vec![("card", card.to_string())];
-            self.view
-                .notices
-                .show_offer(keys::NOTICE_GOES_ON, args, first);
+            self.offer_first_card(card);
         }
     }
 
@@ -317,6 +354,7 @@ impl Store {
             goal_result: None,
             solution_shown: false,
             forbidden_input: None,
+            warnings: Vec::new(),
             unusable_seed,
         };
         if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step)) {
@@ -328,6 +366,7 @@ impl Store {
         }
         self.study.lesson = Some(lesson);
         self.show_card(0);
+        self.begin_attempt();
         Ok(())
     }
 }

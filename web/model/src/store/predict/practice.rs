@@ -52,12 +52,26 @@ impl PracticeLink {
             return Err(invalid(keys::OPTION_PRACTICE_VERSION, version));
         }
         let kinds = option("predict").and_then(|kinds| kinds.parse().ok());
-        Ok(Some(PracticeLink {
+        let link = PracticeLink {
             seed: (seed.parse()).map_err(|_| invalid(keys::OPTION_PRACTICE, seed))?,
             kinds: kinds.unwrap_or(Kinds::ALL),
             answers: predict::parse_answers(option("answers").unwrap_or_default())
                 .map_err(|word| invalid(keys::OPTION_ANSWERS, &word))?,
-        }))
+        };
+        let count = link.kinds.misconceptions().len();
+        if link.answers.len() > count {
+            return Err(invalid(keys::OPTION_ANSWER_COUNT, &count.to_string()));
+        }
+        Ok(Some(link))
+    }
+
+    /// Reads the result of [`Practice::query`].
+    pub(in crate::store) fn from_query(query: &str) -> Option<Self> {
+        let value_of = |name: &str| {
+            let mut pairs = query.split(['?', '&']).filter_map(|it| it.split_once('='));
+            pairs.find_map(|(key, value)| (key == name).then_some(value))
+        };
+        Self::parse(&value_of).ok()?
     }
 }
 
@@ -82,15 +96,8 @@ impl Practice {
 impl Store {
     /// Replaces the run with a practice set, at its first open question or else at its result.
     pub(in crate::store) fn open_practice(&mut self, link: &PracticeLink) {
-        let set = PracticeSet::new(link.seed, link.kinds);
-        let count = set.items.len();
-        if link.answers.len() > count {
-            let args = vec![("count", count.to_string())];
-            self.notify_error(NoticeKind::InvalidOption, keys::OPTION_ANSWER_COUNT, args);
-            return;
-        }
         let practice = Practice {
-            set: Rc::new(set),
+            set: Rc::new(PracticeSet::new(link.seed, link.kinds)),
             answers: link.answers.clone(),
             index: link.answers.len(),
         };

@@ -22,12 +22,7 @@ pub(super) fn write(work: &Work, text: &mut String) {
 impl SavedText<'_> {
     /// Returns the saved practice set with its answers.
     pub(crate) fn practice(&self) -> Option<PracticeLink> {
-        let query = self.value("practice")?.trim_start_matches('?');
-        let value_of = |name: &str| {
-            let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
-            pairs.find_map(|(key, value)| (key == name).then_some(value))
-        };
-        PracticeLink::parse(&value_of).ok()?
+        PracticeLink::from_query(self.value("practice")?)
     }
 }
 

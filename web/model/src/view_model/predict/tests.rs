@@ -120,7 +120,7 @@ fn the_result_lists_each_misconception_and_each_other_missed_kind() {
             store.give(*answer);
         }
     });
-    let exam = card(&store).exam.unwrap();
+    let exam = card(&store).score.unwrap();
     assert_eq!(exam.count, "0 of 6 correct. Review:");
     let topics = Vec::from_iter(exam.wrong.iter().map(|(topic, _)| topic.as_str()));
     assert!(

@@ -1,0 +1,179 @@
+//! The library's search over the titles and text of lessons, challenges and scenarios.
+use crate::action::{Action, Run, Study, Table};
+use crate::i18n::{self, args, keys};
+use crate::inspector_texts;
+use crate::store::catalogue;
+use crate::store::setup::is_built_in_scenario;
+use crate::view_model::Scene;
+
+/// Maximum number of results that are listed.
+const MAX_RESULTS: usize = 40;
+/// The number of characters of an excerpt before the first match, and in all.
+const EXCERPT_LEAD: usize = 50;
+const EXCERPT_CHARS: usize = 170;
+
+/// The results for a query.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FoundVm {
+    /// The number of results, or that the texts are still loading.
+    pub status: String,
+    pub results: Vec<ResultVm>,
+}
+
+/// A card or a scenario that contains every word of the query.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ResultVm {
+    pub title: String,
+    /// The lesson that the card belongs to, or the kind of result.
+    pub place: String,
+    pub excerpt: String,
+    pub action: Action,
+}
+
+/// Returns the results, those with the most words in their titles first. Returns `None` for a
+/// blank query.
+pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
+    // Only ASCII is folded, so that an offset in the folded text is valid in the original.
+    let query = query.to_ascii_lowercase();
+    let words = Vec::from_iter(query.split_whitespace());
+    let first = words.first()?;
+    let Some(texts) = inspector_texts::texts(Table::Library, scene.locale) else {
+        return Some(FoundVm {
+            status: scene.text(keys::LIBRARY_SEARCHING),
+            results: Vec::new(),
+        });
+    };
+    let count_in = |text: &str| {
+        let text = text.to_ascii_lowercase();
+        words.iter().filter(|word| text.contains(**word)).count()
+    };
+    let mut found = Vec::new();
+    for (key, text) in texts {
+        let Some((mut result, heading)) = candidate(scene, key, text) else {
+            continue;
+        };
+        if count_in(&format!("{heading} {}", result.excerpt)) == words.len() {
+            result.excerpt = excerpt(&result.excerpt, first);
+            found.push((words.len() - count_in(&heading), result));
+        }
+    }
+    cluster::insertion_sort_by_key(&mut found, |(missing_in_heading, _)| *missing_in_heading);
+    let key = match found.len() {
+        0 => keys::LIBRARY_NOT_FOUND,
+        1..=MAX_RESULTS => keys::LIBRARY_FOUND,
+        _ => keys::LIBRARY_FOUND_MANY,
+    };
+    Some(FoundVm {
+        status: scene.fill(key, args![count = found.len(), shown = MAX_RESULTS]),
+        results: Vec::from_iter(found.into_iter().take(MAX_RESULTS).map(|(_, it)| it)),
+    })
+}
+
+/// Returns an item of the table as a result with its whole text, and the titles that lead to it. A
+/// lesson's title leads only to its first card.
+fn candidate(scene: Scene, key: &str, text: &str) -> Option<(ResultVm, String)> {
+    let (title, text) = text.split_once('\n')?;
+    if is_built_in_scenario(key) {
+        let title = i18n::scenario_title(scene.locale, key);
+        let result = ResultVm {
+            title: title.clone(),
+            place: scene.text(keys::LIBRARY_SCENARIO),
+            excerpt: format!("{} {text}", i18n::scenario_hint(scene.locale, key)),
+            action: Run::LoadScenario(key.to_owned()).into(),
+        };
+        return Some((result, title));
+    }
+    let [id, place, card] = Vec::from_iter(key.split(' ')).try_into().ok()?;
+    let lesson = catalogue::title(id, scene.locale)?;
+    let heading = match place.parse() {
+        Ok(0) => format!("{lesson} {title}"),
+        _ => title.to_owned(),
+    };
+    let result = ResultVm {
+        title: title.to_owned(),
+        place: lesson.to_owned(),
+        excerpt: text.to_owned(),
+        action: Action::Study(Study::OpenCard {
+            lesson: id.to_owned(),
+            card: card.to_owned(),
+        }),
+    };
+    Some((result, heading))
+}
+
+/// Returns the part of `text` around the first `word`, or else its beginning.
+fn excerpt(text: &str, word: &str) -> String {
+    let at = text.to_ascii_lowercase().find(word).unwrap_or(0);
+    let skipped = text[..at].chars().count().saturating_sub(EXCERPT_LEAD);
+    let mut rest = text.chars().skip(skipped);
+    let shown = String::from_iter(rest.by_ref().take(EXCERPT_CHARS));
+    let ellipsis = |is_cut: bool| if is_cut { "…" } else { "" };
+    [
+        ellipsis(skipped > 0),
+        &shown,
+        ellipsis(rest.next().is_some()),
+    ]
+    .concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::Store;
+    use crate::store::effect::Effect;
+    use crate::store::fixture::lesson_files;
+
+    fn results(locale: &str, query: &str) -> Vec<ResultVm> {
+        let store = Store::with_options(&[("locale", locale)]);
+        search(store.scene(), query).unwrap().results
+    }
+
+    #[test]
+    fn a_result_opens_its_card() {
+        let found = results("en", "CONSISTENCY  check prevLogTerm accept entry 3");
+        assert_eq!(found[0].place, "When logs disagree");
+        let mut store = Store::fresh();
+        let [Effect::FetchLesson(location)] = &store.reduce(found[0].action.clone())[..] else {
+            panic!("no lesson is fetched");
+        };
+        store.reduce(Study::Start(Box::new(lesson_files(location.id))));
+        assert_eq!(store.study.lesson.unwrap().anchor().name, "takes");
+    }
+
+    #[test]
+    fn titles_come_first_and_every_kind_is_searched_in_both_languages() {
+        for (locale, query) in [("en", "figure 8"), ("zh", "图 8")] {
+            let found = results(locale, query);
+            let is_challenge = |it: &ResultVm| format!("{:?}", it.action).contains("09-build");
+            let scenario = Run::LoadScenario("figure-8".to_owned()).into();
+            assert!(found.iter().any(is_challenge), "{found:#?}");
+            assert!(
+                found.iter().take(8).any(|it| it.action == scenario),
+                "{found:#?}"
+            );
+        }
+    }
+
+    #[test]
+    fn speaker_notes_and_the_answers_of_exams_are_not_searched() {
+        let card = |id: &str| {
+            let text = course::lesson::read("en.md", &lesson_files(id).texts[0].1).unwrap();
+            text.cards
+                .into_iter()
+                .find(|it| !it.answers.is_empty())
+                .unwrap()
+        };
+        let is_found = |block: &course::lesson::Block| !results("en", &block.text()).is_empty();
+        let lesson = card("07-when-logs-disagree");
+        assert!(is_found(&lesson.answers[0].text[0]) && !is_found(&lesson.notes[0]));
+        assert!(!is_found(&card("exam-heart").answers[0].text[0]));
+    }
+
+    #[test]
+    fn an_excerpt_is_cut_between_characters_around_the_match() {
+        let text = "日".repeat(200) + "Raft" + &"志".repeat(200);
+        let shown = excerpt(&text, "raft");
+        assert!(shown.starts_with("…日") && shown.contains("Raft") && shown.ends_with("志…"));
+        assert_eq!(search(Store::fresh().scene(), " \t"), None);
+    }
+}
