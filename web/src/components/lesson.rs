@@ -82,10 +82,11 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 if let Some(score) = &vm.score {
                     { for score.context.iter().map(|line| html! { <p data-name="score-context">{ line.clone() }</p> }) }
                     <p data-name="exam"><strong>{ score.count.clone() }</strong></p>
-                    if !score.wrong.is_empty() {
-                        <ul>{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
-                    }
                     { for vm.result_link.iter().map(|link| result_link(link, props)) }
+                    if !score.wrong.is_empty() {
+                        <p>{ props.text(keys::LESSON_REVIEW) }</p>
+                        <ul class="review">{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
+                    }
                 }
                 if explanation.is_some() {
                     <div class="note">{ blocks(&blocks_kept_after_answer(&vm.body)) }</div>

@@ -75,3 +75,28 @@ async fn a_script_that_is_loaded_by_url_can_be_utf_16() -> Result {
     page.wait_for_lanes(5).await?;
     page.close().await
 }
+
+#[tokio::test]
+async fn a_dropped_lesson_shows_its_warnings_and_travels_in_its_link() -> Result {
+    let script = "cluster nodes=3\nmark start\n";
+    let text = "# Mine\n\n## start: My card\n\n![A picture](a.png)\n";
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.drop_files(&[("lesson.raft.txt", script), ("en.md.txt", text)])
+        .await?;
+    app.wait_for_notice("Rename lesson.raft.txt").await?;
+    app.drop_files(&[("lesson.raft", script), ("en.md.txt", text)])
+        .await?;
+    app.wait_for_text("lesson-warnings", "en.md:5: images")
+        .await?;
+    app.expect_accessible().await?;
+    app.click("share").await?;
+    app.page.wait_for_element("[data-name=share-link]").await?;
+    let link = app.page.eval_on("[data-name=share-link]", "value").await?;
+    let other = e2e::Page::open_url(link.as_str().expect("the link is text")).await?;
+    other
+        .wait_for_text("[data-name=card-title]", "My card")
+        .await?;
+    assert_eq!(other.count("[data-name=lesson-warnings]").await?, 0);
+    other.finish().await?;
+    app.finish().await
+}

@@ -13,6 +13,7 @@ mod host_page;
 mod labels;
 mod lecture;
 mod lessons;
+mod library;
 mod logs;
 mod moments;
 mod mount;

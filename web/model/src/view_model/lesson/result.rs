@@ -21,10 +21,10 @@ impl ScoreVm {
         (right, all): (usize, usize),
         wrong: Vec<(String, Inline)>,
     ) -> Self {
-        let key = match () {
-            () if right == all && all > 1 => keys::LESSON_EXAM_ALL,
-            () if wrong.is_empty() => keys::LESSON_SCORE,
-            () => keys::LESSON_EXAM,
+        let key = if right == all && all > 1 {
+            keys::LESSON_EXAM_ALL
+        } else {
+            keys::LESSON_EXAM
         };
         ScoreVm {
             context: Vec::new(),

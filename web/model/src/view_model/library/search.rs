@@ -8,9 +8,10 @@ use crate::view_model::Scene;
 
 /// Maximum number of results that are listed.
 const MAX_RESULTS: usize = 40;
-/// The number of characters of an excerpt before the first match, and in all.
-const EXCERPT_LEAD: usize = 50;
-const EXCERPT_CHARS: usize = 170;
+/// The approximate number of characters of an excerpt before the first match.
+const EXCERPT_LEAD: usize = 40;
+/// The approximate number of characters of an excerpt.
+const EXCERPT_CHARS: usize = 140;
 
 /// The results for a query.
 #[derive(Clone, Debug, PartialEq)]
@@ -104,14 +105,18 @@ fn candidate(scene: Scene, key: &str, text: &str) -> Option<(ResultVm, String)> 
 /// Returns the part of `text` around the first `word`, or else its beginning.
 fn excerpt(text: &str, word: &str) -> String {
     let at = text.to_ascii_lowercase().find(word).unwrap_or(0);
-    let skipped = text[..at].chars().count().saturating_sub(EXCERPT_LEAD);
-    let mut rest = text.chars().skip(skipped);
-    let shown = String::from_iter(rest.by_ref().take(EXCERPT_CHARS));
+    // Chinese has no spaces, so it can be cut after any character.
+    let is_cut = |(at, it): (usize, char)| (it == ' ' || !it.is_ascii()).then_some(at);
+    let mut earlier = text[..at].char_indices().rev().skip(EXCERPT_LEAD);
+    let start = earlier.find_map(is_cut).unwrap_or(0);
+    let rest = text[start..].trim_start();
+    let mut later = rest.char_indices().skip(EXCERPT_CHARS);
+    let end = later.find_map(is_cut).unwrap_or(rest.len());
     let ellipsis = |is_cut: bool| if is_cut { "…" } else { "" };
     [
-        ellipsis(skipped > 0),
-        &shown,
-        ellipsis(rest.next().is_some()),
+        ellipsis(start > 0),
+        &rest[..end],
+        ellipsis(end < rest.len()),
     ]
     .concat()
 }

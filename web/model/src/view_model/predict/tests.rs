@@ -121,7 +121,7 @@ fn the_result_lists_each_misconception_and_each_other_missed_kind() {
         }
     });
     let exam = card(&store).score.unwrap();
-    assert_eq!(exam.count, "0 of 6 correct. Review:");
+    assert_eq!(exam.count, "0 of 6 correct.");
     let topics = Vec::from_iter(exam.wrong.iter().map(|(topic, _)| topic.as_str()));
     assert!(
         topics.iter().any(|it| it.starts_with("You already voted")),
