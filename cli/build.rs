@@ -1,5 +1,5 @@
-//! Embeds the challenge scripts, so that the CLI can grade results without the repository. Release
-//! builds also embed the web app.
+//! Embeds the scripts of the lessons and challenges, so that the CLI can grade results without the
+//! repository. Release builds also embed the web app.
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -19,7 +19,10 @@ fn main() {
         let code = format!("&[{}]", items.join(",\n"));
         fs::write(out.join(name), code).expect("OUT_DIR is writable");
     };
-    write_list("challenges.rs", challenge_tuples(&root.join("challenges")));
+    for kind in ["lesson", "challenge"] {
+        let scripts = script_tuples(&root.join(format!("{kind}s")), kind);
+        write_list(&format!("{kind}s.rs"), scripts);
+    }
     let has_page =
         env::var_os("CARGO_FEATURE_PAGE").is_some() && cargo_variable("PROFILE") == "release";
     write_list(
@@ -36,11 +39,11 @@ fn cargo_variable(name: &str) -> String {
     env::var(name).expect("cargo sets this variable")
 }
 
-/// Returns a Rust tuple of ID and script for each challenge in `dir`.
-fn challenge_tuples(dir: &Path) -> Vec<String> {
+/// Returns a Rust tuple of ID and script for each `KIND.raft` below `dir`.
+fn script_tuples(dir: &Path, kind: &str) -> Vec<String> {
     println!("cargo:rerun-if-changed={}", dir.display());
     let item = |name: &String| {
-        let id = name.strip_suffix("/challenge.raft")?;
+        let id = name.strip_suffix(&format!("/{kind}.raft"))?;
         Some(format!("({id:?}, include_str!({:?}))", dir.join(name)))
     };
     files_in(dir).iter().filter_map(item).collect()

@@ -3,6 +3,7 @@ mod columns;
 mod links;
 mod mail;
 mod names;
+mod page_url;
 mod recipients;
 mod records;
 #[cfg(test)]
@@ -11,6 +12,7 @@ mod tests;
 use crate::files::{self, PathError};
 use columns::Header;
 use links::Found;
+pub(crate) use page_url::PageUrl;
 use records::Record;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -28,8 +30,8 @@ pub(crate) struct Student {
     /// The mail address or ID, which distinguishes students with the same name. It can be empty.
     id: String,
     pub links: Vec<Submission>,
-    /// Whether the entry has a URL that only opens a challenge, and so contains no result.
-    pub has_challenge_url: bool,
+    /// The entry's first URL that only opens an activity.
+    pub page_url: Option<PageUrl>,
 }
 
 /// A link that a student handed in.
@@ -115,7 +117,7 @@ fn from_list(text: &str) -> Vec<Student> {
                     && last.line + 1 == student.line =>
             {
                 last.links = student.links;
-                last.has_challenge_url |= student.has_challenge_url;
+                last.page_url = last.page_url.take().or(student.page_url);
             }
             _ => students.push(student),
         }
@@ -129,9 +131,9 @@ fn from_line(record: &Record<'_>) -> Student {
     let text = record.text;
     let found = links::find(text);
     let mut links = submissions(text, &found);
-    let challenge_url = links::find_challenge_url(text);
+    let page_url = PageUrl::find(text);
     let first = found.first().map(|first| &first.range);
-    let name = match first.or(challenge_url.as_ref()) {
+    let name = match first.or(page_url.as_ref().map(|url| &url.range)) {
         None => names::from_cells(text),
         Some(first) => {
             let name = names::before_link(&text[..first.start]);
@@ -151,7 +153,7 @@ fn from_line(record: &Record<'_>) -> Student {
         name,
         id: String::new(),
         links,
-        has_challenge_url: challenge_url.is_some(),
+        page_url,
     }
 }
 

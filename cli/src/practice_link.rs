@@ -2,6 +2,11 @@
 use crate::script::counted;
 use predict::{Answer, Kinds, VERSION, parse_answers};
 
+/// The values with which the web app turns Predict on or off.
+const SWITCH_VALUES: [&str; 10] = [
+    "", "predict", "true", "on", "1", "yes", "false", "off", "0", "no",
+];
+
 /// The content of a query such as `?practice=4711&v=1&answers=4,probe3,-&predict=hint,next`.
 #[derive(Debug)]
 pub(crate) struct PracticeLink {
@@ -58,10 +63,11 @@ fn check_version(query: &str) -> Result<(), String> {
     }
 }
 
-/// Without a value, `predict` only turns Predict on, so the set has all kinds.
+/// As a switch, `predict` names no kinds, so the set has all of them.
 fn read_kinds(query: &str) -> Result<Kinds, String> {
     match parameter(query, "predict") {
-        None | Some("") => Ok(Kinds::ALL),
+        None => Ok(Kinds::ALL),
+        Some(text) if SWITCH_VALUES.contains(&text) => Ok(Kinds::ALL),
         Some(text) => text
             .parse()
             .map_err(|word: String| invalid("predict", &format!("some of {}", Kinds::ALL), &word)),

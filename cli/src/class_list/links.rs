@@ -42,7 +42,7 @@ pub(super) struct Found {
     pub fragment: String,
 }
 
-/// Returns all challenge results, exercises and practice sets in `text`. Each ends at the first
+/// Returns all results, exercises and practice sets in `text`. Each ends at the first
 /// character that cannot be part of it.
 pub(super) fn find(text: &str) -> Vec<Found> {
     let mut found: Vec<Found> = Vec::new();
@@ -57,14 +57,6 @@ pub(super) fn find(text: &str) -> Vec<Found> {
         }
     }
     found
-}
-
-/// Returns the position of the first URL that opens a lesson or challenge, such as the URL in the
-/// address bar of a student who is solving one.
-pub(super) fn find_challenge_url(text: &str) -> Option<Range<usize>> {
-    let at = text.find("?lesson=").or_else(|| text.find("&lesson="))?;
-    let after = text[at..].trim_start_matches(is_url_char);
-    Some(url_start(&text[..at])..text.len() - after.len())
 }
 
 /// Reads the fragment at the start of `text`. Also returns the length of the rest of its URL.
@@ -150,12 +142,12 @@ fn strip_question_mark(text: &str) -> Option<(&str, Encoding)> {
         .find_map(|(mark, encoding)| Some((text.strip_prefix(mark)?, *encoding)))
 }
 
-fn is_url_char(c: char) -> bool {
+pub(super) fn is_url_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || "-_.~:/?@!$&+=%".contains(c)
 }
 
 /// Returns the start of the URL whose part before the fragment ends `text`.
-fn url_start(text: &str) -> usize {
+pub(super) fn url_start(text: &str) -> usize {
     let start = text.trim_end_matches(is_url_char).len();
     let url = &text[start..];
     let schemes = ["https://", "http://", "file://"].iter();

@@ -1,5 +1,5 @@
 //! Reads mails that were saved or pasted into one file. The sender of each mail is the student.
-use super::{Student, links, names, submissions};
+use super::{PageUrl, Student, links, names, submissions};
 
 /// The start of the line that names the sender, in the languages of common mail programs.
 const SENDER_LABELS: [&str; 6] = ["From:", "Von:", "De:", "De :", "发件人:", "发件人："];
@@ -58,7 +58,7 @@ pub(super) fn split(text: &str) -> (&str, Vec<Student>) {
             name: names::single_line(if is_readable { name } else { address }),
             id: address.to_owned(),
             links: submissions(body, &links::find(body)),
-            has_challenge_url: links::find_challenge_url(body).is_some(),
+            page_url: PageUrl::find(body),
         }
     };
     let students = senders.iter().enumerate().map(student).collect();

@@ -29,7 +29,7 @@ pub(super) fn split(record: &Record<'_>) -> Option<Vec<Student>> {
             name: names::single_line(if name.is_empty() { address } else { name }),
             id: address.to_owned(),
             links: Vec::new(),
-            has_challenge_url: false,
+            page_url: None,
         });
         rest = after;
     }

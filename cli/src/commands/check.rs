@@ -24,8 +24,8 @@ pub(crate) struct Options {
     /// the name of a built-in scenario, or `-` for standard input.
     #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
     paths: Vec<PathBuf>,
-    /// Grade a file of challenge results, exercises and practice sets. Each line has an optional
-    /// name and a link.
+    /// Grade a file of results of lessons, exams, paths, challenges, exercises and practice sets.
+    /// Each line has an optional name and a link.
     #[arg(
         long,
         visible_alias = "submissions",
@@ -33,7 +33,8 @@ pub(crate) struct Options {
         conflicts_with = "paths"
     )]
     links: Option<PathBuf>,
-    /// A directory of custom challenges to grade against, in addition to the built-in ones.
+    /// A directory of custom lessons and challenges to grade against, in addition to the built-in
+    /// ones.
     #[arg(long, value_name = "DIR", requires = "links")]
     challenges: Vec<PathBuf>,
     /// Print the grades as CSV.

@@ -79,3 +79,13 @@ fn a_bad_link_is_refused_with_its_reason() {
         0 of 9 submissions reached the goal
     "#]].assert_eq(&dir.exits(1, "check --links class.txt").out);
 }
+
+#[test]
+fn predict_as_a_switch_means_all_kinds() {
+    let dir = TestDir::new("practice-switch");
+    let link = link(4711, Kinds::ALL, &[]);
+    let lines = ["true", "on", "1", "off"].map(|value| format!("{link}&predict={value}\n"));
+    dir.write("class.txt", lines.concat());
+    let printed = dir.exits(0, "check --links class.txt");
+    assert_like(&printed.out, "…4 of 4 submissions reached the goal\n");
+}

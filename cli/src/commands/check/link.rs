@@ -28,6 +28,13 @@ pub(super) fn check(text: &str) -> Result<String, CliError> {
         ));
     }
     let link = Link::parse(text).map_err(|error| CliError::Failed(format!("link: {error}")))?;
+    if activity::Attempt::from_link(&link).is_some() {
+        return Err(CliError::Failed(
+            "link: this is the result of a lesson or path; put it into a file and run `check \
+             --links FILE`"
+                .to_owned(),
+        ));
+    }
     let mut engine = format!("engine {}", link.engine);
     if !link.is_current_engine() {
         engine += &format!(", replayed with engine {ENGINE}, so the run might differ");

@@ -1,5 +1,7 @@
-//! `raftglass check --links`: grades a class's challenge results, exercises and practice sets.
+//! `raftglass check --links`: grades a class's links.
+mod attempt;
 mod grade;
+mod library;
 mod worker;
 
 use crate::class_list::{self, Student};
@@ -7,7 +9,9 @@ use crate::error::CliError;
 use crate::outcome::Outcome;
 use crate::script::counted;
 use crate::{files, table};
-use grade::{Challenges, Grade, Graded};
+use course::lesson::Kind;
+use grade::{Grade, Graded};
+use library::Library;
 use std::collections::BTreeMap;
 use std::env;
 use std::io::{self, Write};
@@ -37,13 +41,13 @@ struct Row {
     graded: Graded,
 }
 
-/// Grades every link in the class list `file` and prints the grades. `dirs` hold custom challenges.
-/// Passes if there are submissions and all of them reached their goal.
+/// Grades every link in the class list `file` and prints the grades. `dirs` hold custom lessons
+/// and challenges. Passes if there are submissions and all of them reached their goal.
 pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outcome, CliError> {
-    // The parent loads the challenges too, because it has to report an unreadable directory.
-    let challenges = Challenges::new(dirs)?;
+    // The parent loads the library too, because it has to report an unreadable directory.
+    let library = Library::new(dirs)?;
     if env::var_os(WORKER_VARIABLE).is_some() {
-        return work(challenges);
+        return work(library);
     }
     let students = class_list::read(file)?;
     if students.is_empty() {
@@ -53,7 +57,7 @@ pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outco
     let mut worker = start_worker(dirs).map_err(|error| cannot_start(&error))?;
     let mut rows = Vec::new();
     for student in &students {
-        rows.extend(grade_student(student, &mut worker)?);
+        rows.extend(grade_student(student, &library, &mut worker)?);
     }
     note_shared_exercises(&mut rows);
     note_shared_links(&mut rows);
@@ -81,9 +85,9 @@ fn cannot_start(error: &io::Error) -> CliError {
 }
 
 /// Runs in the child process. Grades each line of stdin and prints the grade as a line of JSON.
-fn work(mut challenges: Challenges) -> Result<Outcome, CliError> {
+fn work(mut library: Library) -> Result<Outcome, CliError> {
     for link in io::stdin().lines().map_while(Result::ok) {
-        let response = serde_json::to_string(&challenges.grade(&link));
+        let response = serde_json::to_string(&grade::grade(&link, &mut library));
         let response = response.expect("a grade has only strings and numbers");
         if writeln!(io::stdout(), "{response}").is_err() {
             break;
@@ -93,7 +97,11 @@ fn work(mut challenges: Challenges) -> Result<Outcome, CliError> {
 }
 
 /// Returns a row for each of the student's links, or one row if there is no link.
-fn grade_student(student: &Student, worker: &mut Worker) -> Result<Vec<Row>, CliError> {
+fn grade_student(
+    student: &Student,
+    library: &Library,
+    worker: &mut Worker,
+) -> Result<Vec<Row>, CliError> {
     let row = |link: &str, graded| Row {
         name: if student.name.is_empty() {
             format!("line {}", student.line)
@@ -105,11 +113,21 @@ fn grade_student(student: &Student, worker: &mut Worker) -> Result<Vec<Row>, Cli
     };
     let count = student.links.len();
     if count == 0 {
-        let reason = if student.has_challenge_url {
-            "this is the challenge's URL, not a result; reach the goal and click \"Copy the link\""
-        } else {
-            "no link found on this line"
-        };
+        let reason = student
+            .page_url
+            .as_ref()
+            .map_or("no link found on this line", |url| {
+                let id = url.parameter("lesson").unwrap_or_default();
+                let is_lesson = library
+                    .lesson_script(library::built_in(&id).unwrap_or(&id))
+                    .is_some();
+                let has_cards = is_lesson || url.parameter("path").is_some();
+                grade::not_a_result(if has_cards {
+                    Kind::Lesson
+                } else {
+                    Kind::Challenge
+                })
+            });
         return Ok(vec![row("", Graded::rejected(reason))]);
     }
     let mut rows = Vec::new();
@@ -139,7 +157,9 @@ fn grade_student(student: &Student, worker: &mut Worker) -> Result<Vec<Row>, Cli
 /// Points out submissions of the same exercise, because a copied link looks like that. If the whole
 /// class has the same exercise, it was assigned that way.
 fn note_shared_exercises(rows: &mut [Row]) {
-    let groups = group_by(rows, |row| row.graded.score.map(|_| &row.graded.challenge));
+    let groups = group_by(rows, |row| {
+        row.graded.is_generated.then_some(&row.graded.challenge)
+    });
     if groups.len() > 1 {
         note_groups(rows, &groups, "exercise");
     }
