@@ -1,5 +1,6 @@
 //! Reads the students of a class and their links from a plain list, a table or a file of mails.
 mod columns;
+mod identifiers;
 mod links;
 mod mail;
 mod names;
@@ -11,6 +12,7 @@ mod tests;
 
 use crate::files::{self, PathError};
 use columns::Header;
+pub(crate) use identifiers::{Identifier, append_identifiers};
 use links::Found;
 pub(crate) use page_url::PageUrl;
 use records::Record;
@@ -29,6 +31,7 @@ pub(crate) struct Student {
     pub name: String,
     /// The mail address or ID, which distinguishes students with the same name. It can be empty.
     id: String,
+    pub identifiers: Vec<Identifier>,
     pub links: Vec<Submission>,
     /// The entry's first URL that only opens an activity.
     pub page_url: Option<PageUrl>,
@@ -90,6 +93,9 @@ fn from_table(text: &str, header: &Header) -> Vec<Student> {
     let rows = rows.filter(|row| header.is_student(row));
     let student = |row: Record<'_>| {
         let mut student = from_line(&row);
+        if let Some(identifiers) = header.identifiers(&row) {
+            student.identifiers = identifiers;
+        }
         if let Some((name, id)) = header.identify(&row) {
             (student.name, student.id) = (name, id);
             for link in &mut student.links {
@@ -148,10 +154,12 @@ fn from_line(record: &Record<'_>) -> Student {
     if let Some(first) = links.first_mut() {
         first.label.clear();
     }
+    let address = record.cells.iter().find_map(|it| Identifier::address(it));
     Student {
         line: record.line,
         name,
         id: String::new(),
+        identifiers: Vec::from_iter(address),
         links,
         page_url,
     }

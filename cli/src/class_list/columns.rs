@@ -1,6 +1,6 @@
 //! Finds the header of a table, and the columns that identify a student.
 use super::records::{self, Record};
-use super::{links, mail, names, recipients};
+use super::{Identifier, PageUrl, links, mail, names, recipients};
 
 /// The number of records at the start of a file that are searched for a header.
 const MAX_TITLE_ROWS: usize = 30;
@@ -52,6 +52,17 @@ const WHOLE_CELL_ONLY: [&str; 7] = ["student", "students", "who", "名", "姓", 
 /// Words that show that a heading such as "Course name" is not about the student.
 const OTHER_THINGS: &str =
     "course,class,file,group,team,challenge,exercise,assignment,quiz,section,tutor,teacher,partner";
+
+/// The headings of an LMS's own IDs. They are too cryptic to serve as a student's name.
+const LMS_IDS: &str =
+    "sis user id,sis id,integration id,user id,userid,orgdefinedid,org defined id";
+
+/// The headings of columns that an import needs, but that cannot match a student in another file.
+/// For example, "ID" is a user in Canvas, but the number of the response in Microsoft Forms.
+const IMPORT_ONLY: &str = "id,identifier,section";
+
+/// What Microsoft Forms writes if the student was not signed in.
+const ANONYMOUS: &str = "anonymous";
 
 /// The first cells of the rows that Moodle and Canvas add to the students.
 const SUMMARY_ROWS: [&str; 3] = ["Overall average", "Group average", "Points Possible"];
@@ -134,8 +145,7 @@ impl Header {
         let cell = |wanted: Column| {
             let cells = self.columns.iter().zip(&row.cells);
             let mut cells = cells.filter(|(column, _)| **column == wanted);
-            // Microsoft Forms writes "anonymous" if the student was not signed in.
-            let filled = cells.find(|(_, cell)| !cell.is_empty() && *cell != "anonymous");
+            let filled = cells.find(|(_, cell)| !cell.is_empty() && *cell != ANONYMOUS);
             let filled = filled.filter(|(_, cell)| links::find(cell).is_empty());
             filled.map(|(_, cell)| names::single_line(cell))
         };
@@ -150,6 +160,39 @@ impl Header {
         };
         Some((name, id.unwrap_or_default()))
     }
+
+    /// Returns the cells that identify the student, including empty ones. Returns `None` if no cell
+    /// is known to line up with such a column.
+    pub(super) fn identifiers(&self, row: &Record<'_>) -> Option<Vec<Identifier>> {
+        let mut aligned = self.cells.len();
+        if row.cells.len() > aligned {
+            // The commas of an unquoted link shift only the cells after it.
+            let link = row.cells.iter().position(|cell| has_link(cell));
+            aligned = link.filter(|at| self.columns.get(*at) == Some(&Column::Link))?;
+        }
+        let identifier = |(at, heading): (usize, &String)| {
+            let value = row.cells.get(at).map_or("", String::as_str);
+            let is_among = |headings: &str| headings.split(',').any(|it| it == words(heading));
+            let is_key = match self.columns[at] {
+                Column::Mail | Column::Id => value != ANONYMOUS,
+                Column::FullName | Column::FirstName | Column::LastName => false,
+                Column::Other if is_among(LMS_IDS) => true,
+                Column::Other if is_among(IMPORT_ONLY) => false,
+                // The heading of the mail addresses can be in any language.
+                Column::Other if !self.columns.contains(&Column::Mail) => {
+                    Identifier::address(value).map(|_| false)?
+                }
+                Column::Other | Column::Link => return None,
+            };
+            (!has_link(value)).then(|| Identifier::new(heading, value, is_key))
+        };
+        let headings = self.cells[..aligned].iter().enumerate();
+        Some(Vec::from_iter(headings.filter_map(identifier))).filter(|all| !all.is_empty())
+    }
+}
+
+fn has_link(cell: &str) -> bool {
+    !links::find(cell).is_empty() || PageUrl::find(cell).is_some()
 }
 
 /// Returns the words of a heading in lower case, separated by single spaces. Digits are dropped,

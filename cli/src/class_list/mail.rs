@@ -1,5 +1,5 @@
 //! Reads mails that were saved or pasted into one file. The sender of each mail is the student.
-use super::{PageUrl, Student, links, names, submissions};
+use super::{Identifier, PageUrl, Student, links, names, submissions};
 
 /// The start of the line that names the sender, in the languages of common mail programs.
 const SENDER_LABELS: [&str; 6] = ["From:", "Von:", "De:", "De :", "发件人:", "发件人："];
@@ -57,6 +57,7 @@ pub(super) fn split(text: &str) -> (&str, Vec<Student>) {
             line,
             name: names::single_line(if is_readable { name } else { address }),
             id: address.to_owned(),
+            identifiers: Vec::from_iter(Identifier::address(address)),
             links: submissions(body, &links::find(body)),
             page_url: PageUrl::find(body),
         }

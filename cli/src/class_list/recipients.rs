@@ -1,6 +1,6 @@
 //! Reads the recipients of a mail, as a mail program copies them: `Ada <a@x>; Ben <b@x>`.
 use super::records::{DELIMITERS, Record};
-use super::{Student, links, names};
+use super::{Identifier, Student, links, names};
 
 /// The start of a line of recipients, in the languages of common mail programs.
 const LABELS: [&str; 6] = ["To:", "Cc:", "Bcc:", "An:", "收件人:", "收件人："];
@@ -28,6 +28,7 @@ pub(super) fn split(record: &Record<'_>) -> Option<Vec<Student>> {
             line: record.line,
             name: names::single_line(if name.is_empty() { address } else { name }),
             id: address.to_owned(),
+            identifiers: Vec::from_iter(Identifier::address(address)),
             links: Vec::new(),
             page_url: None,
         });

@@ -1,4 +1,5 @@
 //! `raftglass worksheet`: writes one exercise per student, with an answer key.
+use crate::class_list::{self, Student};
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::outcome::Outcome;
@@ -51,10 +52,10 @@ fn level_parser() -> impl TypedValueParser<Value = Level> {
 
 /// Generates the exercises and writes all files.
 pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
-    let students = match &options.names {
-        Some(file) => read_names(file)?,
-        None => vec![None; options.students.map_or(0, usize::from)],
-    };
+    let class = options.names.as_deref().map(read_class).transpose()?;
+    let class = class.unwrap_or_default();
+    let name = |at: usize| Some(class.get(at)?.name.clone()).filter(|name| !name.is_empty());
+    let students = (0..options.students.map_or(class.len(), usize::from)).map(name);
     let page_url = options.base.as_deref().map(|base| page_url(base, language));
     let exercises = distinct_exercises(options.seed, options.level);
     let sheet = |(student, exercise)| Sheet {
@@ -62,8 +63,8 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
         exercise,
         page_url: page_url.clone(),
     };
-    let sheets = Vec::from_iter(students.into_iter().zip(exercises).map(sheet));
-    write_files(&options.out, &sheets, language).map_err(CliError::Out)?;
+    let sheets = Vec::from_iter(students.zip(exercises).map(sheet));
+    write_files(&options.out, &sheets, &class, language).map_err(CliError::Out)?;
     let (count, level) = (sheets.len(), options.level.name());
     let noun = if count == 1 { "exercise" } else { "exercises" };
     println!(
@@ -73,16 +74,14 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
     Ok(Outcome::Passed)
 }
 
-fn read_names(file: &Path) -> Result<Vec<Option<String>>, PathError> {
-    let students = crate::class_list::read(file)?.into_iter();
-    let names = students.map(|student| Some(student.name).filter(|name| !name.is_empty()));
-    let names = Vec::from_iter(names);
-    if names.is_empty() || names.len() > usize::from(MAX_STUDENTS) {
-        let found = names.len();
+fn read_class(file: &Path) -> Result<Vec<Student>, PathError> {
+    let class = class_list::read(file)?;
+    if class.is_empty() || class.len() > usize::from(MAX_STUDENTS) {
+        let found = class.len();
         let reason = format!("expected 1 to {MAX_STUDENTS} names, one per line, found {found}");
         return Err(PathError::new(file, reason));
     }
-    Ok(names)
+    Ok(class)
 }
 
 /// Returns the URL of the puzzle page, given the URL of the site or of any of its pages.
@@ -111,23 +110,31 @@ fn distinct_exercises(first: Seed, level: Level) -> impl Iterator<Item = Exercis
     })
 }
 
-fn write_files(dir: &Path, sheets: &[Sheet], language: Language) -> Result<(), PathError> {
+fn write_files(
+    dir: &Path,
+    sheets: &[Sheet],
+    class: &[Student],
+    language: Language,
+) -> Result<(), PathError> {
     let figures = dir.join("figures");
     files::create_dir(dir)?;
     files::create_dir(&figures)?;
-    let mut links = vec![["name", "exercise", "link"].map(str::to_owned)];
+    let mut links = vec![["name", "exercise", "link"].map(str::to_owned).to_vec()];
     for sheet in sheets {
         let exercise = &sheet.exercise;
         let (seed, level) = (exercise.seed, exercise.level.name());
         let svg = puzzle::figure::svg(&exercise.puzzle, language);
         files::write(&figures.join(format!("{level}-{seed}.svg")), &svg)?;
         let page = sheet.page_url.as_deref().unwrap_or(PAGE);
-        links.push([
+        links.push(vec![
             sheet.student.clone().unwrap_or_default(),
             format!("exercise {seed} {level}"),
             format!("{page}{}", exercise.link(None)),
         ]);
     }
+    // Grading matches students by these columns, because names are not unique.
+    let identifiers = Vec::from_iter(class.iter().map(|it| it.identifiers.as_slice()));
+    class_list::append_identifiers(&mut links, &identifiers);
     files::write(&dir.join("links.csv"), &table::csv(&links))?;
     files::write(&dir.join("key.html"), &worksheet::key(sheets, language))?;
     let questions = worksheet::questions(sheets, language);

@@ -58,14 +58,66 @@ fn no_cell_becomes_a_formula() {
     let lines = names.map(|name| format!("{name} {}\n", result()));
     dir.write("a.txt", lines.concat());
     expect![[r#"
-        who,challenge,result,inputs,par,why
-        "Ada;'=1+1",01-two-leaders,reached,1,1,same link as =1+1
-        '=1+1,01-two-leaders,reached,1,1,"same link as Ada;'=1+1"
-        '@SUM(1),01-two-leaders,reached,1,1,"same link as Ada;'=1+1"
-        "Ben; Okri",01-two-leaders,reached,1,1,"same link as Ada;'=1+1"
-        Mary-Jo,01-two-leaders,reached,1,1,"same link as Ada;'=1+1"
+        who,challenge,result,inputs,par,why,score,points
+        "Ada;'=1+1",01-two-leaders,reached,1,1,same link as =1+1,,100
+        '=1+1,01-two-leaders,reached,1,1,"same link as Ada;'=1+1",,100
+        '@SUM(1),01-two-leaders,reached,1,1,"same link as Ada;'=1+1",,100
+        "Ben; Okri",01-two-leaders,reached,1,1,"same link as Ada;'=1+1",,100
+        Mary-Jo,01-two-leaders,reached,1,1,"same link as Ada;'=1+1",,100
     "#]]
     .assert_eq(&(dir.exits(0, "check --links a.txt --csv").out).replace('\r', ""));
+}
+
+#[test]
+fn csv_keeps_the_identifiers_of_each_export() {
+    let dir = TestDir::new("class-identifiers");
+    let exports = [
+        "Last name,First name,ID number,Email address,State,Response 1\nLee,Ada,007,a@x,Done,LINK",
+        "Student,ID,SIS User ID,SIS Login ID,Section,Link\n\"Lee, Ada\",51,,alee,B,LINK",
+        "Timestamp,Username,Your name,Paste the link\n2026/12/01 10:15,a@x,Ada Lee,LINK",
+        "Id;Start time;Email;Name;Link\n1;12/1/26 9:00;a@x;Ada Lee;LINK",
+        "Aikaleima,Osoite,Name,Link\n1.12.2026 10:15,a@x,Ada Lee,LINK",
+        "who,=Student ID,Email,Link\nAda,=1+1,\u{7}@a,LINK",
+        "Ada,a@x,LINK",
+        "From: Ada <a@x>\n\nLINK",
+    ];
+    let mut appended = String::new();
+    for export in exports {
+        dir.write("a.csv", export.replace("LINK", EXERCISE));
+        let printed = dir.exits(0, "check --links a.csv --csv").out;
+        let (header, row) = printed.split_once("\r\n").expect("there are two lines");
+        let headings = header.strip_prefix("who,challenge,result,inputs,par,why,score,points,");
+        let (_, cells) = row.split_once(",100%,100,").expect("the score is full");
+        appended += &format!("{}: {}\n", headings.expect(header), cells.trim_end());
+    }
+    expect![[r#"
+        Last name,First name,ID number,Email address: Lee,Ada,007,a@x
+        Student,ID,SIS User ID,SIS Login ID,Section: "Lee, Ada",51,,alee,B
+        Username,Your name: a@x,Ada Lee
+        Id,Email,Name: 1,a@x,Ada Lee
+        Osoite,Name: a@x,Ada Lee
+        '=Student ID,Email: '=1+1,'@a
+        email: a@x
+        email: a@x
+    "#]]
+    .assert_eq(&appended);
+}
+
+#[test]
+fn every_row_has_points() {
+    let dir = TestDir::new("class-points");
+    let partly = "#exercise=3&level=easy&v=1&reachable=yes&winners=2&fates=sssulu";
+    let link = result();
+    let table = format!("Name,Link,Email\nAda,{link},a@x\nBen,{partly}\nChi,#r1.eN,c@x\nDan,,d@x");
+    dir.write("a.csv", table);
+    expect![[r#"
+        who,challenge,result,inputs,par,why,score,points,Name,Email
+        Ada,01-two-leaders,reached,1,1,,,100,Ada,a@x
+        Ben,exercise 3 easy,not reached,,,"wrong: winners, entry 4:3",75%,75,Ben,
+        Chi,,refused,,,the link is damaged: part of it is missing or was changed,,0,Chi,c@x
+        Dan,,refused,,,no link found on this line,,0,Dan,d@x
+    "#]]
+    .assert_eq(&(dir.exits(1, "check --links a.csv --csv").out).replace('\r', ""));
 }
 
 #[test]
@@ -110,8 +162,9 @@ fn a_worksheet_takes_its_names_from_an_export() {
         Ben,\"Okri, Jr.\",b@uni.example\n";
     dir.write("a.csv", table);
     dir.exits(0, "worksheet a.csv --level easy --seed 2 --out a");
-    let links =
-        "name,exercise,link\r\nAda Lovelace,exercise 2…\n\"Ben Okri, Jr.\",exercise 3…v=1\r\n";
+    let links = "name,exercise,link,First name,Last name,Email address\r\n\
+        Ada Lovelace,exercise 2…v=1,Ada,Lovelace,a@uni.example\r\n\
+        \"Ben Okri, Jr.\",exercise 3…v=1,Ben,\"Okri, Jr.\",b@uni.example\r\n";
     assert_like(&dir.read("a/links.csv"), links);
 }
 

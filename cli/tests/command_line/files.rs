@@ -95,12 +95,12 @@ fn submissions_are_found_in_lms_exports() {
     let file = empty_dir("results-of-a-table").join("results.csv");
     fs::write(&file, lines.join("\r\n")).expect("the directory exists");
     let printed = stdout(&raftglass(&["check", "--links", path_str(&file), "--csv"]));
-    let none = "refused,,,no link found on this line";
+    let none = "refused,,,no link found on this line,,0";
     let expected = [
-        "who,challenge,result,inputs,par,why",
-        r#""Müller, Zoë",01-two-leaders,reached,1,1,same link as 李雷"#,
-        r#"李雷,01-two-leaders,reached,1,1,"same link as Müller, Zoë""#,
-        &format!("Dan,,{none}"),
+        "who,challenge,result,inputs,par,why,score,points,name",
+        r#""Müller, Zoë",01-two-leaders,reached,1,1,same link as 李雷,,100,"Müller, Zoë""#,
+        r#"李雷,01-two-leaders,reached,1,1,"same link as Müller, Zoë",,100,"#,
+        &format!("Dan,,{none},Dan"),
     ];
     assert_eq!(printed.lines().collect::<Vec<_>>(), expected);
 }

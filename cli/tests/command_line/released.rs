@@ -100,5 +100,10 @@ fn json_output_keeps_the_fields_and_values_of_every_release() {
 fn answers_to_a_released_worksheet_get_the_same_grades() {
     let dir = TestDir(repo_path("tests/released/61b4281e/worksheet"));
     let grades = dir.exits(1, "check --links answers.txt --csv").out;
-    assert_eq!(grades, dir.read("grades.csv"));
+    // Later releases can append columns.
+    let released = dir.read("grades.csv");
+    assert_eq!(grades.lines().count(), released.lines().count());
+    for (line, released) in grades.lines().zip(released.lines()) {
+        assert!(line.starts_with(&format!("{released},")), "{line}");
+    }
 }

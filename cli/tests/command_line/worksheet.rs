@@ -163,6 +163,6 @@ fn submitted_answers_are_graded() {
     dir.write("results.csv", &lines[1]);
     assert_eq!(
         dir.exits(0, "check --links results.csv --csv").out,
-        "who,challenge,result,inputs,par,why,score\r\nAda,exercise 2 easy,reached,,,,100%\r\n"
+        "who,challenge,result,inputs,par,why,score,points\r\nAda,exercise 2 easy,reached,,,,100%,100\r\n"
     );
 }

@@ -2,16 +2,17 @@
 mod attempt;
 mod grade;
 mod library;
+mod report;
 mod worker;
 
-use crate::class_list::{self, Student};
+use crate::class_list::{self, Identifier, Student};
 use crate::error::CliError;
+use crate::files;
 use crate::outcome::Outcome;
-use crate::script::counted;
-use crate::{files, table};
 use course::lesson::Kind;
 use grade::{Grade, Graded};
 use library::Library;
+use report::{MAX_CELL_LENGTH, sanitize};
 use std::collections::BTreeMap;
 use std::env;
 use std::io::{self, Write};
@@ -36,6 +37,7 @@ pub(super) enum Format {
 /// One graded link, or a student without a link.
 struct Row {
     name: String,
+    identifiers: Vec<Identifier>,
     /// The URL fragment or query, or empty.
     link: String,
     graded: Graded,
@@ -62,8 +64,8 @@ pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outco
     note_shared_exercises(&mut rows);
     note_shared_links(&mut rows);
     let output = match format {
-        Format::Table => as_table(&rows),
-        Format::Csv => table::csv(&cells(&rows, format)),
+        Format::Table => report::as_table(&rows),
+        Format::Csv => report::as_csv(&rows),
     };
     files::write_output(None, &output)?;
     let all_reached = rows.iter().all(|row| row.graded.grade == Grade::Reached);
@@ -108,6 +110,7 @@ fn grade_student(
         } else {
             student.name.clone()
         },
+        identifiers: student.identifiers.clone(),
         link: link.to_owned(),
         graded,
     };
@@ -198,76 +201,4 @@ fn note_groups(rows: &mut [Row], groups: &[Vec<usize>], noun: &str) {
             rows[at].graded.note(&note);
         }
     }
-}
-
-/// The most characters of untrusted text in a column that others follow.
-const MAX_CELL_LENGTH: usize = 80;
-
-/// The most characters in the `why` column, which can quote a student's script.
-const MAX_REASON_LENGTH: usize = 400;
-
-/// Makes untrusted text safe to print. Removes control characters, including those that reverse the
-/// direction of the rest of the line, and shortens the text to `limit` characters.
-fn sanitize(text: &str, limit: usize) -> String {
-    let is_control =
-        |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let text = text.replace(['\n', '\t'], " ").replace(is_control, "");
-    if text.chars().count() <= limit {
-        return text;
-    }
-    text.chars().take(limit - 1).chain(['…']).collect()
-}
-
-const COLUMNS: [&str; 6] = ["who", "challenge", "result", "inputs", "par", "why"];
-
-/// The position of the `why` column, which stays last in a table because it is long.
-const WHY: usize = COLUMNS.len() - 1;
-
-/// Returns the header and the cells of each row. A `score` column in percent is added only if there
-/// are exercises, and in CSV it comes last, so that the other columns keep their positions.
-fn cells(rows: &[Row], format: Format) -> Vec<Vec<String>> {
-    let mut lines = vec![COLUMNS.map(str::to_owned).to_vec()];
-    lines.extend(rows.iter().map(|row| {
-        let Row { name, graded, .. } = row;
-        let name_length = match format {
-            Format::Table => MAX_CELL_LENGTH,
-            Format::Csv => usize::MAX,
-        };
-        vec![
-            sanitize(name, name_length),
-            sanitize(&graded.challenge, MAX_CELL_LENGTH),
-            graded.grade.as_str().to_owned(),
-            graded.inputs.clone(),
-            graded.par.clone(),
-            sanitize(&graded.reason, MAX_REASON_LENGTH),
-        ]
-    }));
-    if rows.iter().any(|row| row.graded.score.is_some()) {
-        let column = match format {
-            Format::Table => WHY,
-            Format::Csv => COLUMNS.len(),
-        };
-        let percent =
-            |(correct, total): (usize, usize)| format!("{}%", (100 * correct + total / 2) / total);
-        let scores = rows
-            .iter()
-            .map(|row| row.graded.score.map_or_else(String::new, percent));
-        let scores = ["score".to_owned()].into_iter().chain(scores);
-        for (line, score) in lines.iter_mut().zip(scores) {
-            line.insert(column, score);
-        }
-    }
-    lines
-}
-
-/// Formats the rows as an aligned table, followed by the number that reached the goal.
-fn as_table(rows: &[Row]) -> String {
-    let mut text = table::format(&cells(rows, Format::Table));
-    let reached = rows
-        .iter()
-        .filter(|row| row.graded.grade == Grade::Reached)
-        .count();
-    let all = counted(rows.len(), "submission");
-    text.push_str(&format!("{reached} of {all} reached the goal\n"));
-    text
 }
