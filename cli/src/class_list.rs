@@ -1,6 +1,7 @@
 //! Reads the students of a class and their links from a plain list, a table or a file of mails.
 mod columns;
 mod identifiers;
+mod identity;
 mod links;
 mod mail;
 mod names;
@@ -13,6 +14,7 @@ mod tests;
 use crate::files::{self, PathError};
 use columns::Header;
 pub(crate) use identifiers::{Identifier, append_identifiers};
+pub(crate) use identity::{Identity, Match};
 use links::Found;
 pub(crate) use page_url::PageUrl;
 use records::Record;
@@ -91,13 +93,12 @@ fn parse(text: &str) -> Vec<Student> {
 fn from_table(text: &str, header: &Header) -> Vec<Student> {
     let rows = records::split(text, std::slice::from_ref(&header.delimiter));
     let rows = rows.filter(|row| header.is_student(row));
-    let student = |row: Record<'_>| {
+    let student = |mut row: Record<'_>| {
         let mut student = from_line(&row);
-        if let Some(identifiers) = header.identifiers(&row) {
-            student.identifiers = identifiers;
-        }
+        header.align(&mut row);
         if let Some((name, id)) = header.identify(&row) {
             (student.name, student.id) = (name, id);
+            student.identifiers = header.identifiers(&row);
             for link in &mut student.links {
                 link.label.clear();
             }

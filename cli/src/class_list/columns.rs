@@ -161,15 +161,20 @@ impl Header {
         Some((name, id.unwrap_or_default()))
     }
 
-    /// Returns the cells that identify the student, including empty ones. Returns `None` if no cell
-    /// is known to line up with such a column.
-    pub(super) fn identifiers(&self, row: &Record<'_>) -> Option<Vec<Identifier>> {
-        let mut aligned = self.cells.len();
-        if row.cells.len() > aligned {
-            // The commas of an unquoted link shift only the cells after it.
-            let link = row.cells.iter().position(|cell| has_link(cell));
-            aligned = link.filter(|at| self.columns.get(*at) == Some(&Column::Link))?;
+    /// Drops the cells that follow an unquoted link with commas, so that the earlier cells line up
+    /// with the header. Only the link of a practice set or a path has commas.
+    pub(super) fn align(&self, row: &mut Record<'_>) {
+        let has_commas = |cell: &String| cell.contains("practice=") || cell.contains("path=");
+        let link = row.cells.iter().position(has_commas);
+        let link = link.filter(|at| self.columns.get(*at) == Some(&Column::Link));
+        if let Some(link) = link.filter(|_| row.cells.len() > self.cells.len()) {
+            row.cells.truncate(link + 1);
         }
+    }
+
+    /// Returns the cells that identify the student, including empty ones. The row must line up with
+    /// the header.
+    pub(super) fn identifiers(&self, row: &Record<'_>) -> Vec<Identifier> {
         let identifier = |(at, heading): (usize, &String)| {
             let value = row.cells.get(at).map_or("", String::as_str);
             let is_among = |headings: &str| headings.split(',').any(|it| it == words(heading));
@@ -186,8 +191,8 @@ impl Header {
             };
             (!has_link(value)).then(|| Identifier::new(heading, value, is_key))
         };
-        let headings = self.cells[..aligned].iter().enumerate();
-        Some(Vec::from_iter(headings.filter_map(identifier))).filter(|all| !all.is_empty())
+        let headings = self.cells.iter().enumerate();
+        headings.filter_map(identifier).collect()
     }
 }
 

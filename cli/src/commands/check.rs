@@ -37,6 +37,10 @@ pub(crate) struct Options {
     /// ones.
     #[arg(long, value_name = "DIR", requires = "links")]
     challenges: Vec<PathBuf>,
+    /// A class list with the link that each student was assigned, such as the `links.csv` of a
+    /// worksheet. Results of other tasks are refused, and missing students are listed.
+    #[arg(long, value_name = "FILE", requires = "links")]
+    assignment: Option<PathBuf>,
     /// Print the grades as CSV.
     #[arg(long, requires = "links")]
     csv: bool,
@@ -52,7 +56,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     } else {
         submissions::Format::Table
     };
-    submissions::run(file, &options.challenges, format)
+    let assignment = options.assignment.as_deref();
+    submissions::run(file, &options.challenges, assignment, format)
 }
 
 /// Checks every link, file and directory, and prints a summary or a report for each.

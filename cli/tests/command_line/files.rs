@@ -98,7 +98,7 @@ fn submissions_are_found_in_lms_exports() {
     let none = "refused,,,no link found on this line,,0";
     let expected = [
         "who,challenge,result,inputs,par,why,score,points,name",
-        r#""Müller, Zoë",01-two-leaders,reached,1,1,same link as 李雷,,100,"Müller, Zoë""#,
+        r#""Müller, Zoë",01-two-leaders,reached,1,1,same link as 李雷,,100,"#,
         r#"李雷,01-two-leaders,reached,1,1,"same link as Müller, Zoë",,100,"#,
         &format!("Dan,,{none},Dan"),
     ];

@@ -1,5 +1,6 @@
 //! Tests of the binary: exit codes and output.
 mod aliases;
+mod assignment;
 mod attempts;
 mod calls;
 mod class_lists;

@@ -1,4 +1,5 @@
 //! `raftglass worksheet`, and grading its exercises with `check --links`.
+use crate::attempts::{lesson, perfect, url, with_answers};
 use crate::docs::regenerate;
 use crate::support::{TestDir, assert_like};
 use course::challenge::result_link;
@@ -25,6 +26,12 @@ fn the_teaching_guide_shows_the_current_outputs() {
         submission("Chi", "set prevote=true\nisolate 2"),
     ];
     dir.write("results.txt", results.concat());
+    let first = "01-one-leader-one-log";
+    let exam = perfect(lesson("exam-heart"), &["exam-heart"]);
+    let mut retry = with_answers(lesson(first), &[first], &[("enough", None)]);
+    retry.number = 2;
+    let (exam, retry) = (url(&exam.to_link()), url(&retry.to_link()));
+    dir.write("lessons.txt", format!("Ada {exam}\nBen {retry}\n"));
     let page = include_str!("../../../docs/teaching.md");
     let page = regenerate(page, &dir, "");
     expect_file!["../../../docs/teaching.md"].assert_eq(&page);

@@ -1,14 +1,17 @@
 //! `raftglass check --links`: grades a class's links.
+mod assignment;
 mod attempt;
 mod grade;
 mod library;
 mod report;
+mod task;
 mod worker;
 
 use crate::class_list::{self, Identifier, Student};
 use crate::error::CliError;
 use crate::files;
 use crate::outcome::Outcome;
+use assignment::Assignment;
 use course::lesson::Kind;
 use grade::{Grade, Graded};
 use library::Library;
@@ -44,14 +47,22 @@ struct Row {
 }
 
 /// Grades every link in the class list `file` and prints the grades. `dirs` hold custom lessons
-/// and challenges. Passes if there are submissions and all of them reached their goal.
-pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outcome, CliError> {
+/// and challenges, and `assignment` lists each student's task. Passes if there are submissions and
+/// all of them reached their goal.
+pub(super) fn run(
+    file: &Path,
+    dirs: &[PathBuf],
+    assignment: Option<&Path>,
+    format: Format,
+) -> Result<Outcome, CliError> {
     // The parent loads the library too, because it has to report an unreadable directory.
     let library = Library::new(dirs)?;
     if env::var_os(WORKER_VARIABLE).is_some() {
         return work(library);
     }
     let students = class_list::read(file)?;
+    let assignment = assignment.map(|file| Assignment::read(file, &library));
+    let mut assignment = assignment.transpose()?;
     if students.is_empty() {
         let name = files::name(file);
         eprintln!("{name}: expected a name and a link on each line, found no students");
@@ -59,9 +70,16 @@ pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outco
     let mut worker = start_worker(dirs).map_err(|error| cannot_start(&error))?;
     let mut rows = Vec::new();
     for student in &students {
-        rows.extend(grade_student(student, &library, &mut worker)?);
+        let mut own = grade_student(student, &library, &mut worker)?;
+        if let Some(assignment) = &mut assignment {
+            assignment.check(student, &mut own);
+        }
+        rows.append(&mut own);
     }
-    note_shared_exercises(&mut rows);
+    match assignment {
+        Some(assignment) => rows.extend(assignment.missing_rows()),
+        None => note_shared_exercises(&mut rows),
+    }
     note_shared_links(&mut rows);
     let output = match format {
         Format::Table => report::as_table(&rows),
@@ -116,21 +134,7 @@ fn grade_student(
     };
     let count = student.links.len();
     if count == 0 {
-        let reason = student
-            .page_url
-            .as_ref()
-            .map_or("no link found on this line", |url| {
-                let id = url.parameter("lesson").unwrap_or_default();
-                let is_lesson = library
-                    .lesson_script(library::built_in(&id).unwrap_or(&id))
-                    .is_some();
-                let has_cards = is_lesson || url.parameter("path").is_some();
-                grade::not_a_result(if has_cards {
-                    Kind::Lesson
-                } else {
-                    Kind::Challenge
-                })
-            });
+        let reason = explain_missing_link(student, library);
         return Ok(vec![row("", Graded::rejected(reason))]);
     }
     let mut rows = Vec::new();
@@ -155,6 +159,18 @@ fn grade_student(
         rows.push(row(&link.fragment, graded));
     }
     Ok(rows)
+}
+
+fn explain_missing_link(student: &Student, library: &Library) -> &'static str {
+    let Some(url) = &student.page_url else {
+        return "no link found on this line";
+    };
+    let is_lesson = task::lesson_id(url).is_some_and(|id| library.lesson_script(&id).is_some());
+    if is_lesson || url.parameter("path").is_some() {
+        grade::not_a_result(Kind::Lesson)
+    } else {
+        grade::not_a_result(Kind::Challenge)
+    }
 }
 
 /// Points out submissions of the same exercise, because a copied link looks like that. If the whole

@@ -25,6 +25,11 @@ pub(super) fn name(subject: &Subject) -> String {
     }
 }
 
+/// Returns the reason for rejecting a path with this part.
+pub(super) fn unknown_step(part: &str) -> String {
+    format!("the path has an unknown step `{part}`")
+}
+
 /// Grades the answers and fills in `graded`. `bundle` is the lesson in the link, if any. The error
 /// is the reason for rejecting the link.
 pub(super) fn grade(
@@ -74,8 +79,8 @@ fn lesson_steps(subject: &Subject, library: &Library) -> Result<Vec<PathStep>, S
         Subject::Lesson(id) if is_challenge(id) => Err(NO_CHALLENGE_RUN.to_owned()),
         Subject::Lesson(id) => Ok(vec![step(id, &[])]),
         Subject::Path(path) => {
-            let steps = path::steps(path, &library::built_in)
-                .map_err(|part| format!("the path has an unknown step `{part}`"))?;
+            let steps =
+                path::steps(path, &library::built_in).map_err(|part| unknown_step(&part))?;
             let lessons = steps.iter().filter_map(|it| {
                 let id = it.lesson_id().filter(|id| !is_challenge(id))?;
                 Some(step(id, &it.cards))

@@ -45,6 +45,8 @@ pub(super) struct Graded {
     pub reason: String,
     /// The number of correct answers and of questions, if the link has answers.
     pub score: Option<(usize, usize)>,
+    /// The seed of a challenge, unless it is the default.
+    pub seed: Option<u64>,
     /// Whether the questions come from a seed, so that students usually have different ones.
     pub is_generated: bool,
 }
@@ -124,6 +126,7 @@ fn grade_challenge(
         .judge(link)
         .map_err(|rejection| rejection.to_string())?;
     graded.inputs = verdict.inputs.to_string();
+    graded.seed = verdict.seed;
     if let Some(seed) = verdict.seed {
         graded.note(&format!("seed {seed}"));
     }
@@ -137,6 +140,19 @@ fn grade_challenge(
     })
 }
 
+/// Returns the value of an exercise's `challenge` column.
+pub(super) fn exercise_name(link: &ExerciseLink) -> String {
+    format!("exercise {} {}", link.seed, link.level.name())
+}
+
+/// Returns the value of a practice set's `challenge` column.
+pub(super) fn practice_name(link: &PracticeLink) -> String {
+    match link.kinds {
+        Kinds::ALL => format!("practice {}", link.seed),
+        kinds => format!("practice {} {kinds}", link.seed),
+    }
+}
+
 /// Grades the answers to an exercise and fills in `graded`. The error is the reason for rejecting
 /// the link.
 fn grade_exercise(
@@ -145,7 +161,7 @@ fn grade_exercise(
 ) -> Result<Grade, String> {
     let describe = |error: LinkError| error.message(Language::English);
     let link = link.map_err(describe)?;
-    graded.challenge = format!("exercise {} {}", link.seed, link.level.name());
+    graded.challenge = exercise_name(&link);
     let exercise = link.open().map_err(describe)?;
     let answers = link.answers.ok_or("the link has no answers")?;
     let grade = exercise.grade(&answers);
@@ -170,10 +186,7 @@ fn grade_exercise(
 /// Grades the answers to a practice set and fills in `graded`. The error is the reason for
 /// rejecting the link.
 fn grade_practice(link: &PracticeLink, graded: &mut Graded) -> Result<Grade, String> {
-    graded.challenge = match link.kinds {
-        Kinds::ALL => format!("practice {}", link.seed),
-        kinds => format!("practice {} {kinds}", link.seed),
-    };
+    graded.challenge = practice_name(link);
     if link.answers.is_empty() {
         return Err("the link has no answers".to_owned());
     }

@@ -89,7 +89,7 @@ impl Library {
 }
 
 /// Returns the advice for an ID that is not in the library.
-pub(super) fn unknown(noun: &str, id: &str) -> String {
+fn unknown(noun: &str, id: &str) -> String {
     format!("unknown {noun} {id}; pass its directory with --challenges")
 }
 
