@@ -24,8 +24,8 @@ pub(crate) struct Options {
     /// the name of a built-in scenario, or `-` for standard input.
     #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
     paths: Vec<PathBuf>,
-    /// Grade a file of challenge results, exercises and practice sets. Each line has an optional
-    /// name and a link.
+    /// Grade a file of results of lessons, exams, paths, challenges, exercises and practice sets.
+    /// Each line has an optional name and a link.
     #[arg(
         long,
         visible_alias = "submissions",
@@ -33,9 +33,14 @@ pub(crate) struct Options {
         conflicts_with = "paths"
     )]
     links: Option<PathBuf>,
-    /// A directory of custom challenges to grade against, in addition to the built-in ones.
+    /// A directory of custom lessons and challenges to grade against, in addition to the built-in
+    /// ones.
     #[arg(long, value_name = "DIR", requires = "links")]
     challenges: Vec<PathBuf>,
+    /// A class list with the link that each student was assigned, such as the `links.csv` of a
+    /// worksheet. Results of other tasks are refused, and missing students are listed.
+    #[arg(long, value_name = "FILE", requires = "links")]
+    assignment: Option<PathBuf>,
     /// Print the grades as CSV.
     #[arg(long, requires = "links")]
     csv: bool,
@@ -51,7 +56,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     } else {
         submissions::Format::Table
     };
-    submissions::run(file, &options.challenges, format)
+    let assignment = options.assignment.as_deref();
+    submissions::run(file, &options.challenges, assignment, format)
 }
 
 /// Checks every link, file and directory, and prints a summary or a report for each.
