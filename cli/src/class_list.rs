@@ -1,8 +1,11 @@
 //! Reads the students of a class and their links from a plain list, a table or a file of mails.
 mod columns;
+mod identifiers;
+mod identity;
 mod links;
 mod mail;
 mod names;
+mod page_url;
 mod recipients;
 mod records;
 #[cfg(test)]
@@ -10,7 +13,10 @@ mod tests;
 
 use crate::files::{self, PathError};
 use columns::Header;
+pub(crate) use identifiers::{Identifier, append_identifiers};
+pub(crate) use identity::{Identity, Match};
 use links::Found;
+pub(crate) use page_url::PageUrl;
 use records::Record;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -27,9 +33,10 @@ pub(crate) struct Student {
     pub name: String,
     /// The mail address or ID, which distinguishes students with the same name. It can be empty.
     id: String,
+    pub identifiers: Vec<Identifier>,
     pub links: Vec<Submission>,
-    /// Whether the entry has a URL that only opens a challenge, and so contains no result.
-    pub has_challenge_url: bool,
+    /// The entry's first URL that only opens an activity.
+    pub page_url: Option<PageUrl>,
 }
 
 /// A link that a student handed in.
@@ -86,10 +93,12 @@ fn parse(text: &str) -> Vec<Student> {
 fn from_table(text: &str, header: &Header) -> Vec<Student> {
     let rows = records::split(text, std::slice::from_ref(&header.delimiter));
     let rows = rows.filter(|row| header.is_student(row));
-    let student = |row: Record<'_>| {
+    let student = |mut row: Record<'_>| {
         let mut student = from_line(&row);
+        header.align(&mut row);
         if let Some((name, id)) = header.identify(&row) {
             (student.name, student.id) = (name, id);
+            student.identifiers = header.identifiers(&row);
             for link in &mut student.links {
                 link.label.clear();
             }
@@ -115,7 +124,7 @@ fn from_list(text: &str) -> Vec<Student> {
                     && last.line + 1 == student.line =>
             {
                 last.links = student.links;
-                last.has_challenge_url |= student.has_challenge_url;
+                last.page_url = last.page_url.take().or(student.page_url);
             }
             _ => students.push(student),
         }
@@ -129,9 +138,9 @@ fn from_line(record: &Record<'_>) -> Student {
     let text = record.text;
     let found = links::find(text);
     let mut links = submissions(text, &found);
-    let challenge_url = links::find_challenge_url(text);
+    let page_url = PageUrl::find(text);
     let first = found.first().map(|first| &first.range);
-    let name = match first.or(challenge_url.as_ref()) {
+    let name = match first.or(page_url.as_ref().map(|url| &url.range)) {
         None => names::from_cells(text),
         Some(first) => {
             let name = names::before_link(&text[..first.start]);
@@ -146,12 +155,14 @@ fn from_line(record: &Record<'_>) -> Student {
     if let Some(first) = links.first_mut() {
         first.label.clear();
     }
+    let address = record.cells.iter().find_map(|it| Identifier::address(it));
     Student {
         line: record.line,
         name,
         id: String::new(),
+        identifiers: Vec::from_iter(address),
         links,
-        has_challenge_url: challenge_url.is_some(),
+        page_url,
     }
 }
 

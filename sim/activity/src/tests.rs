@@ -43,8 +43,8 @@ fn only_the_first_answer_counts_even_in_an_edited_link() {
     let mut attempt = Attempt::new(Subject::Lesson("x".to_owned()), 1);
     attempt.record(answer("who", None));
     let mut link = attempt.to_link();
-    link.view += &link.view[link.view.find(";answer").unwrap()..].to_owned();
-    link.view += ":2:right";
+    let revealed = &link.view[link.view.find(";answer").unwrap()..];
+    link.view = format!("{}{revealed}:2:right", link.view);
     assert_eq!(Attempt::from_link(&link), Some(attempt));
 }
 

@@ -1,13 +1,21 @@
-//! `raftglass check --links`: grades a class's challenge results, exercises and practice sets.
+//! `raftglass check --links`: grades a class's links.
+mod assignment;
+mod attempt;
 mod grade;
+mod library;
+mod report;
+mod task;
 mod worker;
 
-use crate::class_list::{self, Student};
+use crate::class_list::{self, Identifier, Student};
 use crate::error::CliError;
+use crate::files;
 use crate::outcome::Outcome;
-use crate::script::counted;
-use crate::{files, table};
-use grade::{Challenges, Grade, Graded};
+use assignment::Assignment;
+use course::lesson::Kind;
+use grade::{Grade, Graded};
+use library::Library;
+use report::{MAX_CELL_LENGTH, sanitize};
 use std::collections::BTreeMap;
 use std::env;
 use std::io::{self, Write};
@@ -32,20 +40,29 @@ pub(super) enum Format {
 /// One graded link, or a student without a link.
 struct Row {
     name: String,
+    identifiers: Vec<Identifier>,
     /// The URL fragment or query, or empty.
     link: String,
     graded: Graded,
 }
 
-/// Grades every link in the class list `file` and prints the grades. `dirs` hold custom challenges.
-/// Passes if there are submissions and all of them reached their goal.
-pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outcome, CliError> {
-    // The parent loads the challenges too, because it has to report an unreadable directory.
-    let challenges = Challenges::new(dirs)?;
+/// Grades every link in the class list `file` and prints the grades. `dirs` hold custom lessons
+/// and challenges, and `assignment` lists each student's task. Passes if there are submissions and
+/// all of them reached their goal.
+pub(super) fn run(
+    file: &Path,
+    dirs: &[PathBuf],
+    assignment: Option<&Path>,
+    format: Format,
+) -> Result<Outcome, CliError> {
+    // The parent loads the library too, because it has to report an unreadable directory.
+    let library = Library::new(dirs)?;
     if env::var_os(WORKER_VARIABLE).is_some() {
-        return work(challenges);
+        return work(library);
     }
     let students = class_list::read(file)?;
+    let assignment = assignment.map(|file| Assignment::read(file, &library));
+    let mut assignment = assignment.transpose()?;
     if students.is_empty() {
         let name = files::name(file);
         eprintln!("{name}: expected a name and a link on each line, found no students");
@@ -53,13 +70,20 @@ pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outco
     let mut worker = start_worker(dirs).map_err(|error| cannot_start(&error))?;
     let mut rows = Vec::new();
     for student in &students {
-        rows.extend(grade_student(student, &mut worker)?);
+        let mut own = grade_student(student, &library, &mut worker)?;
+        if let Some(assignment) = &mut assignment {
+            assignment.check(student, &mut own);
+        }
+        rows.append(&mut own);
     }
-    note_shared_exercises(&mut rows);
+    match assignment {
+        Some(assignment) => rows.extend(assignment.missing_rows()),
+        None => note_shared_exercises(&mut rows),
+    }
     note_shared_links(&mut rows);
     let output = match format {
-        Format::Table => as_table(&rows),
-        Format::Csv => table::csv(&cells(&rows, format)),
+        Format::Table => report::as_table(&rows),
+        Format::Csv => report::as_csv(&rows),
     };
     files::write_output(None, &output)?;
     let all_reached = rows.iter().all(|row| row.graded.grade == Grade::Reached);
@@ -81,9 +105,9 @@ fn cannot_start(error: &io::Error) -> CliError {
 }
 
 /// Runs in the child process. Grades each line of stdin and prints the grade as a line of JSON.
-fn work(mut challenges: Challenges) -> Result<Outcome, CliError> {
+fn work(mut library: Library) -> Result<Outcome, CliError> {
     for link in io::stdin().lines().map_while(Result::ok) {
-        let response = serde_json::to_string(&challenges.grade(&link));
+        let response = serde_json::to_string(&grade::grade(&link, &mut library));
         let response = response.expect("a grade has only strings and numbers");
         if writeln!(io::stdout(), "{response}").is_err() {
             break;
@@ -93,23 +117,24 @@ fn work(mut challenges: Challenges) -> Result<Outcome, CliError> {
 }
 
 /// Returns a row for each of the student's links, or one row if there is no link.
-fn grade_student(student: &Student, worker: &mut Worker) -> Result<Vec<Row>, CliError> {
+fn grade_student(
+    student: &Student,
+    library: &Library,
+    worker: &mut Worker,
+) -> Result<Vec<Row>, CliError> {
     let row = |link: &str, graded| Row {
         name: if student.name.is_empty() {
             format!("line {}", student.line)
         } else {
             student.name.clone()
         },
+        identifiers: student.identifiers.clone(),
         link: link.to_owned(),
         graded,
     };
     let count = student.links.len();
     if count == 0 {
-        let reason = if student.has_challenge_url {
-            "this is the challenge's URL, not a result; reach the goal and click \"Copy the link\""
-        } else {
-            "no link found on this line"
-        };
+        let reason = explain_missing_link(student, library);
         return Ok(vec![row("", Graded::rejected(reason))]);
     }
     let mut rows = Vec::new();
@@ -136,10 +161,24 @@ fn grade_student(student: &Student, worker: &mut Worker) -> Result<Vec<Row>, Cli
     Ok(rows)
 }
 
+fn explain_missing_link(student: &Student, library: &Library) -> &'static str {
+    let Some(url) = &student.page_url else {
+        return "no link found on this line";
+    };
+    let is_lesson = task::lesson_id(url).is_some_and(|id| library.lesson_script(&id).is_some());
+    if is_lesson || url.parameter("path").is_some() {
+        grade::not_a_result(Kind::Lesson)
+    } else {
+        grade::not_a_result(Kind::Challenge)
+    }
+}
+
 /// Points out submissions of the same exercise, because a copied link looks like that. If the whole
 /// class has the same exercise, it was assigned that way.
 fn note_shared_exercises(rows: &mut [Row]) {
-    let groups = group_by(rows, |row| row.graded.score.map(|_| &row.graded.challenge));
+    let groups = group_by(rows, |row| {
+        row.graded.is_generated.then_some(&row.graded.challenge)
+    });
     if groups.len() > 1 {
         note_groups(rows, &groups, "exercise");
     }
@@ -178,76 +217,4 @@ fn note_groups(rows: &mut [Row], groups: &[Vec<usize>], noun: &str) {
             rows[at].graded.note(&note);
         }
     }
-}
-
-/// The most characters of untrusted text in a column that others follow.
-const MAX_CELL_LENGTH: usize = 80;
-
-/// The most characters in the `why` column, which can quote a student's script.
-const MAX_REASON_LENGTH: usize = 400;
-
-/// Makes untrusted text safe to print. Removes control characters, including those that reverse the
-/// direction of the rest of the line, and shortens the text to `limit` characters.
-fn sanitize(text: &str, limit: usize) -> String {
-    let is_control =
-        |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let text = text.replace(['\n', '\t'], " ").replace(is_control, "");
-    if text.chars().count() <= limit {
-        return text;
-    }
-    text.chars().take(limit - 1).chain(['…']).collect()
-}
-
-const COLUMNS: [&str; 6] = ["who", "challenge", "result", "inputs", "par", "why"];
-
-/// The position of the `why` column, which stays last in a table because it is long.
-const WHY: usize = COLUMNS.len() - 1;
-
-/// Returns the header and the cells of each row. A `score` column in percent is added only if there
-/// are exercises, and in CSV it comes last, so that the other columns keep their positions.
-fn cells(rows: &[Row], format: Format) -> Vec<Vec<String>> {
-    let mut lines = vec![COLUMNS.map(str::to_owned).to_vec()];
-    lines.extend(rows.iter().map(|row| {
-        let Row { name, graded, .. } = row;
-        let name_length = match format {
-            Format::Table => MAX_CELL_LENGTH,
-            Format::Csv => usize::MAX,
-        };
-        vec![
-            sanitize(name, name_length),
-            sanitize(&graded.challenge, MAX_CELL_LENGTH),
-            graded.grade.as_str().to_owned(),
-            graded.inputs.clone(),
-            graded.par.clone(),
-            sanitize(&graded.reason, MAX_REASON_LENGTH),
-        ]
-    }));
-    if rows.iter().any(|row| row.graded.score.is_some()) {
-        let column = match format {
-            Format::Table => WHY,
-            Format::Csv => COLUMNS.len(),
-        };
-        let percent =
-            |(correct, total): (usize, usize)| format!("{}%", (100 * correct + total / 2) / total);
-        let scores = rows
-            .iter()
-            .map(|row| row.graded.score.map_or_else(String::new, percent));
-        let scores = ["score".to_owned()].into_iter().chain(scores);
-        for (line, score) in lines.iter_mut().zip(scores) {
-            line.insert(column, score);
-        }
-    }
-    lines
-}
-
-/// Formats the rows as an aligned table, followed by the number that reached the goal.
-fn as_table(rows: &[Row]) -> String {
-    let mut text = table::format(&cells(rows, Format::Table));
-    let reached = rows
-        .iter()
-        .filter(|row| row.graded.grade == Grade::Reached)
-        .count();
-    let all = counted(rows.len(), "submission");
-    text.push_str(&format!("{reached} of {all} reached the goal\n"));
-    text
 }
