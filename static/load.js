@@ -93,18 +93,22 @@ const start = async () => {
   await init({ module_or_path: new Response(counted, { headers: { 'Content-Type': 'application/wasm' } }) });
   clearTimeout(timer);
   setSolver(checkLogs);
-  setPackager?.(downloadPackage);
+  setPackager(downloadPackage);
   return { mount, needs, learn };
+};
+
+/** Loads and starts the module of the puzzle page. Unlike a response, bytes compile whichever type the server sends. */
+export const loadPuzzleModule = async () => {
+  const [module, response] = await Promise.all([import(`${BASE}raftglass-puzzle.js`), fetch(`${BASE}raftglass-puzzle_bg.wasm`)]);
+  await module.default({ module_or_path: await response.arrayBuffer() });
+  return module;
 };
 
 let solver;
 
 /** Resolves to the reason why Raft cannot produce a puzzle's logs, or to ''. The first call loads the puzzle page's module. */
 const checkLogs = async (logs, locale) => {
-  solver ??= import(`${BASE}raftglass-puzzle.js`).then(async (module) => {
-    await module.default();
-    return module;
-  });
+  solver ??= loadPuzzleModule();
   solver.catch(() => { solver = undefined; }); // allow another attempt
   return (await solver).checkLogs(logs, locale);
 };

@@ -1,7 +1,7 @@
 // @ts-check
 // Starts the activity of a SCORM package, and records its results. Only the launch page of a package describes an
 // activity, so this script does nothing on other pages.
-import { BASE, load, trouble } from './load.js';
+import { BASE, load, loadPuzzleModule, trouble } from './load.js';
 import { Session } from './scorm-session.js';
 
 /** @typedef {import('./scorm-package.js').Activity} Activity */
@@ -60,16 +60,14 @@ const optionsFor = ({ options, seeded }, studentId) =>
 
 /** @type {Show} */
 const showExercise = async (root, { options, locale }, state, { onResult }) => {
-  const { default: init, mount } = await import('./raftglass-puzzle.js');
-  // Unlike a response, the bytes compile whichever content type the LMS sends.
-  await init({ module_or_path: (await fetch(`${BASE}raftglass-puzzle_bg.wasm`)).arrayBuffer() });
+  const { mount } = await loadPuzzleModule();
   const parameters = Object.entries(options).map(([name, value]) => `${name}=${value}`);
   history.replaceState(null, '', `?embed&locale=${locale}#${parameters.join('&')}`);
   mount(root, state, onResult);
 };
 
 /** @type {Show} */
-const showRun = async (root, { options, locale, seeded }, state, { onResult, onLeave }) => {
+const showRun = async (root, { title, options, locale, seeded }, state, { onResult, onLeave }) => {
   // `home` selects the layout of an embed. A challenge can need the panel for links and partitions, which embeds lack.
   const layout = seeded === 'seed' ? {} : { home: new URL('../index.html', BASE).href };
   const all = { ...options, ...layout, locale, state, keys: 'inside' };
@@ -91,6 +89,8 @@ const showRun = async (root, { options, locale, seeded }, state, { onResult, onL
     else onResult(detail);
   };
   const app = mount(root, all, onEvent);
+  // An embed leaves the main heading to its host page.
+  if ('home' in layout) root.prepend(Object.assign(document.createElement('h1'), { className: 'scorm-title', textContent: title }));
 };
 
 /**

@@ -30,7 +30,7 @@ const escapeMarkup = (text) => text.replace(/[&<>"$]/g, (character) => `&#${char
 const fetchFile = async (path) => {
   const response = await fetch(SITE + path);
   if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
-  return response.blob();
+  return response;
 };
 
 /**
@@ -98,14 +98,17 @@ const packageName = ({ options, seeded }) => {
  */
 export const download = async (activity) => {
   /** @type {string[]} */
-  const listed = JSON.parse(await (await fetchFile(`${APP}scorm-files.json`)).text());
+  const listed = await (await fetchFile(`${APP}scorm-files.json`)).json();
   const paths = listed.map((path) => new URL(path, BASE).href.slice(SITE.length));
-  /** @type {(path: string) => Promise<[string, Blob]>} */
-  const entry = async (path) => [path, path.endsWith('.html') ? new Blob([await fetchPage(path)]) : await fetchFile(path)];
+  /** @type {(path: string) => Promise<[string, Uint8Array<ArrayBuffer> | string]>} */
+  const entry = async (path) => {
+    if (path.endsWith('.html')) return [path, await fetchPage(path)];
+    return [path, new Uint8Array(await (await fetchFile(path)).arrayBuffer())];
+  };
   const name = packageName(activity);
   const archive = await zip([
-    ['imsmanifest.xml', new Blob([manifest(name, activity.title, [LAUNCH_PAGE, ...paths])])],
-    [LAUNCH_PAGE, new Blob([await launchPage(activity)])],
+    ['imsmanifest.xml', manifest(name, activity.title, [LAUNCH_PAGE, ...paths])],
+    [LAUNCH_PAGE, await launchPage(activity)],
     ...await Promise.all(paths.map(entry)),
   ]);
   const href = URL.createObjectURL(archive);

@@ -1,7 +1,7 @@
-// The part of wasm-bindgen's output that the scripts in `static/` use. The type check runs before the build.
+// The part of wasm-bindgen's output that `static/puzzle.js` uses. The type check runs before the build.
 import type { ActivityResult } from '../../static/raft-glass.d.ts';
 
-export default function init(options?: { module_or_path: Promise<ArrayBuffer> }): Promise<unknown>;
+export default function init(): Promise<unknown>;
 export function mount(
   root: Element,
   state?: string,

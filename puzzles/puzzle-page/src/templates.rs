@@ -29,7 +29,7 @@ etcd_text::templates! {
     pub(crate) const LINK = { en: "Link", zh: "链接" };
     pub(crate) const EMBED = { en: "Embed", zh: "嵌入" };
     pub(crate) const WITHOUT_SOLUTION = { en: "Link without solution", zh: "不显示答案的链接" };
-    pub(crate) const DOWNLOAD_PACKAGE = { en: "Download SCORM package", zh: "下载 SCORM 课件包" };
+    pub(crate) const DOWNLOAD_PACKAGE = { en: "Download a SCORM package", zh: "下载 SCORM 课件包" };
     pub(crate) const PACKAGE_TITLE = {
         en: "Raft log exercise ({level})",
         zh: "Raft 日志练习（{level}）",
