@@ -10,6 +10,7 @@ use std::{
 use axum::{
     Router,
     http::{HeaderValue, header},
+    response::Response,
     routing::get,
 };
 use tokio::{net::TcpListener, task::JoinHandle};
@@ -70,6 +71,21 @@ impl Site {
             router = with_header(router, header::CONTENT_SECURITY_POLICY, &policy);
         }
         Self::serve(router, "").await
+    }
+
+    /// Serves the pages of an LMS at the root, and an unpacked SCORM package under `prefix`. Like
+    /// some real systems, it does not know the content type of WebAssembly.
+    pub async fn lms(package: &Path, prefix: &str) -> Result<Self> {
+        let unknown_type = |response: &Response| {
+            let is_wasm = response.headers().get(header::CONTENT_TYPE)? == "application/wasm";
+            is_wasm.then_some(HeaderValue::from_static("application/octet-stream"))
+        };
+        let tests = workspace().join("tests/e2e");
+        let router = file_router(&tests.join("pages"))
+            .nest_service("/vendor", ServeDir::new(tests.join("vendor")))
+            .nest_service(prefix, ServeDir::new(package));
+        let layer = SetResponseHeaderLayer::overriding(header::CONTENT_TYPE, unknown_type);
+        Self::serve(router.layer(layer), "").await
     }
 
     /// Serves a directory under `prefix`, with the Content-Security-Policy.

@@ -1,0 +1,89 @@
+// @ts-check
+// Works through lesson cards and practice sets. It runs in the page, because a round trip per click would be slow.
+
+/** How long `until` waits, in milliseconds. */
+const TIMEOUT = 15_000;
+
+const tick = () => new Promise((resolve) => { setTimeout(resolve, 5); });
+
+/**
+ * Waits until `condition` returns a truthy value, and returns that value.
+ * @template T
+ * @param {() => T} condition
+ */
+export const until = async (condition) => {
+  for (const start = Date.now(); Date.now() - start < TIMEOUT; await tick()) {
+    const value = condition();
+    if (value) return value;
+  }
+  throw new Error(`never true: ${condition}`);
+};
+
+export class Student {
+  /** @param {Document | ShadowRoot} root */
+  constructor(root) {
+    this.root = root;
+  }
+
+  /**
+   * @param {string} name
+   * @returns {HTMLElement | null}
+   */
+  find(name) {
+    return this.root.querySelector(`[data-name=${name}]`);
+  }
+
+  /** @param {string} name */
+  text(name) {
+    return this.find(name)?.textContent ?? '';
+  }
+
+  /** @param {string} css */
+  async click(css) {
+    /** @type {HTMLElement} */ (await until(() => this.root.querySelector(css))).click();
+    await tick();
+  }
+
+  isOnLastCard() {
+    const [number, count] = this.text('lesson-step').match(/\d+/g)?.slice(-2) ?? [];
+    return number === count;
+  }
+
+  isAsked() {
+    return Boolean(this.find('question') && this.find('solution'));
+  }
+
+  async turnCard() {
+    const before = this.text('lesson');
+    // A goal has to be reached before the next card.
+    if (!this.find('card-next')) await this.click('[data-name=solution]');
+    await this.click('[data-name=card-next]');
+    await until(() => this.text('lesson') !== before && !this.root.querySelector('.card.is-leaving'));
+  }
+
+  /**
+   * Answers the next open question, and returns the card's title afterwards.
+   * @param {string | null} [given] `null` clicks "Show me". The default is the first choice, or 1.
+   */
+  async answer(given) {
+    while (!this.isAsked()) await this.turnCard();
+    /** @type {HTMLElement | null} */ (this.root.querySelector('.card-states input'))?.click();
+    const field = /** @type {HTMLInputElement | null} */ (this.find('answer'));
+    if (given === null) {
+      await this.click('[data-name=solution]');
+    } else if (field) {
+      field.value = given ?? '1';
+      field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, composed: true }));
+    } else {
+      for (const choice of given?.split(',') ?? ['']) await this.click(choice ? `[data-answer="${choice}"]` : '[data-answer]');
+      this.find('send')?.click();
+    }
+    await until(() => !this.isAsked());
+    return this.text('card-title');
+  }
+
+  /** Turns to the last card of a lesson. */
+  async finish() {
+    while (!this.isOnLastCard()) await this.turnCard();
+  }
+}
