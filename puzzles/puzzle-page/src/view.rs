@@ -91,7 +91,7 @@ impl<'a> View<'a> {
         self.format(text::PACKAGE_TITLE, Args::new().text("level", level))
     }
 
-    /// Returns whether the host page records the exercise, so that nothing should lead away from it.
+    /// Returns whether the host page records the exercise, so nothing should lead away from it.
     fn is_assigned(&self) -> bool {
         self.page.autosave.is_none() && self.state.attempt.is_some()
     }

@@ -74,9 +74,15 @@ export class Student {
     } else if (field) {
       field.value = given ?? '1';
       field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, composed: true }));
+    } else if (given && this.find('send')) {
+      for (const node of given.split(',')) {
+        await this.click(`[data-answer="${node}"]`);
+        // The button sends the nodes that were selected when it was drawn.
+        await until(() => this.root.querySelector(`[data-answer="${node}"][aria-pressed=true]`));
+      }
+      await this.click('[data-name=send]');
     } else {
-      for (const choice of given?.split(',') ?? ['']) await this.click(choice ? `[data-answer="${choice}"]` : '[data-answer]');
-      this.find('send')?.click();
+      await this.click(given ? `[data-answer="${given}"]` : '[data-answer]');
     }
     await until(() => !this.isAsked());
     return this.text('card-title');
