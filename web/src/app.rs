@@ -13,6 +13,7 @@ use crate::clock::Clock;
 use crate::components::deferred::Redraw;
 use crate::crash_report;
 use crate::effects::dropped::Dropped;
+use crate::effects::focus_keeper::FocusKeeper;
 use crate::effects::key_events::{self, KeyScope};
 use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::storage::{self, WebStorage};
@@ -30,6 +31,7 @@ use model::store::effect::Effect;
 use model::store::options::Options;
 use model::store::prefs::{Motion, Prefs};
 use model::store::storage::{progress, saved_runs};
+use model::view_model::header;
 use model::view_model::logs::{LogsVm, logs};
 use model::{assets, keyboard};
 use pending_fetch::PendingFetch;
@@ -96,6 +98,7 @@ pub(crate) struct App {
     root: NodeRef,
     /// Dropping these removes the keyboard and focus listeners.
     keys: Vec<EventListener>,
+    focus_keeper: Option<FocusKeeper>,
     _page_hide: Option<EventListener>,
     _before_unload: Option<EventListener>,
     autosave: Autosave,
@@ -129,7 +132,7 @@ impl Component for App {
             Vec::new()
         };
         let mut store = Store::new(options, prefs, motion);
-        store.view.has_packager = crate::effects::packager::is_available();
+        store.view.has_packager = effects::packager::is_available();
         let store = store.with_saved_state(progress::load(&local), runs, saved);
         let mut app = App {
             redraw_throttle: RedrawThrottle::new(store.revision),
@@ -139,6 +142,7 @@ impl Component for App {
             frame_turn: FrameTurn::default(),
             root: NodeRef::default(),
             keys: Vec::new(),
+            focus_keeper: None,
             _page_hide: Self::listen_for_page_hide(ctx, &store),
             _before_unload: Self::listen_for_before_unload(ctx, &store),
             autosave: Autosave::new(&store, ctx.link().clone()),
@@ -218,7 +222,13 @@ impl Component for App {
             };
             let listeners = key_events::listen(&self.root, scope, dispatch);
             self.keys.extend(listeners);
+            self.focus_keeper = self.root.cast().and_then(FocusKeeper::new);
             self.host_events.report(&self.store);
+        }
+        if self.store.view.is_standalone {
+            let title =
+                header::page_title(self.store.scene(), self.store.screen(), &self.store.study);
+            effects::describe_page(&title, &self.store.locale().lang());
         }
         self.autosave.update(&self.store);
         self.update_speaker();

@@ -9,6 +9,7 @@ pub(crate) mod details;
 pub(crate) mod focus;
 pub(crate) mod handlers;
 pub(crate) mod header;
+pub(crate) mod live_region;
 pub(crate) mod load_texts;
 pub(crate) mod measured;
 pub(crate) mod memo;

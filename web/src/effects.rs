@@ -2,6 +2,7 @@
 //! keyboard.
 pub(crate) mod dropped;
 pub(crate) mod files;
+pub(crate) mod focus_keeper;
 pub(crate) mod image;
 pub(crate) mod key_events;
 pub(crate) mod lessons;
@@ -30,14 +31,29 @@ pub(crate) fn preferred_motion() -> Motion {
     }
 }
 
-/// Focuses the text field with this `data-name` and returns it, if there is one that takes the
-/// focus.
-pub(crate) fn focus_field(root: Option<Element>, name: &str) -> Option<HtmlInputElement> {
-    let field = root?
-        .query_selector(&format!("[data-name={name}]"))
-        .ok()??;
-    let field: HtmlInputElement = field.dyn_into().ok()?;
-    field.focus().ok().map(|()| field)
+/// Focuses the proposal field and selects its text. Returns `false` if there is no such field or it
+/// cannot be focused.
+pub(crate) fn focus_proposal(root: Option<Element>) -> bool {
+    let field = root.and_then(|root| root.query_selector("[data-name=value]").ok().flatten());
+    let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
+        return false;
+    };
+    field.select();
+    field.focus().is_ok()
+}
+
+/// Sets the title and the language of the HTML page.
+pub(crate) fn describe_page(title: &str, lang: &str) -> Option<()> {
+    let document = document()?;
+    let page = document.document_element()?;
+    // Setting an unchanged title would make some screen readers read it again.
+    if document.title() != title {
+        document.set_title(title);
+    }
+    if page.get_attribute("lang").as_deref() != Some(lang) {
+        page.set_attribute("lang", lang).ok()?;
+    }
+    Some(())
 }
 
 /// Opens a URL in a new tab or window.

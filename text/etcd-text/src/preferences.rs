@@ -26,6 +26,8 @@ pub struct StoredPreferences<'a> {
     pub tab: &'a str,
     /// The width of the side panel.
     pub panel_width: &'a str,
+    /// Whether shortcuts that consist of one character work.
+    pub character_keys: &'a str,
 }
 
 impl<'a> StoredPreferences<'a> {
@@ -41,6 +43,7 @@ impl<'a> StoredPreferences<'a> {
             text_size: next(),
             tab: next(),
             panel_width: next(),
+            character_keys: next(),
         }
     }
 
@@ -54,6 +57,7 @@ impl<'a> StoredPreferences<'a> {
             self.text_size,
             self.tab,
             self.panel_width,
+            self.character_keys,
         ];
         words.join(" ")
     }
@@ -65,7 +69,7 @@ mod tests {
 
     #[test]
     fn each_word_keeps_its_released_position() {
-        let stored = "dark zh paper event big node 420";
+        let stored = "dark zh paper event big node 420 off";
         let preferences = StoredPreferences {
             theme: "dark",
             locale: "zh",
@@ -74,6 +78,7 @@ mod tests {
             text_size: "big",
             tab: "node",
             panel_width: "420",
+            character_keys: "off",
         };
         assert_eq!(StoredPreferences::parse(stored), preferences);
         assert_eq!(preferences.encode(), stored);

@@ -402,6 +402,8 @@ pub enum View {
     TogglePresentation,
     ToggleBlackScreen,
     ToggleLargeText,
+    /// Turns the shortcuts off or on that consist of one letter, digit or symbol.
+    ToggleCharacterKeys,
     ToggleTallTimeline,
     ZoomTimeline(Zoom),
     /// Focuses the proposal field. If no such field is shown, proposes the draft instead.

@@ -303,6 +303,12 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
     match action {
         Action::Code(Code::Search(_)) => return store.screen().has_search(),
         Action::Code(_) => return store.screen().source_layout().is_some(),
+        // A reader presses Page Down to scroll a card, and must not give up its question.
+        Action::Time(Time::Clicker(_))
+            if store.screen().is_studying() || store.run.card.is_some() =>
+        {
+            return view.presentation.presenting;
+        }
         _ => {}
     }
     if !view.embed.is_embedded {

@@ -1,5 +1,6 @@
 //! View models: plain values, derived from the store, that describe everything the page shows. They
 //! contain no markup, and components render from them.
+pub mod announcement;
 pub mod calls;
 pub mod checks;
 pub mod client;

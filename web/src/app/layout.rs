@@ -13,6 +13,7 @@ mod source;
 use crate::components::button::{Button, on_click};
 use crate::components::deferred::{Part, Redraw};
 use crate::components::focus::{Reveal, RevealLane, Subject};
+use crate::components::live_region::LiveRegion;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
@@ -34,7 +35,7 @@ use model::view_model::logs::LogsVm;
 use model::view_model::narration::NarrationVm;
 use model::view_model::playback_controls::ControlOptions;
 use model::view_model::timeline_pane::tracks;
-use model::view_model::{self, menu};
+use model::view_model::{self, announcement, menu};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -94,13 +95,19 @@ pub(crate) fn render(
         locale: prefs.locale,
         redraw,
     };
+    let topics = announcement::topics(
+        store,
+        layout.card.as_deref(),
+        &layout.narration.announcement,
+    );
+    let title = view_model::header::title(store.scene(), &store.study);
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
         <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} data-lanes={layout.logs.lanes.len().to_string()} lang={prefs.locale.lang()}
-            role="group" aria-label={store.text(keys::APP_LABEL)} tabindex="-1">
+            role="group" aria-label={store.fill(keys::APP_LABEL, &[("title", title)])} tabindex="-1">
             <Measured pane={MeasuredPane::Page} class="measured-page" dispatch={dispatch.clone()} />
             { layout.content() }
-            <p class="hidden" role="status" aria-live="polite" data-name="live">{ redraw.part(Part::Text, layout.live_region_text().into()) }</p>
+            { redraw.part(Part::Text, html! { <LiveRegion {topics} /> }) }
             if store.view.presentation.black_screen {
                 <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text(keys::PRESENT_WHITE)}
                     onclick={on_click(dispatch, View::ToggleBlackScreen)}></button>
@@ -153,6 +160,8 @@ impl Layout<'_> {
             view.prefs.large_text.then_some("big"),
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
+            view.reflows().then_some("reflows"),
+            view.prefs.ignores_characters.then_some("no-character-keys"),
             (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
             self.is_etcd_view().then_some("etcd-view"),
             view.panel.is_some().then_some("has-panel"),
@@ -181,17 +190,6 @@ impl Layout<'_> {
         let is_wide = view.sizes.page.width >= THREE_COLUMN_WIDTH * view.type_scale();
         let is_full_app = !view.embed.is_embedded && !view.presentation.presenting;
         self.has_card_tabs() && is_wide && is_full_app && !view.is_short()
-    }
-
-    /// Returns the text of the app's only ARIA live region.
-    fn live_region_text(&self) -> String {
-        let headline = self.narration.announcement.clone();
-        match &self.card {
-            Some(card) => {
-                lesson::announcement(self.store.scene(), &self.store.study, card, headline)
-            }
-            None => headline,
-        }
     }
 
     /// Renders the presentation, embed or full layout.

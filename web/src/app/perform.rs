@@ -114,12 +114,10 @@ impl App {
             Effect::SavePrevious(run) => self.autosave.save_previous(&run),
             Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
             Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
-            Effect::FocusProposal => match effects::focus_field(self.root.cast(), "value") {
-                Some(field) => field.select(),
-                None => self.send(Client::ProposeDraft),
-            },
-            Effect::FocusAnswer => {
-                effects::focus_field(self.root.cast(), "answer");
+            Effect::FocusProposal => {
+                if !effects::focus_proposal(self.root.cast::<Element>()) {
+                    self.send(Client::ProposeDraft);
+                }
             }
             Effect::Export(export) => {
                 if let Err(notice) = self.export(ctx, export) {

@@ -8,13 +8,20 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
 
-/// Focuses an element without scrolling, because scrolling could also move the host page.
+/// Focuses an element without scrolling, because scrolling could also move the host page. The
+/// exception is a window so small that the whole app scrolls, and the focus would be out of sight.
 pub(crate) fn focus_without_scrolling(element: &Element) {
     let options = FocusOptions::new();
-    options.set_prevent_scroll(true);
+    options.set_prevent_scroll(closest(element, ".reflows").is_none());
     let _ = element
         .unchecked_ref::<HtmlElement>()
         .focus_with_options(&options);
+}
+
+/// Returns whether nothing has the focus in the document of `element`, or in its shadow root.
+pub(crate) fn is_focus_lost(element: &Element) -> bool {
+    let in_host_page = element.owner_document().and_then(|it| focused_element(&it));
+    focus_location(element) == FocusLocation::None && in_host_page.is_none()
 }
 
 /// Moves the focus to the root element of the app that contains `element`.
@@ -26,7 +33,7 @@ pub(crate) fn focus_page(element: &HtmlElement) {
 
 /// Focuses `heading` when `shown` changes, or when the focused control disappears. A screen reader
 /// then continues from the heading, and keyboard shortcuts keep working. Focus outside the app is
-/// left alone, and the first rendering takes the focus only if it is already inside the app.
+/// left alone.
 #[hook]
 pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, shown: T) {
     // Check this now, before the rendering replaces the old content.
@@ -39,11 +46,14 @@ pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, sho
         let old = before.replace(Some(shown.clone()));
         let focus = focus_location(&heading);
         let is_lost = focus == FocusLocation::None;
-        // A standalone page receives keys even if nothing has the focus, but an embed does not. On
-        // the first rendering the user has not pressed a key yet.
+        // A standalone page receives keys even if nothing has the focus, but an embed does not. A
+        // page that has only loaded leaves the focus at its start.
         let gets_keys = match focus {
             FocusLocation::Inside => true,
-            FocusLocation::None => old.is_some() && closest(&heading, ".part").is_none(),
+            FocusLocation::None => {
+                (old.is_some() || activation("hasBeenActive"))
+                    && closest(&heading, ".part").is_none()
+            }
             FocusLocation::Outside => false,
         };
         if had_focus && is_lost || gets_keys && old != Some(shown) {
@@ -79,8 +89,13 @@ pub(super) fn use_focus_while_shown(target: NodeRef, fallback: &'static str) {
 /// Returns whether the user has just clicked or pressed a key. A page that has only loaded has had
 /// no focus to lose, and an embed must not take it from its host page.
 fn is_user_action() -> bool {
+    activation("isActive")
+}
+
+/// Reads a property of `navigator.userActivation`.
+fn activation(name: &str) -> bool {
     let property = |of: JsValue, name: &str| Reflect::get(&of, &name.into()).unwrap_or_default();
-    let path = ["navigator", "userActivation", "isActive"];
+    let path = ["navigator", "userActivation", name];
     path.into_iter()
         .fold(js_sys::global().into(), property)
         .is_truthy()
@@ -222,7 +237,10 @@ fn Focused(props: &FocusedProps) -> Html {
 fn take_focus(element: Element) -> Option<impl FnOnce()> {
     let document = element.owner_document()?;
     let before = focused_element(&document);
-    let (panel, page) = (closest(&element, ".panel"), closest(&element, ".raftglass"));
+    let (panel, page) = (
+        closest(&element, ".panel, .library"),
+        closest(&element, ".raftglass"),
+    );
     focus_without_scrolling(&element);
     // On a short page the whole column scrolls, and keeps its position from the previous content.
     if let Some(column) = closest(&element, ".column") {

@@ -15,7 +15,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
         let is_open = vm.open_panel == Some(panel);
         let class = classes!("top", is_open.then_some("is-on"));
         let onclick = on_click(dispatch, View::Open(panel));
-        html! { <button type="button" {class} data-name={name} aria-pressed={is_open.to_string()} {onclick}>{ props.text(key) }</button> }
+        html! { <button type="button" {class} data-name={name} aria-expanded={is_open.to_string()} {onclick}>{ props.text(key) }</button> }
     };
     html! {
         <header class="header">
@@ -41,7 +41,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                 <button type="button" class="top" data-name="language" lang={vm.other_locale.tag()} title={props.text(keys::HEADER_LANGUAGE)}
                     onclick={on_click(dispatch, View::Locale(vm.other_locale))}>{ vm.other_locale.name() }</button>
                 <button type="button" class={classes!("top", "dots", (vm.open_panel == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
-                    aria-label={props.text(keys::MENU_TITLE)} aria-pressed={(vm.open_panel == Some(Panel::Menu)).to_string()}
+                    aria-label={props.text(keys::MENU_TITLE)} aria-expanded={(vm.open_panel == Some(Panel::Menu)).to_string()}
                     onclick={on_click(dispatch, View::Open(Panel::Menu))}>{ "⋯" }</button>
             </nav>
         </header>

@@ -30,12 +30,12 @@ pub(crate) fn line(line: &Rc<LegendLine>) -> Html {
 
 /// Renders the panel that explains every symbol.
 pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
-    html! {
-        <section class="panel" data-name="marks-dialog" aria-label={props.text(keys::MARKS_TITLE)}>
-            { props.panel_header(props.text(keys::MARKS_TITLE)) }
+    let body = html! {
+        <>
             <ul class="legend all">{ for props.vm.iter().map(item) }</ul>
-        </section>
-    }
+        </>
+    };
+    props.panel("", "marks-dialog", keys::MARKS_TITLE, body)
 }
 
 fn item((symbol, text): &(LegendSymbol, String)) -> Html {

@@ -85,7 +85,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                     { for vm.result_link.iter().map(|link| result_link(link, props)) }
                     if !score.wrong.is_empty() {
                         <p>{ props.text(keys::LESSON_REVIEW) }</p>
-                        <ul class="review">{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
+                        <ul class="review">{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }<span aria-hidden="true">{ " → " }</span>{ inline(link) }</li> }) }</ul>
                     }
                 }
                 if explanation.is_some() {
@@ -206,8 +206,12 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
             None => on_single_click(&props.dispatch, Study::Answer(given.clone())),
         });
         let prefix = match (answered, option.right) {
-            (true, true) => html! { <i class="is-right">{ "✓" }</i> },
-            (true, false) => html! { <i>{ vm.given_label.clone() }</i> },
+            (true, true) => {
+                html! { <><i class="is-right" aria-hidden="true">{ "✓" }</i><span class="hidden">{ props.text(keys::SPOKEN_RIGHT_ANSWER) }</span></> }
+            }
+            (true, false) => {
+                html! { <><i aria-hidden="true">{ vm.given_label.clone() }</i><span class="hidden">{ props.text(keys::SPOKEN_YOUR_ANSWER) }</span></> }
+            }
             (false, _) => {
                 html! { if let Some(digit) = option.digit { <kbd aria-hidden="true">{ digit }</kbd> } }
             }
@@ -217,7 +221,7 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
             .map(|letter| html! { <b class="letter">{ letter }</b> });
         html! {
             <button key={given.clone()} type="button" class={classes!("answer", answered.then_some("is-given"))} data-answer={given}
-                aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ prefix }{ for letter }{ option.label.clone() }</button>
+                aria-disabled={answered.then_some("true")} aria-pressed={vm.submit.is_some().then(|| option.selected.to_string())} {onclick}>{ prefix }{ for letter }{ option.label.clone() }</button>
         }
     };
     let type_answer = |event: InputEvent| Study::TypeAnswer(input_value(&event)).into();
@@ -233,14 +237,16 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
         && vm.input_prompt.is_none()
         && vm.options.iter().all(|option| option.label.len() < 4);
     html! {
-        <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
+        <div class={classes!("question", (!answered).then_some("is-open"), is_short.then_some("is-short"))} data-name="question">
             if let Some(hint) = &vm.input_hint { <p class="note">{ hint.clone() }</p> }
             if !vm.states.is_empty() { { facts::states(&vm.states, props) } }
             if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {
-                <label class="setting-text"><span>{ prompt.clone() }</span>
-                    <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
+                <div class="answer-field">
+                    <label class="setting-text"><span>{ prompt.clone() }</span>
+                        <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
+                    </label>
                     <button type="button" class="button" data-name="send" {onclick}>{ props.locale.get(keys::LESSON_SEND) }</button>
-                </label>
+                </div>
             }
             if vm.submit.is_some() {
                 <p class="note">{ props.text(keys::LESSON_SELECT_ALL) }</p>

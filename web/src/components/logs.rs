@@ -6,6 +6,7 @@ mod lane;
 mod progress;
 mod rejection;
 mod ruler;
+mod text;
 mod watch;
 
 use super::deferred::{Part, Redraw};
@@ -15,10 +16,9 @@ use super::message_layer::MessageLayer;
 use super::props::Props;
 use super::px::{px, view_box};
 use crate::components::memo::{keyed, memo};
-use model::action::{Action, Select};
-use model::view_model::logs::{LogsVm, MessageLayerVm, TableVm};
+use model::action::{Action, Select, Time};
+use model::view_model::logs::{LogsVm, MessageLayerVm};
 use model::view_model::style::hue_class;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -46,7 +46,7 @@ pub(crate) fn pane(props: &Props<LogsVm>, redraw: Redraw) -> Html {
                 </div>
                 { redraw.part(Part::Messages, html! { <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={props.dispatch.clone()} /> }) }
             </div>
-            { redraw.part(Part::Table, memo(vm.table.clone(), table)) }
+            { redraw.part(Part::Table, memo(vm.text.clone(), text::text)) }
         </div>
     }
 }
@@ -72,8 +72,8 @@ fn zigzag(width: &i32) -> Html {
     html! { <svg width={px(width)} height="5" viewBox={view_box(width, 5)}><path d={format!("M0 4{teeth}")} /></svg> }
 }
 
-/// Handles a key in the list of lanes. The arrow keys select the adjacent node, and Enter and Space
-/// toggle the selection of the focused node.
+/// Handles a key in the list of lanes. The arrow keys select the adjacent node, and Enter toggles
+/// the selection of the focused node. Space selects it or, if it is selected, plays as usual.
 fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     let focused = event.target()?.dyn_into::<HtmlElement>().ok()?;
     let heads = focused
@@ -88,6 +88,10 @@ fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     let next = match &*event.key() {
         "ArrowDown" => heads.get(at + 1)?,
         "ArrowUp" => heads.get(at.checked_sub(1)?)?,
+        " " if focused.get_attribute("aria-selected")? == "true" => {
+            event.prevent_default();
+            return Some(Time::TogglePlay.into());
+        }
         "Enter" | " " => &focused,
         _ => return None,
     };
@@ -99,30 +103,4 @@ fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     } else {
         Select::Node(Some(node))
     }))
-}
-
-/// Renders the logs as a visually hidden table for screen readers.
-fn table(table: &Rc<TableVm>) -> Html {
-    html! {
-        <div class="hidden">
-            <table>
-                <caption>{ &table.caption }</caption>
-                <thead>
-                    <tr>{ for table.columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
-                </thead>
-                <tbody>
-                    { for table.rows.iter().map(|row| html! {
-                        <tr>{ for row.iter().enumerate().map(table_cell) }</tr>
-                    }) }
-                </tbody>
-            </table>
-        </div>
-    }
-}
-
-fn table_cell((at, text): (usize, &String)) -> Html {
-    match at {
-        0 => html! { <th scope="row">{ text }</th> },
-        _ => html! { <td>{ text }</td> },
-    }
 }

@@ -68,9 +68,8 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             dispatch,
         )
     };
-    html! {
-        <section class="panel menu" data-name="menu-dialog" aria-label={props.text(keys::MENU_TITLE)}>
-            { props.panel_header(props.text(keys::MENU_TITLE)) }
+    let body = html! {
+        <>
             <h3>{ props.text(keys::MENU_RUN) }</h3>
             { picker(nodes) }
             { seed_field(vm.seed, props.locale, dispatch) }
@@ -81,8 +80,9 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
             <h3>{ props.text(keys::MENU_MORE) }</h3>
             <ul class="item-list">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
-        </section>
-    }
+        </>
+    };
+    props.panel("menu", "menu-dialog", keys::MENU_TITLE, body)
 }
 
 fn seed_field(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {

@@ -215,7 +215,7 @@ pub(crate) fn marker_svg(marker: &MessageMarkerVm) -> Html {
     );
     let radius = if is_dot { height } else { CORNER_RADIUS };
     html! {
-        <svg {class} width={px(width)} height={px(height)} viewBox={view_box(width, height)}>
+        <svg {class} aria-hidden="true" width={px(width)} height={px(height)} viewBox={view_box(width, height)}>
             <rect class="tag" width={px(width)} height={px(height)} rx={px(radius)} />
             if !is_dot {
                 <text x={px(width / 2)} y={px(height / 2 + SMALL_TEXT_BASELINE)}>{ &marker.text }</text>

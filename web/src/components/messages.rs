@@ -85,10 +85,10 @@ fn inspector(props: &Props<InspectorVm>, close: Html) -> Html {
 /// Renders a field. It is focusable, so that a keyboard or a tap can show its explanation.
 fn field(vm: &FieldVm) -> Html {
     html! {
-        <div class="message-field" tabindex="0" data-field={vm.name}>
+        <div class="message-field" tabindex="0" title={vm.help.clone()} data-field={vm.name}>
             <dt>{ vm.name }{ " " }<span class="message-field__other">{ vm.other_name.clone() }</span></dt>
             <dd>{ vm.value.clone() }</dd>
-            <dd class="field-help"><span role="tooltip">{ vm.help.clone() }</span></dd>
+            <dd class="field-help">{ vm.help.clone() }</dd>
         </div>
     }
 }

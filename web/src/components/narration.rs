@@ -16,7 +16,7 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
         <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text(keys::STORY_TITLE)}>
             <h2 class="hidden">{ props.text(keys::STORY_TITLE) }</h2>
             { for vm.before.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ rich_text(report) }</p> }) }
-            <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
+            <p class="say" data-name="headline" tabindex="-1">{ rich_text(&vm.headline) }</p>
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
@@ -71,7 +71,7 @@ pub(crate) fn caption(
 ) -> Html {
     html! {
         <div class={classes!("caption", vm.is_violation.then_some("is-bad"))}>
-            <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
+            <p class="say" data-name="headline" tabindex="-1">{ rich_text(&vm.headline) }</p>
             if let Some(explanation) = explanation {
                 <p class="author-caption" data-name="why">{ explanation }</p>
             }

@@ -18,7 +18,9 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
                 <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }{ state.clone() }</p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
                 if vm.has_more {
-                    { Button::new("more", props.text(keys::NODE_MORE), "›", View::Open(Panel::Node)).render(dispatch) }
+                    <button type="button" class="button" data-name="more" aria-expanded={vm.is_more_open.to_string()} onclick={on_click(dispatch, View::Open(Panel::Node))}>
+                        { props.text(keys::NODE_MORE) }{ shortcut_hint("›") }
+                    </button>
                 }
             } else {
                 <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>
@@ -51,9 +53,8 @@ pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
             Command::ChangeMembership(text.unwrap_or_default()).into()
         }
     });
-    html! {
-        <section class="panel" data-name="node-dialog" aria-label={vm.name.clone()}>
-            { props.panel_header(vm.name.clone()) }
+    let body = html! {
+        <>
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
                 { Button::new("network", props.text(keys::NETWORK_OPEN), "›", View::Open(Panel::Network)).render(dispatch) }
@@ -66,8 +67,9 @@ pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
                     <input ref={field} data-name="changes" autocomplete="off" spellcheck="false" size="8" placeholder="v4 r3" title={props.text(keys::NODE_CHANGES_TITLE)} />
                 </label>
             </form>
-        </section>
-    }
+        </>
+    };
+    props.titled_panel("", "node-dialog", vm.name.clone(), body)
 }
 
 /// Renders name-value pairs as a description list.

@@ -80,9 +80,8 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let seek_button = |name, key: Key, hint, action: Time| {
         Button::new(name, props.text(key), hint, action).render(dispatch)
     };
-    html! {
-        <section class="panel pace" data-name="pace-dialog" aria-label={props.text(keys::TIME_PACE)}>
-            { props.panel_header(props.text(keys::TIME_PACE)) }
+    let body = html! {
+        <>
             { picker(Picker { title: Some(props.text(keys::SOUGHT_HELP)), ..Picker::new("sought", props.text(keys::SOUGHT_LABEL), &vm.event_filter, dispatch) }) }
             <div class="deeds">
                 { seek_button("prev", keys::TIME_PREV, "[", Time::PrevMatch) }
@@ -93,6 +92,7 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
             if !vm.branches.is_empty() {
                 { picker(Picker { placeholder: Some(props.text(keys::TIME_BRANCH_PICK)), ..Picker::new("branch", props.text(keys::TIME_BRANCHES), &vm.branches, dispatch) }) }
             }
-        </section>
-    }
+        </>
+    };
+    props.panel("pace", "pace-dialog", keys::TIME_PACE, body)
 }

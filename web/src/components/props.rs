@@ -42,7 +42,17 @@ impl<T: PartialEq> Props<T> {
         title: Key,
         body: Html,
     ) -> Html {
-        let title = self.text(title);
+        self.titled_panel(class, name, self.text(title), body)
+    }
+
+    /// Works like [`Self::panel`], for a title that is not a translation.
+    pub(crate) fn titled_panel(
+        &self,
+        class: &'static str,
+        name: &'static str,
+        title: String,
+        body: Html,
+    ) -> Html {
         let focus_target = NodeRef::default();
         let panel = html! {
             <section ref={focus_target.clone()} tabindex="-1" class={classes!("panel", class)} data-name={name} aria-label={title.clone()}>

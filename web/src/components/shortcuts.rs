@@ -1,14 +1,20 @@
 //! The panel with all keyboard shortcuts.
+use model::action::View;
 use model::i18n::{Locale, keys};
 use model::keyboard::{Binding, BindingGroup, groups};
 use yew::prelude::*;
 
-type Props = super::props::Props<()>;
+/// The view model says whether the shortcuts are on that consist of one character.
+type Props = super::props::Props<bool>;
 
 /// Renders the panel with all keyboard shortcuts.
 pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
+            <label class="setting-switch">
+                <input type="checkbox" data-name="character-keys" checked={*props.vm} onchange={props.dispatch.reform(|_| View::ToggleCharacterKeys.into())} />
+                <span>{ props.text(keys::KEYS_CHARACTERS) }</span>
+            </label>
             <p class="note">{ props.text(keys::KEYS_HELP) }</p>
             <div class="key-groups">
             { for groups().iter().map(|BindingGroup { heading_key, bindings }| html! {

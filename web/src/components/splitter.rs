@@ -12,6 +12,9 @@ use yew::prelude::*;
 /// How much an arrow key changes the width, in CSS pixels.
 const KEY_STEP: u16 = 32;
 
+/// How far the pointer may move during a click, in CSS pixels.
+const CLICK_TOLERANCE: i32 = 2;
+
 /// Renders the handle and applies the width to its parent, the side panel.
 #[component]
 pub(crate) fn Splitter(props: &Props<PanelWidth>) -> Html {
@@ -30,7 +33,16 @@ pub(crate) fn Splitter(props: &Props<PanelWidth>) -> Html {
             }
         }
     });
-    let onpointerdown = Callback::from(|event: PointerEvent| {
+    let pressed_at = use_mut_ref(|| 0);
+    let onclick = filter_map_event(dispatch, {
+        let pressed_at = pressed_at.clone();
+        move |event: MouseEvent| {
+            let is_drag = (event.client_x() - *pressed_at.borrow()).abs() > CLICK_TOLERANCE;
+            (!is_drag).then(|| View::ResizePanel(Some(width.next_preset())).into())
+        }
+    });
+    let onpointerdown = Callback::from(move |event: PointerEvent| {
+        pressed_at.replace(event.client_x());
         let _ = event
             .target_unchecked_into::<Element>()
             .set_pointer_capture(event.pointer_id());
@@ -43,7 +55,7 @@ pub(crate) fn Splitter(props: &Props<PanelWidth>) -> Html {
         <div ref={handle} class="splitter" data-name="splitter" role="separator" aria-orientation="vertical" tabindex="0"
             aria-label={props.text(keys::TAB_RESIZE)} title={props.text(keys::TAB_RESIZE)}
             aria-valuenow={px(width.now)} aria-valuemin={px(width.min)} aria-valuemax={px(width.max)}
-            {onpointerdown} {onmousedown} {ondblclick} {onkeydown} onpointermove={filter_map_event(dispatch, on_drag)}></div>
+            {onclick} {onpointerdown} {onmousedown} {ondblclick} {onkeydown} onpointermove={filter_map_event(dispatch, on_drag)}></div>
     }
 }
 

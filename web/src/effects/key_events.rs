@@ -55,6 +55,18 @@ fn blur_control(control: &Element) {
     }
 }
 
+/// Moves the focus from a field to the element around it, so that shortcuts work again and Tab
+/// continues from there.
+fn leave_field(field: &Element) {
+    let Some(around) = field.parent_element() else {
+        return;
+    };
+    if !around.has_attribute("tabindex") {
+        let _ = around.set_attribute("tabindex", "-1");
+    }
+    focus_without_scrolling(&around);
+}
+
 /// Returns whether the element is an `<input>` that the user types into.
 fn is_text_input(element: &Element) -> bool {
     element.tag_name().eq_ignore_ascii_case("input") && !is_button_input(element)
@@ -136,7 +148,7 @@ enum KeyOutcome {
 
 /// Handles a key press on `target` within the app whose root element is `root`. Usually this
 /// dispatches the key's action and prevents the browser's default. A digit can instead focus the
-/// answer field, and Enter can blur a text field.
+/// answer field, and Enter can leave a text field.
 fn handle_key(
     root: &Element,
     event: &KeyboardEvent,
@@ -158,33 +170,39 @@ fn handle_key(
     let is_browser_shortcut = name.is_none();
     let key = name.unwrap_or_else(|| event.key());
     let focus = target.as_ref().map_or(Focus::Other, focus_kind);
-    // A digit goes into the answer field of an open question, except in presentation mode, where it
-    // selects a node.
-    if key.len() == 1
-        && key.as_bytes()[0].is_ascii_digit()
-        && !is_browser_shortcut
-        && focus != Focus::Field
-    {
-        let field = root.query_selector(".raftglass:not(.presenting) [data-name=answer]");
-        if let Ok(Some(field)) = field {
+    let is_character = key.chars().count() == 1 && key != " ";
+    if is_character && root.matches(".no-character-keys").unwrap_or(false) {
+        return KeyOutcome::Unhandled;
+    }
+    let is_typed = matches!(focus, Focus::Field | Focus::TextArea);
+    if key.parse::<u8>().is_ok() && !is_browser_shortcut && !is_typed {
+        // Outside presentation mode a digit answers the open question, so it must be meant for it.
+        let find = |css| root.query_selector(css).ok().flatten();
+        let is_asking = find(".raftglass:not(.presenting) .question.is-open").is_some();
+        let is_elsewhere = |it: &Element| matches!(it.closest("header, footer"), Ok(Some(bar)) if root.contains(Some(&bar)));
+        if is_asking && target.as_ref().is_some_and(is_elsewhere) {
+            return KeyOutcome::Unhandled;
+        }
+        if let Some(field) = find("[data-name=answer]").filter(|_| is_asking) {
             let _ = field.unchecked_into::<HtmlElement>().focus();
             return KeyOutcome::HandledByElement;
         }
     }
-    // Enter commits the text by blurring the field. A form handles Enter itself.
+    // Enter commits the text by leaving the field. A form and a question handle Enter themselves.
     let submits = |field: &&Element| {
-        event.key() == "Enter" && is_text_input(field) && matches!(field.closest("form"), Ok(None))
+        event.key() == "Enter"
+            && is_text_input(field)
+            && matches!(field.closest("form, .question"), Ok(None))
     };
     if let Some(field) = target.as_ref().filter(submits) {
-        blur_control(field);
+        leave_field(field);
         return KeyOutcome::HandledByElement;
     }
     let is_used = !is_browser_shortcut && keyboard::action(&key, focus).is_some_and(dispatch);
     if is_used {
         event.prevent_default();
-        // Blur the text field so that shortcuts work again.
-        if let Some(field) = target.filter(|_| matches!(focus, Focus::Field | Focus::TextArea)) {
-            blur_control(&field);
+        if let Some(field) = target.filter(|_| is_typed) {
+            leave_field(&field);
         }
         return KeyOutcome::Dispatched;
     }

@@ -25,6 +25,7 @@ pub(crate) fn load(default_depth: Depth) -> Prefs {
         large_text: stored.text_size == LARGE_TEXT,
         tab: prefs::find_by_name(&Tab::ALL, Tab::as_str, stored.tab).unwrap_or_default(),
         panel_width: stored.panel_width.parse().ok(),
+        ignores_characters: stored.character_keys == "off",
     }
 }
 
@@ -43,6 +44,11 @@ pub(crate) fn save(prefs: Prefs) {
         },
         tab: prefs.tab.as_str(),
         panel_width: panel_width.as_deref().unwrap_or("auto"),
+        character_keys: if prefs.ignores_characters {
+            "off"
+        } else {
+            "on"
+        },
     };
     let _ = WebStorage::local().set(KEY, &stored.encode());
 }

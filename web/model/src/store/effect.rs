@@ -30,8 +30,6 @@ pub enum Effect {
     DeleteSavedWork,
     /// Focuses the proposal field.
     FocusProposal,
-    /// Focuses the answer field of the card.
-    FocusAnswer,
     /// Downloads, copies or opens an export.
     Export(Export),
 }

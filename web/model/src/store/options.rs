@@ -147,6 +147,10 @@ impl Options {
                     .push(option_error(keys::OPTION_STATE, Vec::new()));
             }
         }
+        // Whatever moves by itself needs a Pause button.
+        if options.autoplay && options.embed.controls == Controls::None {
+            options.embed.controls = Controls::Mini;
+        }
         options.inspection.has_position = options.start.is_some() || options.link.is_some();
         options.opens_start_page =
             options.is_standalone && !options.embed.is_embedded && !has_other_option;

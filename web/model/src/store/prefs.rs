@@ -152,6 +152,8 @@ pub struct Prefs {
     pub depth: Depth,
     pub stop: StopAt,
     pub large_text: bool,
+    /// Whether the shortcuts are off that consist of one letter, digit or symbol.
+    pub ignores_characters: bool,
     /// The open tab of the side panel.
     pub tab: Tab,
     /// The width of the side panel in CSS pixels; `None` if it follows the window.

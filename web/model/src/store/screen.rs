@@ -146,6 +146,10 @@ impl<'a> Screen<'a> {
         })
     }
 
+    pub(crate) fn panel(&self) -> Option<Panel> {
+        self.view.panel
+    }
+
     pub(crate) fn is_narrow(&self) -> bool {
         self.view.is_narrow()
     }

@@ -29,6 +29,12 @@ impl PanelWidth {
             max,
         }
     }
+
+    /// Returns the width after a click on the handle, which cycles through four widths.
+    pub fn next_preset(self) -> u16 {
+        let mut wider = (1..=3).map(|thirds| self.min + (self.max - self.min) * thirds / 3);
+        wider.find(|width| *width > self.now).unwrap_or(self.min)
+    }
 }
 
 /// A pane that reports its size to the store.
@@ -93,6 +99,13 @@ impl Sizes {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn clicks_cycle_through_the_widths_from_the_narrowest_to_the_widest() {
+        let next = |now: &u16| Some(PanelWidth::new(1440.0, 1.0, Some(*now)).next_preset());
+        let widths = std::iter::successors(Some(446), next).skip(1).take(5);
+        assert_eq!(Vec::from_iter(widths), [549, 714, 880, 384, 549]);
+    }
 
     #[test]
     fn the_side_panel_leaves_room_for_the_diagram_and_for_its_tabs() {

@@ -24,6 +24,9 @@ const SHORT_HEIGHT: f64 = 560.0;
 /// The minimum width for the short layout, which puts the logs and the text side by side.
 const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
 
+/// The minimum height at which the header and the playback bar leave room between them.
+const MIN_FIXED_HEIGHT: f64 = 330.0;
+
 /// How much wider text is in large type.
 const LARGE_TYPE_SCALE: f64 = 1.18;
 
@@ -122,15 +125,25 @@ impl ViewState {
         } else {
             NARROW_WIDTH
         };
-        self.sizes.page.width < min_width && !self.is_short()
+        self.reflows() || self.sizes.page.width < min_width && !self.is_short()
+    }
+
+    /// Returns whether the window is so small, usually because it is zoomed, that nothing stays in
+    /// place and the whole app scrolls as one column.
+    pub fn reflows(&self) -> bool {
+        let page = self.sizes.page;
+        let is_cramped = page.width < MIN_SHORT_LAYOUT_WIDTH && page.height < SHORT_HEIGHT;
+        if self.embed.is_embedded {
+            // An embed with few panes is low on purpose.
+            return page.height < MIN_FIXED_HEIGHT && self.embed.panes.is_empty();
+        }
+        is_cramped || page.height < MIN_FIXED_HEIGHT
     }
 
     /// Returns whether the window is too short for anything above or below the logs and the text.
     pub fn is_short(&self) -> bool {
         let page = self.sizes.page;
-        !self.embed.is_embedded
-            && page.height < SHORT_HEIGHT
-            && page.width >= MIN_SHORT_LAYOUT_WIDTH
+        !self.embed.is_embedded && page.height < SHORT_HEIGHT && !self.reflows()
     }
 
     /// Returns whether the window has room for only the most important parts.
@@ -215,6 +228,7 @@ impl Store {
                 toggle(&mut state.presentation.presenting)
             }
             View::ToggleBlackScreen => toggle(&mut state.presentation.black_screen),
+            View::ToggleCharacterKeys => toggle(&mut state.prefs.ignores_characters),
             View::ToggleLargeText => toggle(&mut state.prefs.large_text),
             View::ToggleTallTimeline => toggle(&mut state.presentation.tall_timeline),
             View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),

@@ -4,6 +4,7 @@ use super::labels::Choice;
 use crate::action::Panel;
 use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::lesson::StudyState;
+use crate::store::screen::Screen;
 use crate::store::setup::{DEFAULT_SCENARIO, Source};
 use crate::store::view::ViewState;
 use crate::store::{catalogue, path};
@@ -91,6 +92,15 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
         Source::Custom(_) if scene.lab().recording().is_some() => scene.text(keys::SCENARIO_TRACE),
         source => run_name(locale, source, scene.lab().nodes().len()),
     }
+}
+
+/// Returns the title of the browser tab.
+pub fn page_title(scene: Scene, screen: Screen, study: &StudyState) -> String {
+    let name = scene.text(keys::APP_NAME);
+    if screen.is_on_start_page() {
+        return name;
+    }
+    format!("{} · {name}", title(scene, study))
 }
 
 /// Returns the name of a run. The default scenario is named after its number of nodes.

@@ -188,41 +188,6 @@ pub fn card(
     })
 }
 
-/// Returns the text that a screen reader announces: the explanation of an answer, the closing text
-/// of a solved task, or `headline` followed by the status of an unsolved task.
-///
-/// The text is empty in all other cases, and during and just after a card change, because the new
-/// card takes the focus and is read anyway.
-pub fn announcement(scene: Scene, study: &StudyState, card: &CardVm, headline: String) -> String {
-    let explanation = card
-        .question
-        .as_ref()
-        .and_then(|question| question.explanation.as_ref());
-    let anchor = study.lesson.as_ref().map(Lesson::anchor);
-    let is_at_card_start =
-        anchor.is_some_and(|anchor| anchor.position == scene.run.timeline.position());
-    match (&card.goal, explanation) {
-        _ if card.is_turning => String::new(),
-        (_, Some(explanation)) => format!("{}. {}", card.title, plain_text(explanation)),
-        (
-            Some(GoalVm {
-                done:
-                    Some(GoalDoneVm {
-                        heading: title,
-                        text,
-                    }),
-                ..
-            }),
-            _,
-        ) => format!("{title} {}", plain_text(text)),
-        (Some(goal), _) if !is_at_card_start => {
-            let detail = goal.forbidden.as_ref().or(goal.status.as_ref());
-            format!("{headline} {}", detail.map_or("", String::as_str))
-        }
-        _ => String::new(),
-    }
-}
-
 /// Returns the label of an embed's Propose button, or `None` if the app does not show that button.
 pub fn embedded_propose_label(
     scene: Scene,
@@ -242,10 +207,6 @@ pub fn embedded_propose_label(
         let value = scene.run.suggested_proposal();
         scene.fill(keys::WELCOME_PROPOSE, args![value])
     })
-}
-
-fn plain_text(blocks: &[Block]) -> String {
-    blocks.iter().map(Block::text).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the sections of the paper and the functions that a lesson covers, if it names any.
@@ -321,9 +282,9 @@ fn goal_status(
     }
     // The audience of a presentation might not see the play button, so name the key instead.
     let play = if view.presentation.presenting {
-        "Space"
+        "Space".to_owned()
     } else {
-        "▶"
+        format!("{} ▶", scene.text(keys::TIME_PLAY))
     };
     if lesson.inputs_used(timeline) == 0 {
         return is_paused.then(|| locale.format(keys::LESSON_YOUR_TURN, args![play]));

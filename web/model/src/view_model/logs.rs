@@ -35,11 +35,11 @@ pub(crate) use messages::HEARTBEAT_SIZE;
 pub use progress::CARET_REACH;
 pub(crate) use progress::caret_names;
 pub use vm::{
-    AnimationTiming, ArcVm, BracketVm, CellVm, ConnectorVm, Durability, Extent, FoldLabelVm,
-    FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm, MessageStyle,
-    OutlineKind, OutlineVm, Point, PointerVm, PrefixBarVm, PrefixKind, ProgressCaretsVm,
-    QuorumCount, QuorumDotsVm, RemovedEntriesVm, RemovedEntryVm, RulerVm, Size, SnapshotVm,
-    TableVm, TermRunVm, TickVm,
+    AnimationTiming, ArcVm, BracketVm, CellVm, ConnectorVm, DiagramTextVm, Durability, Extent,
+    FoldLabelVm, FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm,
+    MessageStyle, OutlineKind, OutlineVm, Point, PointerVm, PrefixBarVm, PrefixKind,
+    ProgressCaretsVm, QuorumCount, QuorumDotsVm, RemovedEntriesVm, RemovedEntryVm, RulerVm, Size,
+    SnapshotVm, TableVm, TermRunVm, TickVm,
 };
 
 use super::diagram_context::DiagramContext;
@@ -167,7 +167,7 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
         dividers: (0..count).filter(|row| rows.starts_side(*row)).collect(),
         timers: rows.nodes.iter().map(timer).collect(),
         scrolls: geometry.scrolls(size, count),
-        table: Rc::new(screen_reader::table(context.locale, &lanes)),
+        text: Rc::new(screen_reader::text(&layout, &lanes)),
         ruler: Rc::new(ruler::ruler(&layout)),
         lanes,
         label: context.text(keys::PICTURE_LOGS_LABEL),

@@ -12,7 +12,7 @@ use super::labels::{self, Field, node, time};
 use super::node::ActionVm;
 use super::route::{self, RouteVm};
 use crate::action::Action;
-use crate::i18n::{Key, keys};
+use crate::i18n::{Key, Locale, args, keys};
 use ::story::narration::message_fields;
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput};
@@ -212,6 +212,22 @@ fn actions(scene: Scene, selection: &Selection, view: &MessageView) -> Vec<Actio
         ));
     }
     actions
+}
+
+/// Returns a label such as `MsgApp from n1 to n2`, which a screen reader can pronounce.
+pub(super) fn spoken_label(locale: Locale, depth: labels::Depth, message: &MessageView) -> String {
+    let kind = labels::message(depth, message.kind);
+    // The paper has one name for a request and its response.
+    let is_response = depth == labels::Depth::Paper && message.kind.to_string().ends_with("Resp");
+    let key = if is_response {
+        keys::SPOKEN_RESPONSE
+    } else {
+        keys::SPOKEN_MESSAGE
+    };
+    locale.format(
+        key,
+        args![kind, from = node(message.from), to = node(message.to)],
+    )
 }
 
 /// Returns a label such as `MsgApp n1 → n2`, with the message name of the current view.

@@ -10,6 +10,7 @@ pub use actions::ActionVm;
 
 use super::labels;
 use crate::action::Command;
+use crate::action::Panel;
 use crate::i18n::{Locale, args, keys};
 use cluster::view::NodeView;
 
@@ -22,6 +23,7 @@ pub struct NodeVm {
     pub actions: Vec<ActionVm>,
     /// Whether the node panel offers more actions.
     pub has_more: bool,
+    pub is_more_open: bool,
     /// The hint that is shown if nothing is selected.
     pub help: String,
 }
@@ -44,6 +46,7 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
         title: None,
         actions: Vec::new(),
         has_more: false,
+        is_more_open: screen.panel() == Some(Panel::Node),
         help: scene.text(if scene.accepts_input {
             keys::NODE_NONE
         } else {

@@ -5,6 +5,7 @@ mod axis;
 mod drawing;
 mod requests;
 mod targets;
+mod terms;
 #[cfg(test)]
 mod tests;
 pub mod tracks;
@@ -20,6 +21,7 @@ use crate::view_model::Scene;
 use axis::Axis;
 use std::rc::Rc;
 pub use targets::MessageTarget;
+pub use terms::TermLabelVm;
 use timeline::{EventFilter, Timeline};
 
 /// The content of the timeline.
@@ -54,6 +56,8 @@ pub struct DrawingVm {
     pub messages: Vec<PathVm>,
     /// The labels of messages; empty if there is no room.
     pub message_labels: Vec<MessageLabelVm>,
+    /// The terms of the bands, which their colours alone would not identify.
+    pub term_labels: Vec<TermLabelVm>,
     /// The messages that can be clicked; empty unless the timeline is a sequence diagram.
     pub message_targets: Vec<MessageTarget>,
     /// The bars for client requests.
@@ -110,6 +114,7 @@ pub struct BandVm {
     pub right: i32,
     pub role: RoleStyle,
     pub hue: Hue,
+    pub term: u64,
 }
 
 /// The history of one node.

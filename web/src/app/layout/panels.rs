@@ -51,7 +51,7 @@ impl Layout<'_> {
             Panel::Legend => {
                 legend::panel(&self.props(vm::legend::all(&DiagramContext::from_store(store))))
             }
-            Panel::Keys => memo(self.props(()), shortcuts::panel),
+            Panel::Keys => memo(self.props(!view.prefs.ignores_characters), shortcuts::panel),
             Panel::Script => script::panel(
                 &self.props(vm::script::panel(store.scene(), &store.view)),
                 &self.on_files_chosen(),

@@ -48,7 +48,7 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
                     }) }
                 </g>
             </svg>
-            <svg class="ruler__ranges" width={px(width)} height={px(height)} viewBox={view_box(width, height)} preserveAspectRatio="xMinYMid">
+            <svg class="ruler__ranges" role="none" width={px(width)} height={px(height)} viewBox={view_box(width, height)} preserveAspectRatio="xMinYMid">
                 { for ruler.folds.iter().map(|fold| range_button(fold, props)) }
             </svg>
         </div>

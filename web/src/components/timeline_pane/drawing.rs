@@ -33,6 +33,9 @@ pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
             <g>{ for drawing.message_labels.iter().map(|label| html! {
                 <text class="timeline-label" x={px(label.x)} y={px(label.y)}>{ label.text }</text>
             }) }</g>
+            <g>{ for drawing.term_labels.iter().map(|label| html! {
+                <text class="timeline-label timeline-term" x={px(label.left)} y={px(label.y + SMALL_TEXT_BASELINE)}>{ &label.text }</text>
+            }) }</g>
             if let Some(ClientLaneVm { name, y }) = &drawing.client_lane {
                 <text class="timeline-lane__name" x={px(drawing.axis.left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ name }</text>
                 <path class="timeline-lane__base" d={format!("M{} {y}H{}", drawing.axis.left, drawing.axis.right)} />
@@ -72,6 +75,7 @@ fn band(
         right,
         role,
         hue,
+        ..
     }: BandVm,
 ) -> Html {
     let height = match role {

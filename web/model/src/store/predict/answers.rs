@@ -3,7 +3,6 @@ use super::card::Harm;
 use super::{Outcome, Reply, topic};
 use crate::action::{Direction, Select, Study};
 use crate::i18n::keys;
-use crate::store::effect::Effect;
 use crate::store::{Store, notice, replace};
 use predict::Answer;
 
@@ -28,19 +27,13 @@ impl Store {
         })
     }
 
-    /// Applies a selection while a question is open. A digit belongs to the answer, and no message
+    /// Applies a selection while a question is open. A digit chooses an option, and no message
     /// can be opened, because its route shows what happens next.
     pub(super) fn select_on_card(&mut self, select: &Select) -> Option<bool> {
         let is_presenting = self.view.presentation.presenting;
-        let card = self.run.card.as_mut()?;
+        let card = self.run.card.as_ref()?;
         match select {
-            Select::Digit(_) if is_presenting => None,
-            Select::Digit(digit) if card.takes_index() => {
-                card.typed.push_str(&digit.to_string());
-                self.queue_effect(Effect::FocusAnswer);
-                Some(true)
-            }
-            Select::Digit(digit) => {
+            Select::Digit(digit) if !is_presenting && !card.takes_index() => {
                 let (_, choice) = (1..)
                     .zip(card.plain_choices())
                     .find(|(at, _)| at == digit)?;

@@ -190,7 +190,7 @@ fn an_unreadable_or_incomplete_answer_leaves_the_question_open() {
         store.reduce(Study::Answer(text.to_owned()));
         assert_eq!(store.notice_keys(), [keys::SETTINGS_BAD_NUMBER], "{text}");
     }
-    assert_eq!(store.reduce(Select::Digit(3)), [Effect::FocusAnswer]);
+    store.reduce(Study::TypeAnswer("3".to_owned()));
     store.reduce(NEXT);
     assert_eq!(
         store.notice_keys().last(),
@@ -301,7 +301,7 @@ fn reloaded(store: &Store) -> Store {
 fn a_reload_keeps_the_open_question_and_the_typed_index() {
     let mut store = healed("commit");
     assert!(store.advance_to_question(Time::Step));
-    store.reduce(Select::Digit(7));
+    store.reduce(Study::TypeAnswer("7".to_owned()));
     let reloaded = reloaded(&store);
     assert_eq!(
         reloaded.question().question.answer,

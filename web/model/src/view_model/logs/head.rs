@@ -33,7 +33,7 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
 
 /// Returns the long and the short name for the voters that `node` belongs to, if the leader is in a
 /// joint configuration. Without a leader, the node's own configuration counts.
-fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<[Key; 2]> {
+pub(super) fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<[Key; 2]> {
     let config = &context.leaders().first().copied().unwrap_or(node).config;
     match [&config.voters, &config.voters_outgoing].map(|half| half.contains(&node.id)) {
         _ if config.voters_outgoing.is_empty() => None,
@@ -55,7 +55,7 @@ fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<[Key; 2]> {
 
 /// Returns the name of a node's role. A new member is not in its own configuration until it has
 /// caught up, but the leader already counts it.
-fn role_label(context: &DiagramContext, node: &NodeView) -> String {
+pub(super) fn role_label(context: &DiagramContext, node: &NodeView) -> String {
     let leader = context.leaders().first().copied();
     let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, node.id));
     context.text(match (role_key(node), progress) {

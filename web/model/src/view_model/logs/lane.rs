@@ -65,6 +65,14 @@ pub(super) fn lane(
             pointers: &band.pointers,
         },
     );
+    let head = head(layout, node, progress.as_ref());
+    // The Progress in a head has a column of its own in the text.
+    let ready = (head.labels.iter())
+        .filter(|_| progress.is_none())
+        .map(|it| it.text.as_str());
+    let ready = Some(Vec::from_iter(ready).join(" ")).filter(|text| !text.is_empty());
+    let notes = band.labels.iter().map(|label| label.text.clone());
+    let notes = ready.into_iter().chain(notes).collect();
     labels.extend(band.labels);
     let entries = columns
         .expanded()
@@ -72,7 +80,7 @@ pub(super) fn lane(
     let entries: Vec<EntryView> = entries.collect();
     let mut lane = LaneVm {
         id: node.id,
-        head: head(layout, node, progress.as_ref()),
+        head,
         is_cut_off: layout.rows.is_cut_off(row),
         selected: context.selected == Some(node.id),
         highlighted_column: highlighted_column(context, columns),
@@ -112,7 +120,7 @@ pub(super) fn lane(
         carets: progress.and_then(|progress| progress.carets(layout)),
         removed: step_effects::removed_entries(context, node, columns, geometry),
         summary: screen_reader::summary(context, node),
-        table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &entries)),
+        notes,
     };
     keep_one_emphasis(&mut lane);
     (lane, band.markers)

@@ -4,6 +4,7 @@ mod legibility;
 mod messages;
 mod rejection;
 mod sizing;
+mod text;
 
 use super::*;
 use crate::i18n::Locale;
@@ -324,11 +325,10 @@ fn every_lane_has_a_text_in_every_language() {
         let vm = from_context(&context, SIZE);
         for lane in &vm.lanes {
             assert!(lane.summary.contains(&lane.head.name), "{}", lane.summary);
-            for text in lane.table_row.iter().chain([&lane.summary]) {
-                assert!(!text.contains("picture.") && !text.contains("%{"), "{text}");
-            }
+            assert!(!lane.summary.contains("%{"), "{}", lane.summary);
         }
-        assert_eq!(vm.table.rows.len(), 7);
+        assert!(!format!("{:?}", vm.text).contains("%{"), "{:?}", vm.text);
+        assert_eq!(vm.text.nodes.rows.len(), 7);
     }
     context.locale = Locale::EN;
     let vm = from_context(&context, SIZE);

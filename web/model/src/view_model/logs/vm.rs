@@ -67,8 +67,7 @@ pub struct LogsVm {
     pub dividers: Vec<usize>,
     /// Whether the pane scrolls and therefore has to be focusable.
     pub scrolls: bool,
-    /// The logs as a table for screen readers.
-    pub table: Rc<TableVm>,
+    pub text: Rc<DiagramTextVm>,
     pub messages: Rc<MessageLayerVm>,
     pub timing: AnimationTiming,
 }
@@ -157,13 +156,24 @@ pub struct QuorumCount {
     pub needed: usize,
 }
 
-/// The logs as a table, for screen readers.
+/// The diagram as text, for screen readers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DiagramTextVm {
+    /// A row for each node.
+    pub nodes: TableVm,
+    /// A row for each index, and a column for each node.
+    pub entries: TableVm,
+    /// Says how many messages are in flight.
+    pub messages_title: String,
+    pub messages: Vec<String>,
+}
+
+/// A table whose first column has the headers of the rows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableVm {
     pub caption: String,
     pub columns: Vec<String>,
-    /// A row for each node.
-    pub rows: Vec<Rc<Vec<String>>>,
+    pub rows: Vec<Vec<String>>,
 }
 
 /// The row of indexes above the lanes.
@@ -240,8 +250,8 @@ pub struct LaneVm {
     pub removed: Option<RemovedEntriesVm>,
     /// A summary for screen readers.
     pub summary: String,
-    /// The row of the table for screen readers.
-    pub table_row: Rc<Vec<String>>,
+    /// The Ready and the labels under the log, as text.
+    pub notes: Vec<String>,
 }
 
 /// The head of a lane, which identifies the node.

@@ -69,12 +69,13 @@ pub(super) fn draw(
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
     let (flights, omission_note) = visible_messages(chronicle, axis, locale, options);
     let (messages, targets) = message_lines(&flights, axis, &rows, options.depth);
-    let lanes = (0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows));
+    let lanes = Vec::from_iter((0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows)));
     let client = rows.client_lane;
     DrawingVm {
         width,
         height,
-        lanes: lanes.collect(),
+        term_labels: super::terms::labels(&lanes, options.tall),
+        lanes,
         messages,
         message_labels: targets.iter().filter_map(|target| target.label).collect(),
         message_targets: if options.tall { targets } else { Vec::new() },
@@ -154,12 +155,13 @@ fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> La
         let (left, right) = (axis.x(span.from), axis.x(end));
         let (role, hue) = (RoleStyle::new(span.up, span.role), hue(span.term));
         match bands.last_mut() {
-            Some(last) if (last.role, last.hue) == (role, hue) => last.right = right,
+            Some(last) if (last.role, last.term) == (role, span.term) => last.right = right,
             _ if right > left => bands.push(BandVm {
                 left,
                 right,
                 role,
                 hue,
+                term: span.term,
             }),
             _ => {}
         }
@@ -504,6 +506,7 @@ fn overview_bands(timeline: &Timeline, axis: &Axis) -> Vec<BandVm> {
                     right: x(to).max(left + 1),
                     role: RoleStyle::Leader,
                     hue: hue(span.term),
+                    term: span.term,
                 });
             }
         }

@@ -1,0 +1,129 @@
+//! What a screen reader announces: each change, once.
+#[cfg(test)]
+mod tests;
+
+use super::lesson::{Block, CardVm};
+use super::{labels, message};
+use crate::i18n::{args, keys};
+use crate::store::Store;
+
+/// How many earlier sentences playback does not repeat.
+const MEMORY: usize = 12;
+
+/// The current text on each topic. `None` means that it is still changing, and should be neither
+/// announced nor forgotten.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Topics {
+    /// The step, the card's feedback or goal, the selection, and the black screen.
+    texts: [Option<String>; 4],
+    is_playing: bool,
+}
+
+/// Remembers what has been announced.
+#[derive(Debug, Default)]
+pub struct Announcer {
+    last: [String; 4],
+    recent: Vec<String>,
+}
+
+impl Announcer {
+    /// Returns the texts that have changed since the last call, if any.
+    pub fn news(&mut self, topics: &Topics) -> Option<String> {
+        let mut news = Vec::new();
+        for (text, last) in topics.texts.iter().zip(&mut self.last) {
+            let Some(text) = text.as_ref().filter(|text| *text != last) else {
+                continue;
+            };
+            last.clone_from(text);
+            let is_repetition = topics.is_playing && self.recent.contains(text);
+            if !text.is_empty() && !is_repetition {
+                self.recent.insert(0, text.clone());
+                news.push(text.as_str());
+            }
+        }
+        self.recent.truncate(MEMORY);
+        (!news.is_empty()).then(|| news.join(" "))
+    }
+}
+
+/// Returns the topics of the current state. `headlines` are those of the narration.
+pub fn topics(store: &Store, card: Option<&CardVm>, headlines: &str) -> Topics {
+    let playback = &store.playback;
+    // Nobody can follow the steps between two sentences at which playback waits.
+    let is_resting = !playback.playing || playback.is_holding();
+    // A card takes the focus and is read anyway, and the narration could give its answer away.
+    let lesson = store.study.lesson.as_ref();
+    let is_at_card = store.screen().shows_predict_card()
+        || lesson.is_some_and(|it| it.anchor().position == store.position());
+    let step = if is_at_card { "" } else { headlines };
+    let black_screen = store.view.presentation.black_screen;
+    Topics {
+        texts: [
+            is_resting.then(|| step.to_owned()),
+            Some(
+                card.and_then(|card| outcome(store, card))
+                    .unwrap_or_default(),
+            ),
+            Some(selection(store).unwrap_or_default()),
+            Some(String::from_iter(
+                black_screen.then(|| store.text(keys::SPOKEN_BLACK_SCREEN)),
+            )),
+        ],
+        is_playing: playback.playing,
+    }
+}
+
+/// Returns the feedback on an answer, or the state of a task that the learner has begun.
+fn outcome(store: &Store, card: &CardVm) -> Option<String> {
+    let plain = |blocks: &[Block]| Vec::from_iter(blocks.iter().map(Block::text)).join(" ");
+    if let Some(question) = &card.question {
+        let explanation = plain(question.explanation.as_ref()?);
+        let right = question.options.iter().find(|it| it.right && !it.selected);
+        let right = right.map(|it| store.fill(keys::PRESENT_ANSWER, args![answer = it.label]));
+        let parts = [Some(card.title.clone()), right.or(question.answer.clone())];
+        let parts = parts.into_iter().flatten().map(|part| end_sentence(&part));
+        return Some(Vec::from_iter(parts.chain([explanation])).join(" "));
+    }
+    let (goal, lesson) = (card.goal.as_ref()?, store.study.lesson.as_ref()?);
+    if let Some(done) = &goal.done {
+        return Some(format!("{} {}", done.heading, plain(&done.text)));
+    }
+    let timeline = &store.run.timeline;
+    let missing = || {
+        let has_begun = lesson.inputs_used(timeline) > 0;
+        let missing = has_begun.then(|| lesson.describe_unmet_goal(timeline, store.locale()))??;
+        Some(store.fill(keys::SPOKEN_GOAL, args![missing]))
+    };
+    goal.forbidden.clone().or_else(missing)
+}
+
+fn end_sentence(text: &str) -> String {
+    let stop = if text.ends_with(char::is_alphanumeric) {
+        "."
+    } else {
+        ""
+    };
+    format!("{text}{stop}")
+}
+
+/// Says which message or node the user has selected.
+fn selection(store: &Store) -> Option<String> {
+    let (scene, selection) = (store.scene(), &store.selection);
+    let mut messages = Vec::from_iter(
+        selection
+            .message
+            .iter()
+            .flat_map(|_| scene.lab().messages()),
+    );
+    cluster::insertion_sort_by_key(&mut messages, |message| message.id);
+    if let Some(at) = messages
+        .iter()
+        .position(|it| Some(it.id.0) == selection.message)
+    {
+        let message = message::spoken_label(scene.locale, scene.depth, &messages[at]);
+        let args = args![message, at = at + 1, all = messages.len()];
+        return Some(scene.fill(keys::SPOKEN_MESSAGE_SELECTED, args));
+    }
+    let node = selection.node.filter(|_| selection.is_user_selected)?;
+    Some(scene.fill(keys::SPOKEN_NODE_SELECTED, args![node = labels::node(node)]))
+}

@@ -1,0 +1,91 @@
+//! Tests the diagram's text for screen readers.
+use crate::action::{Time, View};
+use crate::store::Store;
+use crate::store::prefs::Depth;
+use crate::view_model::logs::{LogsVm, TableVm, logs};
+use expect_test::expect;
+
+fn diagram(store: &Store) -> LogsVm {
+    logs(store, store.view.sizes.logs)
+}
+
+fn lines(table: &TableVm) -> String {
+    let rows = std::iter::once(&table.columns).chain(&table.rows);
+    rows.map(|row| row.join(" | ") + "\n").collect()
+}
+
+#[test]
+fn the_start_page_is_described_in_the_terms_of_each_view() {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    expect![[r#"
+        Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
+        n1 | Leader | term 4, voted for n1 | Storage 1–6, unstable 7, committed 6, applied 6 |  | It is cut off from n3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry. Ready persist entry 7 send 1 MsgApp.
+        n2 | Follower | term 4, voted for n1 | Storage 1–6, unstable none, committed 6, applied 6 | n1’s Progress for n2: Replicate, Match (matchIndex) 6, Next (nextIndex) 8. 1 of at most 8 appends in flight. | It is cut off from n3.
+        n3 | Follower | term 2, has not voted | Storage 1–4, unstable none, committed 2, applied 2 | n1’s Progress for n3: Probe, Match (matchIndex) 0, Next (nextIndex) 6. Paused: the leader is waiting for the response to a probe. | It is cut off from n1, n2.
+    "#]].assert_eq(&lines(&diagram(&store).text.nodes));
+    store.reduce(View::Depth(Depth::Paper));
+    let text = diagram(&store).text;
+    expect![[r#"
+        Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
+        n1 | Leader | term 4, voted for n1 | commitIndex 6, lastApplied 6 |  | It is cut off from n3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry.
+        n2 | Follower | term 4, voted for n1 | commitIndex 6, lastApplied 6 | n1 has matchIndex 6 and nextIndex 8. | It is cut off from n3.
+        n3 | Follower | term 2, has not voted | commitIndex 2, lastApplied 2 | n1 has matchIndex 0 and nextIndex 6. | It is cut off from n1, n2. partitioned: n3.
+        index | n1 | n2 | n3
+        1 | term 1, no-op | term 1, no-op | term 1, no-op
+        2 | term 1, a=1 | term 1, a=1 | term 1, a=1
+        3 | term 3, no-op | term 3, no-op | term 2, no-op
+        4 | term 3, b=2 | term 3, b=2 | term 2, z=9
+        5 | term 3, c=3 | term 3, c=3 | none
+        6 | term 4, no-op | term 4, no-op | none
+        7 | term 4, x=1, only in memory | none | none
+    "#]].assert_eq(&(lines(&text.nodes) + &lines(&text.entries)));
+}
+
+#[test]
+fn every_fault_changes_the_summary_of_its_node() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "cluster nodes=5\nrun until leader\npause 1\nstall-disk 2 on\ncut 3->4\n",
+    );
+    let summaries = diagram(&store)
+        .lanes
+        .into_iter()
+        .map(|lane| lane.summary.clone() + "\n");
+    expect![[r#"
+        n1: Follower, term 1. Its process is paused. Its log is empty. Committed up to 0, applied up to 0.
+        n2: Follower, term 1. Its disk is stalled. Its log is empty. Committed up to 0, applied up to 0.
+        n3: Leader, term 1. It cannot send to n4. Its log covers indexes 1 to 1. Committed up to 0, applied up to 0.
+        n4: Follower, term 1. It cannot receive from n3. Its log is empty. Committed up to 0, applied up to 0.
+        n5: Follower, term 1. Its log is empty. Committed up to 0, applied up to 0.
+    "#]].assert_eq(&String::from_iter(summaries));
+}
+
+#[test]
+fn each_message_in_flight_is_listed_with_its_fields() {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    assert_eq!(diagram(&store).text.messages, [""; 0]);
+    while store.lab().messages().is_empty() {
+        store.reduce(Time::Step);
+    }
+    expect![[r#"
+        [
+            "MsgApp from n1 to n2, Term 4, Index 6, LogTerm 4, Entries [7], Commit 6",
+        ]
+    "#]].assert_debug_eq(&diagram(&store).text.messages);
+}
+
+#[test]
+fn the_rows_of_a_long_log_cover_each_index_once() {
+    let mut store = Store::fresh();
+    let proposals = "propose leader x=1\n".repeat(90);
+    store.open_script_text(&format!(
+        "cluster nodes=3\nrun until leader\n{proposals}run until quiet\n"
+    ));
+    let table = diagram(&store).text.entries.clone();
+    let indexes = table.rows.iter().flat_map(|row| {
+        let (first, last) = row[0].split_once('–').unwrap_or((&row[0], &row[0]));
+        first.parse().unwrap()..=last.parse().unwrap()
+    });
+    assert_eq!(Vec::<u64>::from_iter(indexes), Vec::from_iter(1..=91));
+    assert!(table.rows.len() < 40);
+}

@@ -1,0 +1,83 @@
+//! Writes the terms on the timeline's bands, so that they do not depend on colour.
+use super::LaneVm;
+use crate::view_model::style::{RoleStyle, proportional_width};
+
+/// The font size of a label, which is also its height.
+const FONT_SIZE: i32 = 12;
+/// The space before a label.
+const GAP: i32 = 4;
+
+/// A term, such as `t4`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TermLabelVm {
+    pub text: String,
+    pub left: i32,
+    right: i32,
+    /// The vertical centre.
+    pub y: i32,
+}
+
+/// Labels each lane's terms where they fit. The small timeline has room only for the leaders'.
+pub(super) fn labels(lanes: &[LaneVm], is_tall: bool) -> Vec<TermLabelVm> {
+    let mut labels: Vec<TermLabelVm> = Vec::new();
+    for lane in lanes {
+        let mut labelled_term = 0;
+        for band in lane
+            .bands
+            .iter()
+            .filter(|it| is_tall || it.role == RoleStyle::Leader)
+        {
+            let text = format!("t{}", band.term);
+            let width = proportional_width(&text, FONT_SIZE);
+            let mut left = band.left + GAP;
+            for other in labels
+                .iter()
+                .filter(|it| (it.y - lane.y).abs() < FONT_SIZE + GAP)
+            {
+                if left < other.right + GAP && other.left < left + width + GAP {
+                    left = other.right + GAP;
+                }
+            }
+            let right = left + width;
+            if band.term != labelled_term && right <= band.right {
+                labelled_term = band.term;
+                labels.push(TermLabelVm {
+                    text,
+                    left,
+                    right,
+                    y: lane.y,
+                });
+            }
+        }
+    }
+    labels
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{TimelineOptions, from_timeline};
+    use crate::store::Store;
+
+    #[test]
+    fn leaders_have_their_terms_and_the_sequence_diagram_has_every_nodes() {
+        let store = Store::with_scenario("two-leaders");
+        let texts = |tall, height| {
+            let options = TimelineOptions {
+                tall,
+                ..TimelineOptions::default()
+            };
+            let vm = from_timeline(
+                &store.run.timeline,
+                (4_000, height),
+                store.locale(),
+                options,
+            );
+            Vec::from_iter(vm.drawing.term_labels.iter().map(|it| it.text.clone()))
+        };
+        let mut leaders = texts(false, 76);
+        leaders.sort();
+        assert_eq!(leaders, ["t1", "t2"]);
+        let first_term = texts(true, 300).into_iter().filter(|text| text == "t1");
+        assert_eq!(first_term.count(), store.lab().nodes().len());
+    }
+}
