@@ -1,10 +1,13 @@
 //! Plays script files and reports their results, for all commands.
+mod translation;
+
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::initial_logs;
 use cluster::event::Violation;
 use script::{self, OpenOptions, Run, ScriptError};
 use std::path::Path;
+use story::i18n::Locale;
 use timeline::Timeline;
 
 /// The maximum number of steps played of an etcd test script or a trace.
@@ -19,13 +22,25 @@ pub(crate) fn play_file(file: &Path) -> Result<(Run, Option<ScriptError>), CliEr
 
 /// Like [`play_file`], but also returns the source text.
 pub(crate) fn read_and_play(file: &Path) -> Result<(String, Run, Option<ScriptError>), CliError> {
+    read_and_play_in(file, Locale::EN)
+}
+
+/// Like [`read_and_play`], but reports script errors in the language of `locale`.
+pub(crate) fn read_and_play_in(
+    file: &Path,
+    locale: Locale,
+) -> Result<(String, Run, Option<ScriptError>), CliError> {
+    let localize = |error| translation::localize(error, locale);
     let source = files::read_script(file)?;
     match script::play_until_error(&source, &OpenOptions::default()) {
         Ok((run, failure)) => {
             print_warnings(file, &source, &run);
-            Ok((source, run, failure))
+            Ok((source, run, failure.map(localize)))
         }
-        Err(errors) => Err(CliError::Failed(format_errors(file, &errors))),
+        Err(errors) => {
+            let errors: Vec<_> = errors.into_iter().map(localize).collect();
+            Err(CliError::Failed(format_errors(file, &errors)))
+        }
     }
 }
 

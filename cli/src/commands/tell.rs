@@ -2,7 +2,7 @@
 use crate::error::CliError;
 use crate::outcome::Outcome;
 use crate::output;
-use crate::script::{check_completed, play_file, play_to_end};
+use crate::script::{check_completed, play_to_end, read_and_play_in};
 use clap::Args;
 use std::path::PathBuf;
 use story::format::{Depth, time};
@@ -22,7 +22,7 @@ pub(crate) struct Options {
 /// Prints each notable report with its time and reasons. A routine report that repeats the previous
 /// line is skipped.
 pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError> {
-    let (run, failure) = play_file(&options.file)?;
+    let (_, run, failure) = read_and_play_in(&options.file, locale)?;
     let mut timeline = run.timeline;
     play_to_end(&mut timeline);
     let (end, mut last) = (timeline.position(), String::new());

@@ -125,6 +125,24 @@ fn every_invalid_line_of_a_scenario_is_reported() {
 }
 
 #[test]
+fn tell_reports_script_errors_in_its_language() {
+    let dir = TestDir::new("chinese-errors");
+    dir.write("a.raft", "cluster nodes=3\ncrush 1\nput 9 x=1\n");
+    assert_eq!(
+        dir.exits(1, "tell a.raft --language zh").err,
+        "a.raft:2:1: 未知命令 `crush`（是否想输入 `crash`？）\n\
+         a.raft:3:5: 预期：1 到 3 之间的节点；实际：`9`\n"
+    );
+    let english = dir.exits(1, "tell a.raft").err;
+    assert_like(&english, "a.raft:2:1: unknown command `crush`…");
+    dir.write("a.raft", "cluster clock=off\nexpect leader == 1\n");
+    assert_eq!(
+        dir.exits(1, "tell a.raft --language zh").err,
+        "a.raft:2: `leader == 1` 不成立：leader 为 0\n"
+    );
+}
+
+#[test]
 fn a_failed_expectation_is_reported_with_current_values() {
     let dir = TestDir::new("expectation");
     dir.write("a.raft", "cluster clock=off\nexpect leader == 1\n");
