@@ -183,6 +183,24 @@ fn every_page_and_image_in_docs_is_linked() {
     }
 }
 
+/// The Chinese tour has the labels of controls in bold, and quotes the narration in `「」`.
+#[test]
+fn the_chinese_tour_quotes_the_texts_of_the_app() {
+    let tour = include_str!("../../../docs/getting-started.zh.md");
+    let texts = include_str!("../../../text/i18n/locales/zh.json");
+    for label in tour.split("**").skip(1).step_by(2) {
+        let template = label.replace("n1", "%{node}").replace("n2", "%{node}");
+        assert!(texts.contains(&format!(": \"{template}\"")), "{label}");
+    }
+    for (quote, _) in tour.split('「').filter_map(|rest| rest.split_once('」')) {
+        // The narration inserts names and numbers, so only the words between them are compared.
+        let words = quote.split(|letter: char| letter.is_ascii() || !letter.is_alphabetic());
+        for word in words.flat_map(|words| words.split("条目")) {
+            assert!(texts.contains(word), "{word} in {quote}");
+        }
+    }
+}
+
 /// Comments, help texts and error messages refer to the manual by path.
 #[test]
 fn source_files_name_only_existing_pages() {
