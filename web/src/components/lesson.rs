@@ -53,6 +53,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         .and_then(|question| question.explanation.as_ref());
     // Leaving is not the main action while the goal is open or its link is waiting to be copied.
     let has_work_left = has_link || vm.goal.as_ref().is_some_and(|goal| goal.done.is_none());
+    let is_asking = vm.question.is_some() && explanation.is_none();
     let (at, count) = (vm.number, vm.card_count);
     let tick = |index: usize| match index + 1 {
         number if number < at => "is-done",
@@ -60,7 +61,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         _ => "",
     };
     html! {
-        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"))} data-name="lesson" aria-label={vm.lesson.clone()}>
+        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 if count > 0 {
                     <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
@@ -237,7 +238,7 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
         && vm.input_prompt.is_none()
         && vm.options.iter().all(|option| option.label.len() < 4);
     html! {
-        <div class={classes!("question", (!answered).then_some("is-open"), is_short.then_some("is-short"))} data-name="question">
+        <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
             if let Some(hint) = &vm.input_hint { <p class="note">{ hint.clone() }</p> }
             if !vm.states.is_empty() { { facts::states(&vm.states, props) } }
             if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {

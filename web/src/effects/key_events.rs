@@ -178,7 +178,7 @@ fn handle_key(
     if key.parse::<u8>().is_ok() && !is_browser_shortcut && !is_typed {
         // Outside presentation mode a digit answers the open question, so it must be meant for it.
         let find = |css| root.query_selector(css).ok().flatten();
-        let is_asking = find(".raftglass:not(.presenting) .question.is-open").is_some();
+        let is_asking = find(".raftglass:not(.presenting) .card.is-asking").is_some();
         let is_elsewhere = |it: &Element| matches!(it.closest("header, footer"), Ok(Some(bar)) if root.contains(Some(&bar)));
         if is_asking && target.as_ref().is_some_and(is_elsewhere) {
             return KeyOutcome::Unhandled;

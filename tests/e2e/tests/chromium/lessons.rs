@@ -165,6 +165,7 @@ async fn a_challenge_is_solved_by_keyboard_then_links_are_checked_and_progress_i
         .attr("[data-name=result-link]", "href")
         .await?
         .expect("the link has a URL");
+    let link = link.trim_start_matches(&app.site.url(""));
     assert!(link.starts_with("#r1.") && link.len() < 2_000, "{link}");
     app.keys("e").await?;
     app.until(|view| view.text_contains("library", "✓")).await?;
