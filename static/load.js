@@ -72,7 +72,7 @@ const start = async () => {
     timer = setTimeout(() => stalled.abort(new Error('the download stalled')), TIMEOUT);
   };
   restartTimer();
-  const [{ default: init, mount, needs, learn, setSolver, length }, response] = await Promise.all([
+  const [{ default: init, mount, needs, learn, setSolver, setPackager, length }, response] = await Promise.all([
     import(`${BASE}raftglass-web.js`),
     fetch(`${BASE}raftglass-web_bg.wasm`, { signal: stalled.signal }),
   ]);
@@ -93,20 +93,28 @@ const start = async () => {
   await init({ module_or_path: new Response(counted, { headers: { 'Content-Type': 'application/wasm' } }) });
   clearTimeout(timer);
   setSolver(checkLogs);
+  setPackager(downloadPackage);
   return { mount, needs, learn };
+};
+
+/** Loads and starts the module of the puzzle page. Unlike a response, bytes compile whichever type the server sends. */
+export const loadPuzzleModule = async () => {
+  const [module, response] = await Promise.all([import(`${BASE}raftglass-puzzle.js`), fetch(`${BASE}raftglass-puzzle_bg.wasm`)]);
+  await module.default({ module_or_path: await response.arrayBuffer() });
+  return module;
 };
 
 let solver;
 
 /** Resolves to the reason why Raft cannot produce a puzzle's logs, or to ''. The first call loads the puzzle page's module. */
 const checkLogs = async (logs, locale) => {
-  solver ??= import(`${BASE}raftglass-puzzle.js`).then(async (module) => {
-    await module.default();
-    return module;
-  });
+  solver ??= loadPuzzleModule();
   solver.catch(() => { solver = undefined; }); // allow another attempt
   return (await solver).checkLogs(logs, locale);
 };
+
+/** Starts the download of the SCORM package for an activity in JSON. The first call loads the code that builds it. */
+export const downloadPackage = async (activity) => (await import(`${BASE}scorm-package.js`)).download(JSON.parse(activity));
 
 /** When the service worker caches all files, in milliseconds after the start. Earlier, it would compete with the first steps. */
 const OFFLINE_AFTER = 10_000;
