@@ -31,7 +31,7 @@ impl FocusKeeper {
         let place = Place::default();
         let on_change = Closure::<dyn Fn()>::new({
             let (place, root) = (place.clone(), root.clone());
-            move || drop(restore(&place, &root))
+            move || restore(&place, &root).unwrap_or_default()
         });
         let observer = MutationObserver::new(on_change.as_ref().unchecked_ref()).ok()?;
         let options = MutationObserverInit::new();
