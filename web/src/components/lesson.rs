@@ -53,6 +53,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         .and_then(|question| question.explanation.as_ref());
     // Leaving is not the main action while the goal is open or its link is waiting to be copied.
     let has_work_left = has_link || vm.goal.as_ref().is_some_and(|goal| goal.done.is_none());
+    let is_asking = vm.question.is_some() && explanation.is_none();
     let (at, count) = (vm.number, vm.card_count);
     let tick = |index: usize| match index + 1 {
         number if number < at => "is-done",
@@ -60,7 +61,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         _ => "",
     };
     html! {
-        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"))} data-name="lesson" aria-label={vm.lesson.clone()}>
+        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 if count > 0 {
                     <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
@@ -85,7 +86,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                     { for vm.result_link.iter().map(|link| result_link(link, props)) }
                     if !score.wrong.is_empty() {
                         <p>{ props.text(keys::LESSON_REVIEW) }</p>
-                        <ul class="review">{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
+                        <ul class="review">{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }<span aria-hidden="true">{ " → " }</span>{ inline(link) }</li> }) }</ul>
                     }
                 }
                 if explanation.is_some() {
@@ -206,8 +207,12 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
             None => on_single_click(&props.dispatch, Study::Answer(given.clone())),
         });
         let prefix = match (answered, option.right) {
-            (true, true) => html! { <i class="is-right">{ "✓" }</i> },
-            (true, false) => html! { <i>{ vm.given_label.clone() }</i> },
+            (true, true) => {
+                html! { <><i class="is-right" aria-hidden="true">{ "✓" }</i><span class="hidden">{ props.text(keys::SPOKEN_RIGHT_ANSWER) }</span></> }
+            }
+            (true, false) => {
+                html! { <><i aria-hidden="true">{ vm.given_label.clone() }</i><span class="hidden">{ props.text(keys::SPOKEN_YOUR_ANSWER) }</span></> }
+            }
             (false, _) => {
                 html! { if let Some(digit) = option.digit { <kbd aria-hidden="true">{ digit }</kbd> } }
             }
@@ -217,7 +222,7 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
             .map(|letter| html! { <b class="letter">{ letter }</b> });
         html! {
             <button key={given.clone()} type="button" class={classes!("answer", answered.then_some("is-given"))} data-answer={given}
-                aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ prefix }{ for letter }{ option.label.clone() }</button>
+                aria-disabled={answered.then_some("true")} aria-pressed={vm.submit.is_some().then(|| option.selected.to_string())} {onclick}>{ prefix }{ for letter }{ option.label.clone() }</button>
         }
     };
     let type_answer = |event: InputEvent| Study::TypeAnswer(input_value(&event)).into();
@@ -237,10 +242,12 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
             if let Some(hint) = &vm.input_hint { <p class="note">{ hint.clone() }</p> }
             if !vm.states.is_empty() { { facts::states(&vm.states, props) } }
             if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {
-                <label class="setting-text"><span>{ prompt.clone() }</span>
-                    <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
+                <div class="answer-field">
+                    <label class="setting-text"><span>{ prompt.clone() }</span>
+                        <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
+                    </label>
                     <button type="button" class="button" data-name="send" {onclick}>{ props.locale.get(keys::LESSON_SEND) }</button>
-                </label>
+                </div>
             }
             if vm.submit.is_some() {
                 <p class="note">{ props.text(keys::LESSON_SELECT_ALL) }</p>
