@@ -5,6 +5,7 @@
 mod apt;
 mod browser;
 mod commands;
+mod compressible;
 mod dist;
 mod etcd;
 mod extras;
@@ -20,6 +21,7 @@ mod released_sources;
 mod report;
 mod scorm_files;
 mod serve;
+mod similar_order;
 mod single_file;
 mod suite;
 #[cfg(all(test, unix))]

@@ -12,10 +12,10 @@ use std::{
 use anyhow::{Context, Result, bail, ensure};
 use site_sources::{etcd_names, traced_functions};
 use walkdir::WalkDir;
-use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::{
+    compressible,
     process::{cargo, output, run},
     scorm_files,
 };
@@ -44,13 +44,13 @@ pub(crate) const APP: &str = "app";
 const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.js';\n";
 
 /// Compiler options that make a module compress better. The first three turn off optimizations that
-/// keep values in extra locals, which the browser's compiler redoes anyway. The last one keeps
-/// stack frames small, so that the same short offsets recur.
+/// keep values in extra locals, which the browser's compiler redoes anyway. The last one inlines
+/// no function that has a stack frame, so that the same short offsets recur.
 const SIZE_OPTIONS: [&str; 4] = [
     "-Cllvm-args=--disable-machine-licm",
     "-Cllvm-args=--disable-machine-cse",
     "-Cllvm-args=--disable-lsr",
-    "-Cllvm-args=--inline-max-stacksize=128",
+    "-Cllvm-args=--inline-max-stacksize=1",
 ];
 
 /// A cargo profile.
@@ -170,7 +170,9 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
     let mut text = fs::read_to_string(&script)?;
     // Rewriting an unoptimized module takes seconds, and its size does not matter.
     if profile == Profile::Page {
-        text = shorten_imports(&module, text)?;
+        let rewritten;
+        (rewritten, text) = compressible::rewrite(&fs::read(&module)?, text)?;
+        fs::write(&module, rewritten)?;
     }
     // The progress bar needs the length, which a compressed response does not contain.
     let length = fs::metadata(module)?.len();
@@ -178,20 +180,6 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
         script,
         format!("{text}export const length = {length};\n"),
     )?)
-}
-
-/// Rewrites the file `module` with short import names, and returns `script` with the new names.
-/// Each original name has 16 random digits, which do not compress and appear in both files.
-fn shorten_imports(module: &Path, mut script: String) -> Result<String> {
-    let mut wasm = Module::from_file(module)?;
-    for (number, import) in wasm.imports.iter_mut().enumerate() {
-        let short = format!("i{number}");
-        script = script.replace(&import.name, &short);
-        script = script.replace(&import.module, "i");
-        (import.name, import.module) = (short, "i".to_owned());
-    }
-    wasm.emit_wasm_file(module)?;
-    Ok(script)
 }
 
 /// Copies the static files, lessons, challenges, scenarios, translations and example logs into the
