@@ -24,33 +24,31 @@ fn main() {
     let texts: Texts = serde_json::from_str(&json)
         .unwrap_or_else(|error| panic!("cannot parse {ENGLISH_LOCALE}: {error}"));
     let out_dir = env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR");
-    let code = key_constants(&texts) + &removed_constants() + &sentence_enum(&texts);
+    let code = key_constants(&texts) + &sentence_enum(&texts);
     fs::write(Path::new(&out_dir).join("keys.rs"), code).expect("OUT_DIR is writable");
 }
 
-/// Returns the source code of the list of keys, and of one constant per key.
+/// Returns the source code of the list of keys, and of one constant per key. A removed key has a
+/// deprecated constant, so that programs that name it still compile.
 fn key_constants(texts: &Texts) -> String {
     let (mut code, mut list) = (String::new(), String::new());
-    for (key, text) in texts {
-        let (doc, name) = (doc_attribute(text), constant_name(key));
-        let (start, length) = (list.len(), key.len());
-        code += &format!("{doc}\npub const {name}: Key = Key::in_list({start}, {length});\n");
+    let mut add = |key: &str, attributes: &str| {
+        let (name, start) = (constant_name(key), list.len());
+        code += &format!("{attributes}\npub const {name}: Key = Key {{ start: {start} }};\n");
         list += &format!("{key} ");
-    }
-    code + &format!("const LIST: &str = {list:?};\n")
-}
-
-/// Returns the source code of a deprecated constant for each removed key, so that programs that
-/// name it still compile.
-fn removed_constants() -> String {
-    let constant = |key| {
-        let attributes = "#[doc(hidden)]\n#[deprecated(note = \"its text was removed\")]";
-        format!(
-            "{attributes}\npub const {}: Key = Key({key:?});\n",
-            constant_name(key)
-        )
+        list.len()
     };
-    REMOVED_KEYS.lines().map(constant).collect()
+    let mut removed_start = 0;
+    for (key, text) in texts {
+        removed_start = add(key, &doc_attribute(text));
+    }
+    for key in REMOVED_KEYS.lines() {
+        add(
+            key,
+            "#[doc(hidden)]\n#[deprecated(note = \"its text was removed\")]",
+        );
+    }
+    code + &format!("const LIST: &str = {list:?};\nconst REMOVED_START: usize = {removed_start};\n")
 }
 
 /// Returns the source code of the `Sentence` enum and its methods.

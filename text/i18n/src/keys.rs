@@ -3,26 +3,37 @@
 //! A constant's name is its key in upper case, with `_` for every character that is not a letter or
 //! a digit: `app.name` is [`APP_NAME`].
 
+use std::fmt;
+
 /// The key of a text in the locale files. Every value is one of the constants in this module, so
 /// its English text exists unless the constant is deprecated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Key(&'static str);
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Key {
+    /// The offset of the name in `LIST`. It takes less code to pass around than the name.
+    start: u32,
+}
 
 impl Key {
     /// Returns the key as it is spelled in the locale files, such as `app.name`.
     pub const fn as_str(self) -> &'static str {
-        self.0
-    }
-
-    /// Returns a part of `LIST`, so that a program contains each key only once.
-    const fn in_list(start: usize, length: usize) -> Self {
-        Self(LIST.split_at(start).1.split_at(length).0)
+        let (_, rest) = LIST.split_at(self.start as usize);
+        let mut length = 0;
+        while rest.as_bytes()[length] != b' ' {
+            length += 1;
+        }
+        rest.split_at(length).0
     }
 }
 
-/// Iterates over all keys in sorted order.
+impl fmt::Debug for Key {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_tuple("Key").field(&self.as_str()).finish()
+    }
+}
+
+/// Iterates over all keys that have a text, in sorted order.
 pub(crate) fn all() -> impl Iterator<Item = &'static str> {
-    LIST.split_terminator(' ')
+    LIST[..REMOVED_START].split_terminator(' ')
 }
 
 include!(concat!(env!("OUT_DIR"), "/keys.rs"));
