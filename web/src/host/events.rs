@@ -214,10 +214,10 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
     }
     let same_lesson = before.lesson == now.lesson;
     if let Some(lesson) = &store.study.lesson {
-        let answered = |card: &str| before.answers.get(card).filter(|_| same_lesson);
-        let new = lesson
-            .answers()
-            .filter(|answer| answered(answer.card).is_none_or(|old| old != answer.given));
+        // The answers with which a lesson opens were given earlier.
+        let new = lesson.answers().filter(|answer| {
+            same_lesson && (before.answers.get(answer.card)).is_none_or(|old| old != answer.given)
+        });
         events.extend(new.map(|answer| HostEvent::Answer {
             lesson: lesson.id.clone(),
             card: answer.card.to_owned(),
@@ -284,7 +284,9 @@ fn error_code(kind: NoticeKind) -> Option<&'static str> {
 mod tests {
     use super::*;
     use course::link::Link;
-    use model::action::{Action, FileError, FileErrorKind, Run, Select, Study, Time, View};
+    use model::action::{
+        Action, Direction, FileError, FileErrorKind, Run, Select, Study, Time, View,
+    };
     use model::store::fixture::lesson_files;
     use model::store::lesson::LessonFiles;
 
@@ -333,6 +335,22 @@ mod tests {
             };
             assert_eq!((right, revealed), (true, expected));
         }
+    }
+
+    #[test]
+    fn the_answers_of_a_resumed_lesson_are_not_reported_again() {
+        let start = || Study::Start(Box::new(lesson_files("exam-heart")));
+        let mut store = Store::fresh();
+        store.reduce(start());
+        while ReportedState::from_store(&store).answers.is_empty() {
+            store.reduce(Study::TurnCard(Direction::Next));
+            store.reduce(Study::ShowSolution);
+        }
+        let state = store.activity_result().expect("an exam has a result").state;
+        let mut resumed = Store::with_options(&[("lesson", "exam-heart"), ("state", &state)]);
+        let events = reduce(&mut resumed, start());
+        assert_eq!(ReportedState::from_store(&resumed).answers.len(), 1);
+        assert!(events.iter().all(|it| it.name() != "answer"), "{events:?}");
     }
 
     #[test]
