@@ -66,7 +66,7 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
     };
     let iframe = format!(
         "<iframe title=\"Raftglass: {}\" src=\"{base}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
-         width=\"100%\" height=\"480\"></iframe>",
+         width=\"100%\" height=\"640\"></iframe>",
         html::escape(&title),
         html::escape(&relative_url)
     );
