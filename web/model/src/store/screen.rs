@@ -40,6 +40,11 @@ pub struct Screen<'a> {
 }
 
 impl<'a> Screen<'a> {
+    /// Returns whether the user has turned off the single-character shortcuts.
+    pub(crate) fn ignores_characters(&self) -> bool {
+        self.view.prefs.ignores_characters
+    }
+
     /// Returns whether the user may send inputs to the simulator.
     pub fn accepts_input(&self) -> bool {
         self.run.lab().is_interactive() && !self.view.embed.readonly && self.run.practice.is_none()

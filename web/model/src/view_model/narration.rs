@@ -86,6 +86,9 @@ pub fn narration(
         .filter(|sentence| !is_running || !starts_time(*sentence))
         .filter(|_| !(description.suggests_step && playback.is_playing_on()));
     let mut next = next.map(render).unwrap_or_default();
+    if screen.ignores_characters() && next.iter().any(is_character_key) {
+        next.clear();
+    }
     if let Some(note) = selection_note(scene, selection, &description, &next) {
         next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
     }
@@ -138,6 +141,10 @@ pub fn narration(
         next_input_note: next_input.map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
     }
+}
+
+fn is_character_key(segment: &Segment) -> bool {
+    matches!(segment, Segment::Key(key) if key.len() == 1)
 }
 
 /// Returns the first node that a headline emphasizes.
