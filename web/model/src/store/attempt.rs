@@ -224,7 +224,7 @@ impl Store {
         (self.view.notices).show_offer(keys::NOTICE_GOES_ON, args, first);
     }
 
-    /// Shows the first card. A lesson on its own begins a new attempt, but a path keeps its answers.
+    /// Shows the first card. A lesson on its own begins a new attempt. A path keeps its answers.
     pub(super) fn restart_lesson(&mut self) -> bool {
         let attempt = self.study.current_attempt();
         let has_answers = attempt.is_some_and(|it| !it.answers().is_empty());

@@ -227,14 +227,14 @@ pub(super) fn filter(word: &str) -> String {
     let inside = word.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
     match inside.map(str::parse::<u64>) {
         Some(Ok(index)) => format!("[{index}..{index}]"),
-        _ => word.to_lowercase().replace(['–', '-'], ".."),
+        _ => word.to_ascii_lowercase().replace(['–', '-'], ".."),
     }
 }
 
 /// Returns whether the text of a call, such as `n3 Step(MsgApp …)`, contains all words.
 fn passes(filters: &[String], call: &Call) -> bool {
     filters.is_empty() || {
-        let text = format!("n{} {}", call.node, text::signature(call)).to_lowercase();
+        let text = format!("n{} {}", call.node, text::signature(call)).to_ascii_lowercase();
         filters
             .iter()
             .all(|word| match word.strip_prefix('n').map(str::parse::<u64>) {

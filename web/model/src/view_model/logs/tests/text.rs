@@ -71,7 +71,8 @@ fn each_message_in_flight_is_listed_with_its_fields() {
         [
             "MsgApp from n1 to n2, Term 4, Index 6, LogTerm 4, Entries [7], Commit 6",
         ]
-    "#]].assert_debug_eq(&diagram(&store).text.messages);
+    "#]]
+    .assert_debug_eq(&diagram(&store).text.messages);
 }
 
 #[test]
