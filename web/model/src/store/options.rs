@@ -164,14 +164,7 @@ impl Options {
         let invalid_choice =
             |fallback: &str, known: &str| invalid_choice(name, value, fallback, known);
         match name {
-            "nodes" => {
-                let nodes = value
-                    .parse()
-                    .ok()
-                    .filter(|nodes| NODE_COUNTS.contains(nodes));
-                let fallback = DEFAULT_NODES.to_string();
-                self.nodes = nodes.ok_or_else(|| invalid(keys::OPTION_NODES, &fallback))?;
-            }
+            "nodes" => self.nodes = parse_nodes(value)?,
             "seed" => {
                 let fallback = DEFAULT_SEED.to_string();
                 self.seed = value
@@ -311,6 +304,17 @@ impl Options {
             ..stored
         }
     }
+}
+
+fn parse_nodes(value: &str) -> Result<u64, NoticeText> {
+    let nodes = value
+        .parse()
+        .ok()
+        .filter(|nodes| NODE_COUNTS.contains(nodes));
+    nodes.ok_or_else(|| {
+        let args = notice_args("nodes", value, &DEFAULT_NODES.to_string());
+        option_error(keys::OPTION_NODES, args)
+    })
 }
 
 /// Returns the value of the `path` option if every step of it names a lesson or a URL.

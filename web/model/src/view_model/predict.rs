@@ -77,9 +77,12 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
             ..vm
         };
     };
-    let verdict = reply.given().map(|given| match question.is_right(given) {
-        true => scene.text(keys::LESSON_RIGHT),
-        false => scene.text(keys::LESSON_NOT_SO),
+    let verdict = reply.given().map(|given| {
+        if question.is_right(given) {
+            scene.text(keys::LESSON_RIGHT)
+        } else {
+            scene.text(keys::LESSON_NOT_SO)
+        }
     });
     let repeated_title = Block::Paragraph(vec![Inline::Text(vm.title.clone())]);
     CardVm {

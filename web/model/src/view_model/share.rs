@@ -101,9 +101,12 @@ pub fn share(store: &Store) -> ShareVm {
     let lesson = store.study.lesson.as_ref();
     let is_activity = store.view.has_packager && store.screen().is_studying();
     let has_package = is_activity && package(store).is_some();
-    let package_note = is_activity.then(|| match has_package {
-        true => store.text(keys::SHARE_PACKAGE_HELP),
-        false => store.text(keys::SHARE_NO_PACKAGE),
+    let package_note = is_activity.then(|| {
+        if has_package {
+            store.text(keys::SHARE_PACKAGE_HELP)
+        } else {
+            store.text(keys::SHARE_NO_PACKAGE)
+        }
     });
     let Some(texts) = snippets(store) else {
         return ShareVm {

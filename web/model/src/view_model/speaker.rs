@@ -77,9 +77,10 @@ pub fn speaker(scene: Scene, study: &StudyState) -> SpeakerVm {
         next_title: scene.text(keys::PRESENT_NEXT),
         next: upcoming(scene, study),
         clock_title: scene.text(keys::PRESENT_CLOCK),
-        buttons: match study.lesson.is_some() || scene.run.card.is_some() {
-            true => LESSON_BUTTONS,
-            false => BUTTONS,
+        buttons: if study.lesson.is_some() || scene.run.card.is_some() {
+            LESSON_BUTTONS
+        } else {
+            BUTTONS
         }
         .map(|(name, key)| (name, scene.text(key)))
         .to_vec(),

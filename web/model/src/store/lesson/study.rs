@@ -287,14 +287,7 @@ impl Store {
         files: &LessonFiles,
         unusable_seed: Option<u64>,
     ) -> Result<(), String> {
-        let mut texts = LiteMap::new_vec();
-        let mut errors = Vec::new();
-        for (tag, source) in &files.texts {
-            match lesson::read(&format!("{tag}.md"), source) {
-                Ok(text) => drop(texts.insert(tag.clone(), Rc::new(text))),
-                Err(problems) => errors.extend(problems.iter().map(ToString::to_string)),
-            }
-        }
+        let (texts, mut errors) = read_texts(files);
         let solution = match lesson::run(&files.script) {
             Ok(solution) if errors.is_empty() => solution,
             result => {
@@ -369,6 +362,18 @@ impl Store {
         self.begin_attempt();
         Ok(())
     }
+}
+
+/// Returns the valid texts by language tag, and the problems of the others.
+fn read_texts(files: &LessonFiles) -> (LiteMap<String, Rc<lesson::Text>>, Vec<String>) {
+    let (mut texts, mut errors) = (LiteMap::new_vec(), Vec::new());
+    for (tag, source) in &files.texts {
+        match lesson::read(&format!("{tag}.md"), source) {
+            Ok(text) => drop(texts.insert(tag.clone(), Rc::new(text))),
+            Err(problems) => errors.extend(problems.iter().map(ToString::to_string)),
+        }
+    }
+    (texts, errors)
 }
 
 impl StudyState {

@@ -141,9 +141,12 @@ fn markers(context: &DiagramContext, node: &NodeView) -> String {
     }
     if context.is_etcd_view() {
         let storage = context.storage(node);
-        let range = |first, last| match first <= last {
-            true => labels::range((first, last)),
-            false => context.text(keys::PREDICT_NONE),
+        let range = |first, last| {
+            if first <= last {
+                labels::range((first, last))
+            } else {
+                context.text(keys::PREDICT_NONE)
+            }
         };
         parts.push(format!("Storage {}", range(storage.first, storage.last)));
         parts.push(format!("unstable {}", range(log.unstable_offset, log.last)));
@@ -170,9 +173,10 @@ fn leaders_view(context: &DiagramContext, node: &NodeView) -> String {
             matched = progress.matched,
             next = progress.next
         ];
-        Some(match context.is_etcd_view() {
-            true => progress::progress_text(context, leader, progress),
-            false => context.fill(keys::SPOKEN_PAPER_PROGRESS, args),
+        Some(if context.is_etcd_view() {
+            progress::progress_text(context, leader, progress)
+        } else {
+            context.fill(keys::SPOKEN_PAPER_PROGRESS, args)
         })
     });
     texts.collect::<Vec<_>>().join(" ")

@@ -407,7 +407,7 @@ fn a_membership_change_is_rejected_while_another_is_pending() {
 #[test]
 fn no_suggestion_names_a_shortcut_that_is_turned_off() {
     let mut store = store(&[]);
-    store.reduce(Input::Node(NodeInput::Crash { node: 2 }));
+    store.reduce(Input::Node(2, NodeInput::Crash));
     assert!(sentences(&store).ends_with("to restart n2."));
     store.reduce(crate::action::View::ToggleCharacterKeys);
     assert!(!sentences(&store).contains("Press"));
