@@ -128,9 +128,14 @@ export const show = (container, files) => {
     const box = template.content.firstChild;
     for (const name of ['class', 'data-theme']) box.setAttribute(name, root.getAttribute(name));
     const wasStart = root.querySelector('.logs-start');
+    const hadFocus = root.contains(document.activeElement);
+    box.tabIndex = -1;
     patch(root, box);
     // The elements are reused, so the result would inherit the scroll position of the start screen.
     if (wasStart && !root.querySelector('.logs-start')) for (const element of [root, ...root.children]) element.scrollTop = 0;
+    // The focused control may be gone, or may have been reused as a different one.
+    const isReplaced = Boolean(wasStart) !== Boolean(root.querySelector('.logs-start'));
+    if (hadFocus && (isReplaced || !root.contains(document.activeElement))) root.focus({ preventScroll: true });
     if (!root.isConnected) {
       container.replaceChildren(root);
       act('letter', parseFloat(getComputedStyle(root).fontSize));

@@ -8,14 +8,28 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
 
-/// Focuses an element without scrolling, because scrolling could also move the host page. The
-/// exception is a window so small that the whole app scrolls, and the focus would be out of sight.
+/// Focuses an element without the browser's scrolling, which could also move the host page. In a
+/// window so small that the whole app scrolls, the app scrolls to the start of the element.
 pub(crate) fn focus_without_scrolling(element: &Element) {
     let options = FocusOptions::new();
-    options.set_prevent_scroll(closest(element, ".reflows").is_none());
+    options.set_prevent_scroll(true);
     let _ = element
         .unchecked_ref::<HtmlElement>()
         .focus_with_options(&options);
+    if let Some(app) = closest(element, ".reflows") {
+        reveal_in(&app, element);
+    }
+}
+
+/// Scrolls `pane` by as little as shows `element`, or its start if it does not fit.
+pub(super) fn reveal_in(pane: &Element, element: &Element) {
+    let (outer, inner) = (
+        pane.get_bounding_client_rect(),
+        element.get_bounding_client_rect(),
+    );
+    let below = inner.bottom() - outer.bottom();
+    let distance = below.max(0.0).min(inner.top() - outer.top());
+    pane.set_scroll_top(pane.scroll_top() + distance.round() as i32);
 }
 
 /// Returns whether nothing has the focus in the document of `element`, or in its shadow root.

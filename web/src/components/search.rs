@@ -2,14 +2,14 @@
 
 use super::button::on_click;
 use super::calls::{stand_in_tag, use_id_prefix};
-use super::focus::focus_without_scrolling;
+use super::focus::{focus_without_scrolling, reveal_in};
 use super::handlers::{filter_map_event, input_value};
 use super::load_texts::LoadTexts;
 use super::props::Props;
 use model::action::{Code, Table};
 use model::i18n::keys;
 use model::view_model::search::{NameVm, ResultVm, SearchVm};
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// Renders the search. It is open while its field has the focus.
@@ -20,6 +20,11 @@ pub(crate) fn Search(props: &Props<SearchVm>) -> Html {
     use_effect_with(vm.is_open, {
         let field = field.clone();
         move |is_open| sync_focus(&field, *is_open).unwrap_or_default()
+    });
+    let list = use_node_ref();
+    use_effect({
+        let list = list.clone();
+        move || reveal_selected(&list).unwrap_or_default()
     });
     let onkeydown = filter_map_event(dispatch, {
         let vm = props.vm.clone();
@@ -55,7 +60,7 @@ pub(crate) fn Search(props: &Props<SearchVm>) -> Html {
                 // Pressing the mouse button would move the focus, which closes the list.
                 <div class="search__results" data-name="search-results" onmousedown={|event: MouseEvent| event.prevent_default()}>
                     if let Some(note) = &vm.note { <p class="note" role="status">{ note.clone() }</p> }
-                    <div id={id.clone()} role="listbox" aria-label={label}>{ for vm.names.iter().map(|it| name(props, it, &id)) }</div>
+                    <div ref={list} id={id.clone()} role="listbox" aria-label={label}>{ for vm.names.iter().map(|it| name(props, it, &id)) }</div>
                 </div>
             }
         </div>
@@ -72,6 +77,13 @@ fn sync_focus(field: &NodeRef, is_open: bool) -> Option<()> {
         let app = field.closest(".raftglass").ok()??;
         focus_without_scrolling(&app.query_selector(".source__lines").ok()??);
     }
+    Some(())
+}
+
+/// Scrolls to the selected result. The browser does not, because the focus stays in the field.
+fn reveal_selected(list: &NodeRef) -> Option<()> {
+    let list: Element = list.cast()?;
+    reveal_in(&list, &list.query_selector("[aria-selected=true]").ok()??);
     Some(())
 }
 
