@@ -5,12 +5,12 @@ const text = (element) => element?.textContent.trim() ?? '';
 const inks = { 'cell--unstable': 'Unstable', 'cell--written': 'Written', 'cell--stored': 'Stored' };
 const inkOf = (cell) => inks[Object.keys(inks).find((name) => cell.classList.contains(name))];
 const number = (words, what) => Number(new RegExp(`${what} (\\d+)`).exec(words)?.[1] ?? 0);
-const rows = [...root.querySelectorAll('.logs table tbody tr')].map(text);
+const rows = [...root.querySelectorAll('.lane__head')].map(text);
 const lanes = [...root.querySelectorAll('.lane')].map((lane, at) => ({
   role: text(lane.querySelector('.lane__role')),
   selected: lane.classList.contains('is-selected'),
   entries: [...lane.querySelectorAll('.cell')].map((cell) => [text(cell.querySelector('.cell__text')), inkOf(cell)]),
-  committed: number(rows[at], 'committed up to'),
+  committed: number(rows[at], 'Committed up to'),
   applied: number(rows[at], 'applied up to'),
 }));
 const named = [...root.querySelectorAll('[data-name]')].filter((part) => part.checkVisibility());

@@ -34,7 +34,7 @@ async fn stall_scheduler(app: &App) -> Result {
 
 #[tokio::test]
 async fn a_clicker_steps_through_lessons() -> Result {
-    let app = App::open(Size::PROJECTOR, "?lesson=01").await?;
+    let app = App::open(Size::PROJECTOR, "?lesson=01&present").await?;
     app.until(shows_card(1)).await?;
     app.keys("PageDown PageDown PageDown").await?;
     app.until(|view| shows_card(4)(view) && view.has("question"))
@@ -48,7 +48,9 @@ async fn a_clicker_steps_through_lessons() -> Result {
     app.until(shows_card(3)).await?;
     app.keys_until("PageDown", shows_card(10)).await?;
     app.keys("PageDown").await?;
-    app.until(|view| view.text_contains("name", "Leader election") && shows_card(1)(view))
+    app.until(shows_card(1)).await?;
+    app.page
+        .until("document.title.startsWith('Leader election')")
         .await?;
     app.keys("PageUp").await?;
     app.until(shows_card(10)).await?;
