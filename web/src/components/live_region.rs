@@ -11,10 +11,12 @@ pub(crate) struct Props {
 /// Renders the latest news. It stays until there is more, so that nothing is read twice.
 #[component]
 pub(crate) fn LiveRegion(props: &Props) -> Html {
-    let state = use_mut_ref(|| (Announcer::default(), String::new()));
-    let (announcer, text) = &mut *state.borrow_mut();
+    let state = use_mut_ref(|| (Announcer::default(), String::new(), 0_usize));
+    let (announcer, text, count) = &mut *state.borrow_mut();
     if let Some(news) = announcer.news(&props.topics) {
         *text = news;
+        *count += 1;
     }
-    html! { <p class="hidden" role="status" aria-live="polite" data-name="live">{ text.clone() }</p> }
+    // The key makes a new element, so that the same feedback on the next question is read too.
+    html! { <p class="hidden" role="status" aria-live="polite" data-name="live"><span key={*count}>{ text.clone() }</span></p> }
 }

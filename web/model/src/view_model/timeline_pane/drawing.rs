@@ -68,13 +68,18 @@ pub(super) fn draw(
     let bottom = axis.overview_top.map_or(height, |top| top - OVERVIEW_GAP);
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
     let (flights, omission_note) = visible_messages(chronicle, axis, locale, options);
-    let (messages, targets) = message_lines(&flights, axis, &rows, options.depth);
+    let (messages, mut targets) = message_lines(&flights, axis, &rows, options.depth);
     let lanes = Vec::from_iter((0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows)));
+    let term_labels = super::terms::labels(&lanes, options.tall);
+    for target in &mut targets {
+        let is_clear = |label: &_| !term_labels.iter().any(|term| term.overlaps(label));
+        target.label = target.label.filter(is_clear);
+    }
     let client = rows.client_lane;
     DrawingVm {
         width,
         height,
-        term_labels: super::terms::labels(&lanes, options.tall),
+        term_labels,
         lanes,
         messages,
         message_labels: targets.iter().filter_map(|target| target.label).collect(),

@@ -1,11 +1,14 @@
 //! Writes the terms on the timeline's bands, so that they do not depend on colour.
-use super::LaneVm;
+use super::drawing::{LABEL_HEIGHT, label_right};
+use super::{LaneVm, MessageLabelVm};
 use crate::view_model::style::{RoleStyle, proportional_width};
 
 /// The font size of a label, which is also its height.
 const FONT_SIZE: i32 = 12;
 /// The space before a label.
 const GAP: i32 = 4;
+/// How far above its lane a label is in the sequence diagram, to be clear of the fault markers.
+const RAISE: i32 = 12;
 
 /// A term, such as `t4`.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,10 +20,21 @@ pub struct TermLabelVm {
     pub y: i32,
 }
 
+impl TermLabelVm {
+    /// Returns whether this label and that of a message would overlap.
+    pub(super) fn overlaps(&self, message: &MessageLabelVm) -> bool {
+        let middle = message.y - LABEL_HEIGHT / 2;
+        (middle - self.y).abs() <= FONT_SIZE + GAP / 2
+            && message.x < self.right + GAP
+            && self.left < label_right(message)
+    }
+}
+
 /// Labels each lane's terms where they fit. The small timeline has room only for the leaders'.
 pub(super) fn labels(lanes: &[LaneVm], is_tall: bool) -> Vec<TermLabelVm> {
     let mut labels: Vec<TermLabelVm> = Vec::new();
     for lane in lanes {
+        let y = if is_tall { lane.y - RAISE } else { lane.y };
         let mut labelled_term = 0;
         for band in lane
             .bands
@@ -32,7 +46,7 @@ pub(super) fn labels(lanes: &[LaneVm], is_tall: bool) -> Vec<TermLabelVm> {
             let mut left = band.left + GAP;
             for other in labels
                 .iter()
-                .filter(|it| (it.y - lane.y).abs() < FONT_SIZE + GAP)
+                .filter(|it| (it.y - y).abs() < FONT_SIZE + GAP)
             {
                 if left < other.right + GAP && other.left < left + width + GAP {
                     left = other.right + GAP;
@@ -45,7 +59,7 @@ pub(super) fn labels(lanes: &[LaneVm], is_tall: bool) -> Vec<TermLabelVm> {
                     text,
                     left,
                     right,
-                    y: lane.y,
+                    y,
                 });
             }
         }
