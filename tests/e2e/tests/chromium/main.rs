@@ -1,4 +1,5 @@
 //! Tests the built web app in Chromium.
+mod accessibility;
 mod app;
 mod bad_input;
 mod calls;
@@ -28,6 +29,7 @@ mod puzzle;
 mod rejection;
 mod saved_work;
 mod scorm;
+mod screen_reader;
 mod share;
 mod side_panel;
 mod smoke;
