@@ -17,17 +17,18 @@ pub(crate) fn focus_without_scrolling(element: &Element) {
         .unchecked_ref::<HtmlElement>()
         .focus_with_options(&options);
     if let Some(app) = closest(element, ".reflows") {
-        reveal_in(&app, element);
+        reveal_in(&app, element, REVEALED_HEIGHT / 2.0);
     }
 }
 
-/// Scrolls `pane` by as little as shows `element`, or its start if it does not fit.
-pub(super) fn reveal_in(pane: &Element, element: &Element) {
+/// Scrolls `pane` by as little as shows `element` and `extra` pixels after it. If that does not
+/// fit, it shows the start of the element.
+pub(super) fn reveal_in(pane: &Element, element: &Element, extra: f64) {
     let (outer, inner) = (
         pane.get_bounding_client_rect(),
         element.get_bounding_client_rect(),
     );
-    let below = inner.bottom() - outer.bottom();
+    let below = inner.bottom() + extra - outer.bottom();
     let distance = below.max(0.0).min(inner.top() - outer.top());
     pane.set_scroll_top(pane.scroll_top() + distance.round() as i32);
 }

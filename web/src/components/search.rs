@@ -83,7 +83,8 @@ fn sync_focus(field: &NodeRef, is_open: bool) -> Option<()> {
 /// Scrolls to the selected result. The browser does not, because the focus stays in the field.
 fn reveal_selected(list: &NodeRef) -> Option<()> {
     let list: Element = list.cast()?;
-    reveal_in(&list, &list.query_selector("[aria-selected=true]").ok()??);
+    let selected = list.query_selector("[aria-selected=true]").ok()??;
+    reveal_in(&list, &selected, 0.0);
     Some(())
 }
 

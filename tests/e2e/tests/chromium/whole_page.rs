@@ -187,7 +187,7 @@ async fn space_plays_after_a_click_and_enter_leaves_a_field() -> Result {
     app.keys("Enter").await?;
     assert_eq!(
         app.page.focused().await?,
-        r#"body """#,
+        r#"label "Seed""#,
         "Enter leaves the field"
     );
     app.finish().await

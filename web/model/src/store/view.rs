@@ -27,6 +27,9 @@ const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
 /// The minimum height at which the header and the playback bar leave room between them.
 const MIN_FIXED_HEIGHT: f64 = 330.0;
 
+/// The minimum width at which the header and the playback bar need no extra rows.
+const MIN_FIXED_WIDTH: f64 = 340.0;
+
 /// How much wider text is in large type.
 const LARGE_TYPE_SCALE: f64 = 1.18;
 
@@ -137,7 +140,7 @@ impl ViewState {
             // An embed with few panes is low on purpose.
             return page.height < MIN_FIXED_HEIGHT && self.embed.panes.is_empty();
         }
-        is_cramped || page.height < MIN_FIXED_HEIGHT
+        is_cramped || page.height < MIN_FIXED_HEIGHT || page.width < MIN_FIXED_WIDTH
     }
 
     /// Returns whether the window is too short for anything above or below the logs and the text.

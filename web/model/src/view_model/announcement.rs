@@ -41,7 +41,9 @@ impl Announcer {
                 news.push(text.as_str());
             }
         }
-        self.recent.truncate(MEMORY);
+        // Each playback starts afresh, so that it can end with the same sentence as the last one.
+        let kept = if topics.is_playing { MEMORY } else { 0 };
+        self.recent.truncate(kept);
         (!news.is_empty()).then(|| news.join(" "))
     }
 }
