@@ -168,7 +168,7 @@ async fn the_output_of_a_script_is_compared_with_the_recorded_one() {
 
 #[tokio::test]
 async fn the_shortcuts_panel_has_a_row_for_every_binding() {
-    let html = markup((), super::shortcuts::panel).await;
+    let html = markup(true, super::shortcuts::panel).await;
     assert_eq!(
         html.matches("class=\"key-row\"").count(),
         bindings().count()

@@ -153,7 +153,6 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
     if let Some(DroppedFile { file, .. }) = files.iter().find(is_wal) {
         return Err(file_error(FileErrorKind::EtcdWal, file));
     }
-    let name = |path: &str| path.rsplit('/').next().unwrap_or(path).to_owned();
     for kind in [Kind::Lesson, Kind::Challenge] {
         let mut scripts = files
             .iter()
@@ -195,6 +194,16 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
     {
         return Err(file_error(FileErrorKind::DoubleExtension, file));
     }
+    read_script(files).await
+}
+
+/// Returns the last part of a path.
+fn name(path: &str) -> String {
+    path.rsplit('/').next().unwrap_or(path).to_owned()
+}
+
+/// Merges the traces among `files`, or else returns the file that is most likely a script.
+async fn read_script(files: Vec<DroppedFile>) -> Result<Opened, FileError> {
     let mut opened: Option<(String, String)> = None;
     let mut is_all = true;
     let mut last_error = FileError {
