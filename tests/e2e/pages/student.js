@@ -73,6 +73,7 @@ export class Student {
       await this.click('[data-name=solution]');
     } else if (field) {
       field.value = given ?? '1';
+      field.dispatchEvent(new InputEvent('input', { bubbles: true, composed: true }));
       field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, composed: true }));
     } else if (given && this.find('send')) {
       for (const node of given.split(',')) {
@@ -83,6 +84,9 @@ export class Student {
       await this.click('[data-name=send]');
     } else {
       await this.click(given ? `[data-answer="${given}"]` : '[data-answer]');
+      // An answer that a host page records has to be confirmed.
+      await until(() => !this.isAsked() || this.root.querySelector('[data-answer][aria-pressed=true]'));
+      if (this.isAsked()) await this.click('.card-actions [data-name=send]');
     }
     await until(() => !this.isAsked());
     return this.text('card-title');

@@ -200,12 +200,13 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
     let option = |option: &OptionVm| {
         let given = option.value.clone();
         // An answered option ignores clicks but is not disabled, so that it keeps the focus.
-        let onclick = (!answered).then(|| match vm.submit {
-            Some(_) => {
+        let onclick = (!answered).then(|| {
+            if vm.is_picking {
                 let node = given.parse().ok();
                 props.dispatch.reform(move |_| Select::Node(node).into())
+            } else {
+                on_single_click(&props.dispatch, Study::Answer(given.clone()))
             }
-            None => on_single_click(&props.dispatch, Study::Answer(given.clone())),
         });
         let prefix = match (answered, option.right) {
             (true, true) => {
@@ -250,7 +251,7 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
                     <button type="button" class="button" data-name="send" {onclick}>{ props.locale.get(keys::LESSON_SEND) }</button>
                 </div>
             }
-            if vm.submit.is_some() {
+            if vm.is_picking {
                 <p class="note">{ props.text(keys::LESSON_SELECT_ALL) }</p>
             }
             { for options.map(option) }

@@ -79,7 +79,9 @@ pub struct Lesson {
     given_answers: BTreeMap<String, String>,
     /// The nodes selected so far for a question that takes a set, in ascending order.
     pub picked_nodes: Vec<u64>,
-    /// The text in the answer field, which has not been submitted yet.
+    /// Whether an answer has to be confirmed, because a host page records it.
+    confirms_answers: bool,
+    /// The text in the answer field, or the chosen option, which has not been submitted yet.
     pub typed_answer: String,
     /// The names of the cards whose answer was revealed instead of given by the learner.
     pub revealed_answers: BTreeSet<String>,

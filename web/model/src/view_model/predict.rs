@@ -72,7 +72,7 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
     let Some(reply) = card.reply else {
         return CardVm {
             body: Vec::from_iter(wording.prompt()),
-            question: Some(open_question(scene, view, card, &wording)),
+            question: Some(open_question(scene, view, card, &wording).with_chosen_option(scene)),
             can_show_solution: true,
             ..vm
         };

@@ -75,6 +75,9 @@ fn work(store: &mut Store, mut count: usize, is_right: bool) {
             None => NEXT,
         };
         count -= usize::from(action != NEXT);
+        if let Study::Answer(text) = &action {
+            act(store, Study::TypeAnswer(text.clone()));
+        }
         act(store, action);
     }
 }
@@ -296,4 +299,29 @@ fn a_package_names_its_activity_and_what_to_seed() {
     );
     assert_eq!(described(&[("path", "01,mine/")]), None);
     assert_eq!(described(&[]), None);
+}
+
+#[test]
+fn a_chosen_option_counts_only_once_confirmed_if_a_host_page_records_it() {
+    for activity in [EXAM, ("practice", "1")] {
+        let mut store = visit(&[activity, ("state", "")], "");
+        let question = |store: &Store| shown_card(store).question.unwrap_or_default();
+        while question(&store).options.len() < 2 || question(&store).is_picking {
+            act(&mut store, Study::ShowSolution);
+            act(&mut store, NEXT);
+            act(&mut store, NEXT);
+        }
+        let before = store.activity_result().unwrap().state;
+        for (at, option) in question(&store).options.into_iter().enumerate() {
+            act(&mut store, Study::Answer(option.value.clone()));
+            let selected = question(&store).options.iter().position(|it| it.selected);
+            assert_eq!(selected, Some(at), "{activity:?}");
+            assert_eq!(question(&store).submit.unwrap().value, option.value);
+            assert_eq!(store.activity_result().unwrap().state, before);
+        }
+        let confirm = Study::Answer(question(&store).submit.unwrap().value);
+        act(&mut store, confirm);
+        assert!(question(&store).explanation.is_some(), "{activity:?}");
+        assert_ne!(store.activity_result().unwrap().state, before);
+    }
 }

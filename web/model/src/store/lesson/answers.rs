@@ -69,6 +69,13 @@ impl StudyState {
             notices.inform(keys::SETTINGS_BAD_NUMBER, vec![("text", text)]);
             return true;
         }
+        // A typed answer and a set of nodes were on the card before they were submitted.
+        let is_confirmed = lesson.typed_answer.trim() == given
+            || lesson.question().is_some_and(Question::takes_set);
+        if lesson.confirms_answers && lesson.has_open_question() && !is_confirmed {
+            given.clone_into(&mut lesson.typed_answer);
+            return true;
+        }
         let name = lesson.anchor().name.clone();
         let right = lesson.record_answer(&name, given);
         if let Some(right) = right {

@@ -341,6 +341,7 @@ impl Store {
             pending_card: None,
             given_answers: BTreeMap::new(),
             picked_nodes: Vec::new(),
+            confirms_answers: self.view.embed.has_host_state,
             typed_answer: String::new(),
             revealed_answers: BTreeSet::new(),
             hints_shown: 0,

@@ -68,6 +68,10 @@ impl Store {
                 }
             };
         };
+        // An answer that a host page records has to be confirmed.
+        if self.view.embed.has_host_state && card.typed.trim() != text {
+            return replace(&mut card.typed, text.to_owned());
+        }
         if answer.choice.is_none() && card.takes_state() {
             answer.choice = card.state;
             if card.state.is_none() {

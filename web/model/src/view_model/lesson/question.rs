@@ -25,8 +25,26 @@ pub struct QuestionVm {
     pub given_label: String,
     /// The correct answer, such as `Answer: 2`, once a question without options is answered.
     pub answer: Option<String>,
-    /// While the learner selects a set of nodes, the button that submits the set.
+    /// Whether the options are nodes, of which the learner selects a set.
+    pub is_picking: bool,
+    /// The button that submits the selected options.
     pub submit: Option<SubmitVm>,
+}
+
+impl QuestionVm {
+    /// Selects the option that awaits confirmation, if any, and adds the button that submits it.
+    pub(in crate::view_model) fn with_chosen_option(mut self, scene: Scene) -> Self {
+        let is_open = self.explanation.is_none() && !self.is_picking;
+        let chosen = self.options.iter_mut().find(|it| it.value == self.typed);
+        if let Some(option) = chosen.filter(|_| is_open) {
+            option.selected = true;
+            self.submit = Some(SubmitVm {
+                label: scene.text(keys::LESSON_SEND),
+                value: std::mem::take(&mut self.typed),
+            });
+        }
+        self
+    }
 }
 
 /// A radio button for a `Progress` state.
@@ -37,11 +55,11 @@ pub struct StateVm {
     pub action: Action,
 }
 
-/// The button that submits a set of nodes.
+/// The button that submits a set of nodes, or an option that has to be confirmed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SubmitVm {
     pub label: String,
-    /// The selected nodes as an answer.
+    /// The selection as an answer.
     pub value: String,
 }
 
@@ -141,6 +159,7 @@ pub(super) fn question_vm(
             }),
             value: format_node_set(&lesson.picked_nodes),
         }),
+        is_picking,
         options,
         input_hint: None,
         states: Vec::new(),
@@ -148,6 +167,7 @@ pub(super) fn question_vm(
         given_label: locale.get(keys::LESSON_YOU).into_owned(),
         explanation,
     }
+    .with_chosen_option(scene)
 }
 
 /// Returns the correct answer to a card's question, as the card words it.
