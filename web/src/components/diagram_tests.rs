@@ -65,8 +65,8 @@ async fn every_lane_is_an_option_with_a_complete_text() {
     assert_eq!(count(&markup, "Its log covers indexes 1 to"), 7);
     assert_eq!(
         count(&markup, "<tr"),
-        8,
-        "and a table with a row for each node"
+        (1 + 7) + (1 + 12),
+        "and tables with a row for each node and for each index"
     );
 }
 
