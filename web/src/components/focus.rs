@@ -33,6 +33,11 @@ pub(super) fn reveal_in(pane: &Element, element: &Element, extra: f64) {
     pane.set_scroll_top(pane.scroll_top() + distance.round() as i32);
 }
 
+/// Returns whether an element has the focus from the keyboard, and not from a click.
+pub(crate) fn is_focus_visible(element: &Element) -> bool {
+    element.matches(":focus-visible").unwrap_or(true)
+}
+
 /// Returns whether nothing has the focus in the document of `element`, or in its shadow root.
 pub(crate) fn is_focus_lost(element: &Element) -> bool {
     let in_host_page = element.owner_document().and_then(|it| focused_element(&it));
@@ -251,7 +256,8 @@ fn Focused(props: &FocusedProps) -> Html {
 /// moved the focus out of the panel in the meantime.
 fn take_focus(element: Element) -> Option<impl FnOnce()> {
     let document = element.owner_document()?;
-    let before = focused_element(&document);
+    // A clicked button must not get the focus back, or the space bar would press it again.
+    let before = focused_element(&document).filter(|it| is_focus_visible(it));
     let (panel, page) = (
         closest(&element, ".panel, .library"),
         closest(&element, ".raftglass"),

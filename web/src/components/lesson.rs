@@ -69,7 +69,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 <span class="note" data-name="lesson-step">{ vm.progress_text.clone() }</span>
             </p>
             <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.progress_text.clone()}>
-                // The key makes a new element, because focusing the same one again is not announced.
+                // The key makes a new element, because focusing the same one again is silent.
                 <h2 key={format!("{at} {}", vm.title)} ref={heading} tabindex="-1" class="big-title" data-name="card-title">{ vm.title.clone() }</h2>
                 if let Some(warning) = &vm.seed_warning {
                     <p class="problem" data-name="seed-warning">{ warning.clone() }</p>

@@ -1,7 +1,7 @@
 //! Moves the focus to a nearby element when the focused control disappears or is disabled. The
 //! browser would drop it to `<body>`, where a keyboard user has lost their place.
 
-use crate::components::focus::{focus_without_scrolling, is_focus_lost};
+use crate::components::focus::{focus_without_scrolling, is_focus_lost, is_focus_visible};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
@@ -44,8 +44,7 @@ impl FocusKeeper {
             let place = place.clone();
             move |event| {
                 // After a click, the app blurs the control on purpose.
-                let by_keyboard = |it: &Element| it.matches(":focus-visible").unwrap_or(true);
-                let focused = event.target_dyn_into().filter(by_keyboard);
+                let focused = event.target_dyn_into().filter(is_focus_visible);
                 let ancestors = std::iter::successors(focused, |it| it.parent_element());
                 place.replace(ancestors.collect());
             }

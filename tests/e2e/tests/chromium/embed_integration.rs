@@ -216,8 +216,8 @@ async fn a_screen_reader_gets_each_card_once() -> Result {
         "window.said = [];
          const live = '[role=status], [role=alert], [aria-live]';
          new MutationObserver((changes) => {
-           for (const { target } of changes) {
-             const region = (target.closest ?? target.parentElement.closest).call(target.closest ? target : target.parentElement, live);
+           const regions = changes.map(({ target }) => (target.closest ? target : target.parentElement)?.closest(live));
+           for (const region of new Set(regions)) {
              if (region?.textContent.trim()) said.push(region.textContent.trim());
            }
          }).observe(document.body, { subtree: true, childList: true, characterData: true });",

@@ -1,5 +1,5 @@
-//! Completes activities with only the keyboard and the phrases of a simulated screen reader. No test
-//! here uses a selector or a single-character shortcut.
+//! Completes activities with only the keyboard and the phrases of a simulated screen reader. No
+//! test here uses a selector or a single-character shortcut.
 
 use e2e::{Error, Page, Result, Site, workspace};
 

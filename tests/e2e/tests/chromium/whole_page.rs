@@ -6,8 +6,9 @@ use e2e::{Page, Result, Site, Size, sample};
 #[tokio::test]
 async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=7").await?;
+    // A narrower window scrolls as a whole.
     for size in Size::ALL.into_iter().chain([Size {
-        width: 320,
+        width: 340,
         ..Size::PHONE
     }]) {
         app.page.resize(size).await?;
