@@ -152,13 +152,7 @@ pub(super) fn question_vm(
             AnswerKind::Index => Some(locale.get(keys::LESSON_INDEX).into_owned()),
             _ => None,
         },
-        submit: is_picking.then(|| SubmitVm {
-            label: scene.text(match lesson.picked_nodes[..] {
-                [] => keys::LESSON_NO_NODES,
-                _ => keys::LESSON_SEND,
-            }),
-            value: format_node_set(&lesson.picked_nodes),
-        }),
+        submit: is_picking.then(|| submit_picked_nodes(scene, lesson)),
         is_picking,
         options,
         input_hint: None,
@@ -168,6 +162,16 @@ pub(super) fn question_vm(
         explanation,
     }
     .with_chosen_option(scene)
+}
+
+fn submit_picked_nodes(scene: Scene, lesson: &Lesson) -> SubmitVm {
+    SubmitVm {
+        label: scene.text(match lesson.picked_nodes[..] {
+            [] => keys::LESSON_NO_NODES,
+            _ => keys::LESSON_SEND,
+        }),
+        value: format_node_set(&lesson.picked_nodes),
+    }
 }
 
 /// Returns the correct answer to a card's question, as the card words it.
