@@ -156,6 +156,7 @@ async fn character_shortcuts_can_be_turned_off_for_good() -> Result {
         app.click(name).await?;
     }
     app.visit("?nodes=5").await?;
+    app.wait_for_layout().await?;
     let before = app.view().await?;
     app.keys("c p b 2 ?").await?;
     assert_eq!(app.view().await?, before);
