@@ -305,9 +305,11 @@ pub async fn problems(
     options: &str,
 ) -> Result<Vec<String>> {
     moment.visit(page, site, options).await?;
-    let cut: Vec<String> = page.read(FIND_CLIPPED).await?;
-    let found = page.axe().await?.into_iter().chain(cut);
+    // axe goes first, because the layout settles only after the app has measured its panes.
+    let mut found = page.axe().await?;
+    found.extend(page.read::<Vec<String>>(FIND_CLIPPED).await?);
     Ok(found
+        .into_iter()
         .map(|problem| format!("{}{options}: {problem}", moment.name))
         .collect())
 }
