@@ -167,7 +167,7 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
         dividers: (0..count).filter(|row| rows.starts_side(*row)).collect(),
         timers: rows.nodes.iter().map(timer).collect(),
         scrolls: geometry.scrolls(size, count),
-        text: Rc::new(screen_reader::text(&layout, &lanes)),
+        text: Rc::new(screen_reader::text(&layout)),
         ruler: Rc::new(ruler::ruler(&layout)),
         lanes,
         label: context.text(keys::PICTURE_LOGS_LABEL),

@@ -1,5 +1,6 @@
 //! The diagram as visually hidden text, for screen readers.
 
+use crate::components::memo::memo;
 use model::view_model::logs::{DiagramTextVm, TableVm};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -7,8 +8,8 @@ use yew::prelude::*;
 pub(super) fn text(vm: &Rc<DiagramTextVm>) -> Html {
     html! {
         <div class="hidden" data-name="diagram-text">
-            { table(&vm.nodes) }
-            if !vm.entries.rows.is_empty() { { table(&vm.entries) } }
+            { memo(vm.nodes.clone(), table) }
+            if !vm.entries.rows.is_empty() { { memo(vm.entries.clone(), table) } }
             <p>{ &vm.messages_title }</p>
             if !vm.messages.is_empty() {
                 <ul>{ for vm.messages.iter().map(|message| html! { <li>{ message }</li> }) }</ul>
@@ -17,7 +18,7 @@ pub(super) fn text(vm: &Rc<DiagramTextVm>) -> Html {
     }
 }
 
-fn table(table: &TableVm) -> Html {
+fn table(table: &Rc<TableVm>) -> Html {
     html! {
         <table>
             <caption>{ &table.caption }</caption>

@@ -207,50 +207,48 @@ pub(super) fn shows_ready(layout: &Layout, node: &NodeView) -> bool {
     layout.geometry.progress == ProgressLayout::Block && node.up
 }
 
-/// Lists the work that a node's host has left to do.
+/// Lists the work that a node's host has left to do, each item with its longest text first. If
+/// there is none, names the stage of a host that is still busy.
+pub(super) fn ready_texts(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
+    let (log, threads) = (&node.log, &node.host.threads);
+    // With asynchronous storage writes, raft does not hand out unstable entries to apply.
+    let applicable = if threads.is_empty() {
+        log.committed
+    } else {
+        log.committed.min(log.unstable_offset.saturating_sub(1))
+    };
+    let unapplied = (log.machine + 1, applicable);
+    let work = [
+        persist_texts(context, node),
+        outbox_texts(context, node),
+        (log.machine < applicable)
+            .then(|| entry_texts(context, keys::PICTURE_READY_APPLY, unapplied)),
+    ];
+    let work = Vec::from_iter(work.into_iter().flatten().map(Vec::from));
+    let stage = match node.host.stage {
+        _ if !work.is_empty() => return work,
+        None if threads.iter().all(|thread| thread.stage.is_none()) => return Vec::new(),
+        Some(HostStage::TakeReady) => keys::PICTURE_READY_NOT_TAKEN,
+        Some(HostStage::Advance) => keys::PICTURE_READY_ADVANCE,
+        _ => keys::PICTURE_READY_BUSY,
+    };
+    vec![vec![context.text(stage)]]
+}
+
 fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
     // Beside a question, the work that is left from earlier steps would look like its answer.
     if !shows_ready(layout, node) || layout.context.is_predicting {
         return Vec::new();
     }
-    let (context, log) = (layout.context, &node.log);
-    let mut work = Vec::new();
-    work.extend(persist_texts(context, node));
-    work.extend(outbox_texts(context, node));
-    // With asynchronous storage writes, raft does not hand out unstable entries to apply.
-    let applicable = if node.host.threads.is_empty() {
-        log.committed
-    } else {
-        log.committed.min(log.unstable_offset.saturating_sub(1))
-    };
-    if log.machine < applicable {
-        work.push(entry_texts(
-            context,
-            keys::PICTURE_READY_APPLY,
-            (log.machine + 1, applicable),
-        ));
+    let mut work = ready_texts(layout.context, node);
+    if work.is_empty() {
+        work.push(vec![layout.context.text(keys::PICTURE_READY_IDLE)]);
     }
     let mut drafts = vec![Draft::new(LabelStyle::Caption, ["Ready".to_owned()])];
     drafts.extend(
         work.into_iter()
             .map(|texts| Draft::new(LabelStyle::Value, texts)),
     );
-    if drafts.len() == 1 {
-        let key = match node.host.stage {
-            None if node
-                .host
-                .threads
-                .iter()
-                .all(|thread| thread.stage.is_none()) =>
-            {
-                keys::PICTURE_READY_IDLE
-            }
-            Some(HostStage::TakeReady) => keys::PICTURE_READY_NOT_TAKEN,
-            Some(HostStage::Advance) => keys::PICTURE_READY_ADVANCE,
-            _ => keys::PICTURE_READY_BUSY,
-        };
-        drafts.push(Draft::new(LabelStyle::Value, [context.text(key)]));
-    }
     let lines = block_lines(layout).into_iter().zip(drafts);
     lines
         .flat_map(|(line, draft)| line.pack(&[draft]))

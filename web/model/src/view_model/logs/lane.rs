@@ -65,14 +65,6 @@ pub(super) fn lane(
             pointers: &band.pointers,
         },
     );
-    let head = head(layout, node, progress.as_ref());
-    // The Progress in a head has a column of its own in the text.
-    let ready = (head.labels.iter())
-        .filter(|_| progress.is_none())
-        .map(|it| it.text.as_str());
-    let ready = Some(Vec::from_iter(ready).join(" ")).filter(|text| !text.is_empty());
-    let notes = band.labels.iter().map(|label| label.text.clone());
-    let notes = ready.into_iter().chain(notes).collect();
     labels.extend(band.labels);
     let entries = columns
         .expanded()
@@ -80,7 +72,7 @@ pub(super) fn lane(
     let entries: Vec<EntryView> = entries.collect();
     let mut lane = LaneVm {
         id: node.id,
-        head,
+        head: head(layout, node, progress.as_ref()),
         is_cut_off: layout.rows.is_cut_off(row),
         selected: context.selected == Some(node.id),
         highlighted_column: highlighted_column(context, columns),
@@ -120,7 +112,6 @@ pub(super) fn lane(
         carets: progress.and_then(|progress| progress.carets(layout)),
         removed: step_effects::removed_entries(context, node, columns, geometry),
         summary: screen_reader::summary(context, node),
-        notes,
     };
     keep_one_emphasis(&mut lane);
     (lane, band.markers)
@@ -224,7 +215,7 @@ fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
 
 /// Returns the index of a node's latest snapshot. The node keeps some entries that it covers, for
 /// followers that are a little behind.
-fn snapshot_index(node: &NodeView) -> Index {
+pub(super) fn snapshot_index(node: &NodeView) -> Index {
     let files = node.host.snapshots.iter().map(|file| file.index);
     let installed = files.filter(|file| *file <= node.log.machine);
     installed.max().unwrap_or(0)

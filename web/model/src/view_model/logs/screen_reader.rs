@@ -1,11 +1,14 @@
 //! Describes everything in the diagram as text, for screen readers: the nodes, their logs index by
 //! index, and the messages in flight.
-use super::{DiagramTextVm, LaneVm, Layout, TableVm, dots, head, progress};
+mod notes;
+
+use super::lane::{NO_OP, snapshot_index};
+use super::{DiagramTextVm, Layout, TableVm, head, progress};
 use crate::i18n::{Key, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::message::fields::fields;
 use crate::view_model::{labels, message};
-use cluster::view::{Durability, LogView, MessageView, NodeView};
+use cluster::view::{Durability, EntryView, LogView, MessageView, NodeView};
 use inspector::fields::entry_label;
 use raft_core::Index;
 use std::rc::Rc;
@@ -26,7 +29,7 @@ pub(super) fn durability_key(durability: Durability) -> Key {
 pub(super) fn summary(context: &DiagramContext, node: &NodeView) -> String {
     let role = head::role_label(context, node);
     let log = [
-        faults(context, node),
+        notes::faults(context, node),
         vec![describe_range(context, &node.log)],
     ]
     .concat();
@@ -46,33 +49,8 @@ fn describe_range(context: &DiagramContext, log: &LogView) -> String {
     context.fill(keys::PICTURE_LANE_EXTENT, args![first, last = log.last])
 }
 
-/// Returns a sentence for each fault of a node's links and its machine.
-fn faults(context: &DiagramContext, node: &NodeView) -> Vec<String> {
-    let links = [
-        ((true, true), keys::SPOKEN_CUT_OFF),
-        ((true, false), keys::SPOKEN_CANNOT_SEND),
-        ((false, true), keys::SPOKEN_CANNOT_RECEIVE),
-    ];
-    let is_cut = |from, to| context.cuts.contains(&(from, to));
-    let links = links.into_iter().filter_map(|(cut, key)| {
-        let others = context.nodes.iter().map(|other| other.id);
-        let ids =
-            Vec::from_iter(others.filter(|id| (is_cut(node.id, *id), is_cut(*id, node.id)) == cut));
-        (!ids.is_empty())
-            .then(|| context.fill(key, args![nodes = labels::nodes(context.locale, &ids)]))
-    });
-    let machine = [
-        (node.paused, keys::SPOKEN_PAUSED),
-        (node.host.disk_stalled, keys::SPOKEN_STALLED),
-    ];
-    let machine = machine
-        .into_iter()
-        .filter(|(applies, _)| node.up && *applies);
-    (links.chain(machine.map(|(_, key)| context.text(key)))).collect()
-}
-
-/// Builds the text of the diagram whose lanes are `lanes`.
-pub(super) fn text(layout: &Layout, lanes: &[Rc<LaneVm>]) -> DiagramTextVm {
+/// Builds the text of the diagram. Unlike a label, it does not get shorter in a small window.
+pub(super) fn text(layout: &Layout) -> DiagramTextVm {
     let context = layout.context;
     let count = context.messages.len();
     let messages_title = match count {
@@ -82,14 +60,14 @@ pub(super) fn text(layout: &Layout, lanes: &[Rc<LaneVm>]) -> DiagramTextVm {
     };
     let messages = context.messages.iter().take(MAX_MESSAGES);
     DiagramTextVm {
-        nodes: nodes_table(layout, lanes),
-        entries: entries_table(layout),
+        nodes: Rc::new(nodes_table(layout)),
+        entries: Rc::new(entries_table(layout)),
         messages_title: context.fill(messages_title, args![count, shown = MAX_MESSAGES]),
         messages: messages.map(|it| describe_message(context, it)).collect(),
     }
 }
 
-fn nodes_table(layout: &Layout, lanes: &[Rc<LaneVm>]) -> TableVm {
+fn nodes_table(layout: &Layout) -> TableVm {
     let context = layout.context;
     let columns = [
         keys::PICTURE_LOGS_COLUMNS_NODE,
@@ -99,7 +77,7 @@ fn nodes_table(layout: &Layout, lanes: &[Rc<LaneVm>]) -> TableVm {
         keys::SPOKEN_LEADERS_VIEW,
         keys::SPOKEN_NOTES,
     ];
-    let row = |(node, lane): (&&NodeView, &Rc<LaneVm>)| {
+    let row = |node: &&NodeView| {
         let vote = match node.vote {
             0 => keys::PICTURE_HEAD_NO_VOTE,
             _ => keys::PICTURE_HEAD_VOTE,
@@ -110,34 +88,41 @@ fn nodes_table(layout: &Layout, lanes: &[Rc<LaneVm>]) -> TableVm {
             context.fill(vote, args![term = node.term, vote = node.vote]),
             markers(context, node),
             leaders_view(context, node),
-            notes(context, node, lane).join(" "),
+            notes::notes(layout, node).join(" "),
         ]
     };
     TableVm {
         caption: context.text(keys::SPOKEN_NODES),
         columns: columns.map(|key| context.text(key)).to_vec(),
-        rows: layout.rows.nodes.iter().zip(lanes).map(row).collect(),
+        rows: layout.rows.nodes.iter().map(row).collect(),
     }
 }
 
-/// Names a node's role, with a candidate's votes and its place in a joint configuration.
+/// Names a node's role, with a candidate's votes, its place in a joint configuration and its timer.
 fn describe_role(context: &DiagramContext, node: &NodeView) -> String {
     let mut parts = vec![head::role_label(context, node)];
     if node.up && !node.votes.is_empty() {
         parts.push(labels::votes(context.locale, node));
     }
     parts.extend(head::joint_half(context, node).map(|[long, _]| context.text(long)));
+    parts.extend(election_timer(context, node));
     parts.join(", ")
+}
+
+/// Counts in ticks, so that the text does not change in every frame as the ring does.
+fn election_timer(context: &DiagramContext, node: &NodeView) -> Option<String> {
+    context.election_timer_percent(node)?;
+    let timeout = node.timers.randomized_election_timeout;
+    let elapsed = node.timers.election_elapsed.min(timeout);
+    Some(context.fill(keys::SPOKEN_TIMER, args![elapsed, timeout]))
 }
 
 fn markers(context: &DiagramContext, node: &NodeView) -> String {
     let log = &node.log;
     let mut parts = Vec::new();
-    if log.snapshot.0 > 0 {
-        parts.push(context.fill(
-            keys::PICTURE_LOGS_SNAPSHOT_AT,
-            args![snapshot = log.snapshot.0],
-        ));
+    let snapshot = snapshot_index(node).max(log.snapshot.0);
+    if snapshot > 0 {
+        parts.push(context.fill(keys::PICTURE_LOGS_SNAPSHOT_AT, args![snapshot]));
     }
     if context.is_etcd_view() {
         let storage = context.storage(node);
@@ -180,23 +165,6 @@ fn leaders_view(context: &DiagramContext, node: &NodeView) -> String {
         })
     });
     texts.collect::<Vec<_>>().join(" ")
-}
-
-/// Returns a node's faults, its acknowledgement dots, and the other notes in its lane.
-fn notes(context: &DiagramContext, node: &NodeView, lane: &LaneVm) -> Vec<String> {
-    let mut notes = faults(context, node);
-    notes.extend(lane.dots.iter().map(|dots| dots.title.clone()));
-    let joint = dots::joint_texts(context, node).and_then(|texts| texts.into_iter().next());
-    let drawn = lane
-        .notes
-        .iter()
-        .filter(|note| Some(*note) != joint.as_ref());
-    notes.extend(joint.iter().chain(drawn).map(|note| format!("{note}.")));
-    let index = context.last_unknowingly_committed_index(node);
-    if index > 0 {
-        notes.push(context.fill(keys::SPOKEN_COMMITTED_ELSEWHERE, args![index]));
-    }
-    notes
 }
 
 /// Returns a table with a row for each index that is drawn and a column for each node, so that the
@@ -260,11 +228,16 @@ fn describe_entries(
         Durability::Written => keys::SPOKEN_ENTRY_WRITTEN,
         Durability::Unstable => keys::SPOKEN_ENTRY_IN_MEMORY,
     };
+    describe_entry(context, key, entry)
+}
+
+/// Fills the text `key` with the index, the term and the value of an entry.
+fn describe_entry(context: &DiagramContext, key: Key, entry: &EntryView) -> String {
     let value = match entry_label(entry) {
-        "∅" => super::lane::NO_OP,
+        "∅" => NO_OP,
         value => value,
     };
-    context.fill(key, args![term = entry.term, value])
+    context.fill(key, args![index = entry.index, term = entry.term, value])
 }
 
 fn describe_message(context: &DiagramContext, message: &MessageView) -> String {

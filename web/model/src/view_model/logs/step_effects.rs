@@ -6,7 +6,7 @@ use super::{Geometry, RemovedEntriesVm, RemovedEntryVm};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::style::hue;
 use cluster::event::{Event, LogEvent, NodeEvent};
-use cluster::view::{HostStage, NodeView};
+use cluster::view::{EntryView, HostStage, NodeView};
 use raft_core::{Index, NodeId};
 
 /// Returns whether an entry was appended or changed its durability in this step.
@@ -26,20 +26,21 @@ pub(super) fn cell_changed(context: &DiagramContext, node_id: NodeId, index: Ind
 }
 
 /// Returns the entries that were removed from a node's log in this step.
+pub(super) fn truncated<'m>(context: &'m DiagramContext, id: NodeId) -> Option<&'m [EntryView]> {
+    context.log_events().find_map(|event| match event {
+        LogEvent::Truncated { node, removed, .. } if *node == id => Some(&removed[..]),
+        _ => None,
+    })
+}
+
+/// Lays out the entries that were removed in this step.
 pub(super) fn removed_entries(
     context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
     geometry: &Geometry,
 ) -> Option<RemovedEntriesVm> {
-    let removed = context.log_events().find_map(|event| match event {
-        LogEvent::Truncated {
-            node: node_id,
-            removed,
-            ..
-        } if *node_id == node.id => Some(removed),
-        _ => None,
-    })?;
+    let removed = truncated(context, node.id)?;
     let first = removed.first()?.index;
     let visible = removed.iter().filter(|cell| columns.shows(cell.index));
     Some(RemovedEntriesVm {

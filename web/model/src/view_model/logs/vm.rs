@@ -160,9 +160,9 @@ pub struct QuorumCount {
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiagramTextVm {
     /// A row for each node.
-    pub nodes: TableVm,
+    pub nodes: Rc<TableVm>,
     /// A row for each index, and a column for each node.
-    pub entries: TableVm,
+    pub entries: Rc<TableVm>,
     /// Says how many messages are in flight.
     pub messages_title: String,
     pub messages: Vec<String>,
@@ -250,8 +250,6 @@ pub struct LaneVm {
     pub removed: Option<RemovedEntriesVm>,
     /// A summary for screen readers.
     pub summary: String,
-    /// The Ready and the labels under the log, as text.
-    pub notes: Vec<String>,
 }
 
 /// The head of a lane, which identifies the node.

@@ -1,8 +1,8 @@
 //! Tests the diagram's text for screen readers.
-use crate::action::{Time, View};
+use crate::action::{Command, Time, View};
 use crate::store::Store;
 use crate::store::prefs::Depth;
-use crate::view_model::logs::{LogsVm, TableVm, logs};
+use crate::view_model::logs::{LogsVm, PaneSize, TableVm, logs};
 use expect_test::expect;
 
 fn diagram(store: &Store) -> LogsVm {
@@ -19,17 +19,17 @@ fn the_start_page_is_described_in_the_terms_of_each_view() {
     let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
     expect![[r#"
         Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
-        n1 | Leader | term 4, voted for n1 | Storage 1–6, unstable 7, committed 6, applied 6 |  | It is cut off from n3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry. Ready persist entry 7 send 1 MsgApp.
-        n2 | Follower | term 4, voted for n1 | Storage 1–6, unstable none, committed 6, applied 6 | n1’s Progress for n2: Replicate, Match (matchIndex) 6, Next (nextIndex) 8. 1 of at most 8 appends in flight. | It is cut off from n3.
-        n3 | Follower | term 2, has not voted | Storage 1–4, unstable none, committed 2, applied 2 | n1’s Progress for n3: Probe, Match (matchIndex) 0, Next (nextIndex) 6. Paused: the leader is waiting for the response to a probe. | It is cut off from n1, n2.
+        n1 | Leader | term 4, voted for n1 | Storage 1–6, unstable 7, committed 6, applied 6 |  | It is cut off from n3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry. Ready: persist entry 7, send 1 MsgApp.
+        n2 | Follower, election timer at 0 of 11 ticks | term 4, voted for n1 | Storage 1–6, unstable none, committed 6, applied 6 | n1’s Progress for n2: Replicate, Match (matchIndex) 6, Next (nextIndex) 8. 1 of at most 8 appends in flight. | It is cut off from n3.
+        n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | Storage 1–4, unstable none, committed 2, applied 2 | n1’s Progress for n3: Probe, Match (matchIndex) 0, Next (nextIndex) 6. Paused: the leader is waiting for the response to a probe. | It is cut off from n1, n2.
     "#]].assert_eq(&lines(&diagram(&store).text.nodes));
     store.reduce(View::Depth(Depth::Paper));
     let text = diagram(&store).text;
     expect![[r#"
         Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
         n1 | Leader | term 4, voted for n1 | commitIndex 6, lastApplied 6 |  | It is cut off from n3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry.
-        n2 | Follower | term 4, voted for n1 | commitIndex 6, lastApplied 6 | n1 has matchIndex 6 and nextIndex 8. | It is cut off from n3.
-        n3 | Follower | term 2, has not voted | commitIndex 2, lastApplied 2 | n1 has matchIndex 0 and nextIndex 6. | It is cut off from n1, n2. partitioned: n3.
+        n2 | Follower, election timer at 0 of 11 ticks | term 4, voted for n1 | commitIndex 6, lastApplied 6 | n1 has matchIndex 6 and nextIndex 8. | It is cut off from n3.
+        n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | commitIndex 2, lastApplied 2 | n1 has matchIndex 0 and nextIndex 6. | It is cut off from n1, n2.
         index | n1 | n2 | n3
         1 | term 1, no-op | term 1, no-op | term 1, no-op
         2 | term 1, a=1 | term 1, a=1 | term 1, a=1
@@ -89,4 +89,54 @@ fn the_rows_of_a_long_log_cover_each_index_once() {
     });
     assert_eq!(Vec::<u64>::from_iter(indexes), Vec::from_iter(1..=91));
     assert!(table.rows.len() < 40);
+}
+
+#[test]
+fn the_election_timers_show_which_node_times_out_first() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster nodes=3 seed=3\nrun until now >= 900ms\n");
+    let nodes = diagram(&store).text.nodes.clone();
+    let timers = Vec::from_iter(nodes.rows.iter().map(|row| row[1].as_str()));
+    expect![[r#"
+        Follower, election timer at 10 of 17 ticks
+        Follower, election timer at 9 of 11 ticks
+        Follower, election timer at 9 of 17 ticks"#]]
+    .assert_eq(&timers.join("\n"));
+}
+
+#[test]
+fn a_log_repair_has_the_same_notes_in_every_window() {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    store.reduce(Command::Heal);
+    let mut notes = Vec::new();
+    while store.run.node(3).unwrap().log.applied < 7 {
+        store.reduce(Time::Step);
+        let nodes = diagram(&store).text.nodes.clone();
+        let phone = PaneSize {
+            width: 320.0,
+            height: 220.0,
+        };
+        assert_eq!(logs(&store, phone).text.nodes, nodes);
+        notes.push(nodes.rows[2][5].clone() + "\n");
+    }
+    notes.dedup();
+    notes.retain(|note| note != "\n");
+    expect![[r#"
+        Ready: not taken yet.
+        Ready: in progress.
+        Ready: call Advance.
+        Ready: not taken yet. no entry at 5. findConflictByTerm → RejectHint 4.
+        Ready: send 1 MsgAppResp. RejectHint 4.
+        Ready: call Advance.
+        no entry at 5. RejectHint 4. 1 rejection has moved Next back from 6 to 3.
+        RejectHint 4. 1 rejection has moved Next back from 6 to 3.
+        Ready: persist entries 3–7, apply entries 3–7. 1 rejection has moved Next back from 6 to 3. Entry 3 (term 2, no-op) was removed in this step. Entry 4 (term 2, z=9) was removed in this step. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9).
+        Ready: persist entries 3–7, send 1 MsgAppResp, apply entries 3–7. 1 rejection has moved Next back from 6 to 3. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9).
+        Ready: send 1 MsgAppResp, apply entries 3–7. 1 rejection has moved Next back from 6 to 3. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9).
+        Ready: send 1 MsgAppResp, apply entries 3–7. 1 rejection has moved Next back from 6 to 3.
+        Ready: apply entries 3–7. 1 rejection has moved Next back from 6 to 3.
+        Ready: call Advance. 1 rejection has moved Next back from 6 to 3.
+        1 rejection has moved Next back from 6 to 3.
+    "#]]
+    .assert_eq(&notes.concat());
 }
