@@ -95,11 +95,7 @@ pub(crate) fn render(
         locale: prefs.locale,
         redraw,
     };
-    let topics = announcement::topics(
-        store,
-        layout.card.as_deref(),
-        &layout.narration.announcement,
-    );
+    let topics = announcement::topics(store, layout.card.as_deref(), &layout.narration);
     let title = view_model::header::title(store.scene(), &store.study);
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {

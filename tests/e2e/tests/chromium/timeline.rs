@@ -112,7 +112,7 @@ async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
     )
     .await?;
     app.keys("p Space").await?;
-    app.wait_for_text("headline", "All quiet").await?;
+    page.until("said.includes('All quiet')").await?;
     let announced: String = page.read("return said").await?;
     for headline in [
         "n3 sends x=1",

@@ -3,6 +3,7 @@
 mod tests;
 
 use super::lesson::{Block, CardVm};
+use super::narration::NarrationVm;
 use super::{labels, message};
 use crate::i18n::{args, keys};
 use crate::store::Store;
@@ -48,16 +49,21 @@ impl Announcer {
     }
 }
 
-/// Returns the topics of the current state. `headlines` are those of the narration.
-pub fn topics(store: &Store, card: Option<&CardVm>, headlines: &str) -> Topics {
+/// Returns the topics of the current state.
+pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> Topics {
     let playback = &store.playback;
-    // Nobody can follow the steps between two sentences at which playback waits.
-    let is_resting = !playback.playing || playback.is_holding();
+    // Nobody can follow every step, so playback announces only the sentences that stay on screen.
+    let is_resting = !playback.playing || playback.is_holding() || narration.is_quiet;
     // A card takes the focus and is read anyway, and the narration could give its answer away.
     let lesson = store.study.lesson.as_ref();
     let is_at_card = store.screen().shows_predict_card()
         || lesson.is_some_and(|it| it.anchor().position == store.position());
-    let step = if is_at_card { "" } else { headlines };
+    // While a lesson or a script is being fetched, the run is only a placeholder.
+    let step = if is_at_card || store.pending.is_some() {
+        ""
+    } else {
+        &narration.announcement
+    };
     let black_screen = store.view.presentation.black_screen;
     Topics {
         texts: [

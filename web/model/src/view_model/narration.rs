@@ -29,6 +29,8 @@ pub struct NarrationVm {
     pub other_headlines: Option<String>,
     /// The headlines of all reports in order, for screen readers.
     pub announcement: String,
+    /// Whether the headline says that the cluster has nothing left to do.
+    pub is_quiet: bool,
     /// The author's caption for this part of a scenario, unless it is the explanation.
     pub caption: Option<String>,
     /// A suggestion for what to try next.
@@ -127,6 +129,7 @@ pub fn narration(
         after: render_all(after),
         other_headlines: others.reduce(|all, next| format!("{all} {next}")),
         announcement: Vec::from_iter(headlines).join(" "),
+        is_quiet: description.is_quiet(),
         caption,
         explanation,
         next,

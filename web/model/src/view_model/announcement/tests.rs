@@ -27,7 +27,7 @@ impl Listener {
         let (scene, playback) = (store.scene(), &store.playback);
         let card = lesson::card(scene, playback, &store.study, &store.view, false);
         let narration = narration::narration(scene, store.screen(), playback, &store.selection);
-        (self.1).news(&topics(store, card.as_ref(), &narration.announcement))
+        (self.1).news(&topics(store, card.as_ref(), &narration))
     }
 }
 
@@ -75,4 +75,22 @@ fn playback_repeats_neither_the_goal_nor_a_sentence() {
         heard.windows(3).all(|it| it[0] != it[1] && it[0] != it[2]),
         "{heard:#?}"
     );
+}
+
+#[test]
+fn playback_says_once_that_the_cluster_is_quiet() {
+    let mut app = Listener::new(Store::fresh());
+    app.hear(Client::ProposeDraft);
+    app.hear(Time::TogglePlay);
+    let heard = Vec::from_iter((0..900).filter_map(|_| app.hear(Time::Elapsed(100.0))));
+    assert!(app.0.playback.playing);
+    let quiet = heard.iter().position(|text| text.contains("All quiet"));
+    assert_eq!(quiet, Some(heard.len() - 1), "{heard:#?}");
+}
+
+#[test]
+fn nothing_is_announced_while_a_lesson_loads() {
+    let store = Store::with_options(&[("lesson", "01")]);
+    let mut app = Listener(store, Announcer::default());
+    assert_eq!(app.hear(View::Close), None);
 }
