@@ -38,7 +38,8 @@ const showProgress = () => {
   if (picture) box.append(element('img', { src: picture, alt: '', onerror: (event) => event.target.remove() }));
   const progress = element('progress', { max: 1 });
   const message = chinese ? '正在载入 Raftglass……' : 'Raftglass is loading…';
-  progress.setAttribute('aria-label', message);
+  // Orca would take the bar for a control, and then stop reading the page with the arrow keys.
+  progress.setAttribute('aria-hidden', 'true');
   box.append(progress, line(message, 'status'));
   app.replaceChildren(box);
   return (share) => { if (share <= 1) progress.value = share; };

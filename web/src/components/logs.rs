@@ -36,7 +36,7 @@ pub(crate) fn pane(props: &Props<LogsVm>, redraw: Redraw) -> Html {
             { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, asks_index, dispatch: props.dispatch.clone() }, ruler::ruler) }
             <div class="logs__field">
                 { redraw.part(Part::Messages, connectors(&vm.messages)) }
-                <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>
+                <div class="logs__lanes" role="listbox" aria-label={vm.text.nodes.caption.clone()} {onkeydown}>
                     for (row, lane) in vm.lanes.iter().enumerate() {
                         if vm.dividers.contains(&row) {
                             <div class="logs__divider" key={format!("above-{}", lane.id)} aria-hidden="true">{ memo(geometry.lane_width(), zigzag) }</div>

@@ -53,7 +53,7 @@ pub(crate) fn Splitter(props: &Props<PanelWidth>) -> Html {
     let onkeydown = filter_map_event(dispatch, move |event| on_key(&event, width.now));
     html! {
         <div ref={handle} class="splitter" data-name="splitter" role="separator" aria-orientation="vertical" tabindex="0"
-            aria-label={props.text(keys::TAB_RESIZE)} title={props.text(keys::TAB_RESIZE)}
+            title={props.text(keys::TAB_RESIZE)}
             aria-valuenow={px(width.now)} aria-valuemin={px(width.min)} aria-valuemax={px(width.max)}
             {onclick} {onpointerdown} {onmousedown} {ondblclick} {onkeydown} onpointermove={filter_map_event(dispatch, on_drag)}></div>
     }

@@ -111,7 +111,7 @@ impl Reader {
 
     /// Returns the numbers of the nodes with this role.
     async fn nodes(&self, role: &str) -> Result<Vec<usize>> {
-        let list = self.read("listbox, Logs", "end of listbox").await?;
+        let list = self.read("listbox, Nodes", "end of listbox").await?;
         let node = |phrase: &String| {
             let (node, rest) = phrase.strip_prefix("option, n")?.split_once(": ")?;
             rest.starts_with(role).then(|| node.parse().ok())?
@@ -179,6 +179,20 @@ async fn a_lesson_can_be_completed() -> Result {
     reader.hear("heading, What you know now").await?;
     let card = reader.card().await?.join(" ");
     assert!(card.contains("All 2 answers are correct"), "{card}");
+    reader.page.finish().await
+}
+
+#[tokio::test]
+async fn the_election_timers_can_be_compared() -> Result {
+    let reader = Reader::open("lesson=02&mark=first").await?;
+    let table = reader.read("table, Nodes", "end of table").await?;
+    let cells = table.iter().filter(|phrase| phrase.starts_with("cell, "));
+    let timers = cells.filter(|cell| cell.contains("election timer"));
+    let left = |timer: &String| number_after(timer, " of ") - number_after(timer, " at ");
+    let first = (1..).zip(timers).min_by_key(|(_, timer)| left(timer));
+    let (node, _) = first.expect("the table has timers");
+    reader.activate("Tab", &format!("button, n{node}")).await?;
+    reader.hear("polite: Correct").await?;
     reader.page.finish().await
 }
 
