@@ -1,5 +1,6 @@
 //! The notices. They have their own row, so that they never cover the diagram.
 use super::button::on_click;
+use super::rich_text::with_languages;
 use model::action::View;
 use model::i18n::keys;
 use model::view_model::notices::NoticeVm;
@@ -21,7 +22,7 @@ fn notice(notice: &NoticeVm, props: &Props) -> Html {
     let dismiss = on_click(&props.dispatch, View::Dismiss(id));
     html! {
         <div class="notice" key={id} data-name="notice">
-            <span>{ notice.text.clone() }</span>
+            <span>{ with_languages(props.locale, &notice.text) }</span>
             if let Some((label, action)) = &notice.offer {
                 <button type="button" class="button" data-name="offer" onclick={on_click(&props.dispatch, action.clone())}>{ label.clone() }</button>
             }

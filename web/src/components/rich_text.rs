@@ -1,5 +1,6 @@
-//! Renders narration text with its emphasis, values and keyboard keys.
+//! Renders text with its emphasis, values, keyboard keys and languages.
 
+use model::i18n::Locale;
 use model::view_model::rich_text::Segment;
 use yew::prelude::*;
 
@@ -12,4 +13,28 @@ pub(crate) fn rich_text(segments: &[Segment]) -> Html {
         Segment::Key(text) => html! { <kbd>{ text.clone() }</kbd> },
     };
     segments.iter().map(segment).collect()
+}
+
+/// Renders a text that can quote an error. Errors are in English, which a screen reader has to be
+/// told in a Chinese page.
+pub(crate) fn with_languages(locale: Locale, text: &str) -> Html {
+    if locale == Locale::EN {
+        return text.into();
+    }
+    let (mut parts, mut rest) = (Vec::new(), text);
+    while let Some((before, phrase, after)) = english_phrase(rest) {
+        parts.push(html! { <>{ before }<span lang="en">{ phrase }</span></> });
+        rest = after;
+    }
+    html! { <>{ for parts }{ rest }</> }
+}
+
+/// Splits a text around its first run of several words without Chinese. A single word is a name.
+fn english_phrase(text: &str) -> Option<(&str, &str, &str)> {
+    /// The blocks of Chinese characters and their punctuation begin here.
+    const FIRST_CJK: char = '\u{2e80}';
+    let mut runs = text.split(|it| it >= FIRST_CJK).map(str::trim);
+    let phrase = runs.find(|run| run.contains(' '))?;
+    let (before, after) = text.split_once(phrase)?;
+    Some((before, phrase, after))
 }

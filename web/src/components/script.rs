@@ -4,6 +4,7 @@ use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
 use super::puzzle;
+use super::rich_text::with_languages;
 use crate::effects::dropped::DroppedFile;
 use model::action::{Action, Export, Run};
 use model::i18n::keys;
@@ -43,7 +44,7 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
                 aria-invalid={vm.problem.is_some().to_string()} value={vm.text.clone()} {oninput} />
             if let Some(problem) = &vm.problem {
                 <div class="problem" role="alert" data-name="problem">
-                    <p>{ problem.clone() }</p>
+                    <p>{ with_languages(props.locale, problem) }</p>
                     <ol class="problem-lines">{ for vm.lines.iter().map(|line| html! {
                         <li class={line.has_error.then_some("has-error")}><span class="line-number">{ line.number }</span><code>{ line.text.clone() }</code></li>
                     }) }</ol>
