@@ -30,11 +30,7 @@ pub(crate) fn line(line: &Rc<LegendLine>) -> Html {
 
 /// Renders the panel that explains every symbol.
 pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
-    let body = html! {
-        <>
-            <ul class="legend all">{ for props.vm.iter().map(item) }</ul>
-        </>
-    };
+    let body = html! { <ul class="legend all">{ for props.vm.iter().map(item) }</ul> };
     props.panel("", "marks-dialog", keys::MARKS_TITLE, body)
 }
 

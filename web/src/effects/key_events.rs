@@ -239,6 +239,8 @@ fn navigates_within(element: &Element, key: &str) -> bool {
 /// Classifies an element by the keys that it handles itself.
 fn focus_kind(element: &Element) -> Focus {
     match element.tag_name().to_ascii_lowercase().as_str() {
+        // An answered option keeps the focus but has no use for Enter, which goes to the next card.
+        _ if element.matches(".answer.is-given").unwrap_or(false) => Focus::Other,
         "input" if is_button_input(element) => Focus::Button,
         "input" | "select" => Focus::Field,
         "textarea" => Focus::TextArea,
