@@ -159,6 +159,7 @@ impl Layout<'_> {
             view.reflows().then_some("reflows"),
             view.prefs.ignores_characters.then_some("no-character-keys"),
             (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
+            view.has_timeline_row().then_some("timeline-row"),
             self.is_etcd_view().then_some("etcd-view"),
             view.panel.is_some().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),

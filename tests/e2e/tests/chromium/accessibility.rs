@@ -24,8 +24,31 @@ const OUT_OF_REACH: &str = "const app = document.querySelector('.raftglass');
     });
     return [...hidden.map((part) => part.outerHTML), ...app.scrollWidth > app.clientWidth ? ['the app is too wide'] : []];";
 
+/// Focuses each control, forwards and then backwards, and lists those that are entirely hidden.
+const FOCUS_OBSCURED: &str = "const css = ':is(button, a, input, select, summary, [tabindex]):not([tabindex=\"-1\"])';
+    const controls = [...document.querySelector('.raftglass').querySelectorAll(css)];
+    const hidden = [];
+    for (const control of [...controls, ...controls.toReversed()]) {
+      control.focus();
+      await new Promise(requestAnimationFrame);
+      if (document.activeElement !== control) continue;
+      const shown = control.closest('label') ?? control;
+      const { left, top, width, height } = shown.getBoundingClientRect();
+      const shares = Array.from({ length: 20 }, (_, at) => (at + .5) / 20);
+      const isSeen = (x, y) => shown.contains(document.elementFromPoint(left + x * width, top + y * height));
+      if (!shares.some((x) => shares.some((y) => isSeen(x, y)))) hidden.push(control.outerHTML);
+    }
+    return hidden;";
+
+/// Lists the controls below 24 × 24 pixels, also those that axe-core skips because they are
+/// scrolled out of view. A name in a line of the source is exempt, like a link in a sentence.
+const SMALL_TARGETS: &str = "const css = 'button:not(.token--link), select, [role=treeitem]';
+    return [...document.querySelector('.raftglass').querySelectorAll(css)]
+      .filter((control) => control.checkVisibility() && Math.min(control.offsetWidth, control.offsetHeight) < 24)
+      .map((control) => control.outerHTML);";
+
 /// A query, and the keys that lead on from there, for each kind of screen.
-const SCREENS: [(&str, &str); 7] = [
+const SCREENS: [(&str, &str); 11] = [
     ("?", ""),
     ("?lesson=01&step=6", ""),
     ("?lesson=07&step=7", ""),
@@ -33,18 +56,25 @@ const SCREENS: [(&str, &str); 7] = [
     ("?lesson=02", "u"),
     ("?practice=1", ""),
     ("?scenario=stale-tail", "/ m a y b e _ a p Enter"),
+    ("?scenario=stale-tail&depth=etcd&tab=node", ""),
+    ("?nodes=7&depth=etcd&tab=progress", ""),
+    ("?nodes=3", "n"),
+    ("?nodes=5", "e"),
 ];
 
-async fn expect_everything_in_reach(size: Size, script: &str) -> Result {
+/// Runs `setup` and then `check` on each screen, and fails if `check` lists anything.
+async fn expect_none_on_any_screen(size: Size, setup: &str, check: &str) -> Result {
     let app = App::open(size, "?nodes=3").await?;
+    let mut found = Vec::new();
     for (query, keys) in SCREENS {
         app.visit(query).await?;
-        app.page.js(script).await?;
+        app.page.js(setup).await?;
         app.keys(keys).await?;
         app.wait_for_layout().await?;
-        let hidden: Vec<String> = app.page.read(OUT_OF_REACH).await?;
-        assert!(hidden.is_empty(), "{query} {keys}: {hidden:#?}");
+        let listed: Vec<String> = app.page.read(check).await?;
+        found.extend(listed.iter().map(|it| format!("{query} {keys}: {it}")));
     }
+    assert!(found.is_empty(), "{size:?}: {found:#?}");
     app.finish().await
 }
 
@@ -64,12 +94,29 @@ async fn wait_for_focus(app: &App, name: &str) -> Result {
 
 #[tokio::test]
 async fn every_screen_reflows_at_400_percent() -> Result {
-    expect_everything_in_reach(ZOOMED, "").await
+    expect_none_on_any_screen(ZOOMED, "", OUT_OF_REACH).await
 }
 
 #[tokio::test]
 async fn wider_text_spacing_hides_no_control() -> Result {
-    expect_everything_in_reach(Size::new(320, 568), WIDEN_SPACING).await
+    expect_none_on_any_screen(Size::new(320, 568), WIDEN_SPACING, OUT_OF_REACH).await
+}
+
+#[tokio::test]
+async fn a_focused_control_is_never_hidden() -> Result {
+    expect_none_on_any_screen(Size::DESKTOP, "", FOCUS_OBSCURED).await?;
+    expect_none_on_any_screen(Size::PHONE, "", FOCUS_OBSCURED).await
+}
+
+#[tokio::test]
+async fn no_control_is_lost_at_200_percent() -> Result {
+    expect_none_on_any_screen(Size::new(640, 360), "", FOCUS_OBSCURED).await
+}
+
+#[tokio::test]
+async fn controls_are_at_least_24_pixels_wide_and_high() -> Result {
+    expect_none_on_any_screen(Size::DESKTOP, "", SMALL_TARGETS).await?;
+    expect_none_on_any_screen(Size::PHONE, "", SMALL_TARGETS).await
 }
 
 #[tokio::test]
@@ -167,13 +214,58 @@ async fn character_shortcuts_can_be_turned_off_for_good() -> Result {
 }
 
 #[tokio::test]
-async fn neither_page_down_nor_a_digit_in_the_header_ends_a_question() -> Result {
+async fn no_navigation_key_and_no_digit_in_the_header_ends_a_question() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
+    for query in [
+        "?lesson=01&step=4",
+        "?lesson=exam-heart&step=3",
+        "?practice=1",
+    ] {
+        for key in [
+            "PageDown", "PageUp", "End", "Home", "Right", "Left", "Down", "Up", "Space",
+        ] {
+            app.visit(query).await?;
+            app.until(|view| view.has("question")).await?;
+            app.keys(&format!("{key} {key}")).await?;
+            app.focus("present").await?;
+            app.keys("1").await?;
+            let view = app.view().await?;
+            assert!(
+                view.has("solution") && !view.has("lesson-verdict"),
+                "{query} {key}"
+            );
+        }
+    }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn enter_goes_on_from_an_answered_option() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=01&step=4").await?;
-    app.keys("PageDown").await?;
-    app.focus("present").await?;
-    app.keys("3").await?;
-    let view = app.view().await?;
-    assert!(view.has("question") && !view.has("lesson-verdict"));
+    app.page.wait_for_element("[data-answer='2']").await?;
+    app.page
+        .js("document.querySelector(\"[data-answer='2']\").focus()")
+        .await?;
+    app.keys("Enter").await?;
+    app.until(|view| view.has("lesson-verdict")).await?;
+    app.keys("Enter").await?;
+    app.until(|view| !view.has("question")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn an_english_error_in_a_chinese_page_has_its_own_language() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
+    app.click("language").await?;
+    app.click("open").await?;
+    app.page
+        .fill("[data-name=script-text]", "cluster nodes=3\nbogus")
+        .await?;
+    app.click("open-script").await?;
+    let english = "[data-name=problem] p [lang=en]";
+    app.page.wait_for_element(english).await?;
+    let text = app.page.eval_on(english, "textContent").await?;
+    assert_eq!(text, "unknown command `bogus`");
     app.finish().await
 }
 
@@ -189,19 +281,6 @@ async fn the_page_has_the_title_and_the_language_of_its_lesson() -> Result {
     app.page
         .until(&format!("{lang} === 'zh-Hans' && {title}.includes('日志')"))
         .await?;
-    app.finish().await
-}
-
-#[tokio::test]
-async fn rows_are_at_least_24_pixels_high() -> Result {
-    let app = App::open(Size::DESKTOP, "?lesson=07&step=7").await?;
-    for tab in ["tab-calls", "tab-node"] {
-        app.click(tab).await?;
-        app.page.wait_for_element("[role=treeitem]").await?;
-        let lowest = "return Math.min(...[...document.querySelectorAll('[role=treeitem]')].map((row) => row.offsetHeight))";
-        let lowest: u32 = app.page.read(lowest).await?;
-        assert!(lowest >= 24, "{tab}: {lowest}");
-    }
     app.finish().await
 }
 

@@ -22,7 +22,12 @@ const NARROW_EMBED_WIDTH: f64 = 560.0;
 /// landscape or a laptop with large text.
 const SHORT_HEIGHT: f64 = 560.0;
 /// The minimum width for the short layout, which puts the logs and the text side by side.
-const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
+const MIN_SHORT_LAYOUT_WIDTH: f64 = 620.0;
+
+/// The minimum width at which the timeline fits between the playback controls. The short layout
+/// has smaller controls.
+const MIN_TIME_BAR_WIDTH: f64 = 1020.0;
+const MIN_SHORT_TIME_BAR_WIDTH: f64 = 820.0;
 
 /// The minimum height at which the header and the playback bar leave room between them.
 const MIN_FIXED_HEIGHT: f64 = 330.0;
@@ -129,6 +134,16 @@ impl ViewState {
             NARROW_WIDTH
         };
         self.reflows() || self.sizes.page.width < min_width && !self.is_short()
+    }
+
+    /// Returns whether the timeline needs a row of its own above the playback controls.
+    pub fn has_timeline_row(&self) -> bool {
+        let min_width = if self.is_short() {
+            MIN_SHORT_TIME_BAR_WIDTH
+        } else {
+            MIN_TIME_BAR_WIDTH
+        };
+        self.sizes.page.width < min_width && !self.is_narrow()
     }
 
     /// Returns whether the window is so small, usually because it is zoomed, that nothing stays in
