@@ -264,30 +264,43 @@ fn fold(
     if first > last {
         return None;
     }
-    let mut runs = Vec::new();
-    let mut at = first;
-    while at <= last && runs.len() < MAX_RUNS_PER_FOLD {
-        let term = context.term_at(node.id, at)?;
-        let to = if runs.len() + 1 == MAX_RUNS_PER_FOLD {
-            last
-        } else {
-            last_index_of_term(context, node.id, at, last, term)
-        };
-        runs.push(TermRunVm {
-            extent: columns.extent(at, to),
-            hue: hue(term),
-        });
-        at = to + 1;
-    }
+    let mut terms = term_runs(context, node.id, first, last);
+    // The last run also covers the terms that are not distinguished.
+    let ((_, end), _) = terms.last_mut()?;
+    *end = last;
+    let run = |((first, last), term)| TermRunVm {
+        extent: columns.extent(first, last),
+        hue: hue(term),
+    };
     let Extent { x, width } = columns.extent(first, last);
     Some(FoldVm {
         x,
         width,
-        runs,
+        runs: terms.into_iter().map(run).collect(),
         range: span.first..=span.last,
         text: fold_label(first, last, width),
         title: context.fill(keys::PICTURE_LOGS_FOLD_TITLE, args![first, last]),
     })
+}
+
+/// Returns the range and the term of each run of entries in `first..=last`. After
+/// [`MAX_RUNS_PER_FOLD`] runs, it leaves out the rest.
+pub(super) fn term_runs(
+    context: &DiagramContext,
+    node: u64,
+    mut first: Index,
+    last: Index,
+) -> Vec<((Index, Index), u64)> {
+    let mut runs = Vec::new();
+    while first <= last
+        && runs.len() < MAX_RUNS_PER_FOLD
+        && let Some(term) = context.term_at(node, first)
+    {
+        let end = last_index_of_term(context, node, first, last, term);
+        runs.push(((first, end), term));
+        first = end + 1;
+    }
+    runs
 }
 
 /// Returns the range of folded entries, or an ellipsis if that does not fit.

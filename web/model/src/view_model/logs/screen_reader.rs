@@ -2,7 +2,7 @@
 //! index, and the messages in flight.
 mod notes;
 
-use super::lane::{NO_OP, snapshot_index};
+use super::lane::{NO_OP, snapshot_index, term_runs};
 use super::{DiagramTextVm, Layout, TableVm, head, progress};
 use crate::i18n::{Key, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
@@ -49,7 +49,7 @@ fn describe_range(context: &DiagramContext, log: &LogView) -> String {
     context.fill(keys::PICTURE_LANE_EXTENT, args![first, last = log.last])
 }
 
-/// Builds the text of the diagram. Unlike a label, it does not get shorter in a small window.
+/// Builds the text of the diagram. It has the long form of each label, even if that does not fit.
 pub(super) fn text(layout: &Layout) -> DiagramTextVm {
     let context = layout.context;
     let count = context.messages.len();
@@ -203,8 +203,8 @@ fn entries_table(layout: &Layout) -> TableVm {
     }
 }
 
-/// Describes one entry, or says which part of a collapsed range a node has. Durability is mentioned
-/// only if the entry is not persisted.
+/// Describes one entry or a collapsed range. Durability is mentioned only if the entry is not
+/// persisted.
 fn describe_entries(
     context: &DiagramContext,
     node: &NodeView,
@@ -220,8 +220,7 @@ fn describe_entries(
     }
     let entries = (first == last).then(|| context.entries.in_range(node.id, first..=last));
     let Some(entry) = entries.as_ref().and_then(|entries| entries.first()) else {
-        let args = args![first = first.max(log.first), last = last.min(log.last)];
-        return context.fill(keys::PICTURE_LOGS_FOLD_TITLE, args);
+        return describe_terms(context, node, first.max(log.first), last.min(log.last));
     };
     let key = match entry.durability {
         Durability::Stored => keys::SPOKEN_ENTRY,
@@ -229,6 +228,21 @@ fn describe_entries(
         Durability::Unstable => keys::SPOKEN_ENTRY_IN_MEMORY,
     };
     describe_entry(context, key, entry)
+}
+
+/// Lists the terms in a collapsed range, which the diagram shows by their colours.
+fn describe_terms(context: &DiagramContext, node: &NodeView, first: Index, last: Index) -> String {
+    let mut parts = Vec::new();
+    let mut rest = first;
+    for (run, term) in term_runs(context, node.id, first, last) {
+        let args = args![range = labels::range(run), term];
+        parts.push(context.fill(keys::PREDICT_ENTRIES_OF_TERM, args));
+        rest = run.1 + 1;
+    }
+    if rest <= last {
+        parts.push(context.fill(keys::PICTURE_LOGS_FOLD_TITLE, args![first = rest, last]));
+    }
+    parts.join(", ")
 }
 
 /// Fills the text `key` with the index, the term and the value of an entry.

@@ -140,3 +140,19 @@ fn a_log_repair_has_the_same_notes_in_every_window() {
     "#]]
     .assert_eq(&notes.concat());
 }
+
+#[test]
+fn a_collapsed_range_lists_its_terms() {
+    let mut store = Store::fresh();
+    let few_terms = "1:a ".repeat(10) + &"3:b ".repeat(30);
+    let many_terms = String::from_iter((1..=20).map(|term| format!("{term}:a {term}:b ")));
+    store.open_script_text(&format!(
+        "cluster nodes=2 clock=off\ndisk 1 {few_terms}\ndisk 2 {many_terms}\n"
+    ));
+    let text = diagram(&store).text;
+    let collapsed = text.entries.rows.iter().filter(|row| row[0].contains('–'));
+    let rows = String::from_iter(collapsed.map(|row| row.join(" | ") + "\n"));
+    expect![[r#"
+        4–31 | 4–10 of term 1, 11–31 of term 3 | 4 of term 2, 5–6 of term 3, 7–8 of term 4, 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, Entries 19 to 31 are collapsed.
+    "#]].assert_eq(&rows);
+}
