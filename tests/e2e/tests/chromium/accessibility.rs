@@ -241,10 +241,11 @@ async fn no_navigation_key_and_no_digit_in_the_header_ends_a_question() -> Resul
 
 #[tokio::test]
 async fn enter_goes_on_from_an_answered_option() -> Result {
+    // This wrong option keeps the focus. After the right one, the focus moves to the heading.
     let app = App::open(Size::DESKTOP, "?lesson=01&step=4").await?;
-    app.page.wait_for_element("[data-answer='2']").await?;
+    app.page.wait_for_element("[data-answer='3']").await?;
     app.page
-        .js("document.querySelector(\"[data-answer='2']\").focus()")
+        .js("document.querySelector(\"[data-answer='3']\").focus()")
         .await?;
     app.keys("Enter").await?;
     app.until(|view| view.has("lesson-verdict")).await?;
