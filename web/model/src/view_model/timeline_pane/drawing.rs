@@ -207,7 +207,7 @@ fn visible_messages(
             }
     };
     let mut shown: Vec<Flight> = flights.range(begin..end_index).filter(is_visible).collect();
-    let is_not_heartbeat = |flight: &Flight| !is_heartbeat(flight.kind);
+    let is_not_heartbeat = |flight: &Flight| !flight.kind.is_heartbeat();
     if shown.len() > MAX_MESSAGES && shown.iter().any(is_not_heartbeat) {
         shown.retain(is_not_heartbeat);
     }
@@ -233,7 +233,7 @@ fn message_lines(
     depth: Depth,
 ) -> (Vec<PathVm>, Vec<MessageTarget>) {
     let (from, to) = axis.position_range();
-    let labelled = flights.iter().filter(|flight| !is_heartbeat(flight.kind));
+    let labelled = flights.iter().filter(|flight| !flight.kind.is_heartbeat());
     let has_labels =
         rows.pitch >= MIN_PITCH_FOR_LABELS && labelled.count() <= MAX_LABELLED_MESSAGES;
     let mut paths = Vec::new();
@@ -254,7 +254,7 @@ fn message_lines(
             end: (x2, y2),
             label: None,
         };
-        if has_labels && !is_heartbeat(flight.kind) {
+        if has_labels && !flight.kind.is_heartbeat() {
             let along = |from: i32, to: i32| from + (to - from) * LABEL_POSITION_PERCENT / 100;
             let label = MessageLabelVm {
                 x: along(x1, x2) + LABEL_GAP,
@@ -347,13 +347,6 @@ fn path_for_class<'p>(paths: &'p mut Vec<PathVm>, class: &'static str) -> &'p mu
     &mut paths[at].data
 }
 
-fn is_heartbeat(kind: MessageType) -> bool {
-    matches!(
-        kind,
-        MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResp
-    )
-}
-
 /// Returns whether a message responds to an append, a vote or a pre-vote.
 fn is_response(kind: MessageType) -> bool {
     matches!(
@@ -366,7 +359,7 @@ fn message_class(flight: &Flight) -> &'static str {
     match flight.kind {
         MessageType::MsgAppResp if flight.reject => "timeline-line timeline-line--reject",
         _ if is_lost(flight) => "timeline-line timeline-line--lost",
-        kind if is_heartbeat(kind) => "timeline-line timeline-line--heartbeat",
+        kind if kind.is_heartbeat() => "timeline-line timeline-line--heartbeat",
         MessageType::MsgVote | MessageType::MsgPreVote => "timeline-line timeline-line--vote",
         kind if is_response(kind) => "timeline-line timeline-line--response",
         _ => "timeline-line timeline-line--append",
