@@ -15,8 +15,8 @@ pub(crate) fn rich_text(segments: &[Segment]) -> Html {
     segments.iter().map(segment).collect()
 }
 
-/// Renders a text that can quote an error. Errors are in English, which a screen reader has to be
-/// told in a Chinese page.
+/// Renders a text that can quote an error. Errors are in English, so a Chinese page marks them
+/// with `lang` for screen readers.
 pub(crate) fn with_languages(locale: Locale, text: &str) -> Html {
     if locale == Locale::EN {
         return text.into();
