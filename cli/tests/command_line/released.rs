@@ -1,8 +1,10 @@
 //! Tests the files, options and output of earlier releases. The `released` test of the web crate
 //! opens the other files in `tests/released/`.
-use crate::support::{TestDir, assert_like, exits, repo_path};
+use crate::support::{TestDir, assert_like, exits, repo_path, stderr};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::fs;
+use std::path::Path;
 
 const RELEASED: &str = "tests/released/5858931";
 
@@ -106,4 +108,42 @@ fn answers_to_a_released_worksheet_get_the_same_grades() {
     for (line, released) in grades.lines().zip(released.lines()) {
         assert!(line.starts_with(&format!("{released},")), "{line}");
     }
+}
+
+/// Grades one link with the custom lessons of its release. Returns the columns `result`, `inputs`,
+/// `score` and `points`, separated by commas.
+fn grade(link: &str, release: &Path) -> String {
+    let class = TestDir::new("released-grades");
+    class.write(
+        "links.txt",
+        format!("Ada https://courses.example/raft/{link}\n"),
+    );
+    let mut command = class.command("check --links links.txt --csv --challenges");
+    let output = command
+        .arg(release.join("lessons"))
+        .output()
+        .expect("the binary runs");
+    let mut rows = csv::Reader::from_reader(&*output.stdout).into_deserialize();
+    let row = rows
+        .next()
+        .unwrap_or_else(|| panic!("{link}: {}", stderr(&output)));
+    let row: BTreeMap<String, String> = row.expect("the output is CSV");
+    ["result", "inputs", "score", "points"]
+        .map(|column| &*row[column])
+        .join(",")
+}
+
+#[test]
+fn result_links_of_every_release_get_the_same_grades() {
+    let releases = fs::read_dir(repo_path("tests/released")).expect("tests/released/ exists");
+    let mut graded = 0;
+    for release in releases.flatten().map(|entry| entry.path()) {
+        let grades = fs::read_to_string(release.join("grades.txt")).unwrap_or_default();
+        for line in grades.lines() {
+            let (link, expected) = line.split_once(' ').expect("a link and its grade");
+            assert_eq!(grade(link, &release), expected, "{link}");
+            graded += 1;
+        }
+    }
+    assert!(graded > 0, "no release has grades");
 }

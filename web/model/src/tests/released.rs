@@ -1,24 +1,32 @@
 //! Checks that scripts, links and stored data from earlier releases still open.
 //! `tests/released/README.md` describes the files.
+mod activities;
+mod browser;
+mod outcome;
+
 use crate::action::Study;
-use crate::i18n::keys;
-use crate::store::Store;
-use crate::store::catalogue::{CHALLENGES, LESSONS, LessonLocation};
-use crate::store::effect::Effect;
-use crate::store::lesson::LessonFiles;
+use crate::store::catalogue::{CHALLENGES, LESSONS};
 use crate::store::lesson_progress::LessonProgress;
-use crate::store::options::Options;
-use crate::store::prefs::{Motion, Prefs};
+use activities::{
+    check_activity_link, check_attempt, check_host_state, check_practice_set, check_tab,
+};
+use browser::{act, lesson_files, open, open_with_progress, resume_run};
 use course::challenge::{Challenge, challenge_id};
 use course::lesson::{self, Kind};
 use course::link::Link;
-use script::{OpenOptions, Predicate};
+use outcome::{check_condition, check_shown, current_card};
+use script::OpenOptions;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use timeline::Timeline;
 
 /// The result of one check. The error describes the problem.
 type CheckResult = Result<(), String>;
+
+/// Checks the input on a line against the rest of that line.
+type LineCheck = fn(&str, &str) -> CheckResult;
+
+const UNDESCRIBED: &str = "no test opens this file; see tests/released/README.md";
 
 fn repository_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -56,46 +64,69 @@ fn data_from_earlier_releases_still_opens() {
         };
         for name in file_names(&directory) {
             let path = directory.join(&name);
+            if let Some(check) = line_check(&name) {
+                check_lines(&name, &read(&path), check, &mut record);
+                continue;
+            }
             match &*name {
                 "expected.txt" => record(name, expected.check_files_exist(&directory)),
                 "learned.txt" => record(name, check_progress(&read(&path), &expected)),
-                "addresses.txt" => check_lines(&name, &read(&path), check_query, &mut record),
-                "cards.txt" => check_lines(&name, &read(&path), check_card_names, &mut record),
-                "links.txt" => check_lines(&name, &read(&path), check_link, &mut record),
-                "results.txt" => {
-                    check_lines(&name, &read(&path), check_challenge_result, &mut record)
-                }
-                "paths.txt" => check_lines(&name, &read(&path), check_path_cards, &mut record),
-                // The tests of the CLI and of the puzzle page open these files.
-                "json" | "worksheet" | "puzzles.txt" => {}
+                // The tests of the CLI, the puzzle page and raft-core open these files.
+                "json" | "worksheet" | "grades.txt" | "puzzles.txt" | "exercises.txt"
+                | "raft-core.txt" | "raft-core.jsonl" => {}
+                _ if path.is_file() => record(name, Err(UNDESCRIBED.to_owned())),
                 _ => {
                     for file in file_names(&path) {
-                        let location = format!("{name}/{file}");
-                        let path = path.join(&file);
-                        let result = match &*name {
-                            "scripts" | "traces" => {
-                                play_script(&read(&path)).and_then(|timeline| {
-                                    expected.check(&location, |condition| {
-                                        check_condition(condition, &timeline)
-                                    })
-                                })
-                            }
-                            "runs" => resume_run(&read(&path)).and_then(|store| {
-                                expected.check(&location, |state| check_shown(&store, state))
-                            }),
-                            "progress" => expected
-                                .check(&location, |line| check_path_resumes(&read(&path), line)),
-                            "lessons" => check_lesson_directory(&path),
-                            _ => Err("tests/released/README.md does not describe this directory"
-                                .to_owned()),
-                        };
-                        record(location, result);
+                        let result = check_file(&directory, &name, &file, &expected);
+                        record(format!("{name}/{file}"), result);
                     }
                 }
             }
         }
     }
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));
+}
+
+/// Returns the check for a file that has one sample on each line.
+fn line_check(file: &str) -> Option<LineCheck> {
+    Some(match file {
+        "activities.txt" => check_activity_link,
+        "addresses.txt" => check_query,
+        "cards.txt" => check_card_names,
+        "links.txt" => check_link,
+        "paths.txt" => check_path_cards,
+        "practice.txt" => check_practice_set,
+        "results.txt" => check_challenge_result,
+        "states.txt" => check_host_state,
+        _ => return None,
+    })
+}
+
+/// Checks the sample `file` in the subdirectory `kind` of a release's directory.
+fn check_file(release: &Path, kind: &str, file: &str, expected: &Expectations) -> CheckResult {
+    let location = format!("{kind}/{file}");
+    let path = release.join(&location);
+    match kind {
+        "scripts" | "traces" => {
+            let timeline = play_script(&read(&path))?;
+            expected.check(&location, |condition| check_condition(condition, &timeline))
+        }
+        "runs" => {
+            let store = resume_run(&read(&path))?;
+            expected.check(&location, |outcome| check_shown(&store, outcome))
+        }
+        "tabs" => {
+            let progress = std::fs::read_to_string(release.join("attempts").join(file));
+            let progress = progress.unwrap_or_default();
+            expected.check(&location, |outcome| {
+                check_tab(&read(&path), &progress, outcome)
+            })
+        }
+        "attempts" => expected.check(&location, |line| check_attempt(&read(&path), line)),
+        "progress" => expected.check(&location, |line| check_path_resumes(&read(&path), line)),
+        "lessons" => check_lesson_directory(&path),
+        _ => Err(UNDESCRIBED.to_owned()),
+    }
 }
 
 /// The contents of a release's `expected.txt`. Each line has a file name, a space and an expected
@@ -130,21 +161,12 @@ fn require(condition: bool, problem: String) -> CheckResult {
     condition.then_some(()).ok_or(problem)
 }
 
-/// Checks that a condition in the script language holds at the current position.
-fn check_condition(condition: &str, timeline: &Timeline) -> CheckResult {
-    let predicate = Predicate::parse(condition).map_err(|error| error.to_string())?;
-    let (lab, marks) = (timeline.lab(), timeline.names());
-    let readings = predicate.readings(lab, marks);
-    let problem = format!("{condition} does not hold: {readings:?}");
-    require(predicate.holds(lab, marks), problem)
-}
-
 /// Runs `check` on each line, which has an input, a space and the expected result. Passes each
 /// result to `record` with its file and line number.
 fn check_lines(
     file: &str,
     text: &str,
-    check: fn(&str, &str) -> CheckResult,
+    check: LineCheck,
     record: &mut impl FnMut(String, CheckResult),
 ) {
     for (index, line) in text.lines().enumerate() {
@@ -156,82 +178,9 @@ fn check_lines(
     }
 }
 
-/// Reads the files of a lesson or a challenge.
-fn lesson_files(id: &str, kind: Kind, directory: &Path) -> LessonFiles {
-    let texts = file_names(directory).into_iter().filter_map(|name| {
-        let tag = name.strip_suffix(".md")?.to_owned();
-        Some((tag, read(&directory.join(name))))
-    });
-    LessonFiles {
-        id: id.to_owned(),
-        kind,
-        script: read(&directory.join(kind.script())),
-        texts: texts.collect(),
-        is_built_in: true,
-    }
-}
-
-/// Fetches the lessons that the store has requested.
-fn fetch_pending_lessons(store: &mut Store) {
-    let effects = store.take_effects();
-    fetch_lessons(store, effects);
-}
-
-/// Performs the effects that fetch a lesson, as the browser would.
-fn fetch_lessons(store: &mut Store, effects: Vec<Effect>) {
-    for effect in effects {
-        if let Effect::FetchLesson(LessonLocation {
-            id,
-            directory: parent,
-            kind,
-            ..
-        }) = effect
-        {
-            let files = lesson_files(id, kind, &repository_root().join(parent).join(id));
-            store.reduce(Study::Start(Box::new(files)));
-        }
-    }
-}
-
-/// Opens the web app with a query string. Fails on any notice except the one about renumbered
-/// lessons.
-fn open(query: &str) -> Result<Store, String> {
-    open_with_progress(query, LessonProgress::default())
-}
-
-/// Like [`open`], for a visitor with stored progress.
-fn open_with_progress(query: &str, progress: LessonProgress) -> Result<Store, String> {
-    let parameters = query.trim_start_matches('?').split('&');
-    let entries = parameters.map(|parameter| {
-        let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
-        (name.to_owned(), value.replace('+', " "))
-    });
-    let store = Store::new(Options::parse(entries), Prefs::default(), Motion::Reduced);
-    let mut store = store.with_saved_state(progress, Vec::new(), None);
-    fetch_pending_lessons(&mut store);
-    let notices = store.view.notices.list().iter();
-    let mut unexpected = notices.filter(|notice| notice.key != keys::NOTICE_EARLIER_LESSON);
-    match unexpected.next() {
-        None => Ok(store),
-        Some(notice) => Err(format!("{query}: {:?} {:?}", notice.key, notice.args)),
-    }
-}
-
 /// Checks that a query string opens `expected`, in the format of [`check_shown`].
 fn check_query(query: &str, expected: &str) -> CheckResult {
     check_shown(&open(query)?, expected)
-}
-
-/// Checks that the page shows `expected`: a card as `LESSON/CARD`, or a run in which a condition
-/// holds.
-fn check_shown(store: &Store, expected: &str) -> CheckResult {
-    let Some((id, card)) = expected.split_once('/') else {
-        return check_condition(expected, &store.run.timeline);
-    };
-    let expected = format!("{id}/{}", current_card(id, card));
-    let lesson = store.study.lesson.as_ref().ok_or("no lesson is open")?;
-    let opened = format!("{}/{}", lesson.id, lesson.anchor().name);
-    require(opened == expected, format!("{opened} is not {expected}"))
 }
 
 /// Checks that a path still shows its cards in order. `expected` has a `LESSON/CARD,CARD,…` for
@@ -246,11 +195,8 @@ fn check_path_cards(query: &str, expected: &str) -> CheckResult {
         .path;
     let mut shown = Vec::new();
     for step in 0..crate::store::path::steps(&path)?.len() {
-        let effects = store.reduce(Study::OpenPath {
-            path: path.clone(),
-            step: Some(step),
-        });
-        fetch_lessons(&mut store, effects);
+        let (path, step) = (path.clone(), Some(step));
+        act(&mut store, Study::OpenPath { path, step });
         let lesson = store.study.lesson.as_ref().ok_or("a step does not open")?;
         let names = lesson.anchors.iter().map(|card| &card.name);
         shown.extend(names.map(|name| format!("{}/{name}", lesson.id)));
@@ -276,7 +222,7 @@ fn check_path_resumes(stored: &str, expected: &str) -> CheckResult {
         progress.serialize() == stored,
         "the progress is not written back unchanged".to_owned(),
     )?;
-    let store = open_with_progress(query, progress)?;
+    let store = open_with_progress(query, stored)?;
     let opened = store.study.lesson.ok_or("no lesson is open")?.id;
     require(opened == expected, format!("{opened} is not {expected}"))
 }
@@ -335,18 +281,6 @@ fn play_script(text: &str) -> Result<Timeline, String> {
     Ok(timeline)
 }
 
-/// Resumes a saved run. If the run was saved for one tab, its first line is the page's URL.
-fn resume_run(text: &str) -> Result<Store, String> {
-    let (url, rest) = text.split_once('\n').unwrap_or_default();
-    let text = if url.contains("://") { rest } else { text };
-    let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
-    if !store.resume(text) {
-        return Err("the saved run cannot be read".to_owned());
-    }
-    fetch_pending_lessons(&mut store);
-    Ok(store)
-}
-
 /// Checks that the lesson or challenge in `directory` has no problems.
 fn check_lesson_directory(directory: &Path) -> CheckResult {
     let kinds = [Kind::Lesson, Kind::Challenge].into_iter();
@@ -366,11 +300,7 @@ fn check_lesson_directory(directory: &Path) -> CheckResult {
 /// and challenges are finished.
 fn check_progress(text: &str, expected: &Expectations) -> CheckResult {
     let progress = LessonProgress::parse(text);
-    let written = progress.serialize();
-    for line in text.lines() {
-        let is_kept = written.lines().any(|other| other == line);
-        require(is_kept, format!("{line} is not written back"))?;
-    }
+    check_written_back(text)?;
     let all = LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id);
     let is_finished = |id: &&str| progress.get(id).is_some_and(|record| record.is_finished());
     let finished: BTreeSet<&str> = all.filter(is_finished).collect();
@@ -385,10 +315,11 @@ fn check_progress(text: &str, expected: &Expectations) -> CheckResult {
     )
 }
 
-/// Returns the name that a released card has now. Only exam questions have been replaced since.
-fn current_card<'a>(lesson: &str, name: &'a str) -> &'a str {
-    let replacement = course::legacy_names::card(lesson, name);
-    replacement
-        .filter(|_| lesson.starts_with("exam-"))
-        .unwrap_or(name)
+/// Checks that reading and writing stored progress loses no line.
+fn check_written_back(progress: &str) -> CheckResult {
+    let written = LessonProgress::parse(progress).serialize();
+    progress.lines().try_for_each(|line| {
+        let is_kept = written.lines().any(|other| other == line);
+        require(is_kept, format!("{line} is not written back"))
+    })
 }

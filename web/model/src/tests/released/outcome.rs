@@ -1,0 +1,83 @@
+//! Compares a store with an expected outcome. `tests/released/README.md` describes the format.
+use super::{CheckResult, require};
+use crate::store::Store;
+use course::link::Link;
+use script::Predicate;
+use timeline::Timeline;
+
+/// Checks each of the facts in `expected`, which semicolons separate.
+pub(super) fn check_shown(store: &Store, expected: &str) -> CheckResult {
+    (expected.split("; ")).try_for_each(|fact| check_fact(store, fact))
+}
+
+fn check_fact(store: &Store, fact: &str) -> CheckResult {
+    let found = match fact.split(' ').next() {
+        Some("score") => score(store)?,
+        Some("finished" | "unfinished") => completion(store)?.to_owned(),
+        Some("attempt") => format!("attempt {}", attempt_number(store)?),
+        Some("question") => question(store)?,
+        _ => match fact.split_once('/') {
+            Some((lesson, card)) => return check_card(store, lesson, card),
+            None => return check_condition(fact, &store.run.timeline),
+        },
+    };
+    require(found == fact, format!("expected {fact}, found {found}"))
+}
+
+fn score(store: &Store) -> Result<String, String> {
+    let score = store.activity_result().ok_or("no activity is open")?.score;
+    Ok(format!("score {} of {}", score.right, score.count))
+}
+
+fn completion(store: &Store) -> Result<&'static str, String> {
+    let score = store.activity_result().ok_or("no activity is open")?.score;
+    Ok(if score.is_complete {
+        "finished"
+    } else {
+        "unfinished"
+    })
+}
+
+/// Reads the number from the result link, whose fields `docs/compatibility.md` keeps stable.
+pub(super) fn attempt_number(store: &Store) -> Result<u32, String> {
+    let link = store.activity_result().and_then(|result| result.link);
+    let link = Link::parse(&link.ok_or("there is no result link")?);
+    let view = link.map_err(|error| error.to_string())?.view;
+    let attempt = view.split(';').find_map(|it| it.strip_prefix("attempt="));
+    let number = attempt.and_then(|attempt| attempt.split(':').nth(2)?.parse().ok());
+    number.ok_or_else(|| "the result link has no attempt number".to_owned())
+}
+
+/// Describes the position in a practice set, counting from 1.
+fn question(store: &Store) -> Result<String, String> {
+    let practice = store.run.practice.as_ref();
+    let index = practice.ok_or("no practice set is open")?.index;
+    Ok(format!("question {}", index + 1))
+}
+
+/// Checks the open card. A lesson that was released with an empty ID can have any ID now.
+fn check_card(store: &Store, id: &str, card: &str) -> CheckResult {
+    let lesson = store.study.lesson.as_ref().ok_or("no lesson is open")?;
+    let (card, shown) = (current_card(id, card), &lesson.anchor().name);
+    require(
+        (id.is_empty() || lesson.id == id) && shown == card,
+        format!("expected {id}/{card}, found {}/{shown}", lesson.id),
+    )
+}
+
+/// Checks that a condition in the script language holds at the current position.
+pub(super) fn check_condition(condition: &str, timeline: &Timeline) -> CheckResult {
+    let predicate = Predicate::parse(condition).map_err(|error| error.to_string())?;
+    let (lab, marks) = (timeline.lab(), timeline.names());
+    let readings = predicate.readings(lab, marks);
+    let problem = format!("{condition} does not hold: {readings:?}");
+    require(predicate.holds(lab, marks), problem)
+}
+
+/// Returns the name that a released card has now. Only exam questions have been replaced since.
+pub(super) fn current_card<'a>(lesson: &str, name: &'a str) -> &'a str {
+    let replacement = course::legacy_names::card(lesson, name);
+    replacement
+        .filter(|_| lesson.starts_with("exam-"))
+        .unwrap_or(name)
+}
