@@ -28,7 +28,6 @@ mod out_of_memory;
 mod outcome;
 mod output;
 mod panics;
-mod practice_link;
 mod progress;
 mod script;
 mod seeds;

@@ -1,7 +1,6 @@
 //! Finds links in text, including those that a mail program wrapped or redirected.
-use crate::practice_link::PracticeLink;
-use course::link::{LINK_LIMIT, Link};
-use puzzle::exercise::ExerciseLink;
+use activity::{ResultLink, url};
+use course::link::LINK_LIMIT;
 use std::ops::Range;
 
 /// How the `#` of a link is written.
@@ -93,13 +92,12 @@ fn read_fragment(text: &str) -> Option<(String, usize)> {
     }
     let mut fragment = format!("#{body}");
     if is_encoded {
-        let decoded = unescape(&unescape(&fragment, b'%'), b'%');
+        let decoded = url::decode(&url::decode(&fragment));
         fragment = decoded.trim_end_matches(['.', ',', ')']).to_owned();
     }
     // `-` and `_` can end a link, but they can also be punctuation after it. The link of a run
     // can still parse with one character too many, but never with one too few.
-    let is_answered_exercise =
-        || ExerciseLink::parse(&fragment).is_some() && is_complete(&fragment);
+    let is_answered_exercise = || is_exercise && is_complete(&fragment);
     if fragment.ends_with(['-', '_']) && !is_answered_exercise() {
         let mut shorter = (1..=2).filter_map(|cut| fragment.get(..fragment.len() - cut));
         if let Some(length) = shorter.find(|it| is_complete(it)).map(str::len) {
@@ -130,9 +128,10 @@ fn read_practice_query(text: &str) -> Option<(String, usize)> {
         after = after.trim_start_matches(';');
         after = after.trim_start_matches(is_url_char);
     }
-    let decoded = unescape(&unescape(body, b'%'), b'%');
+    let decoded = url::decode(&url::decode(body));
     let query = format!("?{}", decoded.trim_end_matches([',', '.', ')', '_']));
-    let is_practice = PracticeLink::parse(&query).is_some() && !query.contains(char::is_control);
+    let is_practice =
+        url::parameter(&query[1..], "practice").is_some() && !query.contains(char::is_control);
     is_practice.then_some((query, text.len() - after.len()))
 }
 
@@ -158,27 +157,8 @@ pub(super) fn url_start(text: &str) -> usize {
     }
 }
 
-/// Decodes the bytes that are written as `escape` and two hexadecimal digits.
-pub(super) fn unescape(text: &str, escape: u8) -> String {
-    let (mut bytes, mut at) = (Vec::new(), 0);
-    while let Some(&byte) = text.as_bytes().get(at) {
-        let digits = text.get(at + 1..at + 3).filter(|_| byte == escape);
-        let decoded = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        bytes.push(decoded.unwrap_or(byte));
-        at += if decoded.is_some() { 3 } else { 1 };
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-/// Whether nothing is missing from a link: its checksum is right, or it answers every question.
 fn is_complete(fragment: &str) -> bool {
-    if let Some(link) = PracticeLink::parse(fragment) {
-        return link.is_ok_and(|link| link.is_complete());
-    }
-    match ExerciseLink::parse(fragment) {
-        Some(link) => link.is_ok_and(|link| link.answers.is_some() && link.open().is_ok()),
-        None => Link::parse(fragment).is_ok(),
-    }
+    ResultLink::parse(fragment).is_ok_and(|link| link.is_whole())
 }
 
 /// Returns the indexes of the links that do not repeat another. HTML and mail often have a link

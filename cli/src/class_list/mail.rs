@@ -29,12 +29,24 @@ pub(super) fn decode(text: &str) -> String {
             pending += start;
             soft_breaks += 1;
         } else {
-            decoded += &links::unescape(&(std::mem::take(&mut pending) + line), b'=');
+            decoded += &unquote(&(std::mem::take(&mut pending) + line));
             // The following lines keep their numbers.
             decoded += &"\n".repeat(1 + std::mem::take(&mut soft_breaks));
         }
     }
-    decoded + &links::unescape(&pending, b'=')
+    decoded + &unquote(&pending)
+}
+
+/// Decodes the bytes that are written as `=` and two hexadecimal digits.
+fn unquote(text: &str) -> String {
+    let (mut bytes, mut at) = (Vec::new(), 0);
+    while let Some(&byte) = text.as_bytes().get(at) {
+        let digits = text.get(at + 1..at + 3).filter(|_| byte == b'=');
+        let decoded = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
+        bytes.push(decoded.unwrap_or(byte));
+        at += if decoded.is_some() { 3 } else { 1 };
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// Returns the text before the first mail, and a student for each mail.

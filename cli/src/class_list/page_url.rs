@@ -1,5 +1,5 @@
 //! Finds a URL that opens a lesson, a challenge or a path, and so contains no result.
-use super::links::{is_url_char, unescape, url_start};
+use super::links::{is_url_char, url_start};
 use std::ops::Range;
 
 /// The parameters that say what a URL opens.
@@ -31,8 +31,6 @@ impl PageUrl {
     /// Returns the decoded value of a query parameter.
     pub(crate) fn parameter(&self, name: &str) -> Option<String> {
         let (_, query) = self.url.split_once('?')?;
-        let mut pairs = query.split('&');
-        let value = pairs.find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
-        Some(unescape(&value.replace('+', " "), b'%'))
+        activity::url::parameter(query, name)
     }
 }

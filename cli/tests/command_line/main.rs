@@ -14,6 +14,7 @@ mod json_keys;
 mod lessons;
 mod link;
 mod logs;
+mod loose_lessons;
 mod manual;
 mod memory;
 mod out;

@@ -1,5 +1,6 @@
 //! Tests of grading practice links with `raftglass check --links`.
 use crate::support::{TestDir, assert_like};
+use activity::PracticeLink;
 use expect_test::expect;
 use predict::{Kinds, Misconception, PracticeSet};
 
@@ -13,7 +14,11 @@ fn link(seed: u64, kinds: Kinds, held: &[Misconception]) -> String {
         let mistake = mistakes.find(|(it, _)| held.contains(it));
         Some(mistake.map_or(item.question.answer, |(_, answer)| *answer))
     });
-    format!("{SITE}{}", set.query(&Vec::from_iter(answers)))
+    let link = PracticeLink {
+        answers: answers.collect(),
+        ..PracticeLink::new(seed, kinds)
+    };
+    format!("{SITE}{link}")
 }
 
 #[test]
@@ -88,4 +93,12 @@ fn predict_as_a_switch_means_all_kinds() {
     dir.write("class.txt", lines.concat());
     let printed = dir.exits(0, "check --links class.txt");
     assert_like(&printed.out, "…4 of 4 submissions reached the goal\n");
+}
+
+#[test]
+fn a_repeated_set_is_flagged_even_if_every_answer_is_right() {
+    let dir = TestDir::new("practice-attempt");
+    let first = link(7, "vote".parse().unwrap(), &[]);
+    dir.write("a.txt", first.replace("&answers", "&attempt=2&answers"));
+    assert_like(&dir.exits(0, "check --links a.txt").out, "…100%…attempt 2…");
 }

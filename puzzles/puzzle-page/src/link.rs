@@ -1,47 +1,28 @@
 //! The URL fragment of a puzzle, and the links that play its proofs in the main app.
 
 use crate::analysis::Analysis;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use puzzle::{Index, Reachability, Term, proof};
 
 const PREFIX: &str = "#logs=";
 
-/// The punctuation that stays readable in a fragment.
-const UNESCAPED: &[u8] = b":=/";
+/// What is escaped in a fragment. Some punctuation stays readable, and a space becomes `+`.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b':')
+    .remove(b'=')
+    .remove(b'/')
+    .remove(b' ');
 
 /// Returns the fragment that opens `text`.
 pub(crate) fn encode(text: &str) -> String {
-    let mut fragment = PREFIX.to_owned();
-    for byte in text.bytes() {
-        match byte {
-            b' ' => fragment.push('+'),
-            _ if byte.is_ascii_alphanumeric() || UNESCAPED.contains(&byte) => {
-                fragment.push(char::from(byte));
-            }
-            _ => fragment += &format!("%{byte:02X}"),
-        }
-    }
-    fragment
+    format!("{PREFIX}{}", utf8_percent_encode(text, ESCAPED)).replace(' ', "+")
 }
 
 /// Returns the text in a fragment, or `None` if it is not a puzzle link. A broken escape stays in
 /// the text, where the parser reports it.
 pub(crate) fn decode(fragment: &str) -> Option<String> {
-    let mut rest = fragment.strip_prefix(PREFIX)?.as_bytes();
-    let digit = |byte: &u8| char::from(*byte).to_digit(16);
-    let mut bytes = Vec::new();
-    while let Some((&byte, after)) = rest.split_first() {
-        rest = after;
-        let digits = (after.first().and_then(digit), after.get(1).and_then(digit));
-        bytes.push(match (byte, digits) {
-            (b'%', (Some(high), Some(low))) => {
-                rest = &after[2..];
-                (high * 16 + low) as u8
-            }
-            (b'+', _) => b' ',
-            _ => byte,
-        });
-    }
-    Some(String::from_utf8_lossy(&bytes).into_owned())
+    let text = fragment.strip_prefix(PREFIX)?.replace('+', " ");
+    Some(percent_decode_str(&text).decode_utf8_lossy().into_owned())
 }
 
 /// A run that the main app can play.

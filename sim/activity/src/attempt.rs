@@ -1,5 +1,5 @@
-//! A learner's way through a lesson, an exam or a path. It is both the state to resume from and
-//! the result to hand in.
+//! A learner's way through a lesson, an exam, a path or a practice set. It is both the state to
+//! resume from and the result to hand in.
 use crate::fields;
 use course::link::Link;
 
@@ -10,6 +10,9 @@ pub enum Subject {
     Lesson(String),
     /// The path with this name or list of steps.
     Path(String),
+    /// The practice set with this [name](crate::PracticeLink::set_name). Only stored progress has
+    /// such an attempt, because a practice set has a link format of its own.
+    Practice(String),
 }
 
 /// The first answer to a question.
@@ -72,12 +75,32 @@ impl Attempt {
         }
     }
 
+    /// Returns whether this is the attempt `earlier`, possibly with more answers.
+    pub fn continues(&self, earlier: &Self) -> bool {
+        let has = |answer: &GivenAnswer| self.answers.contains(answer);
+        (&self.subject, self.number) == (&earlier.subject, earlier.number)
+            && earlier.answers.iter().all(has)
+    }
+
+    /// Gives `id` to an attempt at a lesson whose ID is empty, as earlier releases recorded it for
+    /// files without a directory. Any other attempt stays as it is.
+    pub fn with_lesson_id(mut self, id: &str) -> Self {
+        if self.subject == Subject::Lesson(String::new()) {
+            self.subject = Subject::Lesson(id.to_owned());
+            for answer in &mut self.answers {
+                id.clone_into(&mut answer.lesson);
+            }
+        }
+        self
+    }
+
     /// Adds the attempt to a link, which may already contain a [`Bundle`](crate::Bundle).
     pub fn write(&self, link: &mut Link) {
         let view = &mut link.view;
         let (kind, name) = match &self.subject {
             Subject::Lesson(id) => ("lesson", id),
             Subject::Path(path) => ("path", path),
+            Subject::Practice(set) => ("practice", set),
         };
         fields::push(view, "attempt", &[kind, name, &self.number.to_string()]);
         let state = if self.is_complete { "complete" } else { "open" };
@@ -99,14 +122,16 @@ impl Attempt {
         link
     }
 
-    /// Reads the attempt in a link. Returns `None` if there is none or it is malformed.
-    pub fn from_link(link: &Link) -> Option<Self> {
-        let field = |name| fields::all(&link.view, name).next()?.try_into().ok();
+    /// Reads the attempt in the `view` of a link, or in a line of stored progress. Returns `None`
+    /// if there is none or it is malformed.
+    pub fn from_fields(view: &str) -> Option<Self> {
+        let field = |name| fields::all(view, name).next()?.try_into().ok();
         let [kind, name, number]: [String; 3] = field("attempt")?;
         let [step, card, state] = field("at")?;
         let subject = match kind.as_str() {
             "lesson" => Subject::Lesson(name),
             "path" => Subject::Path(name),
+            "practice" => Subject::Practice(name),
             _ => return None,
         };
         let mut attempt = Self {
@@ -115,7 +140,7 @@ impl Attempt {
             is_complete: state == "complete",
             ..Self::new(subject, number.parse().ok()?)
         };
-        for parts in fields::all(&link.view, "answer") {
+        for parts in fields::all(view, "answer") {
             let mut parts = parts.into_iter();
             attempt.record(GivenAnswer {
                 lesson: parts.next()?,

@@ -1,12 +1,12 @@
 //! The files of an author's own lesson or challenge, in a link.
-use crate::fields;
+use crate::{fields, lesson_id};
 use course::lesson::Kind;
 use course::link::Link;
 
 /// A lesson or challenge that is not built in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bundle {
-    /// The name of its directory.
+    /// Its ID, which is usually the name of its directory. See also [`Bundle::own_id`].
     pub id: String,
     /// Whether it is a lesson or a challenge.
     pub kind: Kind,
@@ -17,6 +17,15 @@ pub struct Bundle {
 }
 
 impl Bundle {
+    /// Returns the ID. Earlier releases left it empty for files without a directory, in which case
+    /// it is derived from the files.
+    pub fn own_id(&self) -> String {
+        match self.id.as_str() {
+            "" => lesson_id::derive(&self.script, &self.texts),
+            id => id.to_owned(),
+        }
+    }
+
     /// Returns the link. The lesson's script is the link's script, so the link pins its simulator
     /// version, and an earlier release at least shows the run.
     pub fn to_link(&self) -> Link {

@@ -1,14 +1,10 @@
 //! The fields in the `view` of a link: `name=part:part;name=part`. A challenge's result has had the
 //! first field `challenge=ID` since the first release.
+use crate::url;
 
-/// The characters that a part cannot contain, and their escapes.
-const ESCAPES: [(&str, &str); 5] = [
-    ("%", "%25"),
-    (";", "%3B"),
-    (":", "%3A"),
-    ("\n", "%0A"),
-    ("\r", "%0D"),
-];
+/// The characters that a part cannot contain. Others stay as they are, because escaping would
+/// triple the length of a Chinese text.
+const ESCAPED: [char; 5] = ['%', ';', ':', '\n', '\r'];
 
 /// Appends a field to `view`.
 pub(crate) fn push(view: &mut String, name: &str, parts: &[&str]) {
@@ -18,16 +14,19 @@ pub(crate) fn push(view: &mut String, name: &str, parts: &[&str]) {
     view.push_str(name);
     for (at, part) in parts.iter().enumerate() {
         view.push(if at == 0 { '=' } else { ':' });
-        let escape = |text: String, (plain, escaped): &(&str, &str)| text.replace(plain, escaped);
-        view.push_str(&ESCAPES.iter().fold((*part).to_owned(), escape));
+        for character in part.chars() {
+            if ESCAPED.contains(&character) {
+                view.push_str(percent_encoding::percent_encode_byte(character as u8));
+            } else {
+                view.push(character);
+            }
+        }
     }
 }
 
 /// Returns the parts of each field with this name.
 pub(crate) fn all<'a>(view: &'a str, name: &'a str) -> impl Iterator<Item = Vec<String>> + 'a {
-    let unescape = |text: String, (plain, escaped): &(&str, &str)| text.replace(escaped, plain);
-    let part = move |part: &str| ESCAPES.iter().rev().fold(part.to_owned(), unescape);
     let fields = view.split(';').filter_map(|field| field.split_once('='));
     let named = fields.filter(move |(key, _)| *key == name);
-    named.map(move |(_, value)| value.split(':').map(part).collect())
+    named.map(move |(_, value)| value.split(':').map(url::decode).collect())
 }

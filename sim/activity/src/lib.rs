@@ -1,5 +1,5 @@
 //! What the web app and the CLI share about graded activities: the steps of a path, a learner's
-//! attempt, and a lesson that travels in a link.
+//! attempt, a lesson that travels in a link, and every kind of result link.
 //!
 //! Attempts and lessons are stored in the `view` of an ordinary [`course::link::Link`], as fields.
 //!
@@ -9,9 +9,15 @@
 mod attempt;
 mod bundle;
 mod fields;
+pub mod lesson_id;
 pub mod path;
+mod practice_link;
+mod result_link;
 #[cfg(test)]
 mod tests;
+pub mod url;
 
 pub use attempt::{Attempt, GivenAnswer, Subject};
 pub use bundle::Bundle;
+pub use practice_link::{PracticeLink, PracticeLinkError};
+pub use result_link::{ChallengeRun, ResultLink, ResultLinkError};

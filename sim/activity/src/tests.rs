@@ -1,5 +1,8 @@
 use crate::path::{PathStep, steps};
-use crate::{Attempt, Bundle, GivenAnswer, Subject};
+use crate::{
+    Attempt, Bundle, GivenAnswer, PracticeLink, PracticeLinkError, ResultLink, ResultLinkError,
+    Subject, lesson_id,
+};
 use course::lesson::Kind;
 use course::link::Link;
 
@@ -33,7 +36,7 @@ fn an_attempt_and_a_lesson_share_a_link_whatever_they_contain() {
     let mut link = bundle.to_link();
     attempt.write(&mut link);
     let link = through_a_url(&link);
-    assert_eq!(Attempt::from_link(&link), Some(attempt.clone()));
+    assert_eq!(Attempt::from_fields(&link.view), Some(attempt.clone()));
     assert_eq!(Bundle::from_link(&link), Some(bundle));
     assert_eq!(Bundle::from_link(&through_a_url(&attempt.to_link())), None);
 }
@@ -45,7 +48,7 @@ fn only_the_first_answer_counts_even_in_an_edited_link() {
     let mut link = attempt.to_link();
     let revealed = &link.view[link.view.find(";answer").unwrap()..];
     link.view = format!("{}{revealed}:2:right", link.view);
-    assert_eq!(Attempt::from_link(&link), Some(attempt));
+    assert_eq!(Attempt::from_fields(&link.view), Some(attempt));
 }
 
 #[test]
@@ -58,11 +61,7 @@ fn a_malformed_attempt_is_none() {
         "attempt=lesson:x:-1;at=0::open",
         "attempt=lesson:x:1;at=0::open;answer=x",
     ] {
-        let link = Link {
-            view: view.to_owned(),
-            ..Link::default()
-        };
-        assert_eq!(Attempt::from_link(&link), None, "{view}");
+        assert_eq!(Attempt::from_fields(view), None, "{view}");
     }
 }
 
@@ -79,4 +78,62 @@ fn a_step_names_its_lesson_and_selects_its_cards() {
     );
     assert_eq!(found[0].shown_cards("01-x", &["a"]), Err("c".to_owned()));
     assert_eq!(found[1].shown_cards("my-lesson", &names), Ok(vec![true; 4]));
+}
+
+fn practice(query: &str) -> Result<PracticeLink, PracticeLinkError> {
+    match ResultLink::parse(query) {
+        Ok(ResultLink::Practice(link)) => Ok(link),
+        Err(ResultLinkError::Practice(error)) => Err(error),
+        other => panic!("{query} is not a practice link: {other:?}"),
+    }
+}
+
+#[test]
+fn a_practice_link_is_written_as_it_is_read_and_survives_being_stored() {
+    for query in [
+        "?practice=4711&v=1&answers=deny,accept7,-",
+        "?practice=7&v=1&predict=hint,next",
+        "?practice=7&v=1&attempt=2&answers=-,4&predict=hint",
+    ] {
+        let link = practice(query).unwrap();
+        assert_eq!(link.to_string(), query);
+        let stored = Attempt::from_fields(&link.to_attempt().to_link().view).unwrap();
+        let mut restored = PracticeLink::new(link.seed, link.kinds);
+        restored.restore(&stored);
+        assert_eq!(restored, link);
+    }
+    assert_eq!(practice("?predict&practice=7"), practice("?practice=7&v=1"));
+    let escaped = practice("?practice=7&answers=deny%2C4");
+    assert_eq!(escaped, practice("?practice=7&answers=deny,4"));
+}
+
+#[test]
+fn an_invalid_practice_link_names_its_fault() {
+    use PracticeLinkError::{Answer, Attempt, Kind, Seed, Version};
+    for (query, error) in [
+        ("?practice=x", Seed("x".to_owned())),
+        ("?practice=x&v=9", Version("9".to_owned())),
+        ("?practice=1&predict=vote,hints", Kind("hints".to_owned())),
+        ("?practice=1&attempt=0", Attempt("0".to_owned())),
+        ("?practice=1&answers=4,maybe", Answer("maybe".to_owned())),
+    ] {
+        assert_eq!(practice(query), Err(error));
+    }
+}
+
+#[test]
+fn a_derived_id_depends_on_the_title_and_the_script_but_not_on_line_ends_or_file_order() {
+    let text = |tag: &str, title: &str| (tag.to_owned(), format!("# {title}\n\n## a: A\n\nB.\n"));
+    let (english, chinese) = (text("en", "Week 2: Votes!"), text("zh", "第二周"));
+    let id = lesson_id::derive("cluster\nmark a\n", &[chinese.clone(), english.clone()]);
+    assert_eq!(id, "week-2-votes-1a9b86");
+    assert_eq!(
+        lesson_id::derive("cluster\r\nmark a", &[english, chinese.clone()]),
+        id
+    );
+    assert_eq!(
+        lesson_id::derive("cluster mark a", &[chinese]),
+        "第二周-1a9b86"
+    );
+    assert!(!lesson_id::is_derived_from(&id, "cluster\nmark b\n"));
 }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Stands in a link for a question whose answer was revealed with *Show me*.
-pub(crate) const REVEALED: &str = "-";
+pub const REVEALED: &str = "-";
 
 /// The part of an answer that is picked from a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -14,7 +14,7 @@ mod misconception;
 mod practice;
 mod question;
 
-pub use answer::{Answer, Choice, parse_answers};
+pub use answer::{Answer, Choice, REVEALED, parse_answers};
 pub use decisions::questions;
 pub use harm::harm;
 pub use kind::{Kind, Kinds, View};

@@ -2,7 +2,6 @@
 mod generate;
 mod scenario;
 
-use crate::answer::REVEALED;
 use crate::{Answer, Kind, Kinds, Misconception, Question, View};
 use cluster::insertion_sort_by_key;
 
@@ -78,20 +77,5 @@ impl PracticeSet {
             count: self.items.len(),
             misconceptions,
         }
-    }
-
-    /// Returns the query string of a link to this set with these answers, including the `?`.
-    pub fn query(&self, answers: &[Option<Answer>]) -> String {
-        let mut query = format!("?practice={}&v={VERSION}", self.seed);
-        let mut separator = "&answers=";
-        for answer in answers {
-            query += separator;
-            query += &answer.map_or(REVEALED.to_string(), |it| it.to_string());
-            separator = ",";
-        }
-        if self.kinds != Kinds::ALL {
-            query += &format!("&predict={}", self.kinds);
-        }
-        query
     }
 }

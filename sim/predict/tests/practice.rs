@@ -104,12 +104,3 @@ fn revealed_missing_and_unexplained_answers_are_wrong_without_a_diagnosis() {
     };
     assert_eq!(set.grade(&answers), expected);
 }
-
-#[test]
-fn a_link_has_the_seed_the_version_the_answers_and_any_limit() {
-    let answers = [Some(answer("deny")), Some(answer("accept7")), None];
-    let query = PracticeSet::new(4711, Kinds::ALL).query(&answers);
-    assert_eq!(query, "?practice=4711&v=1&answers=deny,accept7,-");
-    let query = PracticeSet::new(7, kinds("next,hint")).query(&[]);
-    assert_eq!(query, "?practice=7&v=1&predict=hint,next");
-}

@@ -28,7 +28,7 @@ pub(super) fn check(text: &str) -> Result<String, CliError> {
         ));
     }
     let link = Link::parse(text).map_err(|error| CliError::Failed(format!("link: {error}")))?;
-    if activity::Attempt::from_link(&link).is_some() {
+    if activity::Attempt::from_fields(&link.view).is_some() {
         return Err(CliError::Failed(
             "link: this is the result of a lesson or path; put it into a file and run `check \
              --links FILE`"

@@ -1,5 +1,5 @@
 //! Grades an attempt at a lesson, an exam or a path.
-use super::grade::{Grade, Graded};
+use super::grade::{Grade, Graded, NO_RESULT};
 use super::library::{self, Library};
 use activity::path::{self, PathStep};
 use activity::{Attempt, Bundle, Subject};
@@ -22,6 +22,7 @@ pub(super) fn name(subject: &Subject) -> String {
     match subject {
         Subject::Lesson(id) => id.clone(),
         Subject::Path(path) => format!("path {path}"),
+        Subject::Practice(set) => format!("practice {set}"),
     }
 }
 
@@ -46,9 +47,7 @@ pub(super) fn grade(
         total => (total - wrong.len(), total),
     };
     graded.score = Some((correct, total));
-    if attempt.number > 1 {
-        graded.note(&format!("attempt {}", attempt.number));
-    }
+    graded.note_attempt(attempt.number);
     if !attempt.is_complete {
         graded.note("unfinished");
     }
@@ -78,6 +77,7 @@ fn lesson_steps(subject: &Subject, library: &Library) -> Result<Vec<PathStep>, S
         // A challenge has no questions, so the link's claim to be complete would give full marks.
         Subject::Lesson(id) if is_challenge(id) => Err(NO_CHALLENGE_RUN.to_owned()),
         Subject::Lesson(id) => Ok(vec![step(id, &[])]),
+        Subject::Practice(_) => Err(NO_RESULT.to_owned()),
         Subject::Path(path) => {
             let steps =
                 path::steps(path, &library::built_in).map_err(|part| unknown_step(&part))?;
@@ -116,7 +116,7 @@ fn mark(attempt: &Attempt, library: &mut Library) -> Result<Vec<Marked>, String>
 
 /// Whether the student saw a script other than the grader's, which can explain wrong answers.
 fn is_other_version(bundle: &Bundle, library: &Library) -> bool {
-    let own = library.lesson_script(&bundle.id);
+    let own = library.lesson_script(&bundle.own_id());
     own.is_some_and(|own| !own.split_whitespace().eq(bundle.script.split_whitespace()))
 }
 
@@ -126,7 +126,7 @@ fn list(cards: &[&Marked], subject: &Subject) -> String {
         let number = lesson.get(..2);
         let number = number.filter(|number| library::built_in(number) == Some(lesson));
         match subject {
-            Subject::Lesson(_) => card.clone(),
+            Subject::Lesson(_) | Subject::Practice(_) => card.clone(),
             Subject::Path(_) => format!("{}:{card}", number.unwrap_or(lesson)),
         }
     };

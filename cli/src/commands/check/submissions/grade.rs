@@ -1,18 +1,17 @@
 //! Grades one link: the result of a challenge, lesson or path, an exercise or a practice set.
 use super::attempt;
 use super::library::Library;
-use crate::practice_link::PracticeLink;
-use activity::{Attempt, Bundle};
-use course::challenge::challenge_id;
+use activity::{ChallengeRun, PracticeLink, ResultLink, Subject};
+use course::challenge;
 use course::lesson::Kind;
-use course::link::Link;
-use predict::{Kinds, PracticeSet};
-use puzzle::exercise::{ExerciseLink, LinkError};
+use predict::PracticeSet;
+use puzzle::exercise::ExerciseLink;
 use puzzle::report::Language;
 use serde::{Deserialize, Serialize};
 
-/// The field in the view of a challenge's link that marks a run made after Show me.
-const SHOWN: &str = "shown";
+/// The reason for rejecting a link that belongs to no activity.
+pub(super) const NO_RESULT: &str =
+    "the link is not a result; finish the activity and click \"Copy the link\"";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Grade {
@@ -64,19 +63,20 @@ impl Graded {
         let separator = if self.reason.is_empty() { "" } else { "; " };
         self.reason.extend([separator, remark]);
     }
+
+    /// Flags an attempt that is not the student's first.
+    pub(super) fn note_attempt(&mut self, number: u32) {
+        if number > 1 {
+            self.note(&format!("attempt {number}"));
+        }
+    }
 }
 
 /// Grades a link.
 pub(super) fn grade(link: &str, library: &mut Library) -> Graded {
     let mut graded = Graded::default();
-    let grade = if let Some(link) = PracticeLink::parse(link) {
-        link.and_then(|link| grade_practice(&link, &mut graded))
-    } else if let Some(link) = ExerciseLink::parse(link) {
-        grade_exercise(link, &mut graded)
-    } else {
-        grade_result(link, library, &mut graded)
-    };
-    match grade {
+    let link = ResultLink::parse(link).map_err(|error| error.to_string());
+    match link.and_then(|link| grade_result(link, library, &mut graded)) {
         Ok(grade) => graded.grade = grade,
         Err(reason) => graded.reason = reason,
     }
@@ -93,37 +93,62 @@ pub(super) fn not_a_result(kind: Kind) -> &'static str {
     }
 }
 
-/// Grades an `#r1.` link and fills in `graded`. The error is the reason for rejecting the link.
-fn grade_result(link: &str, library: &mut Library, graded: &mut Graded) -> Result<Grade, String> {
-    let link = Link::parse(link).map_err(|error| error.to_string())?;
-    let bundle = Bundle::from_link(&link);
-    if let Some(id) = challenge_id(&link) {
-        grade_challenge(id, &link, library, graded)
-    } else if let Some(attempt) = Attempt::from_link(&link) {
-        attempt::grade(&attempt, bundle.as_ref(), library, graded)
-    } else if let Some(bundle) = bundle {
-        graded.challenge = bundle.id;
-        Err(not_a_result(bundle.kind).to_owned())
-    } else {
-        Err("the link is not a result; finish the activity and click \"Copy the link\"".to_owned())
+/// Grades a valid link and fills in `graded`. The error is the reason for rejecting the link.
+fn grade_result(
+    link: ResultLink,
+    library: &mut Library,
+    graded: &mut Graded,
+) -> Result<Grade, String> {
+    match link {
+        ResultLink::Practice(link) => grade_practice(&link, graded),
+        ResultLink::Exercise(link) => grade_exercise(link, graded),
+        ResultLink::Challenge(run) => grade_challenge(run, library, graded),
+        ResultLink::Attempt(mut attempt, bundle) => {
+            if attempt.subject == Subject::Lesson(String::new()) {
+                attempt = attempt.with_lesson_id(&match &bundle {
+                    Some(bundle) => bundle.own_id(),
+                    None => assume_id(Kind::Lesson, library, graded)?,
+                });
+            }
+            attempt::grade(&attempt, bundle.as_ref(), library, graded)
+        }
+        ResultLink::Lesson(bundle) => {
+            graded.challenge = bundle.own_id();
+            Err(not_a_result(bundle.kind).to_owned())
+        }
+        ResultLink::Run => Err(NO_RESULT.to_owned()),
     }
+}
+
+/// Returns the ID to grade against if a link from an earlier release has neither an ID nor the
+/// files to derive one from.
+fn assume_id(kind: Kind, library: &Library, graded: &mut Graded) -> Result<String, String> {
+    let id = library.only_custom(kind).ok_or(
+        "the link has no ID; pass only the directory of its lesson or challenge with --challenges",
+    )?;
+    graded.note("the link has no ID");
+    Ok(id)
 }
 
 /// Replays the run in a link and fills in `graded`. The error is the reason for rejecting the link.
 fn grade_challenge(
-    id: &str,
-    link: &Link,
+    run: ChallengeRun,
     library: &mut Library,
     graded: &mut Graded,
 ) -> Result<Grade, String> {
-    id.clone_into(&mut graded.challenge);
-    let challenge = library.challenge(id)?;
+    let (mut id, mut link) = (run.id, run.link);
+    if id.is_empty() {
+        id = assume_id(Kind::Challenge, library, graded)?;
+        link.view = challenge::result_link(&id, String::new(), 0).view;
+    }
+    graded.challenge.clone_from(&id);
+    let challenge = library.challenge(&id)?;
     graded.par = challenge.par.to_string();
-    if link.view.split(';').any(|field| field == SHOWN) {
+    if run.is_shown {
         return Err("the link was made after \"Show me\" played the solution".to_owned());
     }
     let verdict = challenge
-        .judge(link)
+        .judge(&link)
         .map_err(|rejection| rejection.to_string())?;
     graded.inputs = verdict.inputs.to_string();
     graded.seed = verdict.seed;
@@ -147,22 +172,14 @@ pub(super) fn exercise_name(link: &ExerciseLink) -> String {
 
 /// Returns the value of a practice set's `challenge` column.
 pub(super) fn practice_name(link: &PracticeLink) -> String {
-    match link.kinds {
-        Kinds::ALL => format!("practice {}", link.seed),
-        kinds => format!("practice {} {kinds}", link.seed),
-    }
+    format!("practice {}", link.set_name())
 }
 
 /// Grades the answers to an exercise and fills in `graded`. The error is the reason for rejecting
 /// the link.
-fn grade_exercise(
-    link: Result<ExerciseLink, LinkError>,
-    graded: &mut Graded,
-) -> Result<Grade, String> {
-    let describe = |error: LinkError| error.message(Language::English);
-    let link = link.map_err(describe)?;
+fn grade_exercise(link: ExerciseLink, graded: &mut Graded) -> Result<Grade, String> {
     graded.challenge = exercise_name(&link);
-    let exercise = link.open().map_err(describe)?;
+    let exercise = (link.open()).map_err(|error| error.message(Language::English))?;
     let answers = link.answers.ok_or("the link has no answers")?;
     let grade = exercise.grade(&answers);
     graded.is_generated = true;
@@ -193,6 +210,7 @@ fn grade_practice(link: &PracticeLink, graded: &mut Graded) -> Result<Grade, Str
     let grade = PracticeSet::new(link.seed, link.kinds).grade(&link.answers);
     graded.is_generated = true;
     graded.score = Some((grade.right, grade.count));
+    graded.note_attempt(link.attempt);
     if grade.right == grade.count {
         return Ok(Grade::Reached);
     }

@@ -2,6 +2,7 @@
 //! because a student can edit everything that the link contains.
 use crate::commands::check::lesson::kind_of;
 use crate::files::{self, PathError};
+use activity::lesson_id;
 use course::challenge::Challenge;
 use course::lesson::{self, Kind};
 use std::collections::BTreeMap;
@@ -21,6 +22,8 @@ pub(super) type Card = (String, Option<script::Question>);
 pub(super) struct Library {
     lessons: BTreeMap<String, String>,
     challenges: BTreeMap<String, String>,
+    /// The kind and the ID of each script from the given directories.
+    custom: Vec<(Kind, String)>,
     played_lessons: BTreeMap<String, Result<Vec<Card>, String>>,
     played_challenges: BTreeMap<String, Result<Challenge, String>>,
 }
@@ -44,11 +47,14 @@ impl Library {
         };
         for dir in dirs {
             for file in files::find(dir, &["raft"])? {
-                let scripts = match kind_of(&file) {
-                    Some(Kind::Lesson) => &mut library.lessons,
-                    Some(Kind::Challenge) => &mut library.challenges,
-                    None => continue,
+                let Some(kind) = kind_of(&file) else {
+                    continue;
                 };
+                let scripts = match kind {
+                    Kind::Lesson => &mut library.lessons,
+                    Kind::Challenge => &mut library.challenges,
+                };
+                library.custom.push((kind, directory_name(&file)));
                 scripts.insert(directory_name(&file), files::read(&file)?);
             }
         }
@@ -57,17 +63,24 @@ impl Library {
 
     /// Returns the script of a lesson, or `None` if there is no such lesson.
     pub(super) fn lesson_script(&self, id: &str) -> Option<&str> {
-        self.lessons.get(id).map(String::as_str)
+        find(&self.lessons, id)
     }
 
     /// Returns the script of a challenge, or `None` if there is no such challenge.
     pub(super) fn challenge_script(&self, id: &str) -> Option<&str> {
-        self.challenges.get(id).map(String::as_str)
+        find(&self.challenges, id)
+    }
+
+    /// Returns the ID of the lesson or challenge from the given directories, if they have only one.
+    pub(super) fn only_custom(&self, kind: Kind) -> Option<String> {
+        let mut custom = self.custom.iter().filter(|(other, _)| *other == kind);
+        let (_, id) = custom.next()?;
+        custom.next().is_none().then(|| id.clone())
     }
 
     /// Returns the cards of a lesson, playing its script on first use.
     pub(super) fn cards(&mut self, id: &str) -> Result<&[Card], String> {
-        let script = self.lessons.get(id).ok_or_else(|| unknown("lesson", id))?;
+        let script = find(&self.lessons, id).ok_or_else(|| unknown("lesson", id))?;
         let played = self.played_lessons.entry(id.to_owned()).or_insert_with(|| {
             let run = lesson::run(script).map_err(|errors| format!("{id}: {}", errors[0]))?;
             let card = |anchor: lesson::CardAnchor| {
@@ -81,16 +94,25 @@ impl Library {
 
     /// Returns a challenge, playing its script on first use.
     pub(super) fn challenge(&mut self, id: &str) -> Result<&Challenge, String> {
-        let script = (self.challenges.get(id)).ok_or_else(|| unknown("challenge", id))?;
+        let script = find(&self.challenges, id).ok_or_else(|| unknown("challenge", id))?;
         let read = || Challenge::read(id, script).map_err(|errors| format!("{id}: {}", errors[0]));
         let played = self.played_challenges.entry(id.to_owned());
         played.or_insert_with(read).as_ref().map_err(String::clone)
     }
 }
 
+/// Returns the script in the directory named `id`, or else the script that `id` was derived from.
+fn find<'a>(scripts: &'a BTreeMap<String, String>, id: &str) -> Option<&'a str> {
+    let derived = || (scripts.values()).find(|script| lesson_id::is_derived_from(id, script));
+    scripts.get(id).or_else(derived).map(String::as_str)
+}
+
 /// Returns the advice for an ID that is not in the library.
 fn unknown(noun: &str, id: &str) -> String {
-    format!("unknown {noun} {id}; pass its directory with --challenges")
+    format!(
+        "unknown {noun} {id}; pass its directory with --challenges, and name the directory {id} if \
+         you have edited the script"
+    )
 }
 
 fn directory_name(file: &Path) -> String {

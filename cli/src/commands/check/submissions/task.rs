@@ -2,13 +2,9 @@
 use super::library::{self, Library};
 use super::{attempt, grade};
 use crate::class_list::PageUrl;
-use crate::practice_link::PracticeLink;
 use activity::path::{self, PathStep};
-use activity::{Bundle, Subject};
+use activity::{ResultLink, Subject};
 use course::lesson;
-use course::link::Link;
-use puzzle::exercise::ExerciseLink;
-use puzzle::report::Language;
 use std::fmt;
 
 /// The error for a link that opens nothing that can be graded.
@@ -27,13 +23,11 @@ pub(super) struct Task {
 impl Task {
     /// Reads the link of an exercise or a practice set, or a link that contains a custom lesson.
     pub(super) fn from_link(link: &str) -> Result<Self, String> {
-        let name = if let Some(link) = PracticeLink::parse(link) {
-            grade::practice_name(&link?)
-        } else if let Some(link) = ExerciseLink::parse(link) {
-            grade::exercise_name(&link.map_err(|error| error.message(Language::English))?)
-        } else {
-            let link = Link::parse(link).map_err(|error| error.to_string())?;
-            Bundle::from_link(&link).ok_or(NO_TASK)?.id
+        let name = match ResultLink::parse(link).map_err(|error| error.to_string())? {
+            ResultLink::Practice(link) => grade::practice_name(&link),
+            ResultLink::Exercise(link) => grade::exercise_name(&link),
+            ResultLink::Lesson(bundle) | ResultLink::Attempt(_, Some(bundle)) => bundle.own_id(),
+            _ => return Err(NO_TASK.to_owned()),
         };
         Ok(Self { name, seed: None })
     }

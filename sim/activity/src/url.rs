@@ -1,0 +1,23 @@
+//! Reads the parameters of a URL.
+
+/// Returns the decoded value of the first parameter with this name. `query` has no leading `?`.
+pub fn parameter(query: &str, name: &str) -> Option<String> {
+    let mut pairs = form_urlencoded::parse(query.as_bytes());
+    pairs.find_map(|(key, value)| (key == name).then(|| value.into_owned()))
+}
+
+/// Decodes the percent escapes in `text`. A broken escape stays as it is.
+pub fn decode(text: &str) -> String {
+    let decoded = percent_encoding::percent_decode_str(text);
+    decoded.decode_utf8_lossy().into_owned()
+}
+
+/// Reads the value of an option that is on or off. As in HTML, an empty value or the option's own
+/// name means on.
+pub fn switch(name: &str, value: &str) -> Option<bool> {
+    match value {
+        "" | "true" | "on" | "1" | "yes" => Some(true),
+        "false" | "off" | "0" | "no" => Some(false),
+        word => (word == name).then_some(true),
+    }
+}
