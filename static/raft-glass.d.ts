@@ -34,6 +34,8 @@ export interface Options {
   practice?: number | string;
   /** The version of the practice set, as in its result link. */
   v?: number | string;
+  /** The number of the attempt at the practice set, as in its result link. */
+  attempt?: number | string;
   /** The answers to the practice set so far, as in its result link. */
   answers?: string;
   /** The `state` of an earlier result, to resume from. If it is set, even to `''`, the browser stores no progress. */

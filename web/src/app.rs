@@ -25,7 +25,7 @@ use crate::host::roots::Mailbox;
 use autosave::Autosave;
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Function;
-use model::action::{Action, Time, View};
+use model::action::{Action, Study, Time, View};
 use model::store::Store;
 use model::store::effect::Effect;
 use model::store::options::Options;
@@ -182,6 +182,7 @@ impl Component for App {
             Msg::Call(call, reply) => match self.pending_fetch.defer(call, reply) {
                 Some((call, reply)) => {
                     let before = self.store.revision;
+                    self.catch_up_with_other_tabs();
                     let result = api::execute(&mut self.store, call);
                     reply(result.and_then(|output| self.output_to_js(output)));
                     let effects = self.store.take_effects();
@@ -269,11 +270,19 @@ impl App {
             self.pending_fetch.cancel();
         }
         let before = self.store.revision;
+        self.catch_up_with_other_tabs();
         let effects = self.store.reduce(action);
         if is_new_run {
             self.host_events.restart(&self.store);
         }
         self.after_update(ctx, before, effects)
+    }
+
+    /// Gives the store the answers that other tabs have recorded, which count before its own.
+    fn catch_up_with_other_tabs(&mut self) {
+        if let Some(stored) = self.autosave.changed_progress(&self.store) {
+            self.store.reduce(Study::ProgressLoaded(stored));
+        }
     }
 
     /// Performs the effects of a store update, starts or stops the clock, reports events to the

@@ -348,8 +348,12 @@ pub enum Study {
     Return,
     /// Restores the current card's position after the user has left it.
     ReturnToCard,
-    /// Starts the lesson again.
-    FirstCard,
+    /// Begins the next attempt at the lesson, path or practice set.
+    StartAgain,
+    /// Shows the last card of a finished lesson or path.
+    ShowResult,
+    /// The stored progress has been read, which another tab might have changed.
+    ProgressLoaded(LessonProgress),
     /// Deletes the lesson progress and the saved runs. The first time, it only asks the user to
     /// confirm.
     DeleteProgress,
@@ -486,7 +490,7 @@ pub enum Export {
     Text,
     /// Downloads the text in the script panel.
     Script,
-    /// Copies the link to the result of the open activity.
+    /// Copies the result link that the card offers.
     ResultLink,
     /// Downloads the open activity as a SCORM package.
     Package,

@@ -63,9 +63,8 @@ pub mod why;
 
 use crate::action::{Action, Code, Command, Run, Study, Why};
 use crate::i18n::{Key, Locale, keys};
-use activity::Attempt;
+use activity::ResultLink;
 use client::ClientState;
-use course::link::Link;
 use effect::Effect;
 use embedding::Start;
 use history::RunHistory;
@@ -103,7 +102,7 @@ pub struct PendingStart {
     /// Whether the fetched script is a step of a path.
     is_path_script: bool,
     /// The attempt or the challenge's run to resume, from a link or a host page.
-    state: Option<Link>,
+    state: Option<ResultLink>,
     /// The simulator version of the saved run that the fetched script continues.
     version: cluster::SimulatorVersion,
 }
@@ -153,11 +152,12 @@ impl Store {
         store.study.predict = PredictState::new(options.predict);
         store.selection.select_leader(&store.run);
         store.player().record_step();
-        let linked = options.link.as_ref().and_then(attempt::opening_action);
+        let result = options.link.as_ref().map(ResultLink::from);
+        let linked = result.as_ref().and_then(attempt::opening_action);
         if let (Some(link), None) = (&options.link, &linked) {
             store.open_link(link);
         }
-        if let Some(practice) = &options.practice {
+        if let Some(practice) = options.practice {
             store.open_practice(practice);
             return store;
         }
@@ -171,7 +171,7 @@ impl Store {
             autoplay: options.autoplay,
             opens_inspection: true,
             seed: options.given_seed,
-            state: (options.state).or(options.link.filter(|it| Attempt::from_link(it).is_some())),
+            state: (options.state).or(result.filter(|it| matches!(it, ResultLink::Attempt(..)))),
             ..PendingStart::default()
         };
         match linked.or(lesson).or(source) {
@@ -210,7 +210,7 @@ impl Store {
                 self.effects.clear();
                 self.open_path(&path_position.path, None);
             }
-            (None, None) => {}
+            (None, None) => self.resume_practice(),
         }
         self
     }
@@ -283,8 +283,8 @@ impl Store {
         if changed && self.study.lesson.is_none() && self.run.card.is_none() {
             self.selection.follow_newer_leader(&self.run);
         }
-        if changed {
-            self.study.update_attempt(self.view.presentation.presenting);
+        if changed && self.update_attempt() {
+            self.notify(keys::NOTICE_FIRST_ANSWERS, Vec::new());
         }
         self.request_translation();
         if self.run.comparison.is_pending() {
@@ -420,6 +420,7 @@ impl Store {
             .extend(before.work().run_to_save().map(Effect::SavePrevious));
         if !self.view.embed.has_host_state {
             self.study.lesson_progress = before.study.lesson_progress;
+            self.resume_practice();
         }
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;

@@ -7,6 +7,7 @@ use crate::effects::storage::{WebStorage, full_url, now_ms};
 use gloo_timers::callback::Timeout;
 use model::action::Run;
 use model::store::Store;
+use model::store::lesson_progress::LessonProgress;
 use model::store::prefs::Prefs;
 use model::store::saved_run::RunToSave;
 use model::store::storage::{SaveProblem, Saver, progress, saved_runs};
@@ -70,6 +71,14 @@ impl Autosave {
             );
             self.timeout = Some(Timeout::new(delay, move || link.send_message(Msg::Save)));
         }
+    }
+
+    /// Returns the stored progress if it has changed since the last call.
+    pub(crate) fn changed_progress(&mut self, store: &Store) -> Option<LessonProgress> {
+        if store.view.embed.has_host_state {
+            return None;
+        }
+        self.saver.changed_progress()
     }
 
     /// Performs the scheduled save and records its duration.

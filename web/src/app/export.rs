@@ -4,7 +4,7 @@ use super::{App, Msg};
 use crate::effects::{self, files, image, packager};
 use model::action::{Export, View};
 use model::i18n::{Key, keys};
-use model::view_model::{share, text};
+use model::view_model::{lesson, share, text};
 use web_sys::Element;
 use yew::Context;
 
@@ -42,8 +42,10 @@ impl App {
                 download("raftglass-learned.txt", &text);
             }
             Export::ResultLink => {
-                let link = store.activity_result().and_then(|result| result.link);
-                self.copy(ctx, url(&link.ok_or(keys::NOTICE_TOO_LONG)?));
+                let (scene, playback) = (store.scene(), &store.playback);
+                let card = lesson::card(scene, playback, &store.study, &store.view, false);
+                let link = card.and_then(|card| card.result_link);
+                self.copy(ctx, link.ok_or(keys::NOTICE_TOO_LONG)?);
             }
             Export::Package => {
                 let activity = share::package(store).ok_or(keys::SHARE_NO_PACKAGE)?;

@@ -40,7 +40,8 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             scroll_to_lane(&card, *lane);
         }
     });
-    let has_link = vm.result_link.is_some() && vm.goal.is_some();
+    let is_solved = vm.goal.as_ref().is_some_and(|goal| goal.done.is_some());
+    let has_link = vm.result_link.is_some() && is_solved;
     use_effect_with(has_link, {
         let card = card.clone();
         move |_| {
@@ -104,6 +105,9 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 }
                 if let Some(goal) = &vm.goal {
                     { self::goal(goal, props) }
+                }
+                if let Some(text) = &vm.earlier_result {
+                    <p class="hint" data-name="earlier-result">{ text.clone() }</p>
                 }
                 if let (Some(link), None) = (&vm.result_link, &vm.score) {
                     { result_link(link, props) }

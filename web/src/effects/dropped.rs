@@ -156,20 +156,16 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
     for kind in [Kind::Lesson, Kind::Challenge] {
         let mut scripts = files
             .iter()
-            .filter(|item| name(&item.path) == kind.script());
+            .filter(|item| name(&item.path).eq_ignore_ascii_case(kind.script()));
         let Some(DroppedFile { path, file }) = scripts.next() else {
             continue;
         };
         let script = read_text(file).await?;
-        let directory = path.strip_suffix(kind.script()).unwrap_or_default();
+        let directory = &path[..path.len() - kind.script().len()];
         let mut texts = Vec::new();
         for DroppedFile { path, file } in &files {
-            // An editor may have saved `en.md` as `en.md.txt`.
-            let name = path
-                .strip_prefix(directory)
-                .map(|it| it.replace(".md.txt", ".md"));
-            if let Some(tag) = name.as_deref().and_then(language) {
-                texts.push((tag.to_owned(), read_text(file).await?));
+            if let Some(tag) = path.strip_prefix(directory).and_then(text_language) {
+                texts.push((tag, read_text(file).await?));
             }
         }
         let id = name(directory.trim_end_matches('/'));
@@ -187,7 +183,8 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
     }
     let is_renamed = |item: &&DroppedFile| {
         let scripts = [Kind::Lesson, Kind::Challenge].map(Kind::script);
-        (name(&item.path).strip_suffix(".txt")).is_some_and(|name| scripts.contains(&name))
+        let name = name(&item.path).to_ascii_lowercase();
+        (name.strip_suffix(".txt")).is_some_and(|name| scripts.contains(&name))
     };
     if let Some(DroppedFile { file, .. }) =
         files.iter().find(is_renamed).filter(|_| files.len() > 1)
@@ -195,6 +192,13 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
         return Err(file_error(FileErrorKind::DoubleExtension, file));
     }
     read_script(files).await
+}
+
+/// Returns the language tag of a lesson's text. Windows and macOS ignore the case of file names,
+/// and an editor may have saved `en.md` as `en.md.txt`.
+fn text_language(file: &str) -> Option<String> {
+    let file = file.to_ascii_lowercase().replace(".md.txt", ".md");
+    language(&file).map(str::to_owned)
 }
 
 /// Returns the last part of a path.

@@ -84,7 +84,7 @@ async fn a_dropped_lesson_shows_its_warnings_and_travels_in_its_link() -> Result
     app.drop_files(&[("lesson.raft.txt", script), ("en.md.txt", text)])
         .await?;
     app.wait_for_notice("Rename lesson.raft.txt").await?;
-    app.drop_files(&[("lesson.raft", script), ("en.md.txt", text)])
+    app.drop_files(&[("Lesson.RAFT", script), ("EN.md.txt", text)])
         .await?;
     app.wait_for_text("lesson-warnings", "en.md:5: images")
         .await?;

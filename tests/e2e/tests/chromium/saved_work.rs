@@ -85,3 +85,67 @@ async fn the_library_imports_exported_progress() -> Result {
     app.expect_accessible().await?;
     app.finish().await
 }
+
+/// Opens a lesson that has one question, whose answer is 2.
+async fn open_quiz(app: &App) -> Result {
+    let script = "cluster nodes=3\nask sum number answer=2\nmark end\n";
+    let text =
+        "# Quiz\n\n## sum: Sum\n\n1 + 1?\n\n### other\n\nTwo.\n\n## end: End\n\nThat is all.\n";
+    app.drop_files(&[("lesson.raft", script), ("en.md", text)])
+        .await?;
+    app.wait_for_text("card-title", "Sum").await?;
+    Ok(())
+}
+
+async fn answer_and_finish(app: &App, answer: &str) -> Result {
+    app.page.fill("[data-name=answer]", answer).await?;
+    app.click("send").await?;
+    app.until(|view| !view.has("answer")).await?;
+    app.click("card-next").await?;
+    app.until(|view| view.has("result-link")).await?;
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_finished_result_stays_until_the_student_starts_again() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    open_quiz(&app).await?;
+    answer_and_finish(&app, "2").await?;
+    let link = app.page.attr("[data-name=result-link]", "href").await?;
+
+    app.visit("?seed=3").await?;
+    open_quiz(&app).await?;
+    app.until(|view| view.has("earlier-result")).await?;
+    app.expect_accessible().await?;
+    app.click("show-result").await?;
+    app.until(|view| view.has("result-link")).await?;
+    let shown = app.page.attr("[data-name=result-link]", "href").await?;
+    assert_eq!(shown, link);
+
+    app.click("start-again").await?;
+    answer_and_finish(&app, "2").await?;
+    app.page.wait_for_text("body", "attempt 2 in").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_second_tab_cannot_replace_a_first_answer() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    open_quiz(&app).await?;
+    let driver = app.page.driver();
+    let (first_tab, second_tab) = (driver.window().await?, driver.new_tab().await?);
+    driver.switch_to_window(second_tab).await?;
+    app.visit("?seed=3").await?;
+    open_quiz(&app).await?;
+    answer_and_finish(&app, "7").await?;
+    let link = app.page.attr("[data-name=result-link]", "href").await?;
+    let is_stored = "Object.values(localStorage).some((text) => text.includes(':complete'))";
+    app.page.until(is_stored).await?;
+    driver.close_window().await?;
+
+    driver.switch_to_window(first_tab).await?;
+    answer_and_finish(&app, "2").await?;
+    let shown = app.page.attr("[data-name=result-link]", "href").await?;
+    assert_eq!(shown, link);
+    app.finish().await
+}

@@ -8,6 +8,7 @@ mod study;
 mod tests;
 pub use study::StudyState;
 
+use super::attempt::OpenAttempt;
 use super::catalogue;
 use super::path::{PathPosition, PathStep};
 use super::prefs::Depth;
@@ -26,7 +27,7 @@ use timeline::{Inputs, Timeline};
 /// The source files of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonFiles {
-    /// The name of the lesson's directory.
+    /// The name of the lesson's directory. If it is empty, the lesson derives an ID as it opens.
     pub id: String,
     pub kind: Kind,
     pub script: String,
@@ -39,7 +40,7 @@ pub struct LessonFiles {
 /// An open lesson, exam or challenge.
 #[derive(Clone, Debug)]
 pub struct Lesson {
-    /// The name of the lesson's directory.
+    /// The name of the lesson's directory, or an ID from [`activity::lesson_id`].
     pub id: String,
     pub kind: Kind,
     /// The number of inputs in the worked solution, not counting the passing of time.
@@ -75,6 +76,8 @@ pub struct Lesson {
     pub card_index: usize,
     /// The index of the card to show once playback reaches its position.
     pub pending_card: Option<usize>,
+    /// The attempt at the lesson or its path. A challenge on its own has none.
+    pub(crate) attempt: Option<OpenAttempt>,
     /// The learner's answers by card name.
     given_answers: BTreeMap<String, String>,
     /// The nodes selected so far for a question that takes a set, in ascending order.
@@ -161,10 +164,7 @@ impl Lesson {
     /// Returns all answers so far, including revealed ones.
     pub fn answers(&self) -> impl Iterator<Item = Answer<'_>> {
         self.given_answers.iter().map(|(name, given)| {
-            let question = self
-                .questions
-                .iter()
-                .find(|question| *question.id == **name);
+            let question = self.question_on(name);
             let is_right = question.is_some_and(|question| question.is_right(given));
             Answer {
                 card: name,
@@ -177,7 +177,7 @@ impl Lesson {
     /// Returns the names of the cards that have a question.
     pub(crate) fn question_names(&self) -> impl Iterator<Item = &str> {
         let names = self.anchors.iter().map(|anchor| anchor.name.as_str());
-        names.filter(|name| self.questions.iter().any(|it| *it.id == **name))
+        names.filter(|name| self.question_on(name).is_some())
     }
 
     /// Replaces the answers with those of an attempt that belong to this lesson.
@@ -185,7 +185,7 @@ impl Lesson {
         self.given_answers.clear();
         self.revealed_answers.clear();
         for answer in answers.iter().filter(|answer| answer.lesson == self.id) {
-            let question = self.questions.iter().find(|it| *it.id == *answer.card);
+            let question = self.question_on(&answer.card);
             let Some(right) = question.and_then(Question::right_answer) else {
                 continue;
             };
@@ -211,10 +211,12 @@ impl Lesson {
 
     /// Returns the question on the current card, if it has one.
     pub fn question(&self) -> Option<&Question> {
-        let name = &self.anchor().name;
-        self.questions
-            .iter()
-            .find(|question| *question.id == **name)
+        self.question_on(&self.anchor().name)
+    }
+
+    /// Returns the question on the card with this name, if it has one.
+    pub(super) fn question_on(&self, card: &str) -> Option<&Question> {
+        self.questions.iter().find(|question| *question.id == *card)
     }
 
     /// Returns whether the answer to the current question was revealed instead of given.
@@ -293,11 +295,7 @@ impl Lesson {
     /// Records an answer and returns whether it is right. Returns `None` if the named card has no
     /// question.
     pub(crate) fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
-        let question = self
-            .questions
-            .iter()
-            .find(|question| *question.id == *name)?;
-        let right = question.is_right(given);
+        let right = self.question_on(name)?.is_right(given);
         self.given_answers.insert(name.to_owned(), given.to_owned());
         Some(right)
     }

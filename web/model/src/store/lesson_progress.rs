@@ -1,12 +1,12 @@
 //! The learner's progress and its storage format.
 //!
 //! For each lesson and challenge it records the furthest card, which questions were answered
-//! correctly on the first try, and how many inputs it took to reach the goal. For each lesson and
-//! path it also has the latest attempt.
+//! correctly on the first try, and how many inputs it took to reach the goal. It also has the latest
+//! attempt at each lesson, path and practice set, and the link to each solved challenge.
 
+use super::lesson::GoalResult;
 use activity::{Attempt, Subject};
 use course::legacy_names;
-use course::link::Link;
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,12 +60,22 @@ impl LessonRecord {
     }
 }
 
+/// The learner's solution of a challenge. A solution with fewer inputs is ordered first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Solution {
+    pub inputs: usize,
+    /// The fragment of the link to hand in.
+    pub link: String,
+}
+
 /// The progress in all lessons and challenges, by ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     records: LiteMap<String, LessonRecord>,
     /// At most one for each subject.
     attempts: Vec<Attempt>,
+    /// The solution with the fewest inputs, by the challenge's ID and seed.
+    solutions: BTreeMap<(String, u64), Solution>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     unknown_lines: BTreeSet<String>,
 }
@@ -77,14 +87,15 @@ impl LessonProgress {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.records.is_empty() && self.attempts.is_empty() && self.unknown_lines.is_empty()
+        *self == Self::default()
     }
 
     /// Returns whether the learner has done more than open a lesson.
     pub(crate) fn has_work(&self) -> bool {
-        self.records.values().any(|record| {
+        let has_work = |record: &LessonRecord| {
             record.furthest_card > 1 || !record.answers.is_empty() || record.fewest_inputs.is_some()
-        })
+        };
+        !self.attempts.is_empty() || self.records.values().any(has_work)
     }
 
     /// Records that the one-based `card` was shown. A lesson that was read to the end stays
@@ -116,7 +127,26 @@ impl LessonProgress {
         );
     }
 
-    /// Returns the latest attempt at a lesson or a path.
+    /// Returns the learner's best solution of the challenge `id` with this seed.
+    pub(crate) fn solution(&self, id: &str, seed: u64) -> Option<&Solution> {
+        self.solutions.get(&(id.to_owned(), seed))
+    }
+
+    /// Records the result of a challenge, if it has a link to hand in.
+    pub(crate) fn record_solution(&mut self, id: &str, seed: u64, result: &GoalResult) {
+        if let Some(link) = result.link.clone() {
+            let inputs = result.inputs;
+            self.keep_better_solution((id.to_owned(), seed), Solution { inputs, link });
+        }
+    }
+
+    fn keep_better_solution(&mut self, challenge: (String, u64), new: Solution) {
+        if (self.solutions.get(&challenge)).is_none_or(|known| new < *known) {
+            self.solutions.insert(challenge, new);
+        }
+    }
+
+    /// Returns the latest attempt at a lesson, a path or a practice set.
     pub(crate) fn attempt(&self, subject: &Subject) -> Option<&Attempt> {
         self.attempts.iter().find(|it| it.subject == *subject)
     }
@@ -135,21 +165,18 @@ impl LessonProgress {
                 known.is_complete |= new.is_complete;
             }
             Some(known) if known.number < new.number => *known = new.clone(),
-            None if !new.answers().is_empty() => self.attempts.push(new.clone()),
-            _ => {}
+            Some(_) => {}
+            None => self.attempts.push(new.clone()),
         }
-    }
-
-    /// Makes the next visit to a lesson begin a new attempt.
-    pub(crate) fn abandon_attempt(&mut self, subject: &Subject) {
-        let known = self.attempts.iter_mut().filter(|it| it.subject == *subject);
-        known.for_each(|attempt| attempt.is_complete = true);
     }
 
     /// Merges in the progress from another visit or tab.
     pub fn merge(&mut self, other: &LessonProgress) {
         for attempt in &other.attempts {
             self.record_attempt(attempt);
+        }
+        for (challenge, solution) in &other.solutions {
+            self.keep_better_solution(challenge.clone(), solution.clone());
         }
         for (id, record) in &other.records {
             self.records.entry(id.clone()).or_default().merge(record);
@@ -158,7 +185,7 @@ impl LessonProgress {
             .extend(other.unknown_lines.iter().cloned());
     }
 
-    /// Serializes the progress, one line per lesson and per attempt.
+    /// Serializes the progress, one line per lesson, attempt and solution.
     pub fn serialize(&self) -> String {
         let records = self
             .records
@@ -166,6 +193,7 @@ impl LessonProgress {
             .map(|(id, record)| format_record(id, record));
         let lines = std::iter::once(HEADER.to_owned()).chain(records);
         let lines = lines.chain(self.attempts.iter().map(|it| it.to_link().view));
+        let lines = lines.chain(self.solutions.iter().map(format_solution));
         let lines = lines.chain(self.unknown_lines.iter().cloned());
         lines.map(|line| line + "\n").collect()
     }
@@ -175,8 +203,12 @@ impl LessonProgress {
     pub fn parse(text: &str) -> Self {
         let mut progress = Self::default();
         for stored in text.lines().filter(|line| !["", HEADER].contains(line)) {
-            if let Some(attempt) = parse_attempt(stored) {
+            if let Some(attempt) = Attempt::from_fields(stored) {
                 progress.record_attempt(&attempt);
+                continue;
+            }
+            if let Some((challenge, solution)) = parse_solution(stored) {
+                progress.keep_better_solution(challenge, solution);
                 continue;
             }
             let parsed = parse_record(stored);
@@ -199,17 +231,25 @@ impl LessonProgress {
     pub fn import(text: &str) -> (Self, usize) {
         let lines = text.lines().map(str::trim_end);
         let lines = lines.filter(|line| !line.is_empty() && !is_progress_file(line));
-        let (records, others): (Vec<_>, Vec<_>) =
-            lines.partition(|line| parse_record(line).is_some() || parse_attempt(line).is_some());
+        let (records, others): (Vec<_>, Vec<_>) = lines.partition(|line| {
+            parse_record(line).is_some()
+                || Attempt::from_fields(line).is_some()
+                || parse_solution(line).is_some()
+        });
         (Self::parse(&records.join("\n")), others.len())
     }
 }
 
-fn parse_attempt(line: &str) -> Option<Attempt> {
-    Attempt::from_link(&Link {
-        view: line.to_owned(),
-        ..Link::default()
-    })
+/// Formats a line such as `solved=4711 2 #r1.… 01-two-leaders`. The ID can contain spaces.
+fn format_solution(((id, seed), solution): (&(String, u64), &Solution)) -> String {
+    format!("solved={seed} {} {} {id}", solution.inputs, solution.link)
+}
+
+fn parse_solution(line: &str) -> Option<((String, u64), Solution)> {
+    let mut words = line.strip_prefix("solved=")?.splitn(4, ' ');
+    let (seed, inputs) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
+    let (link, id) = (words.next()?.to_owned(), words.next()?.to_owned());
+    Some(((id, seed), Solution { inputs, link }))
 }
 
 /// Formats one line of the stored text, such as `01-a 3/10 who=wrong,why=right -`.

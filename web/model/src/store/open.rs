@@ -10,6 +10,7 @@ use super::run::RunState;
 use crate::action::{FileError, FileErrorKind, Panel, Run};
 use crate::i18n::keys;
 use crate::tenths::Tenths;
+use activity::ResultLink;
 use course::challenge;
 use course::link::Link;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
@@ -52,9 +53,8 @@ impl Store {
                 self.player().fork();
                 true
             }
-            Run::SavedWorkLoaded(runs, mut progress) => {
-                progress.merge(&self.study.lesson_progress);
-                self.study.lesson_progress = progress;
+            Run::SavedWorkLoaded(runs, progress) => {
+                self.take_stored_progress(progress);
                 self.saved_runs = runs;
                 true
             }
@@ -291,7 +291,7 @@ impl Store {
         if self.reject_if_too_big(&text) {
             return true;
         }
-        if Link::parse(&text).is_ok_and(|link| self.open_activity_link(&link)) {
+        if Link::parse(&text).is_ok_and(|link| self.open_activity_link(ResultLink::from(&link))) {
             return true;
         }
         // Keep a seed that the script names, because its message and stage numbers only fit that

@@ -7,10 +7,10 @@ use super::inspection::Inspection;
 use super::notice::{self, Args, NoticeKind, NoticeText};
 use super::path;
 use super::playback::Speed;
-use super::predict::PracticeLink;
 use super::prefs::{self, Depth, Prefs, Tab, Theme};
 use super::setup::{self, NODE_COUNTS};
 use crate::i18n::{Key, Locale, keys};
+use activity::{PracticeLink, PracticeLinkError, ResultLink, url};
 use course::link::Link;
 use predict::{Kind, Kinds};
 use raft_core::ProbeStrategy;
@@ -27,9 +27,9 @@ const NAMES: [&str; 21] = [
 /// The documented options with which the page still opens on the start page.
 const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
 /// The options that select the run. Changing any of them starts a new run.
-pub const RUN_OPTIONS: [&str; 14] = [
+pub const RUN_OPTIONS: [&str; 15] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
-    "predict", "practice", "answers", "state",
+    "predict", "practice", "attempt", "answers", "state",
 ];
 
 /// The options of one app instance, from URL parameters or element attributes.
@@ -62,7 +62,7 @@ pub struct Options {
     /// A shared run.
     pub link: Option<Link>,
     /// The attempt or the challenge's run to resume. That of a practice set is in `practice`.
-    pub state: Option<Link>,
+    pub state: Option<ResultLink>,
     pub practice: Option<PracticeLink>,
     /// The kinds of question that Predict asks. `None` leaves it off.
     pub predict: Option<Kinds>,
@@ -135,9 +135,13 @@ impl Options {
             }
         }
         let value_of = |name: &str| Some(entries.iter().rfind(|it| it.0 == name)?.1.trim());
-        match PracticeLink::parse(&value_of) {
+        // An invalid `predict` has its notice already, and is ignored like any invalid option.
+        let is_ignored = |name: &str| name == "predict" && options.predict.is_none();
+        let valid_value =
+            |name: &str| Some(value_of(name).filter(|_| !is_ignored(name))?.to_owned());
+        match PracticeLink::read(&valid_value).transpose() {
             Ok(practice) => options.practice = practice,
-            Err(notice) => options.notices.push(notice),
+            Err(error) => options.notices.push(practice_notice(error)),
         }
         if let Some(state) = value_of("state") {
             options.embed.has_host_state = true;
@@ -209,7 +213,7 @@ impl Options {
             "present" => self.presenting = parse_bool(name, value)?,
             "predict" => self.predict = parse_predict(value)?,
             // These are read together, because the meaning of the others depends on `practice`.
-            "practice" | "v" | "answers" | "state" => {}
+            "practice" | "v" | "attempt" | "answers" | "state" => {}
             "src" => self.src = Some(value.to_owned()),
             "link" => self.link = Some(parse_link(value)?),
             "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
@@ -240,13 +244,14 @@ impl Options {
 
     /// Reads a host page's state. Returns `None` if it is invalid or from another practice set.
     fn set_state(&mut self, state: &str) -> Option<()> {
-        let Some(practice) = &mut self.practice else {
-            self.state = Some(Link::parse(state).ok()?);
-            return Some(());
-        };
-        let saved = PracticeLink::from_query(state)?;
-        let is_same_set = (saved.seed, saved.kinds) == (practice.seed, practice.kinds);
-        is_same_set.then(|| practice.answers = saved.answers)
+        match (ResultLink::parse(state).ok()?, &mut self.practice) {
+            (ResultLink::Practice(saved), Some(set)) if saved.set_name() == set.set_name() => {
+                *set = saved;
+            }
+            (ResultLink::Practice(_) | ResultLink::Exercise(_), _) | (_, Some(_)) => return None,
+            (state, None) => self.state = Some(state),
+        }
+        Some(())
     }
 
     /// Sets `tab`, `call` or `field`. An empty value selects nothing. Whether a call or a field
@@ -329,9 +334,13 @@ fn parse_predict(value: &str) -> Result<Option<Kinds>, NoticeText> {
     if let Ok(is_on) = parse_bool("predict", value) {
         return Ok(is_on.then_some(Kinds::ALL));
     }
+    let kinds = value.parse().map_err(|word: String| invalid_kind(&word))?;
+    Ok(Some(kinds))
+}
+
+fn invalid_kind(word: &str) -> NoticeText {
     let known = Kind::ALL.map(Kind::name).join(", ");
-    let invalid = |word: String| invalid_choice("predict", &word, "off", &known);
-    value.parse().map(Some).map_err(invalid)
+    invalid_choice("predict", word, "off", &known)
 }
 
 fn parse_link(value: &str) -> Result<Link, NoticeText> {
@@ -341,14 +350,22 @@ fn parse_link(value: &str) -> Result<Link, NoticeText> {
     })
 }
 
-/// Parses a boolean. As in HTML, an empty value or the attribute's own name means true.
 fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
-    match value {
-        "" | "true" | "on" | "1" | "yes" => Ok(true),
-        "false" | "off" | "0" | "no" => Ok(false),
-        word if word == name => Ok(true),
-        _ => Err(invalid_choice(name, value, "off", "on, off")),
-    }
+    url::switch(name, value).ok_or_else(|| invalid_choice(name, value, "off", "on, off"))
+}
+
+fn practice_notice(error: PracticeLinkError) -> NoticeText {
+    let (key, value) = match error {
+        PracticeLinkError::Seed(value) => (keys::OPTION_PRACTICE, value),
+        PracticeLinkError::Version(value) => (keys::OPTION_PRACTICE_VERSION, value),
+        PracticeLinkError::Attempt(value) => (keys::OPTION_ATTEMPT, value),
+        PracticeLinkError::Kind(value) => return invalid_kind(&value),
+        PracticeLinkError::Answer(value) => (keys::OPTION_ANSWERS, value),
+        PracticeLinkError::AnswerCount { questions, .. } => {
+            (keys::OPTION_ANSWER_COUNT, questions.to_string())
+        }
+    };
+    option_error(key, vec![("value", notice::excerpt(&value))])
 }
 
 /// Returns a notice if `name` resembles a known option. Other unknown names are ignored, because

@@ -31,6 +31,12 @@ impl PathPosition {
     fn step(&self) -> Option<PathStep> {
         steps(&self.path).ok()?.into_iter().nth(self.step_index)
     }
+
+    /// Returns the index of the path's last step that is not a script.
+    pub(super) fn last_lesson_step(&self) -> Option<usize> {
+        let steps = steps(&self.path).ok()?;
+        steps.iter().rposition(|step| step.lesson_id().is_some())
+    }
 }
 
 /// Returns the steps of a path, given its name or its list of steps.

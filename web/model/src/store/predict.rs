@@ -9,7 +9,7 @@ mod practice;
 mod tests;
 
 pub use card::{QuestionCard, Reply};
-pub use practice::{Practice, PracticeLink};
+pub use practice::Practice;
 
 use super::history::Cursor;
 use super::playback::Playback;
@@ -17,6 +17,7 @@ use super::prefs::Depth;
 use super::{RunState, Store, toggle};
 use crate::action::{Action, Command, Direction, Predict, StartAction, Time};
 use crate::i18n::keys;
+use activity::PracticeLink;
 use predict::{Kind, Kinds, Misconception, Question};
 use timeline::Stop;
 
@@ -95,7 +96,8 @@ impl Store {
                 true
             }
             Predict::Practice(seed) => {
-                self.open_practice(&PracticeLink::new(seed));
+                self.open_practice(PracticeLink::new(seed, Kinds::ALL));
+                self.resume_practice();
                 true
             }
             Predict::ChooseState(state) => self.run.card.as_mut().is_some_and(|card| {

@@ -19,9 +19,9 @@ use crate::action::{Run, Study};
 use crate::i18n::keys;
 use crate::store::player::Player;
 use crate::store::{StudyState, ViewState};
+use activity::{Attempt, ResultLink};
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
-use course::link::Link;
 use script::{self, OpenOptions};
 use std::cell::Cell;
 use std::fmt::Write;
@@ -81,7 +81,7 @@ impl Work<'_> {
     /// Returns whether the user has applied an input, or answered a question of a practice set.
     fn has_user_work(&self) -> bool {
         let practice = self.run.practice.as_ref();
-        self.run.has_user_input || practice.is_some_and(|it| !it.answers.is_empty())
+        self.run.has_user_input || practice.is_some_and(|it| !it.link.answers.is_empty())
     }
 
     /// Serializes the run and the edited script for restoring them after a reload. Returns `None`
@@ -232,12 +232,10 @@ impl Store {
         });
         if let Some(lesson) = saved.value("lesson") {
             let pending = pending.unwrap_or_default();
+            let attempt = saved.value("attempt").and_then(Attempt::from_fields);
             self.pending = Some(super::PendingStart {
                 saved_text: Some(text.to_owned()),
-                state: saved.value("attempt").map(|view| Link {
-                    view: view.to_owned(),
-                    ..Link::default()
-                }),
+                state: attempt.map(|attempt| ResultLink::Attempt(attempt, None)),
                 version: saved.version(),
                 ..pending
             });
@@ -311,7 +309,7 @@ impl Store {
     /// the saved text was valid.
     fn restore(&mut self, saved: &SavedText) -> bool {
         if let Some(practice) = saved.practice() {
-            self.open_practice(&practice);
+            self.open_practice(practice);
             self.restore_question(saved);
             return true;
         }

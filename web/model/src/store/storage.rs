@@ -3,7 +3,7 @@
 //! Runs with user input and the lesson progress are in `localStorage`, which all tabs share. What a
 //! tab shows is in its `sessionStorage`, so that a reload or the Back button restores it.
 #[cfg(test)]
-mod fake;
+pub(super) mod fake;
 mod problem;
 pub mod progress;
 pub mod saved_runs;
@@ -59,6 +59,8 @@ pub struct Saver<S> {
     /// The progress that was last saved, or that last failed to be saved.
     progress: LessonProgress,
     has_reported_progress: bool,
+    /// The stored progress when it was last read.
+    read_progress: Option<Digest>,
 }
 
 impl<S: Storage> Saver<S> {
@@ -72,6 +74,7 @@ impl<S: Storage> Saver<S> {
             tab_text: Cell::new(text.as_deref().map(Digest::new)),
             progress: store.study.lesson_progress.clone(),
             has_reported_progress: false,
+            read_progress: None,
         }
     }
 
@@ -106,6 +109,14 @@ impl<S: Storage> Saver<S> {
             Ok(Saved::InPlaceOfAnother) => Some(SaveProblem::RunDeleted),
             Err(NotSaved) => Some(SaveProblem::PreviousRunNotSaved),
         }
+    }
+
+    /// Returns the stored progress if it has changed since the last call. The store needs it before
+    /// each action, or a second tab could answer a question that the first has answered.
+    pub fn changed_progress(&mut self) -> Option<LessonProgress> {
+        let text = progress::text(&self.local);
+        let digest = Digest::new(&text);
+        (self.read_progress.replace(digest) != Some(digest)).then(|| LessonProgress::parse(&text))
     }
 
     /// Saves the lesson progress if it has changed. A failure is reported once, and not before the

@@ -1,6 +1,7 @@
 //! Builds the URLs that lead back to the current step.
 use super::Store;
 use crate::store::RunState;
+use activity::PracticeLink;
 use course::link::{Link, LinkError};
 use predict::Kinds;
 
@@ -18,7 +19,8 @@ impl Store {
             });
         }
         if let Some(practice) = &self.run.practice {
-            return Ok(format!("{}&locale={locale}", practice.set.query(&[])));
+            let set = PracticeLink::new(practice.set.seed, practice.set.kinds);
+            return Ok(format!("{set}&locale={locale}"));
         }
         let fragment = self.run.share_fragment()?;
         let predict = match &self.study.predict {

@@ -19,6 +19,7 @@ pub(crate) use question::right_answer;
 pub use question::{OptionVm, QuestionVm, StateVm};
 use question::{datum_text, question_vm};
 pub use result::ScoreVm;
+pub(super) use result::start_again;
 use script::{AnswerKind, Datum};
 
 /// The current card of a lesson, a challenge or Predict.
@@ -41,6 +42,8 @@ pub struct CardVm {
     /// The values that the question is about.
     pub facts: Vec<FactsVm>,
     pub question: Option<QuestionVm>,
+    /// Says that the learner has a result from an earlier visit.
+    pub earlier_result: Option<String>,
     /// The buttons after the text.
     pub offers: Vec<OfferVm>,
     /// The URL that hands in the result.
@@ -136,9 +139,11 @@ pub fn card(
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
         body: card.body.clone(),
         facts: Vec::new(),
-        offers: Vec::new(),
+        earlier_result: result::earlier_result(scene, study, view, lesson),
+        offers: result::offers(locale, study, view, lesson),
         warnings: (lesson.warnings.iter().filter(|_| at == 1).cloned()).collect(),
-        result_link: result::link(study, view, lesson).map(|link| view.app_url.clone() + &link),
+        result_link: result::link(scene, study, view, lesson)
+            .map(|link| view.app_url.clone() + &link),
         question: lesson
             .question()
             .map(|question| question_vm(scene, lesson, question, card)),

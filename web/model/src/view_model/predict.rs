@@ -7,7 +7,9 @@ mod wording;
 pub use facts::FactsVm;
 
 use super::Scene;
-use super::lesson::{Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, ScoreVm, StateVm};
+use super::lesson::{
+    Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, ScoreVm, StateVm, start_again,
+};
 use crate::action::Predict;
 use crate::i18n::{args, keys};
 use crate::store::catalogue::LESSONS;
@@ -22,7 +24,7 @@ pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm
     let practice = scene.run.practice.as_ref();
     let mut vm = match scene.run.shown_question() {
         Some(card) => question_card(scene, view, card),
-        None => result_card(scene, view, practice.filter(|it| it.is_finished())?),
+        None => result_card(scene, study, view, practice.filter(|it| it.is_finished())?),
     };
     match practice {
         Some(practice) => {
@@ -210,11 +212,11 @@ fn lesson_link(scene: Scene, view: &ViewState, kind: Kind) -> Inline {
     }
 }
 
-fn result_card(scene: Scene, view: &ViewState, practice: &Practice) -> CardVm {
-    let grade = practice.set.grade(&practice.answers);
+fn result_card(scene: Scene, study: &StudyState, view: &ViewState, practice: &Practice) -> CardVm {
+    let grade = practice.set.grade(&practice.link.answers);
     // A miss that matches no misconception still has a lesson to read.
     let missed_kinds = Kind::ALL.into_iter().filter(|kind| {
-        let mut answered = practice.set.items.iter().zip(&practice.answers);
+        let mut answered = practice.set.items.iter().zip(&practice.link.answers);
         let is_diagnosed = grade.misconceptions.iter().any(|it| it.kind() == *kind);
         !is_diagnosed
             && answered.any(|(item, answer)| {
@@ -231,15 +233,15 @@ fn result_card(scene: Scene, view: &ViewState, practice: &Practice) -> CardVm {
         label: scene.text(keys::PRACTICE_ANOTHER),
         action: Predict::Practice(practice.set.seed.wrapping_add(1)).into(),
     });
+    let again = start_again(scene.locale, study, view, &practice.attempt);
+    let score = ScoreVm::new(scene.locale, (grade.right, grade.count), wrong.collect());
     CardVm {
         title: scene.text(keys::PRACTICE_RESULT),
-        score: Some(ScoreVm::new(
-            scene.locale,
-            (grade.right, grade.count),
-            wrong.collect(),
-        )),
-        result_link: Some(view.app_url.clone() + &practice.query()),
-        offers: Vec::from_iter(another),
+        score: Some(score.with_attempt(scene.locale, practice.link.attempt)),
+        // A lecture is not an attempt.
+        result_link: (!view.presentation.presenting)
+            .then(|| format!("{}{}", view.app_url, practice.link)),
+        offers: another.into_iter().chain(again).collect(),
         ..CardVm::default()
     }
 }

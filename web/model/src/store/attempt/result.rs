@@ -1,11 +1,9 @@
 //! The one kind of result that every activity has: a score, a link to hand in, and a state to
 //! resume from.
-use super::SHOWN;
 use crate::store::lesson::Lesson;
 use crate::store::predict::Practice;
 use crate::store::{Store, StudyState, catalogue, path};
-use activity::{Attempt, Subject};
-use course::challenge;
+use activity::{Attempt, ChallengeRun, Subject};
 
 /// How far the learner has come. It is cheap to compute, unlike the rest of the result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,7 +67,7 @@ impl StudyState {
 
 /// Returns the lesson and the card of each question in an attempt, without duplicates. Those of an
 /// author's own lesson on a path are known once that lesson has been opened.
-fn questions<'a>(attempt: &'a Attempt, open: &'a Lesson) -> Vec<(&'a str, &'a str)> {
+pub(super) fn questions<'a>(attempt: &'a Attempt, open: &'a Lesson) -> Vec<(&'a str, &'a str)> {
     let mut found = Vec::from_iter(open.question_names().map(|card| (open.id.as_str(), card)));
     if let Subject::Path(path) = &attempt.subject {
         for step in path::steps(path).unwrap_or_default() {
@@ -93,15 +91,15 @@ fn questions<'a>(attempt: &'a Attempt, open: &'a Lesson) -> Vec<(&'a str, &'a st
 }
 
 fn practice_result(practice: &Practice) -> ActivityResult {
-    let grade = practice.set.grade(&practice.answers);
+    let grade = practice.set.grade(&practice.link.answers);
     ActivityResult {
         score: Score {
             right: grade.right,
             count: grade.count,
-            is_complete: practice.answers.len() == grade.count,
+            is_complete: practice.link.answers.len() == grade.count,
         },
-        link: Some(practice.query()),
-        state: practice.query(),
+        link: Some(practice.link.to_string()),
+        state: practice.link.to_string(),
     }
 }
 
@@ -128,9 +126,8 @@ impl Store {
             .filter(|_| !lesson.solution_shown);
         let link = solved.and_then(|result| result.link.clone());
         let unsolved_state = || {
-            let mut state =
-                challenge::result_link(&lesson.id, self.run.to_script(), self.position());
-            state.view += if lesson.solution_shown { SHOWN } else { "" };
+            let (script, is_shown) = (self.run.to_script(), lesson.solution_shown);
+            let state = ChallengeRun::link(&lesson.id, script, self.position(), is_shown);
             state.encode().unwrap_or_default()
         };
         ActivityResult {

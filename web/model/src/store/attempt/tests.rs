@@ -1,3 +1,7 @@
+mod kept;
+mod random;
+mod student;
+
 use super::Score;
 use crate::action::{Action, Direction, Run, Study, View};
 use crate::i18n::keys;
@@ -180,18 +184,10 @@ fn a_second_attempt_says_so_and_a_lecture_is_none() {
     work(&mut store, 2, false);
     let lecture = visit(&[EXAM, ("present", "")], &stored(&store));
     assert_eq!(lecture.study.lesson.unwrap().answers().count(), 0);
-    act(&mut store, Study::FirstCard);
+    act(&mut store, Study::StartAgain);
     work(&mut store, usize::MAX, true);
     assert_eq!(score(&store), (12, 12, true));
     assert!(shown_card(&store).score.unwrap().context[0].contains("attempt 2"));
-    let again = visit(&[EXAM], &stored(&store));
-    assert_eq!(
-        (
-            score(&again).0,
-            again.study.current_attempt().unwrap().number
-        ),
-        (0, 3)
-    );
 }
 
 #[test]

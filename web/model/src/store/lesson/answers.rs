@@ -55,11 +55,12 @@ impl StudyState {
     }
 
     /// Records an answer to the current question in the lesson and in the progress, and expires the
-    /// notices. Ignores a blank answer. Shows a notice if the question expects a number and the
-    /// answer is not one.
+    /// notices. Ignores a blank answer and a second one. Shows a notice if the question expects a
+    /// number and the answer is not one.
     pub(in crate::store) fn submit_answer(&mut self, notices: &mut Notices, given: String) -> bool {
         let given = given.trim();
-        let Some(lesson) = self.lesson.as_mut().filter(|_| !given.is_empty()) else {
+        let lesson = self.lesson.as_mut().filter(|it| it.has_open_question());
+        let Some(lesson) = lesson.filter(|_| !given.is_empty()) else {
             return false;
         };
         let is_number =
@@ -72,7 +73,7 @@ impl StudyState {
         // A typed answer and a set of nodes were on the card before they were submitted.
         let is_confirmed = lesson.typed_answer.trim() == given
             || lesson.question().is_some_and(Question::takes_set);
-        if lesson.confirms_answers && lesson.has_open_question() && !is_confirmed {
+        if lesson.confirms_answers && !is_confirmed {
             given.clone_into(&mut lesson.typed_answer);
             return true;
         }
@@ -150,10 +151,13 @@ impl StudyState {
         if !lesson.solution_shown {
             self.lesson_progress.record_goal(&lesson.id, count);
         }
-        lesson.goal_result = Some(GoalResult {
+        let result = GoalResult {
             inputs: count,
             link,
-        });
+        };
+        let seed = run.setup.seed;
+        (self.lesson_progress).record_solution(&lesson.id, seed, &result);
+        lesson.goal_result = Some(result);
         true
     }
 }

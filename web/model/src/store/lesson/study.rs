@@ -2,7 +2,6 @@
 use super::{Lesson, LessonFiles};
 use crate::action::{Panel, Study, View};
 use crate::i18n::{args, keys};
-use crate::store::attempt::OpenAttempt;
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::effect::Effect;
 use crate::store::embedding::Start;
@@ -12,7 +11,7 @@ use crate::store::path::PathPosition;
 use crate::store::predict::PredictState;
 use crate::store::setup::{Setup, Source};
 use crate::store::{PendingStart, Store, replace};
-use activity::Subject;
+use activity::lesson_id;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Kind, LEAVES_OUT};
@@ -33,7 +32,6 @@ pub struct StudyState {
     /// The lesson that was closed last, so that the learner can return to it.
     left_lesson: Option<Lesson>,
     pub lesson_progress: LessonProgress,
-    pub(in crate::store) attempt: Option<OpenAttempt>,
     pub predict: PredictState,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
@@ -61,7 +59,9 @@ impl Store {
                 self.study.path_position = None;
                 self.open_lesson(&lesson)
             }
-            Study::FirstCard => self.restart_lesson(),
+            Study::StartAgain => self.start_again(),
+            Study::ShowResult => self.show_result(),
+            Study::ProgressLoaded(stored) => self.take_stored_progress(stored),
             Study::Missing(id) => {
                 self.finish_fetch();
                 self.notify_error(
@@ -100,6 +100,10 @@ impl Store {
     /// Starts a lesson whose files have been loaded. Applies the seed from the URL to a challenge,
     /// and resumes a lesson that was left unfinished unless a start was requested.
     fn on_lesson_loaded(&mut self, mut files: LessonFiles) -> bool {
+        let is_unnamed = files.id.is_empty();
+        if is_unnamed {
+            files.id = lesson_id::derive(&files.script, &files.texts);
+        }
         files.script = self.pin_to_saved_version(files.script);
         let seed = self.pending.as_ref().and_then(|pending| pending.seed);
         let mut unusable_seed = None;
@@ -120,7 +124,13 @@ impl Store {
         let record = self.study.lesson_progress.get(&files.id);
         let record = record.filter(|_| self.pending.is_none());
         let progress = record.map(|record| (record.furthest_card, record.card_count));
-        self.start_lesson(&files, unusable_seed);
+        let previous = self.study.lesson.as_ref().and_then(|it| it.attempt.clone());
+        if self.start_lesson(&files, unusable_seed) {
+            if is_unnamed {
+                self.adopt_unnamed_attempt();
+            }
+            self.begin_attempt(previous);
+        }
         self.finish_fetch();
         if let Some((card, count)) = progress.filter(|(card, count)| *card > 1 && card < count) {
             self.resume_at_card(card, count);
@@ -129,17 +139,23 @@ impl Store {
     }
 
     /// Starts an author's lesson at its first card, with the problems that `check` would report.
-    fn on_lesson_dropped(&mut self, files: LessonFiles) -> bool {
+    fn on_lesson_dropped(&mut self, mut files: LessonFiles) -> bool {
+        // A copy of a built-in lesson must not share that lesson's progress and grades.
+        if files.id.is_empty() || catalogue::locate(&files.id).is_some() {
+            files.id = lesson_id::derive(&files.script, &files.texts);
+        }
+        if !self.start_lesson(&files, None) {
+            return true;
+        }
+        self.begin_attempt(None);
+        // An author wants to see the lesson as a new learner would, but a result has to be kept.
+        if (self.study.current_attempt()).is_some_and(|attempt| !attempt.is_complete) {
+            self.start_again();
+        }
         let named = |(tag, text): &(String, String)| (format!("{tag}.md"), text.clone());
         let sources = Vec::from_iter(files.texts.iter().map(named));
         let report = lesson::check(files.kind, &files.script, &sources);
-        // An author wants to see the lesson as a new learner would.
-        self.study
-            .lesson_progress
-            .abandon_attempt(&Subject::Lesson(files.id.clone()));
-        self.start_lesson(&files, None);
-        let is_dropped = |it: &&mut Lesson| it.custom_files.as_deref() == Some(&files);
-        if let Some(lesson) = self.study.lesson.as_mut().filter(is_dropped) {
+        if let Some(lesson) = &mut self.study.lesson {
             let problems = report.problems.iter().chain(&report.remarks);
             lesson.warnings = problems.map(ToString::to_string).collect();
         }
@@ -229,7 +245,6 @@ impl Store {
         if std::mem::replace(&mut self.study.is_confirming_delete, true) {
             self.study.is_confirming_delete = false;
             self.study.lesson_progress = LessonProgress::default();
-            self.study.attempt = None;
             self.saved_runs.clear();
             self.queue_effect(Effect::DeleteSavedWork);
         }
@@ -262,22 +277,21 @@ impl Store {
         let count = self.study.lesson.as_ref().map(Lesson::card_count);
         if count == Some(earlier_count) {
             self.show_card(card - 1);
-            self.offer_first_card(card);
+            self.offer_to_start_again(card);
         }
     }
 
-    /// Closes the open panel and starts a lesson. If its files are invalid, shows a notice and
-    /// keeps the current run.
-    fn start_lesson(&mut self, files: &LessonFiles, unusable_seed: Option<u64>) {
+    /// Closes the open panel and starts a lesson, which has no attempt yet. If its files are
+    /// invalid, shows a notice and keeps the current run. Returns whether the lesson has started.
+    fn start_lesson(&mut self, files: &LessonFiles, unusable_seed: Option<u64>) -> bool {
         // Close the library, which would hide an error notice.
         self.view.panel = None;
-        if let Err(why) = self.try_start_lesson(files, unusable_seed) {
-            self.notify_error(
-                NoticeKind::InvalidLesson,
-                keys::NOTICE_LESSON,
-                vec![("id", files.id.clone()), ("why", why)],
-            );
-        }
+        let Err(why) = self.try_start_lesson(files, unusable_seed) else {
+            return true;
+        };
+        let args = vec![("id", files.id.clone()), ("why", why)];
+        self.notify_error(NoticeKind::InvalidLesson, keys::NOTICE_LESSON, args);
+        false
     }
 
     /// Parses the files, replaces the run and shows the first card. Returns the first problems
@@ -339,6 +353,7 @@ impl Store {
             solved_script: files.script.clone(),
             card_index: 0,
             pending_card: None,
+            attempt: None,
             given_answers: BTreeMap::new(),
             picked_nodes: Vec::new(),
             confirms_answers: self.view.embed.has_host_state,
@@ -360,7 +375,6 @@ impl Store {
         }
         self.study.lesson = Some(lesson);
         self.show_card(0);
-        self.begin_attempt();
         Ok(())
     }
 }

@@ -96,9 +96,7 @@ impl Store {
             is_practice: self.run.practice.is_some(),
         };
         match &mut self.run.practice {
-            Some(practice) => practice
-                .answers
-                .push(reply.given().and(Some(outcome.answer))),
+            Some(practice) => (practice.link.answers).push(reply.given().and(Some(outcome.answer))),
             None if outcome.is_right || outcome.is_revealed => {
                 self.study.predict.known.push(topic(question));
             }

@@ -1,88 +1,28 @@
 //! Practice sets: one short run for each question, and a result at the end.
 use super::Reply;
-use crate::i18n::keys;
-use crate::store::notice::{self, NoticeKind, NoticeText};
+use crate::store::attempt::OpenAttempt;
 use crate::store::prefs::Depth;
 use crate::store::setup::{Setup, Source};
 use crate::store::{RunState, Store};
-use predict::{Answer, Kinds, PracticeSet};
+use activity::PracticeLink;
+use predict::PracticeSet;
 use std::rc::Rc;
 
 /// The practice set that the run belongs to.
 #[derive(Clone, Debug)]
 pub struct Practice {
     pub set: Rc<PracticeSet>,
-    /// The answers so far. `None` is a revealed one.
-    pub answers: Vec<Option<Answer>>,
+    /// The link to the set, with the answers so far.
+    pub link: PracticeLink,
+    /// The same answers, as the progress stores them.
+    pub(crate) attempt: OpenAttempt,
     /// The index of the current question. It equals their number once the result is shown.
     pub index: usize,
-}
-
-/// A practice set and the answers to it, as a URL gives them.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PracticeLink {
-    pub seed: u64,
-    pub kinds: Kinds,
-    pub answers: Vec<Option<Answer>>,
-}
-
-impl PracticeLink {
-    /// Returns the link to a set of all kinds without answers.
-    pub(super) fn new(seed: u64) -> Self {
-        PracticeLink {
-            seed,
-            kinds: Kinds::ALL,
-            answers: Vec::new(),
-        }
-    }
-
-    /// Reads the options `practice`, `v`, `answers` and `predict`, whose values `option` returns.
-    /// The result is `None` without `practice`.
-    pub(in crate::store) fn parse<'a>(
-        option: &dyn Fn(&str) -> Option<&'a str>,
-    ) -> Result<Option<Self>, NoticeText> {
-        let invalid = |key, value: &str| {
-            let args = vec![("value", notice::excerpt(value))];
-            NoticeText::new(NoticeKind::InvalidOption, key, args)
-        };
-        let Some(seed) = option("practice") else {
-            return Ok(None);
-        };
-        if let Some(version) = option("v").filter(|it| it.parse() != Ok(predict::VERSION)) {
-            return Err(invalid(keys::OPTION_PRACTICE_VERSION, version));
-        }
-        let kinds = option("predict").and_then(|kinds| kinds.parse().ok());
-        let link = PracticeLink {
-            seed: (seed.parse()).map_err(|_| invalid(keys::OPTION_PRACTICE, seed))?,
-            kinds: kinds.unwrap_or(Kinds::ALL),
-            answers: predict::parse_answers(option("answers").unwrap_or_default())
-                .map_err(|word| invalid(keys::OPTION_ANSWERS, &word))?,
-        };
-        let count = link.kinds.misconceptions().len();
-        if link.answers.len() > count {
-            return Err(invalid(keys::OPTION_ANSWER_COUNT, &count.to_string()));
-        }
-        Ok(Some(link))
-    }
-
-    /// Reads the result of [`Practice::query`].
-    pub(in crate::store) fn from_query(query: &str) -> Option<Self> {
-        let value_of = |name: &str| {
-            let mut pairs = query.split(['?', '&']).filter_map(|it| it.split_once('='));
-            pairs.find_map(|(key, value)| (key == name).then_some(value))
-        };
-        Self::parse(&value_of).ok()?
-    }
 }
 
 impl Practice {
     pub fn is_finished(&self) -> bool {
         self.index == self.set.items.len()
-    }
-
-    /// Returns the query string of the link to this set with the answers so far.
-    pub fn query(&self) -> String {
-        self.set.query(&self.answers)
     }
 
     pub(in crate::store) fn depth(&self) -> Depth {
@@ -95,15 +35,37 @@ impl Practice {
 
 impl Store {
     /// Replaces the run with a practice set, at its first open question or else at its result.
-    pub(in crate::store) fn open_practice(&mut self, link: &PracticeLink) {
+    pub(in crate::store) fn open_practice(&mut self, link: PracticeLink) {
         let practice = Practice {
             set: Rc::new(PracticeSet::new(link.seed, link.kinds)),
-            answers: link.answers.clone(),
             index: link.answers.len(),
+            attempt: self.open_given_attempt(link.to_attempt()),
+            link,
         };
         if let Some(run) = self.run.for_practice(practice) {
             self.switch_run(run);
             self.show_practice_card();
+        }
+    }
+
+    /// Continues the stored attempt at the set that has just been opened, if there is one.
+    pub(in crate::store) fn resume_practice(&mut self) {
+        if self.run.practice.is_none() {
+            return;
+        }
+        let is_resumed = self.update_attempt();
+        let Some(practice) = &self.run.practice else {
+            return;
+        };
+        let (answered, is_complete) = (practice.link.answers.len(), practice.link.is_complete());
+        if practice.attempt.is_stored(&self.study.lesson_progress) {
+            self.continue_saved_practice();
+        }
+        if is_resumed && answered > 0 {
+            self.show_practice_item(answered);
+            if !is_complete {
+                self.offer_to_start_again(answered + 1);
+            }
         }
     }
 
@@ -132,7 +94,7 @@ impl Store {
         if let Some(item) = practice.set.items.get(practice.index) {
             self.open_card(vec![item.question.clone()], None);
         }
-        if let Some(answer) = practice.answers.get(practice.index) {
+        if let Some(answer) = practice.link.answers.get(practice.index) {
             self.show_feedback(answer.map_or(Reply::Revealed, Reply::Given));
         }
     }

@@ -269,7 +269,7 @@ fn a_practice_set_ends_with_a_link_that_reopens_its_result() {
     let reopened = Store::with_options(&Vec::from_iter(options));
     let practice = reopened.run.practice.as_ref().unwrap();
     assert!(practice.is_finished());
-    assert_eq!(practice.set.grade(&practice.answers).right, 24);
+    assert_eq!(practice.set.grade(&practice.link.answers).right, 24);
 }
 
 #[test]

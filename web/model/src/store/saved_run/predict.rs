@@ -1,7 +1,8 @@
 //! Saves and restores the state of Predict: the toggle, the open question and the practice set.
 use super::{SavedText, Work};
 use crate::store::Store;
-use crate::store::predict::PracticeLink;
+use crate::store::storage::Digest;
+use activity::{PracticeLink, ResultLink};
 use std::fmt::Write;
 
 /// Appends the header lines.
@@ -11,7 +12,7 @@ pub(super) fn write(work: &Work, text: &mut String) {
         let _ = writeln!(text, "predict {}", predict.kinds);
     }
     if let Some(practice) = &work.run.practice {
-        let _ = writeln!(text, "practice {}", practice.query());
+        let _ = writeln!(text, "practice {}", practice.link);
         let _ = writeln!(text, "question {}", practice.index);
     }
     if let Some(card) = work.run.shown_question().filter(|it| it.reply.is_none()) {
@@ -22,11 +23,28 @@ pub(super) fn write(work: &Work, text: &mut String) {
 impl SavedText<'_> {
     /// Returns the saved practice set with its answers.
     pub(crate) fn practice(&self) -> Option<PracticeLink> {
-        PracticeLink::from_query(self.value("practice")?)
+        match ResultLink::parse(self.value("practice")?) {
+            Ok(ResultLink::Practice(link)) => Some(link),
+            _ => None,
+        }
     }
 }
 
 impl Store {
+    /// Makes the open practice set replace the saved run that it continues, so that the library
+    /// lists an attempt once.
+    pub(in crate::store) fn continue_saved_practice(&self) {
+        let Some(open) = self.run.practice.as_ref().map(|it| it.link.to_attempt()) else {
+            return;
+        };
+        let is_continued = |text: &&str| {
+            let saved = SavedText::parse(text).and_then(|saved| saved.practice());
+            saved.is_some_and(|saved| open.continues(&saved.to_attempt()))
+        };
+        let mut texts = self.saved_runs.iter().map(|run| run.text.as_str());
+        (self.run.save_state.saved_as).set(texts.find(is_continued).map(Digest::new));
+    }
+
     /// Restores the toggle and the question of the run that has just been restored.
     pub(super) fn restore_question(&mut self, saved: &SavedText) {
         if let Some(kinds) = saved.number("predict") {

@@ -11,29 +11,29 @@ use std::rc::Rc;
 
 /// A storage area. Its clones share the contents.
 #[derive(Clone, Default)]
-pub(super) struct FakeStorage {
+pub(in crate::store) struct FakeStorage {
     items: Rc<RefCell<BTreeMap<String, String>>>,
     quota: Rc<Cell<Option<usize>>>,
 }
 
 impl FakeStorage {
     /// Leaves room for this many more bytes, or without `room` for anything.
-    pub(super) fn limit(&self, room: Option<usize>) {
+    pub(in crate::store) fn limit(&self, room: Option<usize>) {
         self.quota
             .set(room.map(|room| size(&self.contents()) + room));
     }
 
     /// Rejects every write, as a browser does if the disk is full.
-    pub(super) fn block(&self) {
+    pub(in crate::store) fn block(&self) {
         self.quota.set(Some(0));
     }
 
-    pub(super) fn contents(&self) -> BTreeMap<String, String> {
+    pub(in crate::store) fn contents(&self) -> BTreeMap<String, String> {
         self.items.borrow().clone()
     }
 
     /// Returns the values of the saved runs, newest first.
-    pub(super) fn runs(&self) -> Vec<String> {
+    pub(in crate::store) fn runs(&self) -> Vec<String> {
         let runs = saved_runs::load_all(self, 0).into_iter();
         runs.map(|run| run.text).collect()
     }
@@ -69,14 +69,14 @@ impl Storage for FakeStorage {
 
 /// What all tabs share.
 #[derive(Clone, Default)]
-pub(super) struct Browser {
+pub(in crate::store) struct Browser {
     pub local: FakeStorage,
     clock_ms: Rc<Cell<u64>>,
 }
 
 impl Browser {
     /// Opens a query such as `seed=2` in a new tab.
-    pub(super) fn open(&self, query: &str) -> Tab {
+    pub(in crate::store) fn open(&self, query: &str) -> Tab {
         Tab::load(self, FakeStorage::default(), query, Arrival::Link)
     }
 
@@ -88,7 +88,7 @@ impl Browser {
 }
 
 /// A tab that shows the app.
-pub(super) struct Tab {
+pub(in crate::store) struct Tab {
     pub store: Store,
     pub session: FakeStorage,
     /// Everything that the user has been told since the page was loaded.
@@ -121,7 +121,10 @@ impl Tab {
     }
 
     /// Applies an action and performs its effects.
-    pub(super) fn act(&mut self, action: impl Into<Action>) {
+    pub(in crate::store) fn act(&mut self, action: impl Into<Action>) {
+        if let Some(stored) = self.saver.changed_progress() {
+            self.store.reduce(Study::ProgressLoaded(stored));
+        }
         let effects = self.store.reduce(action);
         self.perform(effects);
         let problem = self.saver.save_progress(&self.store.study.lesson_progress);
@@ -129,22 +132,22 @@ impl Tab {
     }
 
     /// Saves as the app does shortly after each change, and before the page is left.
-    pub(super) fn autosave(&mut self) {
+    pub(in crate::store) fn autosave(&mut self) {
         self.report(self.saver.save_current(&self.store, self.browser.now_ms()));
     }
 
-    pub(super) fn reload(&mut self) {
+    pub(in crate::store) fn reload(&mut self) {
         self.go(&self.query.clone(), Arrival::Return);
     }
 
     /// Leaves the page for another one in the same tab.
-    pub(super) fn go(&mut self, query: &str, arrival: Arrival) {
+    pub(in crate::store) fn go(&mut self, query: &str, arrival: Arrival) {
         self.autosave();
         *self = Tab::load(&self.browser, self.session.clone(), query, arrival);
     }
 
     /// Duplicates the tab, which copies its `sessionStorage`.
-    pub(super) fn duplicate(&self) -> Tab {
+    pub(in crate::store) fn duplicate(&self) -> Tab {
         let session = FakeStorage::default();
         session.items.replace(self.session.contents());
         Tab::load(&self.browser, session, &self.query, Arrival::Return)
@@ -168,6 +171,7 @@ impl Tab {
                 Effect::FetchLesson(lesson) => {
                     self.act(Study::Start(Box::new(lesson_files(lesson.id))));
                 }
+                Effect::StartLesson(files) => self.act(Study::Start(files)),
                 _ => {}
             }
         }

@@ -6,7 +6,11 @@ const KEY: &str = "raftglass.learned.1";
 
 /// Loads the progress of earlier visits and other tabs.
 pub fn load(storage: &impl Storage) -> LessonProgress {
-    LessonProgress::parse(&storage.get(KEY).unwrap_or_default())
+    LessonProgress::parse(&text(storage))
+}
+
+pub(super) fn text(storage: &impl Storage) -> String {
+    storage.get(KEY).unwrap_or_default()
 }
 
 /// Merges the progress into the stored one, which another tab may have updated.

@@ -1,7 +1,12 @@
-//! The result on the last card of a lesson, an exam or a path.
+//! The result on the last card of a lesson, an exam or a path, and the way back to it.
+use super::OfferVm;
+use crate::action::Study;
 use crate::i18n::{Locale, args, keys};
+use crate::store::attempt::OpenAttempt;
 use crate::store::lesson::{Lesson, StudyState};
+use crate::store::lesson_progress::Solution;
 use crate::store::view::ViewState;
+use crate::view_model::Scene;
 use course::lesson::{Block, Inline, Text};
 
 /// A score, and what to read again.
@@ -31,6 +36,15 @@ impl ScoreVm {
             count: locale.format(key, args![right, all]),
             wrong,
         }
+    }
+
+    /// Says first which attempt this is, unless it is the first.
+    pub(in crate::view_model) fn with_attempt(mut self, locale: Locale, number: u32) -> Self {
+        if number > 1 {
+            let attempt = locale.format(keys::LESSON_ATTEMPT, args![number]);
+            self.context.insert(0, attempt);
+        }
+        self
     }
 }
 
@@ -68,24 +82,108 @@ pub(super) fn score(
         vm.context
             .push(locale.format(keys::LESSON_PATH_SCORE, args));
     }
-    if is_handed_in && attempt.number > 1 {
-        let args = args![number = attempt.number];
-        vm.context
-            .insert(0, locale.format(keys::LESSON_ATTEMPT, args));
+    if is_handed_in {
+        vm = vm.with_attempt(locale, attempt.number);
     }
     (is_exam || is_handed_in && (counts.1 > 0 || !vm.context.is_empty())).then_some(vm)
 }
 
-/// Returns the link to hand in: that of a solved challenge, or else that of a finished attempt.
-pub(super) fn link(study: &StudyState, view: &ViewState, lesson: &Lesson) -> Option<String> {
+/// Returns the link to hand in: that of a finished attempt, or else that of a solved challenge.
+pub(super) fn link(
+    scene: Scene,
+    study: &StudyState,
+    view: &ViewState,
+    lesson: &Lesson,
+) -> Option<String> {
     if lesson.is_at_end_of_activity() && study.current_attempt().is_some() {
         return study
             .attempt_link()
             .filter(|_| !view.presentation.presenting);
     }
-    let solved = lesson
-        .goal_result
-        .as_ref()
-        .filter(|_| lesson.is_on_goal_card());
-    solved?.link.clone()
+    let solved = lesson.goal_result.as_ref();
+    match solved.filter(|_| lesson.is_on_goal_card()) {
+        Some(solved) => solved.link.clone(),
+        None => Some(earlier_solution(scene, study, view, lesson)?.link.clone()),
+    }
+}
+
+/// Returns whether the learner decides when an attempt ends. A lecture has no attempts, and a host
+/// page that keeps the state counts them itself.
+fn counts_attempts(view: &ViewState) -> bool {
+    !view.presentation.presenting && !view.embed.has_host_state
+}
+
+/// Returns the learner's stored solution while the card shows that challenge as unsolved.
+fn earlier_solution<'a>(
+    scene: Scene,
+    study: &'a StudyState,
+    view: &ViewState,
+    lesson: &Lesson,
+) -> Option<&'a Solution> {
+    let is_unsolved = lesson.is_on_goal_card() && lesson.goal_result.is_none();
+    let solution = (study.lesson_progress).solution(&lesson.id, scene.run.setup.seed);
+    solution.filter(|_| is_unsolved && counts_attempts(view))
+}
+
+/// Returns the learner's own finished attempt, on the first and the last card.
+fn finished_attempt<'a>(
+    study: &StudyState,
+    view: &ViewState,
+    lesson: &'a Lesson,
+) -> Option<&'a OpenAttempt> {
+    let is_shown = lesson.card_index == 0 || lesson.is_at_end_of_activity();
+    let open = lesson.attempt.as_ref().filter(|_| is_shown)?;
+    let is_finished = open.attempt.is_complete && open.is_stored(&study.lesson_progress);
+    (is_finished && counts_attempts(view)).then_some(open)
+}
+
+/// Says that the learner has a result, on a card that does not show a score or a reached goal.
+pub(super) fn earlier_result(
+    scene: Scene,
+    study: &StudyState,
+    view: &ViewState,
+    lesson: &Lesson,
+) -> Option<String> {
+    if lesson.is_at_end_of_activity() && lesson.attempt.is_some() {
+        return None;
+    }
+    if let Some(solution) = earlier_solution(scene, study, view, lesson) {
+        return Some(scene.fill(keys::LESSON_SOLVED_BEFORE, args![inputs = solution.inputs]));
+    }
+    finished_attempt(study, view, lesson).map(|_| scene.text(keys::LESSON_FINISHED_BEFORE))
+}
+
+/// Returns the buttons of a finished attempt, which lead to its result and to the next attempt.
+pub(super) fn offers(
+    locale: Locale,
+    study: &StudyState,
+    view: &ViewState,
+    lesson: &Lesson,
+) -> Vec<OfferVm> {
+    let Some(open) = finished_attempt(study, view, lesson) else {
+        return Vec::new();
+    };
+    let result = (!lesson.is_at_end_of_activity()).then(|| OfferVm {
+        name: "show-result",
+        label: locale.get(keys::LESSON_SHOW_RESULT).into_owned(),
+        action: Study::ShowResult.into(),
+    });
+    let again = start_again(locale, study, view, open);
+    result.into_iter().chain(again).collect()
+}
+
+/// Returns the button that replaces the learner's own answers with the next attempt.
+pub(in crate::view_model) fn start_again(
+    locale: Locale,
+    study: &StudyState,
+    view: &ViewState,
+    open: &OpenAttempt,
+) -> Option<OfferVm> {
+    let has_answers = !open.attempt.answers().is_empty() && open.is_stored(&study.lesson_progress);
+    let number = open.attempt.number.saturating_add(1);
+    (has_answers && counts_attempts(view)).then(|| OfferVm {
+        name: "start-again",
+        label: locale.format(keys::LESSON_START_AGAIN, args![number]),
+        action: Study::StartAgain.into(),
+    })
 }
