@@ -8,21 +8,27 @@ mod names;
 mod page_url;
 mod recipients;
 mod records;
+mod repeats;
+mod summaries;
 #[cfg(test)]
 mod tests;
 
 use crate::files::{self, PathError};
 use columns::Header;
-pub(crate) use identifiers::{Identifier, append_identifiers};
+pub(crate) use identifiers::{Identifier, append_identifiers, is_from_canvas};
 pub(crate) use identity::{Identity, Match};
 use links::Found;
 pub(crate) use page_url::PageUrl;
 use records::Record;
+pub(crate) use repeats::{Author, authors};
 use std::collections::BTreeMap;
 use std::path::Path;
 
 /// The extensions of workbooks, which have to be exported before they can be read.
 const WORKBOOKS: [&str; 4] = ["xlsx", "xls", "ods", "numbers"];
+
+/// The most characters of a line that a warning quotes.
+const MAX_QUOTE_LENGTH: usize = 60;
 
 /// One row of a table, line of a list or mail.
 #[derive(Debug)]
@@ -48,18 +54,64 @@ pub(crate) struct Submission {
     pub label: String,
 }
 
-/// Reads the students in a file, in the file's order.
+/// A guess about a line that might have lost a student or changed a name.
+struct Warning {
+    line: usize,
+    text: String,
+}
+
+impl Warning {
+    fn skipped(row: &Record<'_>, reason: &str) -> Self {
+        let (line, quote) = (row.line, quote(row.text));
+        let text = format!("skipped {quote} {reason}");
+        Self { line, text }
+    }
+}
+
+/// Reads the students in a file, in the file's order. Prints a warning for each doubtful guess.
 pub(crate) fn read(file: &Path) -> Result<Vec<Student>, PathError> {
-    let text = files::read(file).map_err(|error| {
+    let bytes = files::read_bytes(file)?;
+    // Only UTF-16 has zero bytes.
+    let is_unicode = bytes.contains(&0) || str::from_utf8(&bytes).is_ok();
+    let text = files::decode(file, bytes).map_err(|error| {
         let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
-        if file.is_file() && WORKBOOKS.iter().any(|workbook| extension == *workbook) {
+        if WORKBOOKS.iter().any(|workbook| extension == *workbook) {
             let reason = "expected text or CSV, found a workbook; save it as \"CSV UTF-8\"";
             PathError::new(file, reason)
         } else {
             error
         }
     })?;
-    Ok(parse(&text))
+    let mut warnings = Vec::new();
+    if !is_unicode {
+        warnings.extend(encoding_warning(&text));
+    }
+    let students = parse(&text, &mut warnings);
+    for Warning { line, text } in warnings {
+        eprintln!("{}:{line}: warning: {text}", files::name(file));
+    }
+    Ok(students)
+}
+
+/// Quotes the first cell that depends on the code page, because the bytes do not reveal which code
+/// page is right.
+fn encoding_warning(text: &str) -> Option<Warning> {
+    let (line, content) = (1..).zip(text.lines()).find(|(_, it)| !it.is_ascii())?;
+    let mut cells = content.split(records::DELIMITERS);
+    let example = quote(cells.find(|cell| !cell.is_ascii())?);
+    let text = format!(
+        "the file is not UTF-8, so it was read as Windows-1252; if {example} or another name is \
+         misspelled, save the file as UTF-8"
+    );
+    Some(Warning { line, text })
+}
+
+fn quote(text: &str) -> String {
+    let text = names::single_line(text);
+    let mut characters = text.chars().filter(|c| names::is_printable(*c));
+    let start = String::from_iter(characters.by_ref().take(MAX_QUOTE_LENGTH));
+    let ellipsis = characters.next().map_or("", |_| "…");
+    format!("`{start}{ellipsis}`")
 }
 
 /// Returns whether `text` contains a link that could be graded.
@@ -67,12 +119,12 @@ pub(crate) fn has_links(text: &str) -> bool {
     !links::find(text).is_empty()
 }
 
-fn parse(text: &str) -> Vec<Student> {
+fn parse(text: &str, warnings: &mut Vec<Warning>) -> Vec<Student> {
     // A link that was exported from an HTML page has `&amp;` between its parameters.
     let text = mail::decode(text).replace("&amp;", "&");
     let text = links::unwrap_lines(&text);
     let mut students = match Header::find(&text) {
-        Some(header) => from_table(&text, &header),
+        Some(header) => from_table(&text, &header, warnings),
         None => {
             let (before, mails) = mail::split(&text);
             let mut students = from_list(before);
@@ -90,9 +142,31 @@ fn parse(text: &str) -> Vec<Student> {
     students
 }
 
-fn from_table(text: &str, header: &Header) -> Vec<Student> {
-    let rows = records::split(text, std::slice::from_ref(&header.delimiter));
-    let rows = rows.filter(|row| header.is_student(row));
+/// Returns the rows of a table without its titles, its header and its summaries.
+fn student_rows<'a>(
+    text: &'a str,
+    header: &'a Header,
+    warnings: &mut Vec<Warning>,
+) -> Vec<Record<'a>> {
+    let mut rows = Vec::from_iter(records::split(
+        text,
+        std::slice::from_ref(&header.delimiter),
+    ));
+    if !header.is_certain() {
+        let reason = "as a header; if it is a student, add a header such as `name,link` above it";
+        let top = rows.iter().take_while(|row| row.line <= header.line);
+        warnings.extend(top.map(|row| Warning::skipped(row, reason)));
+    }
+    rows.retain(|row| header.is_above(row) && !summaries::has_known_label(row));
+    let is_summary = summaries::shape_test(header, &rows);
+    let reason = "as a summary row; if it is a student, fill in the student's names and IDs";
+    let summaries = rows.extract_if(.., |row| is_summary(row));
+    warnings.extend(summaries.map(|row| Warning::skipped(&row, reason)));
+    rows
+}
+
+fn from_table(text: &str, header: &Header, warnings: &mut Vec<Warning>) -> Vec<Student> {
+    let rows = student_rows(text, header, warnings).into_iter();
     let student = |mut row: Record<'_>| {
         let mut student = from_line(&row);
         header.align(&mut row);
@@ -184,11 +258,14 @@ fn submissions(text: &str, found: &[Found]) -> Vec<Submission> {
 fn distinguish_namesakes(students: &mut [Student]) {
     let mut by_name: BTreeMap<String, Vec<&mut Student>> = BTreeMap::new();
     for student in students.iter_mut().filter(|student| !student.id.is_empty()) {
-        let namesakes = by_name.entry(student.name.clone()).or_default();
+        let namesakes = by_name
+            .entry(identity::normalize(&student.name))
+            .or_default();
         namesakes.push(student);
     }
     for namesakes in by_name.into_values() {
-        if namesakes.iter().any(|other| other.id != namesakes[0].id) {
+        let id = identity::normalize(&namesakes[0].id);
+        if (namesakes.iter()).any(|other| identity::normalize(&other.id) != id) {
             for student in namesakes {
                 student.name = format!("{} ({})", student.name, student.id);
             }

@@ -109,6 +109,16 @@ pub(crate) fn open(path: &Path) -> Result<Box<dyn Read>, PathError> {
 
 /// Reads the text of a file, a pipe or standard input.
 pub(crate) fn read(path: &Path) -> Result<String, PathError> {
+    decode(path, read_bytes(path)?)
+}
+
+/// Decodes the bytes that were read from `path`.
+pub(crate) fn decode(path: &Path, bytes: Vec<u8>) -> Result<String, PathError> {
+    datadriven::decode(bytes).map_err(|error| PathError::new(path, error))
+}
+
+/// Reads the bytes of a file, a pipe or standard input.
+pub(crate) fn read_bytes(path: &Path) -> Result<Vec<u8>, PathError> {
     let fail = |reason: String| PathError::new(path, reason);
     let limit = MAX_BYTES >> 20;
     let size = fs::metadata(path).map_or(0, |metadata| metadata.len());
@@ -126,7 +136,7 @@ pub(crate) fn read(path: &Path) -> Result<String, PathError> {
     if input.limit() == 0 {
         return Err(fail(format!("the input exceeds the limit of {limit} MiB")));
     }
-    datadriven::decode(bytes).map_err(|error| fail(error.to_string()))
+    Ok(bytes)
 }
 
 /// Like [`read`], but returns the built-in scenario with this name if there is no such file.

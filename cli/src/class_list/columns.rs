@@ -1,6 +1,7 @@
 //! Finds the header of a table, and the columns that identify a student.
 use super::records::{self, Record};
 use super::{Identifier, PageUrl, links, mail, names, recipients};
+use unicode_normalization::UnicodeNormalization;
 
 /// The number of records at the start of a file that are searched for a header.
 const MAX_TITLE_ROWS: usize = 30;
@@ -64,13 +65,10 @@ const IMPORT_ONLY: &str = "id,identifier,section";
 /// What Microsoft Forms writes if the student was not signed in.
 const ANONYMOUS: &str = "anonymous";
 
-/// The first cells of the rows that Moodle and Canvas add to the students.
-const SUMMARY_ROWS: [&str; 3] = ["Overall average", "Group average", "Points Possible"];
-
 /// The row of a table that names its columns.
 pub(super) struct Header {
     pub delimiter: char,
-    line: usize,
+    pub line: usize,
     cells: Vec<String>,
     columns: Vec<Column>,
 }
@@ -130,10 +128,28 @@ impl Header {
             && data.cells.iter().any(is_date_or_address)
     }
 
-    /// Whether `row` is a student's row, rather than a title, a header or a summary.
-    pub(super) fn is_student(&self, row: &Record<'_>) -> bool {
-        let first = row.cells.first().map_or("", String::as_str);
-        row.line > self.line && row.cells != self.cells && !SUMMARY_ROWS.contains(&first)
+    /// Whether a cell is exactly the heading of a name, mail address or ID. Otherwise the row could
+    /// also be a student without a link, as in `Chi,my link does not work`.
+    pub(super) fn is_certain(&self) -> bool {
+        let mut exact = self.cells.iter().filter_map(|cell| exact_column(cell));
+        exact.any(|column| column != Column::Link)
+    }
+
+    /// Whether `row` is below the header, and does not repeat it.
+    pub(super) fn is_above(&self, row: &Record<'_>) -> bool {
+        row.line > self.line && row.cells != self.cells
+    }
+
+    /// Returns the positions of the columns that have names, mail addresses and IDs.
+    pub(super) fn identifying_columns(&self) -> Vec<usize> {
+        let identifies = |at: &usize| match self.columns[*at] {
+            Column::Link => false,
+            Column::Other => [LMS_IDS, IMPORT_ONLY]
+                .iter()
+                .any(|headings| is_among(&self.cells[*at], headings)),
+            _ => true,
+        };
+        (0..self.cells.len()).filter(identifies).collect()
     }
 
     /// Returns the student's name, and the mail address or ID. Returns `None` if the row has
@@ -177,12 +193,11 @@ impl Header {
     pub(super) fn identifiers(&self, row: &Record<'_>) -> Vec<Identifier> {
         let identifier = |(at, heading): (usize, &String)| {
             let value = row.cells.get(at).map_or("", String::as_str);
-            let is_among = |headings: &str| headings.split(',').any(|it| it == words(heading));
             let is_key = match self.columns[at] {
                 Column::Mail | Column::Id => value != ANONYMOUS,
                 Column::FullName | Column::FirstName | Column::LastName => false,
-                Column::Other if is_among(LMS_IDS) => true,
-                Column::Other if is_among(IMPORT_ONLY) => false,
+                Column::Other if is_among(heading, LMS_IDS) => true,
+                Column::Other if is_among(heading, IMPORT_ONLY) => false,
                 // The heading of the mail addresses can be in any language.
                 Column::Other if !self.columns.contains(&Column::Mail) => {
                     Identifier::address(value).map(|_| false)?
@@ -196,13 +211,19 @@ impl Header {
     }
 }
 
-fn has_link(cell: &str) -> bool {
+fn is_among(heading: &str, headings: &str) -> bool {
+    let words = words(heading);
+    headings.split(',').any(|it| it == words)
+}
+
+pub(super) fn has_link(cell: &str) -> bool {
     !links::find(cell).is_empty() || PageUrl::find(cell).is_some()
 }
 
 /// Returns the words of a heading in lower case, separated by single spaces. Digits are dropped,
 /// because forms number their questions.
 fn words(cell: &str) -> String {
+    let cell = String::from_iter(cell.nfc());
     let words = cell.split(|c: char| !c.is_alphabetic());
     let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
     words.join(" ").to_lowercase()

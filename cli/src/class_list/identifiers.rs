@@ -1,5 +1,5 @@
 //! The cells by which a gradebook knows a student, and their way into CSV output.
-use super::names;
+use super::{identity, names};
 
 /// A student's cell in a column such as *Email address*, *Student ID* or *First name*.
 #[derive(Clone, Debug)]
@@ -19,6 +19,12 @@ impl Identifier {
             value: clean(value),
             is_key,
         }
+    }
+
+    /// Returns the heading and the value in a form that ignores case and leading zeros.
+    pub(crate) fn comparable(&self) -> (String, String) {
+        let heading = self.heading.to_lowercase();
+        (heading, identity::normalize(&self.value))
     }
 
     /// Returns the identifier of a mail address that has no heading, if `text` is an address.
@@ -45,4 +51,12 @@ pub(crate) fn append_identifiers(lines: &mut [Vec<String>], students: &[&[Identi
             line.push(cell.map(|it| it.value.clone()).unwrap_or_default());
         }
     }
+}
+
+/// Whether the cells come from a Canvas export, in which "ID" is a user. In Microsoft Forms, it is
+/// the number of the response.
+pub(crate) fn is_from_canvas(identifiers: &[Identifier]) -> bool {
+    let headings = Vec::from_iter(identifiers.iter().map(|it| it.heading.to_lowercase()));
+    let has = |heading: &str| headings.iter().any(|it| it == heading);
+    headings.iter().any(|it| it.starts_with("sis")) || (has("student") && has("section"))
 }

@@ -1,14 +1,19 @@
 //! Recognizes a student in another class list, where the name can be spelled differently.
 use super::{Student, names};
+use std::collections::BTreeSet;
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
 
 /// A student's identifiers and name, in a form that can be compared.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Identity {
     /// The mail addresses and IDs.
-    keys: Vec<String>,
+    pub(super) keys: Vec<String>,
     name: String,
     /// The sorted words of the name, so that "Lee, Ada" equals "Ada Lee".
-    words: Vec<String>,
+    pub(super) words: Vec<String>,
+    /// The words without accents. Empty if a mail address or an ID takes the place of the name.
+    plain_words: Vec<String>,
 }
 
 /// The result of searching a list for a student.
@@ -17,6 +22,10 @@ pub(crate) enum Match {
     At(usize),
     /// The name matches at this index, but both sides have identifiers and none is the same.
     OnlyByName(usize),
+    /// One identifier matches at this index, but the name is different, as after a mistyped ID.
+    OnlyByKey(usize),
+    /// An identifier matches at the first index, but the name or another identifier at the second.
+    Conflict(usize, usize),
     Several,
     None,
 }
@@ -26,53 +35,109 @@ impl Identity {
         let is_id = |text: &str| text.contains(|c: char| c == '@' || c.is_ascii_digit());
         // Namesakes are written as `Li (li@example.org)`.
         let namesake = (student.name.strip_suffix(')')).and_then(|it| it.rsplit_once(" ("));
-        let (name, id) = (namesake.filter(|(_, id)| is_id(id))).unwrap_or((&student.name, ""));
+        let namesake = namesake.filter(|(_, id)| is_id(id) || *id == student.id);
+        let (name, id) = namesake.unwrap_or((&student.name, ""));
         let keys = student.identifiers.iter().filter(|it| it.is_key);
         let keys = keys.map(|it| it.value.as_str()).chain([id]).map(normalize);
+        let mut seen = BTreeSet::new();
+        let keys = Vec::from_iter(keys.filter(|key| !key.is_empty() && seen.insert(key.clone())));
         let name = normalize(name);
-        let mut words =
-            Vec::from_iter(name.split(|c: char| !c.is_alphanumeric()).map(String::from));
-        words.retain(|word| !word.is_empty());
-        if words.concat().chars().all(names::is_chinese) {
-            words = vec![words.concat()];
-        }
-        words.sort();
+        let has_name = !keys.contains(&name);
+        let plain = name.nfd().filter(|c| has_name && !is_combining_mark(*c));
         Self {
-            keys: keys.filter(|key| !key.is_empty()).collect(),
+            words: sorted_words(&name),
+            plain_words: sorted_words(&String::from_iter(plain)),
+            keys,
             name,
-            words,
         }
+    }
+
+    /// Whether the student has a mail address or an ID.
+    pub(crate) fn has_keys(&self) -> bool {
+        !self.keys.is_empty()
     }
 
     /// Searches `list` by each identifier, then by the name, then by the name's words. If several
-    /// students pass one of these tests, the later tests choose among them.
+    /// students pass one of these tests, the later tests choose among them. A test that only other
+    /// students pass is a conflict.
     pub(crate) fn find_in(&self, list: &[Self]) -> Match {
-        // A list can have an ID in place of the name.
-        let has = |other: &Self, key: &String| other.name == *key || other.keys.contains(key);
-        let keys = self.keys.iter().chain([&self.name]);
-        let by_key = keys.map(|key| Vec::from_iter(list.iter().map(|other| has(other, key))));
-        let by_words = Vec::from_iter(list.iter().map(|other| other.words == self.words));
-        let mut found: Option<Vec<usize>> = None;
-        for passes in by_key.chain([by_words]) {
-            let mut left = found.clone().unwrap_or_else(|| (0..list.len()).collect());
-            left.retain(|&at| passes[at]);
-            found = Some(left).filter(|left| !left.is_empty()).or(found);
+        let passing = |test: &dyn Fn(&Self) -> bool| {
+            Vec::from_iter((0..list.len()).filter(|&at| test(&list[at])))
+        };
+        let by_words = passing(&|other| other.words == self.words);
+        let by_key = self.keys.iter().map(|key| passing(&|other| other.has(key)));
+        let mut by_name = passing(&|other| other.has(&self.name));
+        let mut tests = Vec::from_iter(by_key.filter(|passed| !passed.is_empty()));
+        // If an identifier chooses between "Wei Lee" and "Lee Wei", word order is not a conflict.
+        if tests.iter().flatten().any(|at| by_words.contains(at)) {
+            by_name.retain(|at| tests[0].contains(at));
         }
-        match found.as_deref() {
-            Some(&[at]) if self.conflicts_with(&list[at]) => Match::OnlyByName(at),
-            Some(&[at]) => Match::At(at),
-            Some(_) => Match::Several,
-            None => Match::None,
+        tests.extend([by_name, by_words].into_iter().filter(|it| !it.is_empty()));
+        let Some(mut found) = tests.first().cloned() else {
+            return Match::None;
+        };
+        for passed in &tests {
+            let first = found[0];
+            found.retain(|at| passed.contains(at));
+            if found.is_empty() {
+                return Match::Conflict(first, passed[0]);
+            }
+        }
+        let [at] = found[..] else {
+            return Match::Several;
+        };
+        match self.shared_keys(&list[at]) {
+            0 if self.has_keys() && list[at].has_keys() => Match::OnlyByName(at),
+            1 if self.has_other_name(&list[at]) => Match::OnlyByKey(at),
+            _ => Match::At(at),
         }
     }
 
-    fn conflicts_with(&self, other: &Self) -> bool {
-        let shares_key = self.keys.iter().any(|key| other.keys.contains(key));
-        !self.keys.is_empty() && !other.keys.is_empty() && !shares_key
+    /// Whether an identifier is the same or the name is similar.
+    pub(crate) fn might_be(&self, other: &Self) -> bool {
+        self.shared_keys(other) > 0 || self.has_similar_name(other) == Some(true)
+    }
+
+    /// Whether both have a name, and neither name is a short form of the other.
+    pub(super) fn has_other_name(&self, other: &Self) -> bool {
+        self.has_similar_name(other) == Some(false)
+    }
+
+    /// Whether each word of one name starts a word of the other, as in "A. Lee" and "Ada May Lee".
+    /// Returns `None` if a name is missing.
+    fn has_similar_name(&self, other: &Self) -> Option<bool> {
+        let abbreviates = |short: &[String], long: &[String]| {
+            (short.iter()).all(|start| long.iter().any(|word| word.starts_with(start)))
+        };
+        let (own, other) = (&self.plain_words, &other.plain_words);
+        (!own.is_empty() && !other.is_empty())
+            .then(|| abbreviates(own, other) || abbreviates(other, own))
+    }
+
+    /// A list can have an ID in place of the name.
+    fn has(&self, key: &String) -> bool {
+        self.name == *key || self.keys.contains(key)
+    }
+
+    fn shared_keys(&self, other: &Self) -> usize {
+        let is_shared = |key: &&String| other.keys.contains(key);
+        self.keys.iter().filter(is_shared).count()
     }
 }
 
-/// A spreadsheet drops the leading zeros of an ID, and CSV output can add an apostrophe.
-fn normalize(text: &str) -> String {
+fn sorted_words(name: &str) -> Vec<String> {
+    let words = name.split(|c: char| !c.is_alphanumeric());
+    let mut words = Vec::from_iter(words.filter(|word| !word.is_empty()).map(String::from));
+    if words.len() > 1 && words.concat().chars().all(names::is_chinese) {
+        words = vec![words.concat()];
+    }
+    words.sort();
+    words
+}
+
+/// A spreadsheet drops the leading zeros of an ID, and CSV output can add an apostrophe. NFKC
+/// composes accents, and replaces the full-width letters and digits of Chinese input methods.
+pub(super) fn normalize(text: &str) -> String {
+    let text = String::from_iter(text.nfkc());
     text.trim_start_matches(['\'', '0']).to_lowercase()
 }

@@ -1,5 +1,5 @@
 //! Tests of the forms that class lists take. `{A}`, `{B}`, `{E}` and `{P}` stand for links.
-use super::parse;
+use super::Student;
 use course::challenge::result_link;
 use std::sync::LazyLock;
 
@@ -21,6 +21,10 @@ static FRAGMENTS: LazyLock<[(&str, String); 4]> = LazyLock::new(|| {
         ("P", PRACTICE.to_owned()),
     ]
 });
+
+fn parse(text: &str) -> Vec<Student> {
+    super::parse(text, &mut Vec::new())
+}
 
 fn expand(template: &str) -> String {
     let mut text = template.to_owned();

@@ -102,7 +102,8 @@ fn practice_sets_lessons_and_paths_must_be_the_assigned_ones() {
 fn students_are_matched_by_identifier_and_then_by_name() {
     let others = "Ben;;8;#exercise=9\nLi;l1@x;;#exercise=9\nLee Wei;;;#exercise=9\n";
     for (listed, submitted, expected) in [
-        ("Ada Lee;a@x;7", "Ben,A@x,", "reached,,,,100%"),
+        ("Ada Lee;a@x;7", "Ada,A@x,", "reached,,,,100%"),
+        ("Ada Lee;a@x;7", "Ben,A@x,", "refused,,,\"the email or ID"),
         ("Ada Lee;;007", "A.,,7", "reached,,,,100%"),
         ("Lee, Ada;;", "ada  LEE,a@x,", "reached,,,,100%"),
         ("Wei Lee;;", "Wei Lee,,", "reached,,,,100%"),

@@ -178,14 +178,14 @@ fn a_link_that_is_not_a_valid_result_is_refused_with_its_reason() {
     dir.write("a.txt", urls.map(|url| format!("Ada {url}\n")).concat());
     expect![[r#"
         who  challenge       result   inputs  par  why
-        Ada  01-two-leaders  refused          1    the link was made after "Show me" played the solution
-        Ada  01-two-leaders  refused               the link has no run of the challenge; reach the goal and click "Copy the link"
-        Ada  path 01,nope    refused               the path has an unknown step `nope`
-        Ada  path 01:nope    refused               the lesson 01-one-leader-one-log has no card `nope`
-        Ada                  refused               the link is not a result; finish the activity and click "Copy the link"
-        Ada  mine            refused               this URL has no answers; go to the last card and click "Copy the link"
-        Ada                  refused               this URL has no answers; go to the last card and click "Copy the link"
-        Ada                  refused               this URL has no answers; go to the last card and click "Copy the link"
+        Ada  01-two-leaders  refused          1    the link was made after "Show me" played the solution; submission 1 of 8
+        Ada  01-two-leaders  refused               the link has no run of the challenge; reach the goal and click "Copy the link"; submission 2 of 8
+        Ada  path 01,nope    refused               the path has an unknown step `nope`; submission 3 of 8
+        Ada  path 01:nope    refused               the lesson 01-one-leader-one-log has no card `nope`; submission 4 of 8
+        Ada                  refused               the link is not a result; finish the activity and click "Copy the link"; submission 5 of 8
+        Ada  mine            refused               this URL has no answers; go to the last card and click "Copy the link"; submission 6 of 8
+        Ada                  refused               this URL has no answers; go to the last card and click "Copy the link"; submission 7 of 8
+        Ada                  refused               this URL has no answers; go to the last card and click "Copy the link"; submission 8 of 8
         0 of 8 submissions reached the goal
     "#]].assert_eq(&dir.exits(1, "check --links a.txt").out);
 }

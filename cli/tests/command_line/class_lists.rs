@@ -1,8 +1,24 @@
 //! `check --links` and `worksheet` with class lists as forms and spreadsheets export them.
+mod students;
+
 use crate::support::{TestDir, assert_like};
 use expect_test::expect;
 
 const EXERCISE: &str = "https://example.org/puzzle.html#exercise=6&level=easy&v=1&reachable=no";
+
+/// Two results of one exercise, with 7 and 5 of 7 correct answers.
+const FULL: &str = "#exercise=2&level=easy&v=1&reachable=yes&winners=13&fates=slslu";
+const PARTLY: &str = "#exercise=2&level=easy&v=1&reachable=yes&winners=1&fates=slsuu";
+
+/// Writes the submissions to `a.csv` and the assignment to `links.csv`. In both, `FULL` and
+/// `PARTLY` stand for those links.
+fn class(name: &str, submissions: &str, assignment: &str) -> TestDir {
+    let dir = TestDir::new(name);
+    for (file, text) in [("a.csv", submissions), ("links.csv", assignment)] {
+        dir.write(file, text.replace("FULL", FULL).replace("PARTLY", PARTLY));
+    }
+    dir
+}
 
 /// Returns a link that reaches the goal of `01-two-leaders`.
 fn result() -> &'static str {

@@ -1,13 +1,14 @@
 //! `raftglass check --links`: grades a class's links.
 mod assignment;
 mod attempt;
+mod authors;
 mod grade;
 mod library;
 mod report;
 mod task;
 mod worker;
 
-use crate::class_list::{self, Identifier, Student};
+use crate::class_list::{self, Author, Identifier, Student};
 use crate::error::CliError;
 use crate::files;
 use crate::outcome::Outcome;
@@ -31,19 +32,40 @@ const WORKER_VARIABLE: &str = "RAFTGLASS_GRADING_WORKER";
 const TIME_LIMIT: Duration = Duration::from_secs(60);
 
 /// The output format of the grades.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Format {
     Table,
     Csv,
 }
 
 /// One graded link, or a student without a link.
+#[derive(Default)]
 struct Row {
     name: String,
     identifiers: Vec<Identifier>,
     /// The URL fragment or query, or empty.
     link: String,
     graded: Graded,
+    /// The number that all rows of one student share, unless the student is unknown. With an
+    /// assignment, it is the student's index in that list.
+    student: Option<usize>,
+    /// Whether the row might belong to a different student, so that no gradebook may count it.
+    is_disputed: bool,
+    /// Whether the assignment has a different email or ID for this name.
+    is_matched_by_name_only: bool,
+}
+
+impl Row {
+    /// Returns the number of correct answers and of questions. A challenge is one question.
+    fn share(&self) -> (usize, usize) {
+        let is_reached = self.graded.grade == Grade::Reached;
+        self.graded.score.unwrap_or((usize::from(is_reached), 1))
+    }
+
+    fn dispute(&mut self, remark: &str) {
+        self.is_disputed = true;
+        self.graded.note(remark);
+    }
 }
 
 /// Grades every link in the class list `file` and prints the grades. `dirs` hold custom lessons
@@ -68,15 +90,11 @@ pub(super) fn run(
         eprintln!("{name}: expected a name and a link on each line, found no students");
     }
     let mut worker = start_worker(dirs).map_err(|error| cannot_start(&error))?;
-    let mut rows = Vec::new();
-    for student in &students {
-        let mut own = grade_student(student, &library, &mut worker)?;
-        if let Some(assignment) = &mut assignment {
-            assignment.check(student, &mut own);
-        }
-        rows.append(&mut own);
-    }
-    match assignment {
+    let grade = |student| grade_student(student, &library, &mut worker);
+    let mut entries = students.iter().map(grade).collect::<Result<Vec<_>, _>>()?;
+    identify(&students, assignment.as_mut(), &mut entries);
+    let mut rows = Vec::from_iter(entries.into_iter().flatten());
+    match &assignment {
         Some(assignment) => rows.extend(assignment.missing_rows()),
         None => note_shared_exercises(&mut rows),
     }
@@ -88,6 +106,29 @@ pub(super) fn run(
     files::write_output(None, &output)?;
     let all_reached = rows.iter().all(|row| row.graded.grade == Grade::Reached);
     Ok(Outcome::from_passed(!rows.is_empty() && all_reached))
+}
+
+/// Finds the student of each entry, and notes conflicts and repeated submissions. `entries` has the
+/// rows of each of the `students`.
+fn identify(students: &[Student], assignment: Option<&mut Assignment>, entries: &mut [Vec<Row>]) {
+    let authors = class_list::authors(students);
+    // A list with emails or IDs shows which of two claims is right.
+    let can_settle_conflicts = assignment.as_ref().is_some_and(|it| it.has_keys());
+    if let Some(assignment) = assignment {
+        for (student, rows) in students.iter().zip(&mut *entries) {
+            assignment.check(student, rows);
+        }
+    } else {
+        for (author, rows) in authors.iter().zip(&mut *entries) {
+            if let Author::Student(number) = *author {
+                rows.iter_mut().for_each(|row| row.student = Some(number));
+            }
+        }
+    }
+    if !can_settle_conflicts {
+        authors::note_conflicts(students, &authors, entries);
+    }
+    authors::note_repeats(entries);
 }
 
 fn start_worker(dirs: &[PathBuf]) -> io::Result<Worker> {
@@ -131,6 +172,7 @@ fn grade_student(
         identifiers: student.identifiers.clone(),
         link: link.to_owned(),
         graded,
+        ..Row::default()
     };
     let count = student.links.len();
     if count == 0 {
