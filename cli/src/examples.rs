@@ -13,6 +13,7 @@ pub(crate) const EXAMPLES: &[(&str, &str, &str)] = &[
     ("check", "Check a trace that your own Raft implementation prints", "./my-raft-test | raftglass check -"),
     ("check", "Grade a class for a spreadsheet", "raftglass check --links results.csv --csv > grades.csv"),
     ("check", "Accept only each student's own exercise", "raftglass check --links results.csv --assignment homework/links.csv"),
+    ("check", "Write grades out of 10 for Moodle's import", "raftglass check --links results.csv --gradebook moodle:10 > grades.csv"),
     ("link", "Share a script, opened at a mark", "raftglass link figure-8 --at c --base https://example.org/raftglass/"),
     ("run", "Print etcd's log output for a built-in scenario", "raftglass run figure-8"),
     ("run", "Filter the events with jq", "raftglass run figure-8 --format jsonl | jq .kind"),

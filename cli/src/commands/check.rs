@@ -44,6 +44,15 @@ pub(crate) struct Options {
     /// Print the grades as CSV.
     #[arg(long, requires = "links")]
     csv: bool,
+    /// Print a CSV file that Moodle or Canvas imports, with one row per student and points out of
+    /// MAX, as in `moodle:10` or `canvas:25`. A student's first valid link counts.
+    #[arg(
+        long,
+        value_name = "LMS:MAX",
+        requires = "links",
+        conflicts_with = "csv"
+    )]
+    gradebook: Option<submissions::Gradebook>,
 }
 
 /// Grades the submissions given with `--links`, or else checks every path and link.
@@ -51,10 +60,10 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let Some(file) = &options.links else {
         return Ok(check_all(&options.paths));
     };
-    let format = if options.csv {
-        submissions::Format::Csv
-    } else {
-        submissions::Format::Table
+    let format = match options.gradebook {
+        Some(gradebook) => submissions::Format::Gradebook(gradebook),
+        None if options.csv => submissions::Format::Csv,
+        None => submissions::Format::Table,
     };
     let assignment = options.assignment.as_deref();
     submissions::run(file, &options.challenges, assignment, format)

@@ -1,4 +1,5 @@
 //! `check --links` and `worksheet` with class lists as forms and spreadsheets export them.
+mod gradebook;
 mod students;
 
 use crate::support::{TestDir, assert_like};

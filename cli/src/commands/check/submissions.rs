@@ -3,6 +3,7 @@ mod assignment;
 mod attempt;
 mod authors;
 mod grade;
+mod gradebook;
 mod library;
 mod report;
 mod task;
@@ -15,6 +16,7 @@ use crate::outcome::Outcome;
 use assignment::Assignment;
 use course::lesson::Kind;
 use grade::{Grade, Graded};
+pub(super) use gradebook::Gradebook;
 use library::Library;
 use report::{MAX_CELL_LENGTH, sanitize};
 use std::collections::BTreeMap;
@@ -36,6 +38,7 @@ const TIME_LIMIT: Duration = Duration::from_secs(60);
 pub(super) enum Format {
     Table,
     Csv,
+    Gradebook(Gradebook),
 }
 
 /// One graded link, or a student without a link.
@@ -102,6 +105,10 @@ pub(super) fn run(
     let output = match format {
         Format::Table => report::as_table(&rows),
         Format::Csv => report::as_csv(&rows),
+        Format::Gradebook(gradebook) => {
+            let listed = assignment.map(Assignment::into_students);
+            gradebook.format(&rows, &listed.unwrap_or_default(), &title(file))?
+        }
     };
     files::write_output(None, &output)?;
     let all_reached = rows.iter().all(|row| row.graded.grade == Grade::Reached);
@@ -129,6 +136,12 @@ fn identify(students: &[Student], assignment: Option<&mut Assignment>, entries: 
         authors::note_conflicts(students, &authors, entries);
     }
     authors::note_repeats(entries);
+}
+
+/// Returns the heading of the points in a gradebook, which is the name of the class list.
+fn title(file: &Path) -> String {
+    let stem = file.file_stem().filter(|_| !files::is_dash(file));
+    stem.map_or_else(|| "Raftglass".to_owned(), |it| files::name(Path::new(it)))
 }
 
 fn start_worker(dirs: &[PathBuf]) -> io::Result<Worker> {

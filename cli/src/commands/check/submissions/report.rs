@@ -8,7 +8,7 @@ use crate::{class_list, table};
 pub(super) const MAX_CELL_LENGTH: usize = 80;
 
 /// The most characters in the `why` column, which can quote a student's script.
-const MAX_REASON_LENGTH: usize = 400;
+pub(super) const MAX_REASON_LENGTH: usize = 400;
 
 /// Makes untrusted text safe to print. Removes control characters, including those that reverse the
 /// direction of the rest of the line, and shortens the text to `limit` characters.
@@ -40,7 +40,7 @@ pub(super) fn as_table(rows: &[Row]) -> String {
     table::format(&lines) + &format!("{reached} of {all} reached the goal\n")
 }
 
-/// Formats the rows as CSV that a gradebook can import.
+/// Formats the rows as CSV, with a line for each link.
 pub(super) fn as_csv(rows: &[Row]) -> String {
     let mut lines = cells(rows, usize::MAX);
     insert_column(&mut lines, WHY + 1, "score", rows.iter().map(score));
@@ -87,7 +87,6 @@ fn score(row: &Row) -> String {
 /// Returns the points out of 100. They are whole, because the decimal separator of a spreadsheet
 /// depends on its language.
 fn points(row: &Row) -> usize {
-    let is_reached = row.graded.grade == Grade::Reached;
-    let (correct, total) = row.graded.score.unwrap_or((usize::from(is_reached), 1));
+    let (correct, total) = row.share();
     (100 * correct + total / 2) / total
 }

@@ -1,0 +1,98 @@
+//! The columns that the grade imports of Moodle and Canvas expect.
+use crate::class_list::{Identifier, is_from_canvas};
+
+/// The ID columns of a Canvas import, in their required order, each with its headings in exports.
+const CANVAS_IDS: [(&str, &[&str]); 3] = [
+    ("ID", &["id"]),
+    ("SIS User ID", &["sis user id", "sis_id"]),
+    ("SIS Login ID", &["sis login id"]),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Lms {
+    Moodle,
+    Canvas,
+}
+
+impl Lms {
+    pub(super) fn from_name(name: &str) -> Option<Self> {
+        match name.to_ascii_lowercase().as_str() {
+            "moodle" => Some(Self::Moodle),
+            "canvas" => Some(Self::Canvas),
+            _ => None,
+        }
+    }
+
+    /// Describes the columns that [`Self::ids`] needs.
+    pub(super) fn expected_columns(self) -> &'static str {
+        match self {
+            Self::Moodle => "email addresses, usernames or ID numbers",
+            Self::Canvas => "the student columns of a Canvas export",
+        }
+    }
+
+    /// Returns the filled cells by which the LMS can find a student, with the import's headings.
+    pub(super) fn ids(self, identifiers: &[Identifier]) -> Vec<Identifier> {
+        let filled = identifiers.iter().filter(|it| !it.value.is_empty());
+        match self {
+            // An address under an unknown heading is not a key, but Moodle can import by it.
+            Self::Moodle => {
+                let is_id = |it: &&Identifier| it.is_key || it.value.contains('@');
+                filled.filter(is_id).cloned().collect()
+            }
+            Self::Canvas if is_from_canvas(identifiers) => filled.filter_map(canvas_id).collect(),
+            Self::Canvas => Vec::new(),
+        }
+    }
+
+    /// Returns the headings of the ID columns, unless the lecturer maps them during the import.
+    pub(super) fn fixed_headings(self) -> Option<Vec<String>> {
+        (self == Self::Canvas).then(|| CANVAS_IDS.map(|(name, _)| name.to_owned()).to_vec())
+    }
+
+    /// Returns the rows above the students.
+    pub(super) fn header(self, ids: &[String], title: &str, maximum: f64) -> Vec<Vec<String>> {
+        let row = |first: &str, last: [&str; 2]| {
+            let cells = [first].into_iter().chain(ids.iter().map(String::as_str));
+            cells.chain(last).map(str::to_owned).collect()
+        };
+        match self {
+            Self::Moodle => vec![row("who", [title, "why"])],
+            Self::Canvas => {
+                let no_ids = ids.iter().map(|_| String::new());
+                let points = self.row("Points Possible", no_ids, maximum, String::new());
+                vec![row("Student", ["Section", title]), points]
+            }
+        }
+    }
+
+    /// Returns a student's row.
+    pub(super) fn row(
+        self,
+        name: &str,
+        ids: impl Iterator<Item = String>,
+        points: f64,
+        why: String,
+    ) -> Vec<String> {
+        let last = match self {
+            Self::Moodle => [points.to_string(), why],
+            // Canvas ignores the section, and would take a column of remarks for an assignment.
+            Self::Canvas => [String::new(), points.to_string()],
+        };
+        [name.to_owned()]
+            .into_iter()
+            .chain(ids)
+            .chain(last)
+            .collect()
+    }
+}
+
+fn canvas_id(identifier: &Identifier) -> Option<Identifier> {
+    let heading = identifier.heading.to_lowercase();
+    let mut ids = CANVAS_IDS.iter();
+    let (name, _) = ids.find(|(_, headings)| headings.contains(&heading.as_str()))?;
+    Some(Identifier {
+        heading: (*name).to_owned(),
+        ..identifier.clone()
+    })
+}

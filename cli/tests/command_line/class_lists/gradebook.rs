@@ -1,0 +1,131 @@
+//! Tests of `raftglass check --links --gradebook`.
+use super::class;
+use crate::attempts::{lesson, perfect, url};
+use crate::support::{TestDir, assert_like};
+use expect_test::expect;
+
+const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Link\n,,,,,Manual Posting\n\
+    Points Possible,,,,,100\n\"Lee, Ada\",51,,a@x,B,FULL\nBen Ito,52,S2,b@x,B,FULL\n\
+    Li Wei,53,,,B,FULL\nLi Wei,54,,,B,FULL\nDan,55,,,B,FULL";
+
+/// Returns the file, followed by the warnings.
+#[track_caller]
+fn export(dir: &TestDir, code: i32, options: &str) -> String {
+    let printed = dir.exits(code, &format!("check --links a.csv --gradebook {options}"));
+    printed.out.replace('\r', "") + &printed.err
+}
+
+#[test]
+fn moodle_gets_the_first_valid_link_of_each_student_scaled_to_the_maximum() {
+    let links = "Name,ID number,Email address,Link\nAda,1,a@x,#r1.eN\nBen,,b@x,FULL PARTLY\n\
+        Ada,1,a@x,PARTLY\nAda,1,a@x,FULL\nChi,3,c@x,\nDan,4,d@x,FULL";
+    let dir = class("gradebook-moodle", links, "");
+    expect![[r#"
+        who,Email address,a,why
+        Ada,a@x,7.14,"wrong: winners, entry 3:1; submission 2 of 3"
+        Ben,b@x,10,link 1 of 2
+        Chi,c@x,0,no link found on this line
+        Dan,d@x,10,
+        warning: Ada: 7.14 points for the first valid link of 3: wrong: winners, entry 3:1; submission 2 of 3
+        warning: Ben: 10 points for the first valid link of 2: link 1 of 2
+        warning: Chi: 0 points: no link found on this line
+    "#]].assert_eq(&export(&dir, 1, "moodle:10"));
+    assert_like(&export(&dir, 1, "moodle:2.5"), "…a@x,1.79,…b@x,2.5,…");
+}
+
+#[test]
+fn canvas_gets_its_own_student_columns_and_the_points_possible() {
+    let form = "ID,Email,Name,Link\n52,a@x,Ada Lee,PARTLY\n53,b@x,Ben,FULL\n54,,Li Wei,FULL";
+    let dir = class("gradebook-canvas", form, CANVAS);
+    expect![[r#"
+        Student,ID,SIS User ID,SIS Login ID,Section,a
+        Points Possible,,,,,7
+        "Lee, Ada",51,,a@x,,5
+        Ben Ito,52,S2,b@x,,7
+        Dan,55,,,,0
+        warning: Li Wei: not counted: several students in links.csv match; add an email or ID
+        warning: Li Wei: not counted: nothing was handed in; line 4 might be this student's submission
+        warning: Li Wei: not counted: nothing was handed in; line 4 might be this student's submission
+        warning: Dan: 0 points: nothing was handed in
+    "#]].assert_eq(&export(&dir, 1, "canvas:7 --assignment links.csv"));
+    // The numbers of a form's responses are not Canvas users.
+    assert_like(&export(&dir, 2, "canvas:7"), "--gradebook: …Canvas export…");
+    let dir = class("gradebook-canvas", CANVAS, "");
+    expect![[r#"
+        Student,ID,SIS User ID,SIS Login ID,Section,a
+        Points Possible,,,,,7
+        "Lee, Ada",51,,a@x,,7
+        Ben Ito,52,S2,b@x,,7
+        Li Wei,53,,,,7
+        Li Wei,54,,,,7
+        Dan,55,,,,7
+    "#]]
+    .assert_eq(&export(&dir, 0, "canvas:7"));
+}
+
+#[test]
+fn a_doubtful_row_neither_gives_nor_takes_points() {
+    let listed = "name,student id,link\nAda Lee,1,FULL\nBen Ito,2,FULL\nChi Wu,3,FULL\n\
+        Dan Roe,4,FULL\nEve Orr,5,FULL";
+    let links = "name,student id,link\nAda Lee,2,FULL\nBen Ito,2,PARTLY\nChi,4,FULL\n\
+        Eve Orr,55,FULL\nFay,6,FULL";
+    let dir = class("gradebook-doubts", links, listed);
+    expect![[r#"
+        who,student id,a,why
+        Ben Ito,2,5,"wrong: winners, entry 3:1"
+        Eve Orr,5,7,"only the name matches links.csv, not the email or ID"
+        warning: Ada Lee: not counted: the email or ID belongs to Ben Ito, but the row also matches Ada Lee; correct it
+        warning: Chi: not counted: in links.csv, this email or ID belongs to Dan Roe
+        warning: Fay: not counted: the student is not in links.csv
+        warning: Ada Lee: not counted: nothing was handed in; line 2 might be this student's submission
+        warning: Chi Wu: not counted: nothing was handed in; line 4 might be this student's submission
+        warning: Eve Orr: 7 points: only the name matches links.csv, not the email or ID
+    "#]].assert_eq(&export(&dir, 1, "moodle:7 --assignment links.csv"));
+}
+
+#[test]
+fn a_student_needs_one_id_that_no_other_student_has() {
+    let links = "name,student id,email,link\nAda,2,,FULL\nBen,2,,FULL\nChi,,,FULL\n\
+        Dan,4,d@x,FULL\nDan,5,d@x,FULL\nEve,6,,FULL\n,7,,FULL\n,,g@x,FULL\n,7,g@x,FULL";
+    let dir = class("gradebook-ids", links, "");
+    expect![[r#"
+        who,student id,a,why
+        Eve,6,1,
+        warning: Ada: not counted: same email or ID as Ben on line 3
+        warning: Ben: not counted: same email or ID as Ada on line 2
+        warning: 7: left out: another student has the same email or ID
+        warning: g@x: left out: another student has the same email or ID
+        warning: Dan: left out: the submissions have different emails or IDs
+        warning: Chi: left out: the column "student id" is empty
+    "#]]
+    .assert_eq(&export(&dir, 0, "moodle:1"));
+}
+
+#[test]
+fn a_later_attempt_is_pointed_out() {
+    let mut attempt = perfect(lesson("exam-heart"), &["exam-heart"]);
+    attempt.number = 2;
+    let links = format!("Ada,a@x,{}", url(&attempt.to_link()));
+    let printed = export(&class("gradebook-attempt", &links, ""), 0, "moodle:5");
+    assert_like(&printed, "…\nwarning: Ada: 5 points: attempt 2\n");
+}
+
+#[test]
+fn unusable_options_and_lists_are_errors() {
+    let dir = class("gradebook-errors", "Ada FULL", "");
+    for value in [
+        "moodle",
+        "10",
+        "moodle:0",
+        "canvas:inf",
+        "moodle:7,5",
+        "other:1",
+    ] {
+        assert_like(&export(&dir, 2, value), "error: …as in `moodle:10`…");
+    }
+    assert_like(&export(&dir, 2, "moodle:1 --csv"), "error: …--csv…");
+    assert_like(
+        &export(&dir, 2, "moodle:1"),
+        "--gradebook: …email addresses…",
+    );
+}
