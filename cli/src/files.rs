@@ -70,8 +70,8 @@ pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Pat
     let mut files = Vec::new();
     for entry in walk.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with("._")) {
         let entry = entry.map_err(|error| walk_error(path, &error))?;
-        let extension = entry.path().extension().unwrap_or_default();
-        if !entry.file_type().is_dir() && extensions.iter().any(|wanted| extension == *wanted) {
+        let is_wanted = |extension: &&str| has_extension(entry.path(), extension);
+        if !entry.file_type().is_dir() && extensions.iter().any(is_wanted) {
             files.push(entry.into_path());
         }
     }
@@ -83,6 +83,13 @@ pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Pat
         return Err(PathError::new(path, reason));
     }
     Ok(files)
+}
+
+/// `.RAFT` is a script too, as in the web app. Other extensions must be in lower case, because a file
+/// such as `README.TXT` is not meant to be run.
+fn has_extension(path: &Path, wanted: &str) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    extension == wanted || (wanted == "raft" && extension.eq_ignore_ascii_case(wanted))
 }
 
 /// Converts an error from walking the directory `root`, naming the entry that could not be read.

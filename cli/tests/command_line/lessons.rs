@@ -43,3 +43,11 @@ fn a_text_can_be_a_txt_file_but_markdown_takes_precedence() {
     dir.write("en.md", lesson.read("en.md"));
     assert_like(&dir.exits(0, "check .").out, "… words in en.md\n…");
 }
+
+#[test]
+fn a_script_in_a_directory_is_found_whatever_the_case_of_its_extension() {
+    let dir = TestDir::new("upper-case-extension");
+    dir.write("Mine.RAFT", "cluster nodes=3\n");
+    dir.write("NOTES.TXT", "Not a script.\n");
+    assert_like(&dir.exits(0, "check .").out, "./Mine.RAFT: …");
+}
