@@ -19,9 +19,11 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     };
     html! {
         <header class="header">
-            <button type="button" class="logo" data-name="home-page" title={props.text(keys::HEADER_FRESH)} onclick={on_click(dispatch, Run::Reset)}>
-                { logo() }<span>{ props.text(keys::APP_NAME) }</span>
-            </button>
+            if !vm.is_packaged {
+                <button type="button" class="logo" data-name="home-page" title={props.text(keys::HEADER_FRESH)} onclick={on_click(dispatch, Run::Reset)}>
+                    { logo() }<span>{ props.text(keys::APP_NAME) }</span>
+                </button>
+            }
             <h1 class="name" data-name="name">{ vm.title.clone() }
                 if !vm.subtitle.is_empty() {
                     <small>{ " · " }{ vm.subtitle.clone() }</small>
@@ -30,13 +32,15 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
             <nav aria-label={props.text(keys::HEADER_LABEL)}>
                 if !vm.view_choices.is_empty() { { segmented_control("depth", props.text(keys::DEPTH_LABEL), &vm.view_choices, dispatch) } }
-                if let Some(leave) = vm.leave {
-                    <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(leave) }</button>
-                } else {
-                    { panel_button("learn", keys::HEADER_LEARN, Panel::Library) }
-                    { panel_button("open", keys::HEADER_OPEN, Panel::Script) }
+                if !vm.is_packaged {
+                    if let Some(leave) = vm.leave {
+                        <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(leave) }</button>
+                    } else {
+                        { panel_button("learn", keys::HEADER_LEARN, Panel::Library) }
+                        { panel_button("open", keys::HEADER_OPEN, Panel::Script) }
+                    }
+                    { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
                 }
-                { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
                 <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 <button type="button" class="top" data-name="language" lang={vm.other_locale.tag()} title={props.text(keys::HEADER_LANGUAGE)}
                     onclick={on_click(dispatch, View::Locale(vm.other_locale))}>{ vm.other_locale.name() }</button>

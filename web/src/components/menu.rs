@@ -59,6 +59,9 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
         }
     };
     let narrow = NARROW_PAGE_LINKS.iter().filter(|_| vm.is_small);
+    let links = narrow
+        .chain(&PANEL_LINKS)
+        .filter(|link| vm.embed.offers(link.panel));
     let nodes = Picker {
         placeholder: Some(props.text(keys::MENU_NODES_NEW)),
         ..Picker::new(
@@ -79,7 +82,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
             <h3>{ props.text(keys::MENU_MORE) }</h3>
-            <ul class="item-list">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
+            <ul class="item-list">{ for links.map(panel) }</ul>
         </>
     };
     props.panel("menu", "menu-dialog", keys::MENU_TITLE, body)

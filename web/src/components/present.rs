@@ -10,6 +10,7 @@ pub(crate) struct PresentationVm {
     pub is_presenting: bool,
     pub has_large_text: bool,
     pub is_timeline_tall: bool,
+    pub can_share: bool,
 }
 
 type Props = super::props::Props<PresentationVm>;
@@ -29,6 +30,7 @@ pub(crate) fn panel(props: &Props) -> Html {
         is_presenting,
         has_large_text,
         is_timeline_tall,
+        can_share,
     } = *props.vm;
     let body = html! {
         <>
@@ -46,7 +48,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { button("export-svg", keys::PRESENT_SVG, "", None, Action::Export(Export::Svg)) }
                 { button("export-png", keys::PRESENT_PNG, "", None, Action::Export(Export::Png)) }
                 { button("export-text", keys::PRESENT_TEXT, "", None, Action::Export(Export::Text)) }
-                { button("share", keys::PRESENT_SHARE, "U", None, Action::View(View::Open(Panel::Share))) }
+                if can_share { { button("share", keys::PRESENT_SHARE, "U", None, Action::View(View::Open(Panel::Share))) } }
             </div>
             <h3>{ props.text(keys::PRESENT_WORK) }</h3>
             <p class="note">{ props.text(keys::PRESENT_WORK_HELP) }</p>

@@ -1,5 +1,7 @@
 //! The options of an embed: which panes and controls it shows, and whether it accepts input.
 
+use crate::action::Panel;
+
 /// A part of the app that the `panes` option can select. Error messages list the panes in this
 /// order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,12 +89,26 @@ pub struct EmbedOptions {
     /// Whether the compact embed layout is used. A standalone app also uses it if the options
     /// select only some panes or controls.
     pub is_embedded: bool,
+    /// Whether the app runs in a SCORM package, which has only the files that its activity can
+    /// reach.
+    pub is_packaged: bool,
 }
 
 impl EmbedOptions {
     /// Returns whether the options include this pane. Lesson cards are shown regardless.
     pub fn shows(&self, pane: Pane) -> bool {
         self.panes.is_empty() || self.panes.contains(&pane)
+    }
+
+    /// Returns whether a panel can be opened. A package has no panel that leads to the rest of the
+    /// site.
+    pub fn offers(&self, panel: Panel) -> bool {
+        !(self.is_packaged && matches!(panel, Panel::Library | Panel::Script | Panel::Share))
+    }
+
+    /// Returns whether the start page, which leads to the rest of the site, can be shown.
+    pub(crate) fn has_start_page(&self) -> bool {
+        !self.is_embedded && !self.is_packaged
     }
 }
 

@@ -174,6 +174,11 @@ impl Notices {
         self.list.len() != before
     }
 
+    /// Removes the notice with this key.
+    pub(crate) fn remove(&mut self, key: Key) {
+        self.list.retain(|notice| notice.key != key);
+    }
+
     /// Removes the newest notice and returns whether there was one.
     pub(crate) fn dismiss_last(&mut self) -> bool {
         self.list.pop().is_some()

@@ -231,6 +231,7 @@ impl Options {
                 self.embed.is_embedded |= !value.is_empty();
                 self.app_url = value.to_owned();
             }
+            "packaged" => self.embed.is_packaged = parse_bool(name, value)?,
             "base" => self.base_url = value.to_owned(),
             "keys" => match value {
                 "page" => self.is_standalone = true,

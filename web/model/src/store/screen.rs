@@ -89,7 +89,10 @@ impl<'a> Screen<'a> {
     /// moved in the run yet.
     pub(crate) fn is_first_visit(&self) -> bool {
         let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
-        opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
+        opening
+            && !self.run.has_user_moved
+            && self.view.embed.has_start_page()
+            && self.accepts_input()
     }
 
     /// Returns whether the start page takes the place of the narration and the tabs.
@@ -230,7 +233,7 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the start page's actions are available.
     pub fn has_start_actions(&self) -> bool {
-        self.run.is_start_run() && !self.view.embed.is_embedded && self.accepts_input()
+        self.run.is_start_run() && self.view.embed.has_start_page() && self.accepts_input()
     }
 
     /// Returns whether to offer the command. In a lesson it would do the learner's task.

@@ -171,6 +171,9 @@ impl ViewState {
 
     /// Opens a panel. This ends presentation mode, which has no room for panels.
     pub(crate) fn show_panel(&mut self, panel: Panel) -> bool {
+        if !self.embed.offers(panel) {
+            return false;
+        }
         self.presentation.presenting = false;
         replace(&mut self.panel, Some(panel))
     }
@@ -207,7 +210,9 @@ impl Store {
             View::Open(Panel::Present) if state.presentation.presenting => {
                 self.reduce_view(View::OpenSpeakerWindow)
             }
-            View::Open(_) if state.presentation.presenting => false,
+            View::Open(panel) if state.presentation.presenting || !state.embed.offers(panel) => {
+                false
+            }
             View::Open(panel) => {
                 let same = state.panel == Some(panel);
                 let changed = replace(&mut state.panel, (!same).then_some(panel));
@@ -256,7 +261,12 @@ impl Store {
                 replace(&mut self.view.panel, None)
             }
             View::Resized(pane, size) => state.sizes.set(pane, size),
-            View::Notify(key) => self.notify(key, Vec::new()),
+            View::Notify(key) => {
+                if [keys::NOTICE_PACKAGED, keys::NOTICE_NOT_PACKAGED].contains(&key) {
+                    state.notices.remove(keys::NOTICE_PACKAGING);
+                }
+                self.notify(key, Vec::new())
+            }
             View::AssetFetchFailed => self.notify_error(
                 NoticeKind::AssetFetchFailed,
                 keys::NOTICE_NOT_FETCHED,

@@ -22,6 +22,8 @@ pub struct HeaderVm {
     /// The label of the button that leaves the open lesson or challenge, if there is one. The
     /// header then has fewer links.
     pub leave: Option<Key>,
+    /// Whether the app runs in a SCORM package, whose header leads nowhere else.
+    pub is_packaged: bool,
     pub open_panel: Option<Panel>,
     /// The language that the language button switches to.
     pub other_locale: Locale,
@@ -51,6 +53,7 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
             Some(Kind::Lesson) => Some(keys::LESSON_LEAVE),
             None => practice.map(|_| keys::PRACTICE_LEAVE),
         },
+        is_packaged: view.embed.is_packaged,
         open_panel: view.panel,
         other_locale: Locale::all()
             .find(|locale| *locale != scene.locale)

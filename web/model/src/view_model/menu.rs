@@ -3,6 +3,7 @@
 use super::labels::Choice;
 use crate::action::{Action, Run, View};
 use crate::i18n::{Key, Locale, args, keys};
+use crate::store::embedding::EmbedOptions;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
 use crate::store::view::ViewState;
@@ -19,6 +20,8 @@ pub struct MenuVm {
     pub probes: Vec<Choice>,
     /// Whether the page is too small for some links of the header, which the menu then has.
     pub is_small: bool,
+    /// Determines which panels can be opened.
+    pub embed: EmbedOptions,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
 }
@@ -31,6 +34,7 @@ pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
         seed: scene.run.setup.seed,
         probes: probe_choices(scene, |probe| Run::SetProbe(probe).into()),
         is_small: view.is_small(),
+        embed: view.embed.clone(),
         themes: Theme::ALL
             .map(|theme| Choice {
                 label: locale.get(theme_key(theme)).into_owned(),

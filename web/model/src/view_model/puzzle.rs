@@ -109,9 +109,10 @@ fn looks_like_logs(text: &str) -> bool {
     numbers >= 2 && 2 * numbers >= words
 }
 
-/// Returns the relative URL of a puzzle, or `None` if the app is part of another page.
+/// Returns the relative URL of a puzzle, or `None` if the app is part of another page or of a
+/// package.
 fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
-    if !view.is_standalone || view.embed.is_embedded {
+    if !view.is_standalone || view.embed.is_embedded || view.embed.is_packaged {
         return None;
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());

@@ -73,6 +73,7 @@ impl Layout<'_> {
                     is_presenting: view.presentation.presenting,
                     has_large_text: view.prefs.large_text,
                     is_timeline_tall: view.presentation.tall_timeline,
+                    can_share: view.embed.offers(Panel::Share),
                 };
                 memo(self.props(vm), present::panel)
             }
