@@ -3,6 +3,9 @@
 /** The folder of the program and of its texts. */
 export const BASE = new URL('.', import.meta.url).href;
 
+/** The names of the parts of the site that this SCORM package contains. Undefined outside a package. */
+export const PACKAGE_PARTS = document.querySelector('meta[name=raftglass-package]')?.content.split(' ');
+
 /** Options with which the page does not open in the state that the posters show. */
 const WITHOUT_POSTER = ['path', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe'];
 
@@ -54,7 +57,7 @@ export const load = async (options, onProgress = () => {}) => {
     const { mount, needs, learn } = await program;
     await Promise.all(needs(options).map(async (name) => learn(name, await text(name))));
     // Without `base`, the app would look for the inspector's texts beside the host page.
-    const withBase = (given) => ({ base: BASE, ...(typeof given === 'object' && given) });
+    const withBase = (given) => ({ base: BASE, ...packageOptions(), ...(typeof given === 'object' && given) });
     return { mount: (place, given, onEvent) => mount(place, withBase(given), onEvent) };
   } catch (error) {
     program = undefined; // allow another attempt
@@ -63,6 +66,17 @@ export const load = async (options, onProgress = () => {}) => {
     listeners.delete(onProgress);
   }
 };
+
+/** With a `state`, a lesson or a practice set does not lead on to the next one, which a package lacks. */
+const packageOptions = () => PACKAGE_PARTS && { packaged: true, state: '' };
+
+// A dropped file could need any part of the site. The logs page reads its files by itself.
+if (PACKAGE_PARTS && !document.querySelector('[data-page=logs]')) {
+  addEventListener('drop', (event) => {
+    event.preventDefault();
+    event.stopPropagation();
+  }, { capture: true });
+}
 
 const start = async () => {
   const stalled = new AbortController();
@@ -92,8 +106,8 @@ const start = async () => {
   // Set the type ourselves: some servers send the module as text.
   await init({ module_or_path: new Response(counted, { headers: { 'Content-Type': 'application/wasm' } }) });
   clearTimeout(timer);
-  setSolver(checkLogs);
-  setPackager(downloadPackage);
+  if (PACKAGE_PARTS?.includes('puzzle') ?? true) setSolver(checkLogs);
+  if (!PACKAGE_PARTS) setPackager(downloadPackage, measurePackage);
   return { mount, needs, learn };
 };
 
@@ -115,6 +129,9 @@ const checkLogs = async (logs, locale) => {
 
 /** Starts the download of the SCORM package for an activity in JSON. The first call loads the code that builds it. */
 export const downloadPackage = async (activity) => (await import(`${BASE}scorm-package.js`)).download(JSON.parse(activity));
+
+/** Resolves to the size of that package in bytes. */
+export const measurePackage = async (activity) => (await import(`${BASE}scorm-package.js`)).measure(JSON.parse(activity));
 
 /** When the service worker caches all files, in milliseconds after the start. Earlier, it would compete with the first steps. */
 const OFFLINE_AFTER = 10_000;

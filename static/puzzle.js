@@ -1,7 +1,7 @@
 // @ts-check
 // Starts the puzzle page. Site generators may add this script to other pages, where it does nothing.
 import { connectResults, reportHeight } from './host-page.js';
-import { cacheLater, downloadPackage } from './load.js';
+import { PACKAGE_PARTS, cacheLater, downloadPackage, loadPuzzleModule, measurePackage } from './load.js';
 import init, { mount, version } from './raftglass-puzzle.js';
 
 /** @type {HTMLElement | null} */
@@ -28,8 +28,9 @@ if (root) {
   const isExercise = new URLSearchParams(location.hash.slice(1)).has('exercise');
   const report = isEmbedded && isExercise ? connectResults(restore) : undefined;
   try {
-    await init();
-    page = mount(root, state, report, downloadPackage);
+    // An LMS can serve the module with any content type.
+    await (PACKAGE_PARTS ? loadPuzzleModule() : init());
+    page = PACKAGE_PARTS ? mount(root, state, report) : mount(root, state, report, downloadPackage, measurePackage);
     document.documentElement.dataset.ready = 'true';
     if (isEmbedded) parent.postMessage({ raftglass: 1, type: 'event', name: 'ready', detail: { version: version() } }, '*');
     cacheLater();

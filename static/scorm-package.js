@@ -1,7 +1,7 @@
 // @ts-check
 // Builds the SCORM 1.2 package of an activity from the site's own files. Its launch page runs `scorm-launch.js`.
 import { BASE } from './load.js';
-import { zip } from './zip.js';
+import { compress, zip } from './zip.js';
 
 /**
  * @typedef {object} Activity
@@ -9,7 +9,10 @@ import { zip } from './zip.js';
  * @property {string} locale
  * @property {Record<string, string | number>} options The options of an embed, or the parameters of an exercise's link.
  * @property {'practice' | 'seed' | 'exercise' | null} seeded The option that each student gets their own value of.
+ * @property {string[]} parts The optional parts of the site that the activity opens: lessons by ID, `puzzle` and `logs`.
  */
+
+/** @typedef {Record<string, { files: string[], links: string[] }>} Parts The list from `xtask/src/scorm_files.rs`. */
 
 const SITE = new URL('..', BASE).href;
 /** The directory of the assets, with a slash. Its name has a hash in a published build. */
@@ -26,6 +29,22 @@ const DOWNLOAD_TIME = 60_000;
  */
 const escapeMarkup = (text) => text.replace(/[&<>"$]/g, (character) => `&#${character.charCodeAt(0)};`);
 
+/**
+ * Returns a function that loads each path once, unless that fails. Share measures a package before it is downloaded.
+ * @template T
+ * @param {(path: string) => Promise<T>} load
+ */
+const cached = (load) => {
+  /** @type {Map<string, Promise<T>>} */
+  const results = new Map();
+  return (/** @type {string} */ path) => {
+    const result = results.get(path) ?? load(path);
+    results.set(path, result);
+    result.catch(() => results.delete(path));
+    return result;
+  };
+};
+
 /** @param {string} path */
 const fetchFile = async (path) => {
   const response = await fetch(SITE + path);
@@ -33,21 +52,41 @@ const fetchFile = async (path) => {
   return response;
 };
 
+const fetchText = cached(async (path) => (await fetchFile(path)).text());
+const fetchCompressed = cached(async (path) => compress(new Uint8Array(await (await fetchFile(path)).arrayBuffer())));
+
 /**
- * Fetches a page without its links to the service worker and the web app manifest, which do not belong in an LMS.
- * @param {string} path
+ * Returns the names of the parts that an activity can reach, and the paths of their files.
+ * @param {Activity} activity
  */
-const fetchPage = async (path) => {
-  const html = await (await fetchFile(path)).text();
-  return html.replace(/<meta name="offline".*?>|<link rel="manifest".*?>/g, '');
+const reach = async (activity) => {
+  /** @type {Parts} */
+  const site = JSON.parse(await fetchText(`${APP}scorm-files.json`));
+  const reached = new Set(['common', ...activity.parts]);
+  // The loop also visits the names that it adds.
+  for (const name of reached) site[name].links.forEach((link) => reached.add(link));
+  const parts = [...reached].sort();
+  const files = parts.flatMap((name) => site[name].files);
+  return { parts, paths: files.map((file) => new URL(file, BASE).href.slice(SITE.length)) };
 };
+
+/**
+ * Fetches a page, and tells `load.js` in it which parts the package has. Removes the elements for offline use and
+ * installation, which do not belong in an LMS.
+ * @param {string} path
+ * @param {string[]} parts
+ */
+const fetchPage = async (path, parts) => (await fetchText(path))
+  .replace(/<meta name="offline".*?>|<link rel="(manifest|apple-touch-icon)".*?>/g, '')
+  .replace('</head>', `  <meta name="raftglass-package" content="${parts.join(' ')}">\n</head>`);
 
 /**
  * Returns the page that shows the activity on the site, with another script. It keeps the style sheets and the policy.
  * @param {Activity} activity
+ * @param {string[]} parts
  */
-const launchPage = async (activity) => {
-  const html = await fetchPage(activity.seeded === 'exercise' ? 'puzzle.html' : 'index.html');
+const launchPage = async (activity, parts) => {
+  const html = await fetchPage(activity.seeded === 'exercise' ? 'puzzle.html' : 'index.html', parts);
   return html.replace(/<script type="module".*?<\/script>/, [
     `<meta name="activity" content="${escapeMarkup(JSON.stringify(activity))}">`,
     `<link rel="stylesheet" href="${APP}scorm.css">`,
@@ -92,26 +131,31 @@ const packageName = ({ options, seeded }) => {
   return `raftglass-${String(subject).replace(/[^a-z0-9]+/gi, '-').slice(0, 60)}`;
 };
 
+/** @param {Activity} activity */
+const build = async (activity) => {
+  const { parts, paths } = await reach(activity);
+  /** @type {(path: string) => Promise<[string, import('./zip.js').CompressedFile]>} */
+  const entry = async (path) =>
+    [path, path.endsWith('.html') ? await compress(await fetchPage(path, parts)) : await fetchCompressed(path)];
+  return zip([
+    ['imsmanifest.xml', await compress(manifest(packageName(activity), activity.title, [LAUNCH_PAGE, ...paths]))],
+    [LAUNCH_PAGE, await compress(await launchPage(activity, parts))],
+    ...await Promise.all(paths.map(entry)),
+  ]);
+};
+
+/**
+ * Returns the size of the package in bytes.
+ * @param {Activity} activity
+ */
+export const measure = async (activity) => (await build(activity)).size;
+
 /**
  * Builds the package and starts its download.
  * @param {Activity} activity
  */
 export const download = async (activity) => {
-  /** @type {string[]} */
-  const listed = await (await fetchFile(`${APP}scorm-files.json`)).json();
-  const paths = listed.map((path) => new URL(path, BASE).href.slice(SITE.length));
-  /** @type {(path: string) => Promise<[string, Uint8Array<ArrayBuffer> | string]>} */
-  const entry = async (path) => {
-    if (path.endsWith('.html')) return [path, await fetchPage(path)];
-    return [path, new Uint8Array(await (await fetchFile(path)).arrayBuffer())];
-  };
-  const name = packageName(activity);
-  const archive = await zip([
-    ['imsmanifest.xml', manifest(name, activity.title, [LAUNCH_PAGE, ...paths])],
-    [LAUNCH_PAGE, await launchPage(activity)],
-    ...await Promise.all(paths.map(entry)),
-  ]);
-  const href = URL.createObjectURL(archive);
-  Object.assign(document.createElement('a'), { href, download: `${name}.zip` }).click();
+  const href = URL.createObjectURL(await build(activity));
+  Object.assign(document.createElement('a'), { href, download: `${packageName(activity)}.zip` }).click();
   setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_TIME);
 };

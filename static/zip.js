@@ -23,32 +23,39 @@ const u32 = (value) => [...u16(value), ...u16(value >>> 16)];
 const utf8 = (text) => new TextEncoder().encode(text);
 
 /**
- * Compresses a file. The gzip format wraps the same DEFLATE data as zip, and ends with the CRC-32 that zip needs.
- * @param {Uint8Array<ArrayBuffer>} file
+ * @typedef {object} CompressedFile
+ * @property {Uint8Array<ArrayBuffer>} data
+ * @property {Uint8Array} crc
+ * @property {number} length The length before compression.
  */
-const compress = async (file) => {
+
+/**
+ * Compresses a file. The gzip format wraps the same DEFLATE data as zip, and ends with the CRC-32 that zip needs.
+ * @param {Uint8Array<ArrayBuffer> | string} content
+ * @returns {Promise<CompressedFile>}
+ */
+export const compress = async (content) => {
+  const file = typeof content === 'string' ? utf8(content) : content;
   const stream = /** @type {ReadableStream} */ (new Response(file).body).pipeThrough(new CompressionStream('gzip'));
   const gzip = new Uint8Array(await new Response(stream).arrayBuffer());
   const trailer = gzip.subarray(-GZIP_TRAILER_LENGTH);
-  return { data: gzip.subarray(GZIP_HEADER_LENGTH, -GZIP_TRAILER_LENGTH), crc: trailer.subarray(0, 4) };
+  return { data: gzip.subarray(GZIP_HEADER_LENGTH, -GZIP_TRAILER_LENGTH), crc: trailer.subarray(0, 4), length: file.length };
 };
 
 /**
  * Returns an archive of these files.
- * @param {[path: string, content: Uint8Array<ArrayBuffer> | string][]} files
+ * @param {[path: string, file: CompressedFile][]} files
  */
-export const zip = async (files) => {
+export const zip = (files) => {
   const entries = [];
   const directory = [];
   let offset = 0;
-  for (const [path, content] of files) {
+  for (const [path, { data, crc, length }] of files) {
     const name = utf8(path);
-    const bytes = typeof content === 'string' ? utf8(content) : content;
-    const { data, crc } = await compress(bytes);
     // Both headers have these fields. The zeros are the time of day and the length of the extra field.
     const fields = [
       ...u16(VERSION), ...u16(UTF8_NAME), ...u16(DEFLATE), ...u16(0), ...u16(DATE),
-      ...crc, ...u32(data.length), ...u32(bytes.length), ...u16(name.length), ...u16(0),
+      ...crc, ...u32(data.length), ...u32(length), ...u16(name.length), ...u16(0),
     ];
     const header = Uint8Array.of(...u32(LOCAL_HEADER), ...fields, ...name);
     entries.push(header, data);

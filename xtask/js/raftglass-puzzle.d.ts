@@ -7,5 +7,6 @@ export function mount(
   state?: string,
   onResult?: (result: ActivityResult) => void,
   packager?: (activity: string) => Promise<void>,
+  measurer?: (activity: string) => Promise<number>,
 ): { resume(state: string): void };
 export function version(): string;

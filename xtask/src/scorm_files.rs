@@ -1,84 +1,189 @@
 //! Lists the site's files that go into a SCORM package, for `static/scorm-package.js`. A browser
 //! cannot list a directory.
+//!
+//! The files are grouped into parts. Every package has the part [`COMMON`], the parts that its
+//! activity names, and the parts that these link to.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::Path,
+};
 
 use anyhow::Result;
+use serde_json::{Value, json};
 
-use crate::page::{APP, MODULE, PUZZLE, files_in};
+use crate::page::{APP, LOGS, MODULE, PUZZLE, files_in};
 
 /// The name of the list, in the directory of the assets.
 const LIST: &str = "scorm-files.json";
 
-/// The files at the top level that a package needs. Result links and proofs open these pages.
-const TOP_LEVEL: [&str; 5] = [
-    "index.html",
-    "puzzle.html",
-    "speaker.html",
-    "icon.svg",
-    "icon-maskable-512.png",
+const COMMON: &str = "common";
+
+/// The files at the top level that every package needs. Links to results, proofs and lessons open
+/// `index.html`.
+const TOP_LEVEL: [&str; 3] = ["index.html", "speaker.html", "icon.svg"];
+
+/// The other pages that a package can have, each with the starts of the names of its files.
+const PAGES: [(&str, &[&str]); 2] = [
+    ("puzzle", &["puzzle.", PUZZLE, "host-page.js"]),
+    ("logs", &["logs", LOGS, "raft-glass.js", "element.css"]),
 ];
 
-/// How the names of the assets start that no activity loads.
-const UNUSED: [&str; 7] = [
-    "logs",
-    "raftglass-logs",
+/// How the names of the assets start that nothing in a package loads.
+const UNUSED: [&str; 8] = [
     "posters/",
     "embed.",
     "frame.js",
-    "raft-glass.js",
-    "element.css",
+    "inspector/library.",
+    "lessons/paths.txt",
+    "scorm-package.js",
+    "zip.js",
+    LIST,
 ];
 
-/// Writes the list into the site `dir`. Each path is relative to the directory of the assets, whose
-/// name can still change.
-pub(crate) fn write(dir: &Path) -> Result<()> {
-    let list = serde_json::to_string(&select(&files_in(dir)?))?;
-    Ok(fs::write(dir.join(APP).join(LIST), list)?)
+/// The numbers of the lessons that Predict links to. A student can switch it on in any free run.
+const PREDICT_LESSONS: [u32; 5] = [6, 7, 8, 13, 27];
+
+/// Files that a package contains either all or none of.
+#[derive(Debug, Default)]
+struct Part {
+    /// The paths relative to the directory of the assets, whose name can still change.
+    files: BTreeSet<String>,
+    /// The names of the parts that this part leads to.
+    links: BTreeSet<String>,
 }
 
-fn select(site: &[String]) -> BTreeSet<String> {
-    let packaged = site.iter().filter_map(|name| match name.split_once('/') {
-        Some((APP, asset)) => {
-            let is_used = !UNUSED.iter().any(|start| asset.starts_with(start));
-            is_used.then(|| asset.to_owned())
-        }
-        _ => {
-            let is_needed =
-                TOP_LEVEL.contains(&&**name) || crate::licenses::FILES.contains(&&**name);
-            is_needed.then(|| format!("../{name}"))
-        }
-    });
+/// Writes the list into the site `dir`.
+pub(crate) fn write(dir: &Path) -> Result<()> {
+    let parts = group(files_in(dir)?, |name| {
+        Ok(fs::read_to_string(dir.join(name))?)
+    })?;
+    let entry = |(name, Part { files, links })| (name, json!({ "files": files, "links": links }));
+    let list = Value::from_iter(parts.into_iter().map(entry));
+    Ok(fs::write(dir.join(APP).join(LIST), list.to_string())?)
+}
+
+/// Groups the files of a site into parts. `read` returns the text of a file.
+fn group(
+    mut site: Vec<String>,
+    read: impl Fn(&str) -> Result<String>,
+) -> Result<BTreeMap<String, Part>> {
     // `cargo xtask serve` writes the list before it has compiled every module.
-    let modules = [MODULE, PUZZLE].map(|name| [format!("{name}.js"), format!("{name}_bg.wasm")]);
-    let generated = modules.into_iter().flatten().chain([LIST.to_owned()]);
-    packaged.chain(generated).collect()
+    for module in [MODULE, PUZZLE, LOGS] {
+        site.extend([".js", "_bg.wasm"].map(|end| format!("{APP}/{module}{end}")));
+    }
+    let mut parts: BTreeMap<String, Part> = BTreeMap::new();
+    for name in &site {
+        let asset = name.strip_prefix(&format!("{APP}/"));
+        let Some(part) = asset.map_or_else(|| part_of_top_level(name), part_of_asset) else {
+            continue;
+        };
+        let part = parts.entry(part.to_owned()).or_default();
+        part.files
+            .insert(asset.map_or_else(|| format!("../{name}"), str::to_owned));
+        if asset.and_then(lesson_of).is_some() {
+            part.links.extend(linked_lessons(&read(name)?));
+        }
+    }
+    let is_for_predict = |name: &&String| {
+        let starts = PREDICT_LESSONS.map(|number| format!("lessons/{number:02}-"));
+        let is_in_lesson = |file: &String| starts.iter().any(|start| file.starts_with(start));
+        parts[*name].files.iter().any(is_in_lesson)
+    };
+    let links = parts.keys().filter(is_for_predict).cloned().collect();
+    parts.entry(COMMON.to_owned()).or_default().links = links;
+    Ok(parts)
+}
+
+fn part_of_top_level(name: &str) -> Option<&str> {
+    let is_common = TOP_LEVEL.contains(&name) || crate::licenses::FILES.contains(&name);
+    let page = page_of(name).filter(|_| name.ends_with(".html"));
+    is_common.then_some(COMMON).or(page)
+}
+
+fn part_of_asset(name: &str) -> Option<&str> {
+    let is_used = !UNUSED.iter().any(|start| name.starts_with(start));
+    is_used.then(|| lesson_of(name).or(page_of(name)).unwrap_or(COMMON))
+}
+
+fn page_of(name: &str) -> Option<&'static str> {
+    let mut pages = PAGES.into_iter();
+    let found = pages.find(|(_, starts)| starts.iter().any(|start| name.starts_with(start)));
+    found.map(|(page, _)| page)
+}
+
+/// Returns the ID of the lesson or challenge that an asset belongs to.
+fn lesson_of(name: &str) -> Option<&str> {
+    let rest = name
+        .strip_prefix("lessons/")
+        .or(name.strip_prefix("challenges/"))?;
+    Some(rest.split_once('/')?.0)
+}
+
+/// Returns the IDs of the lessons that a built-in text links to.
+fn linked_lessons(text: &str) -> impl Iterator<Item = String> {
+    let rests = text.split("](?lesson=").skip(1);
+    rests.filter_map(|rest| Some(rest.split_once(['&', ')'])?.0.to_owned()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::root;
 
     #[test]
-    fn a_package_has_the_modules_and_licences_but_no_logs_page_or_service_worker() {
+    fn lessons_and_other_pages_are_parts_of_their_own() -> Result<()> {
         let site = [
             "LICENSE.txt",
-            "app/lessons/01/en.txt",
-            "app/logs.js",
-            "app/raftglass-logs_bg.wasm",
-            "app/raftglass-web.js",
-            "logs.html",
+            "app/challenges/07-walk/en.txt",
+            "app/lessons/07-logs/en.txt",
+            "app/posters/01.svg",
+            "embed.html",
+            "puzzle.html",
             "sw.js",
         ];
-        let expected = [
+        let text = "[a](?lesson=01-a&mark=b), [c](?lesson=exam-c)";
+        let parts = group(site.map(String::from).into(), |_| Ok(text.to_owned()))?;
+        let files = |part: &str| Vec::from_iter(&parts[part].files);
+        let links = |part: &str| Vec::from_iter(&parts[part].links);
+        let common = [
             "../LICENSE.txt",
-            "lessons/01/en.txt",
-            "raftglass-puzzle.js",
-            "raftglass-puzzle_bg.wasm",
             "raftglass-web.js",
             "raftglass-web_bg.wasm",
-            "scorm-files.json",
         ];
-        assert_eq!(Vec::from_iter(select(&site.map(String::from))), expected);
+        assert_eq!(files(COMMON), common);
+        assert_eq!(links(COMMON), ["07-logs"]);
+        assert_eq!(
+            files("puzzle")[..2],
+            ["../puzzle.html", "raftglass-puzzle.js"]
+        );
+        assert_eq!(files("07-logs"), ["lessons/07-logs/en.txt"]);
+        assert_eq!(links("07-walk"), ["01-a", "exam-c"]);
+        Ok(())
+    }
+
+    /// A link in another form would lead to a file that the package lacks.
+    #[test]
+    fn every_relative_link_of_a_built_in_text_names_a_lesson_by_its_id() -> Result<()> {
+        for dir in ["lessons", "challenges"].map(|name| root().join(name)) {
+            for name in files_in(&dir)?.iter().filter(|name| name.ends_with(".md")) {
+                let text = fs::read_to_string(dir.join(name))?;
+                let relative = text.matches("](").count() - text.matches("](http").count();
+                let exists = |id: &String| root().join("lessons").join(id).is_dir();
+                assert_eq!(
+                    linked_lessons(&text).filter(exists).count(),
+                    relative,
+                    "{name}"
+                );
+            }
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn every_package_has_the_lessons_that_predict_links_to() {
+        let linked = BTreeSet::from(predict::Kind::ALL.map(predict::Kind::lesson));
+        assert_eq!(linked, PREDICT_LESSONS.into());
     }
 }

@@ -13,6 +13,7 @@ pub(crate) struct Host {
     pub state: Option<String>,
     pub on_result: Option<Function>,
     pub packager: Option<Function>,
+    pub measurer: Option<Function>,
 }
 
 impl Host {
@@ -24,10 +25,18 @@ impl Host {
 
     /// Returns `None` unless the download has started.
     pub(crate) async fn download_package(self, activity: Value) -> Option<()> {
-        let activity = activity.to_string().into();
-        let started = self.packager?.call1(&JsValue::NULL, &activity).ok()?;
-        JsFuture::from(Promise::from(started)).await.ok().map(drop)
+        call(&self.packager?, &activity).await.map(drop)
     }
+
+    /// Returns the size of the package in bytes, or `None` if it cannot be built.
+    pub(crate) async fn measure_package(self, activity: Value) -> Option<u32> {
+        Some(call(&self.measurer?, &activity).await?.as_f64()? as u32)
+    }
+}
+
+async fn call(function: &Function, activity: &Value) -> Option<JsValue> {
+    let promise = function.call1(&JsValue::NULL, &activity.to_string().into());
+    JsFuture::from(Promise::from(promise.ok()?)).await.ok()
 }
 
 /// Returns the detail of the `result` event. `url` opens the attempt.
@@ -52,5 +61,11 @@ pub(crate) fn activity(attempt: &Attempt, title: &str, locale: &str) -> Value {
     let fragment = attempt.blank_fragment();
     let parameters = fragment.trim_start_matches('#').split('&');
     let options = Value::from_iter(parameters.filter_map(|pair| pair.split_once('=')));
-    json!({ "title": title, "locale": locale, "options": options, "seeded": "exercise" })
+    json!({
+        "title": title,
+        "locale": locale,
+        "options": options,
+        "seeded": "exercise",
+        "parts": ["puzzle"],
+    })
 }

@@ -37,18 +37,20 @@ impl Handle {
 ///
 /// With a `state`, even an empty one, the host page keeps the work on an exercise instead of the
 /// browser. `on_result` gets each new result of that exercise. `packager` downloads the SCORM
-/// package of an activity in JSON, and returns a promise.
+/// package of an activity in JSON, and `measurer` finds its size in bytes. Both return a promise.
 #[wasm_bindgen]
 pub fn mount(
     root: web_sys::Element,
     state: Option<String>,
     on_result: Option<Function>,
     packager: Option<Function>,
+    measurer: Option<Function>,
 ) -> Handle {
     let host = host::Host {
         state,
         on_result,
         packager,
+        measurer,
     };
     Handle(yew::Renderer::with_root_and_props(root, host).render())
 }

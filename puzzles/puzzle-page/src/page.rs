@@ -36,6 +36,7 @@ pub(crate) enum Message {
     Resume(String),
     DownloadPackage,
     SetDownload(Download),
+    SetPackageSize(Option<u32>),
 }
 
 /// The progress of a SCORM package.
@@ -55,7 +56,10 @@ pub(crate) struct Page {
     assigned: String,
     /// The fragment of the last reported result.
     reported: Option<String>,
+    pub can_package: bool,
     pub download: Option<Download>,
+    /// The size of the exercise's SCORM package in bytes, once it has been measured.
+    pub package_size: Option<u32>,
     pub panel: Option<Panel>,
     /// The `data-name` of the field that was just copied.
     pub copied: Option<&'static str>,
@@ -97,10 +101,30 @@ impl Page {
         host.report(&host::result(attempt, &url))
     }
 
-    fn download_package(&mut self, context: &Context<Self>) -> Option<()> {
+    /// Describes the open exercise for the script that builds its package.
+    fn activity(&self, context: &Context<Self>) -> Option<serde_json::Value> {
         let attempt = self.state.attempt.as_ref()?;
         let title = view::View::new(self, context.link()).package_title(attempt);
-        let activity = host::activity(attempt, &title, browser::tag(self.options.language));
+        Some(host::activity(
+            attempt,
+            &title,
+            browser::tag(self.options.language),
+        ))
+    }
+
+    fn measure_package(&self, context: &Context<Self>) -> Option<()> {
+        let size = context
+            .props()
+            .clone()
+            .measure_package(self.activity(context)?);
+        context
+            .link()
+            .send_future(async { Message::SetPackageSize(size.await) });
+        Some(())
+    }
+
+    fn download_package(&mut self, context: &Context<Self>) -> Option<()> {
+        let activity = self.activity(context)?;
         let download = context.props().clone().download_package(activity);
         context.link().send_future(async {
             Message::SetDownload(
@@ -153,7 +177,9 @@ impl Component for Page {
             options,
             autosave,
             reported: None,
+            can_package: context.props().packager.is_some(),
             download: None,
+            package_size: None,
             panel: None,
             copied: None,
             focus: None,
@@ -161,7 +187,10 @@ impl Component for Page {
     }
 
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
-        self.copied = None;
+        // The size arrives by itself, and must not take away the confirmation of a copy.
+        if !matches!(message, Message::SetPackageSize(_)) {
+            self.copied = None;
+        }
         match message {
             Message::Apply(action) => self.apply(action),
             Message::ApplyAndFocus(action) => {
@@ -171,6 +200,9 @@ impl Component for Page {
             Message::Toggle(panel) => {
                 self.panel = (self.panel != Some(panel)).then_some(panel);
                 self.download.take_if(|it| *it != Download::Building);
+                if self.panel == Some(Panel::Share) {
+                    self.measure_package(context);
+                }
             }
             Message::NewExercise(level) => {
                 let link = ExerciseLink {
@@ -202,6 +234,7 @@ impl Component for Page {
             Message::DownloadPackage if self.download == Some(Download::Building) => {}
             Message::DownloadPackage => _ = self.download_package(context),
             Message::SetDownload(download) => self.download = Some(download),
+            Message::SetPackageSize(bytes) => self.package_size = bytes,
         }
         true
     }

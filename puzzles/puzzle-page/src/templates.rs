@@ -39,6 +39,12 @@ etcd_text::templates! {
              gets the score.",
         zh: "在学习管理系统中，每位学生会得到一道同等难度的练习，成绩会记入成绩册。",
     };
+    pub(crate) const PACKAGE_SIZE = { en: "Size: {size} MB.", zh: "大小：{size} MB。" };
+    pub(crate) const PACKAGE_TOO_LARGE = {
+        en: "This exceeds PHP’s default upload limit of 2 MiB, so a newly installed Moodle rejects \
+             the file. Ask your administrator to raise the limit.",
+        zh: "这超过了 PHP 默认的 2 MiB 上传限制，因此新安装的 Moodle 会拒绝该文件。请让管理员提高限制。",
+    };
     pub(crate) const PACKAGE_BUILDING = { en: "Building the package…", zh: "正在生成课件包……" };
     pub(crate) const PACKAGE_STARTED = {
         en: "The download has started. Upload the zip file to your course as a SCORM 1.2 package.",

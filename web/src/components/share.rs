@@ -1,8 +1,9 @@
 //! The panel for sharing the current position.
 use super::button::{Button, on_click};
+use crate::effects::packager;
 use model::action::Export;
-use model::i18n::keys;
-use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm};
+use model::i18n::{Locale, keys};
+use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
 use yew::prelude::*;
 
 type Props = super::props::Props<ShareVm>;
@@ -16,8 +17,9 @@ pub(crate) fn panel(props: &Props) -> Html {
         <>
             if let Some(note) = &vm.package_note {
                 <p class="note" data-name="package-note">{ note.clone() }</p>
-                if vm.has_package {
+                if let Some(activity) = &vm.package {
                     <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }</div>
+                    <PackageSize activity={activity.clone()} locale={props.locale} />
                 }
                 <h3>{ props.text(keys::SHARE_LINKS) }</h3>
             }
@@ -39,6 +41,41 @@ pub(crate) fn panel(props: &Props) -> Html {
         </>
     };
     props.panel("share", "share-dialog", keys::SHARE_TITLE, body)
+}
+
+#[derive(Properties, PartialEq)]
+struct PackageSizeProps {
+    activity: String,
+    locale: Locale,
+}
+
+/// Measures the activity's package, and renders its size.
+#[component]
+fn PackageSize(props: &PackageSizeProps) -> Html {
+    let measured = use_state(|| None);
+    let setter = measured.setter();
+    use_effect_with(props.activity.clone(), |activity| {
+        let activity = activity.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            let bytes = packager::measure(&activity).await;
+            setter.set(bytes.map(|bytes| (activity, bytes)));
+        });
+    });
+    let current = (measured.as_ref()).filter(|(activity, _)| *activity == props.activity);
+    let content = match current {
+        Some(&(_, bytes)) => {
+            let vm = package_size(props.locale, bytes);
+            html! {
+                <>
+                    <data value={bytes.to_string()}>{ vm.text }</data>
+                    if let Some(warning) = vm.warning { { " " }<strong>{ warning }</strong> }
+                </>
+            }
+        }
+        // The line keeps its height, so that nothing moves when the size arrives.
+        None => html! { "\u{a0}" },
+    };
+    html! { <p class="note" data-name="package-size" role="status">{ content }</p> }
 }
 
 fn row(row: &SnippetVm, props: &Props) -> Html {

@@ -5,14 +5,16 @@ use crate::link::Proof;
 use crate::page::{Download, Message, Panel};
 use crate::state::{Action, Attempt, Edit, Field, HIDDEN_SOLUTION, PRESETS};
 use crate::templates as text;
-use etcd_text::Localized;
 use etcd_text::html::escape;
+use etcd_text::{Args, Localized};
 use puzzle::exercise::Level;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
 /// The height in pixels of the iframe that *Share* offers.
 const EMBED_HEIGHT: u32 = 720;
+/// PHP's default `upload_max_filesize`, in bytes.
+const UPLOAD_LIMIT: u32 = 2 << 20;
 
 impl View<'_> {
     pub(super) fn toolbar(&self) -> Html {
@@ -96,6 +98,21 @@ impl View<'_> {
         }
     }
 
+    /// Renders the size of the package in megabytes, rounded up.
+    fn package_size(&self, bytes: u32) -> Html {
+        let hundredths = bytes.div_ceil(10_000);
+        let size = format!("{}.{:02}", hundredths / 100, hundredths % 100);
+        html! {
+            <span data-name="package-size">
+                { " " }
+                <data value={bytes.to_string()}>
+                    { self.format(text::PACKAGE_SIZE, Args::new().text("size", size)) }
+                </data>
+                if bytes > UPLOAD_LIMIT { { " " }<strong>{ self.text(text::PACKAGE_TOO_LARGE) }</strong> }
+            </span>
+        }
+    }
+
     /// Renders the two ways to assign an exercise: a link that hides the solution, and a package.
     fn homework(&self, attempt: &Attempt) -> Html {
         let fragment = attempt.exercise.link(None).to_string() + HIDDEN_SOLUTION;
@@ -108,12 +125,15 @@ impl View<'_> {
         html! {
             <>
                 { self.copy_field("assignment", text::WITHOUT_SOLUTION, link) }
-                <div class="puzzle-package">
-                    { self.button("share-package", text::DOWNLOAD_PACKAGE, Message::DownloadPackage) }
-                    <p class="note" data-name="package-status" role="status">
-                        { self.text(status.unwrap_or(text::PACKAGE_HELP)) }
-                    </p>
-                </div>
+                if self.page.can_package {
+                    <div class="puzzle-package">
+                        { self.button("share-package", text::DOWNLOAD_PACKAGE, Message::DownloadPackage) }
+                        <p class="note" data-name="package-status" role="status">
+                            { self.text(status.unwrap_or(text::PACKAGE_HELP)) }
+                            { for self.page.package_size.map(|bytes| self.package_size(bytes)) }
+                        </p>
+                    </div>
+                }
             </>
         }
     }

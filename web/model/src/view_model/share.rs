@@ -1,8 +1,9 @@
 //! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
 //! element and a QR code, and the current activity as a SCORM package.
 mod package;
+mod reach;
 
-pub use package::package;
+pub use package::{PackageSizeVm, package, package_size};
 
 use crate::action::{Export, ShareFormat};
 use crate::i18n::{args, keys};
@@ -29,7 +30,8 @@ pub struct ShareVm {
     pub local_note: Option<String>,
     /// What the SCORM package does, or why the activity has none. `None` outside an activity.
     pub package_note: Option<String>,
-    pub has_package: bool,
+    /// The activity as [`package`] describes it, if it can be packaged.
+    pub package: Option<String>,
     /// The QR code of the link; `None` if the URL is too long.
     pub code: Option<QrCodeVm>,
 }
@@ -100,9 +102,9 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
 pub fn share(store: &Store) -> ShareVm {
     let lesson = store.study.lesson.as_ref();
     let is_activity = store.view.has_packager && store.screen().is_studying();
-    let has_package = is_activity && package(store).is_some();
+    let package = is_activity.then(|| package(store)).flatten();
     let package_note = is_activity.then(|| {
-        if has_package {
+        if package.is_some() {
             store.text(keys::SHARE_PACKAGE_HELP)
         } else {
             store.text(keys::SHARE_NO_PACKAGE)
@@ -114,7 +116,7 @@ pub fn share(store: &Store) -> ShareVm {
             note: store.text(lesson.map_or(keys::NOTICE_TOO_LONG, |_| keys::SHARE_LESSON_TOO_LONG)),
             local_note: None,
             package_note,
-            has_package,
+            package,
             code: None,
         };
     };
@@ -138,7 +140,7 @@ pub fn share(store: &Store) -> ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),
         local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
         package_note,
-        has_package,
+        package,
         code: qr_code(&url),
         rows: texts
             .into_iter()

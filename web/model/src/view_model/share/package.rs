@@ -1,10 +1,34 @@
 //! Describes the open activity for the script that builds its SCORM package.
+use super::reach;
+use crate::i18n::{Locale, args, keys};
+use crate::store::Store;
 use crate::store::lesson::Lesson;
-use crate::store::{Store, catalogue, path};
 use crate::view_model::header;
 use course::lesson::Kind;
 use predict::Kinds;
 use serde_json::{Value, json};
+
+/// PHP's default `upload_max_filesize`, in bytes.
+const UPLOAD_LIMIT: u32 = 2 << 20;
+
+/// The size of a package.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PackageSizeVm {
+    pub text: String,
+    /// A warning that an LMS might reject the file.
+    pub warning: Option<String>,
+}
+
+/// Describes the size of a package in megabytes, rounded up.
+pub fn package_size(locale: Locale, bytes: u32) -> PackageSizeVm {
+    let hundredths = bytes.div_ceil(10_000);
+    let size = format!("{}.{:02}", hundredths / 100, hundredths % 100);
+    let warning = || locale.get(keys::SHARE_PACKAGE_TOO_LARGE).into_owned();
+    PackageSizeVm {
+        text: locale.format(keys::SHARE_PACKAGE_SIZE, args![size]),
+        warning: (bytes > UPLOAD_LIMIT).then(warning),
+    }
+}
 
 /// Returns the description as JSON, or `None` if there is no activity or it cannot be packaged.
 pub fn package(store: &Store) -> Option<String> {
@@ -32,16 +56,19 @@ pub fn package(store: &Store) -> Option<String> {
         (None, None) => return None,
     };
     let locale = store.locale().tag();
-    let activity =
-        json!({ "title": title, "locale": locale, "options": options, "seeded": seeded });
+    let activity = json!({
+        "title": title,
+        "locale": locale,
+        "options": options,
+        "seeded": seeded,
+        "parts": reach::parts(store),
+    });
     Some(activity.to_string())
 }
 
 /// Returns `None` if a step is a URL, whose files the package would lack.
 fn path_options(path: &str) -> Option<Value> {
-    let steps = path::steps(path).ok()?;
-    let is_built_in = (steps.iter()).all(|step| catalogue::lesson(&step.target).is_some());
-    is_built_in.then(|| json!({ "path": path }))
+    reach::path_lessons(path).map(|_| json!({ "path": path }))
 }
 
 fn lesson_options(lesson: &Lesson) -> Option<Value> {
@@ -49,4 +76,47 @@ fn lesson_options(lesson: &Lesson) -> Option<Value> {
         Some(link) => json!({ "link": link.encode().ok()? }),
         None => json!({ "lesson": lesson.id }),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::{Panel, Run, View};
+    use crate::view_model::{puzzle, start};
+
+    #[test]
+    fn only_a_package_above_the_upload_limit_gets_a_warning() {
+        let at_limit = package_size(Locale::EN, 2_097_152);
+        assert!(at_limit.text.contains("2.10") && at_limit.warning.is_none());
+        assert!(package_size(Locale::EN, 2_097_153).warning.is_some());
+    }
+
+    #[test]
+    fn the_outcome_of_packaging_replaces_its_progress_notice() {
+        for outcome in [keys::NOTICE_PACKAGED, keys::NOTICE_NOT_PACKAGED] {
+            let mut store = Store::fresh();
+            store.reduce(View::Notify(keys::NOTICE_PACKAGING));
+            store.reduce(View::Notify(outcome));
+            let shown = store.view.notices.list().iter().map(|notice| notice.key);
+            assert_eq!(Vec::from_iter(shown), [outcome]);
+        }
+    }
+
+    #[test]
+    fn only_the_app_outside_a_package_leads_to_the_rest_of_the_site() {
+        for (packaged, is_offered) in [("false", true), ("true", false)] {
+            let mut store = Store::with_options(&[("keys", "page"), ("packaged", packaged)]);
+            for _ in 0..2 {
+                let page = start::start(store.scene(), store.screen(), &store.study, &[]);
+                assert_eq!(page.is_some(), is_offered);
+                store.reduce(Run::Reset);
+            }
+            let editor = puzzle::edit_url(store.scene(), &store.study, &store.view);
+            assert_eq!(editor.is_some(), is_offered);
+            for panel in [Panel::Library, Panel::Script, Panel::Share] {
+                store.reduce(View::Open(panel));
+                assert_eq!(store.view.panel.is_some(), is_offered, "{panel:?}");
+            }
+        }
+    }
 }
