@@ -5,26 +5,29 @@ import { BASE, load, loadPuzzleModule, trouble } from './load.js';
 import { Session } from './scorm-session.js';
 
 /** @typedef {import('./scorm-package.js').Activity} Activity */
-/** @typedef {import('./raft-glass.d.ts').ActivityResult} ActivityResult */
+/** @typedef {import('./scorm-session.js').Result} Result */
 
 /** The notes above the activity, in English and Chinese. */
 const NOTES = {
-  saved: ['', ''],
+  connecting: ['Connecting to your course…', '正在连接课程……'],
+  unscored: ['Your course has no score for you yet.', '课程中还没有你的成绩。'],
+  saved: ['Your course has saved your score so far.', '课程已保存你目前的成绩。'],
+  final: ['Your course has saved your final score.', '课程已保存你的最终成绩。'],
+  offline: [
+    'You are offline, so your course does not have your latest work. Keep this page open until you are online again.',
+    '网络已断开，课程尚未收到你最近的作答。请保持此页面打开，直到网络恢复。',
+  ],
   'no-lms': [
     'Your score is not recorded, because this page is not connected to a learning management system. Open it from your course.',
     '此页面未连接到学习管理系统，因此不会记录你的成绩。请从课程中打开。',
   ],
   failed: [
-    'Your course did not save your latest answer. Check your connection, then open this activity from the course again.',
-    '课程未能保存你最近的作答。请检查网络连接，然后从课程中重新打开此活动。',
-  ],
-  left: [
-    'This is not the assigned activity, so nothing more is recorded. Open the activity from your course again.',
-    '这不是布置给你的活动，因此不再记录成绩。请从课程中重新打开该活动。',
+    'Your course did not save all of your work. Check your connection, then open this activity from the course again.',
+    '课程未能保存你的全部作答。请检查网络连接，然后从课程中重新打开此活动。',
   ],
   'too-long': [
-    'Your score is recorded, but this run is too long to save. If you leave, you will resume from an earlier step.',
-    '你的成绩已记录，但这次运行太长，无法保存。离开后将从较早的一步继续。',
+    'This run is too long to save, but your course still gets your score. If you leave, you will resume from an earlier step.',
+    '这次运行太长，无法保存，但课程仍会记录你的成绩。离开后将从较早的一步继续。',
   ],
 };
 
@@ -54,12 +57,12 @@ const optionsFor = ({ options, seeded }, studentId) =>
  * @param {HTMLElement} root
  * @param {Activity} activity
  * @param {string} state
- * @param {{ onResult: (result: ActivityResult) => void, onLeave: () => void }} listeners
+ * @param {(result: Result) => void} onResult
  * @returns {Promise<void>}
  */
 
 /** @type {Show} */
-const showExercise = async (root, { options, locale }, state, { onResult }) => {
+const showExercise = async (root, { options, locale }, state, onResult) => {
   const { mount } = await loadPuzzleModule();
   const parameters = Object.entries(options).map(([name, value]) => `${name}=${value}`);
   history.replaceState(null, '', `?embed&locale=${locale}#${parameters.join('&')}`);
@@ -67,28 +70,20 @@ const showExercise = async (root, { options, locale }, state, { onResult }) => {
 };
 
 /** @type {Show} */
-const showRun = async (root, { title, options, locale, seeded }, state, { onResult, onLeave }) => {
+const showRun = async (root, { title, options, locale, seeded }, state, onResult) => {
   // `home` selects the layout of an embed. A challenge can need the panel for links and partitions, which embeds lack.
   const layout = seeded === 'seed' ? {} : { home: new URL('../index.html', BASE).href };
   const all = { ...options, ...layout, locale, state, keys: 'inside' };
   const { mount } = await load(all);
   root.replaceChildren();
-  // A path has several lessons, but its layout has no way to another activity except a dropped file.
-  root.addEventListener('drop', (event) => {
-    event.preventDefault();
-    event.stopPropagation();
-  }, { capture: true });
-  const lessons = new Set();
-  /** @type {(name: string, detail: ActivityResult) => Promise<void>} */
-  const onEvent = async (name, detail) => {
-    if (name !== 'result') return;
-    await undefined; // the app cannot be called from its own event
-    lessons.add((await app.call('state')).value.lesson);
-    // Coming back does not help, because the app has forgotten the first answers by then.
-    if (lessons.size > 1 && !('path' in options)) onLeave();
-    else onResult(detail);
+  let isAnswered = false;
+  /** @type {(name: string, detail: Result & { lesson?: string }) => void} */
+  const onEvent = (name, detail) => {
+    // Predict asks about a free run, which is not part of the activity.
+    isAnswered ||= name === 'answer' && detail.lesson !== 'predict';
+    if (name === 'result') onResult({ ...detail, isAnswered });
   };
-  const app = mount(root, all, onEvent);
+  mount(root, all, onEvent);
   // An embed leaves the main heading to its host page.
   if ('home' in layout) root.prepend(Object.assign(document.createElement('h1'), { className: 'scorm-title', textContent: title }));
 };
@@ -111,28 +106,37 @@ const launch = async (root, activity) => {
     const text = NOTES[name][isChinese ? 1 : 0];
     // A screen reader would repeat the note after every answer.
     if (note.textContent !== text) note.textContent = text;
+    note.dataset.status = name;
   };
 
-  const session = Session.start();
-  if (!session) showNote('no-lms');
+  const session = Session.start(showNote);
+  showNote(session ? 'connecting' : 'no-lms');
   const show = activity.seeded === 'exercise' ? showExercise : showRun;
   const options = optionsFor(activity, session?.studentId);
   try {
-    await show(root, { ...activity, options }, session?.state ?? '', {
-      onResult: (result) => session && showNote(session.record(result)),
-      onLeave: () => showNote('left'),
-    });
+    await show(root, { ...activity, options }, session?.state ?? '', (result) => session?.record(result));
   } catch (error) {
+    note.dataset.status = 'failed';
     note.textContent = (await trouble(error, isChinese)).message;
     root.replaceChildren();
     throw error;
   }
 };
 
+/** The parameters with which a link selects a run. An LMS can add other parameters to the URL of the launch page. */
+const RUN_PARAMETERS = ['lesson', 'path', 'scenario', 'src', 'link', 'practice', 'nodes'];
+
 const root = document.getElementById('app');
-const activity = document.querySelector('meta[name=activity]')?.getAttribute('content');
-if (root && activity) {
-  // A challenge's links lead to the page that shows it, but only the full app can open them.
-  if (location.hash.startsWith('#r1.')) location.replace(`index.html${location.search}${location.hash}`);
-  else await launch(root, JSON.parse(activity));
+const description = document.querySelector('meta[name=activity]')?.getAttribute('content');
+if (root && description) {
+  /** @type {Activity} */
+  const activity = JSON.parse(description);
+  const query = new URLSearchParams(location.search);
+  // Links to lessons and results lead to the page that shows them, but only the full app can open them.
+  if (location.hash.startsWith('#r1.') || RUN_PARAMETERS.some((name) => query.has(name))) {
+    if (!query.has('locale')) query.set('locale', activity.locale);
+    location.replace(`index.html?${query}${location.hash}`);
+  } else {
+    await launch(root, activity);
+  }
 }
