@@ -5,11 +5,12 @@ use std::{
     env, fs,
     path::{Path, PathBuf},
     process::Command,
+    sync::{Arc, Mutex},
 };
 
 use axum::{
     Router,
-    http::{HeaderValue, header},
+    http::{HeaderValue, StatusCode, Uri, header},
     response::Response,
     routing::get,
 };
@@ -30,6 +31,7 @@ pub struct Site {
     /// The base URL, with a trailing slash.
     base: String,
     task: JoinHandle<()>,
+    missing: Arc<Mutex<Vec<String>>>,
 }
 
 impl Site {
@@ -81,11 +83,29 @@ impl Site {
             is_wasm.then_some(HeaderValue::from_static("application/octet-stream"))
         };
         let tests = workspace().join("tests/e2e");
+        let missing: Arc<Mutex<Vec<String>>> = Arc::default();
+        let log = Arc::clone(&missing);
+        let not_found = get(async move |uri: Uri| {
+            log.lock()
+                .expect("the lock is not poisoned")
+                .push(uri.to_string());
+            StatusCode::NOT_FOUND
+        });
         let router = file_router(&tests.join("pages"))
             .nest_service("/vendor", ServeDir::new(tests.join("vendor")))
-            .nest_service(prefix, ServeDir::new(package));
+            .nest_service(prefix, ServeDir::new(package).fallback(not_found));
         let layer = SetResponseHeaderLayer::overriding(header::CONTENT_TYPE, unknown_type);
-        Self::serve(router.layer(layer), "").await
+        let mut site = Self::serve(router.layer(layer), "").await?;
+        site.missing = missing;
+        Ok(site)
+    }
+
+    /// Returns what any window has requested in vain from the package of [`Site::lms`].
+    pub fn missing_files(&self) -> Vec<String> {
+        self.missing
+            .lock()
+            .expect("the lock is not poisoned")
+            .clone()
     }
 
     /// Serves a directory under `prefix`, with the Content-Security-Policy.
@@ -115,7 +135,11 @@ impl Site {
             tokio::spawn(async move { axum::serve(listener, router).await.unwrap_or_default() });
         let slash = if path.is_empty() { "" } else { "/" };
         let base = format!("http://{address}/{path}{slash}");
-        Ok(Self { base, task })
+        Ok(Self {
+            base,
+            task,
+            missing: Arc::default(),
+        })
     }
 
     /// Returns the URL of `rest` below the prefix. `rest` is a file name, a query, or empty.

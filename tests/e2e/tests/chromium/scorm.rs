@@ -1,15 +1,28 @@
 //! Downloads SCORM packages from Share, and plays them in `pages/lms.html` against scorm-again.
 
+mod contents;
+mod grades;
+
 use crate::app::App;
-use e2e::{Page, Result, Site, Size, workspace};
+use e2e::{Page, Result, Site, Size};
 use serde::Deserialize;
 use serde_json::json;
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{
+    collections::BTreeSet,
+    fs,
+    path::{Path, PathBuf},
+};
 use walkdir::WalkDir;
 use zip::ZipArchive;
 
 /// Where the LMS serves the package.
 const PREFIX: &str = "/pluginfile.php/42/mod_scorm/content/1";
+
+/// The most bytes in the package of a built-in activity.
+const ACTIVITY_LIMIT: u64 = 2_000_000;
+
+/// The size that Share shows, with the number of bytes as its value.
+const SIZE: &str = "[data-name=package-size] data";
 
 /// The correct answers to `exam-heart`.
 const EXAM_KEY: [&str; 12] = [
@@ -24,6 +37,7 @@ struct Record {
     max: String,
     status: String,
     exit: String,
+    time: String,
     state: String,
 }
 
@@ -31,6 +45,8 @@ struct Record {
 struct Course {
     page: Page,
     site: Site,
+    /// The directory of the unpacked package.
+    package: PathBuf,
 }
 
 impl Course {
@@ -41,20 +57,27 @@ impl Course {
         fs::create_dir_all(&dir).expect("the directory is writable");
         let behavior = json!({ "behavior": "allow", "downloadPath": dir });
         app.page.cdp("Page.setDownloadBehavior", behavior).await?;
-        app.page
-            .wait_for_element("[data-name=share-package]")
-            .await?;
+        // Fetching and compressing the files can exceed one timeout on a busy machine.
+        let measured = || app.page.wait_for_element(SIZE);
+        if measured().await.is_err() {
+            measured().await?;
+        }
+        let size = app.page.attr(SIZE, "value").await?;
         app.click("share-package").await?;
         let find_zip = async || {
             let mut files = fs::read_dir(&dir).into_iter().flatten().flatten();
             let is_zip = |file: &fs::DirEntry| file.path().extension() == Some("zip".as_ref());
             Ok(files.find(is_zip).map(|file| file.path()))
         };
-        // Fetching and compressing the whole site can exceed one timeout on a busy machine.
-        let wait = || app.page.wait_for("a download", &find_zip, Option::is_some);
-        let zip = wait().await.or(wait().await).or(wait().await)?;
+        let zip = app
+            .page
+            .wait_for("a download", &find_zip, Option::is_some)
+            .await?;
         let package = dir.join("package");
         let zip = fs::File::open(zip.expect("it was found")).expect("it is readable");
+        let bytes = zip.metadata().expect("it is readable").len();
+        assert_eq!(Some(bytes.to_string()), size);
+        assert!(bytes <= ACTIVITY_LIMIT, "{name} has {bytes} bytes");
         let extracted = ZipArchive::new(zip).and_then(|mut zip| zip.extract(&package));
         extracted.expect("the archive is valid");
         app.page.expect_only_requests_to(&app.site).await?;
@@ -63,8 +86,12 @@ impl Course {
         let (page, site) = (app.page, Site::lms(&package, PREFIX).await?);
         page.goto(&site.url("lms.html")).await?;
         page.until("!!window.launch").await?;
-        let course = Self { page, site };
-        course.check_manifest(&package).await?;
+        let course = Self {
+            page,
+            site,
+            package,
+        };
+        course.check_manifest().await?;
         Ok(course)
     }
 
@@ -76,7 +103,7 @@ impl Course {
     }
 
     /// Checks that the manifest leads to one SCO, which lists exactly the files of the package.
-    async fn check_manifest(&self, package: &Path) -> Result {
+    async fn check_manifest(&self) -> Result {
         let script = format!(
             "const text = await (await fetch('{PREFIX}/imsmanifest.xml')).text();
             const xml = new DOMParser().parseFromString(text, 'text/xml');
@@ -90,7 +117,7 @@ impl Course {
         let (sco, mut listed): ([String; 3], BTreeSet<String>) = self.page.read(&script).await?;
         assert_eq!(sco, ["1.2", "sco", "launch.html"]);
         listed.insert("imsmanifest.xml".to_owned());
-        let files = WalkDir::new(package).into_iter().flatten();
+        let files = WalkDir::new(&self.package).into_iter().flatten();
         let files = files.filter(|file| file.file_type().is_file());
         let names = files.map(|file| file.relative_path().to_string_lossy().into_owned());
         assert_eq!(listed, names.collect());
@@ -110,12 +137,20 @@ impl Course {
     }
 
     /// Closes the package, checks the student's record, and returns its state.
-    async fn close(&self, score: f64, status: &str) -> Result<String> {
+    async fn close(&self, score: impl Into<Option<f64>>, status: &str) -> Result<String> {
         let record: Record = self.page.read("return student.close()").await?;
-        let raw: f64 = record.raw.parse().expect("the score is a number");
-        assert!((raw - score * 100.0).abs() < 0.01, "{score}: {record:?}");
-        let found = [&record.min, &record.max, &record.status, &record.exit];
-        assert_eq!(found, ["0", "100", status, "suspend"]);
+        if let Some(score) = score.into() {
+            let raw: f64 = record.raw.parse().expect("the score is a number");
+            assert!((raw - score * 100.0).abs() < 0.01, "{score}: {record:?}");
+            assert_eq!([&record.min, &record.max], ["0", "100"]);
+        } else {
+            assert_eq!(record.raw, "");
+        }
+        assert_eq!([&record.status, &record.exit], [status, "suspend"]);
+        assert!(
+            record.time.contains(|digit| ('1'..='9').contains(&digit)),
+            "{record:?}"
+        );
         assert!((1..=4096).contains(&record.state.len()), "{record:?}");
         Ok(record.state)
     }
@@ -123,6 +158,12 @@ impl Course {
     async fn finish(self) -> Result {
         let stored = "localStorage.length + sessionStorage.length";
         self.page.expect(stored, 0).await?;
+        self.finish_with_storage().await
+    }
+
+    /// Ends a test that opened `index.html`, which stores the preferences.
+    async fn finish_with_storage(self) -> Result {
+        assert_eq!(self.site.missing_files(), [""; 0]);
         self.page.expect_only_requests_to(&self.site).await?;
         self.page.finish().await
     }
@@ -134,7 +175,7 @@ async fn two_students_resume_and_finish_an_exam() -> Result {
     let page = &course.page;
     course.open("ada").await?;
     course.answer(&EXAM_KEY[..3]).await?;
-    page.expect("gradebook.ada.core.score.raw", "25").await?;
+    page.until("gradebook.ada.core.score.raw === '25'").await?;
     course.close(3.0 / 12.0, "incomplete").await?;
 
     course.open("bo").await?;
@@ -234,7 +275,7 @@ async fn an_exercise_is_resumed_in_a_pop_up_and_its_first_check_counts() -> Resu
         course.open(id).await?;
         page.js("await student.click('[data-name=ask-reachable] label')")
             .await?;
-        states.push(course.close(0.0, "incomplete").await?);
+        states.push(course.close(None, "incomplete").await?);
     }
     assert!(states[0] != states[1] && states[0].contains("level=easy"));
 
@@ -268,7 +309,7 @@ async fn an_exercise_is_resumed_in_a_pop_up_and_its_first_check_counts() -> Resu
 }
 
 #[tokio::test]
-async fn a_challenge_is_solved_and_other_activities_are_not_recorded() -> Result {
+async fn a_challenge_is_solved_after_it_is_resumed() -> Result {
     let course = Course::with_activity("?lesson=01-two-leaders", "challenge").await?;
     let page = &course.page;
     let to_goal = "while (!student.find('goal')) await student.turnCard();";
@@ -278,46 +319,12 @@ async fn a_challenge_is_solved_and_other_activities_are_not_recorded() -> Result
         await student.click('[data-name=isolate]');";
     course.open("ada").await?;
     page.js(&format!("{to_goal} {isolate_leader}")).await?;
-    let state = course.close(0.0, "incomplete").await?;
+    let state = course.close(None, "incomplete").await?;
 
     // The leader is still isolated, so time alone solves the challenge.
     course.open("ada").await?;
     page.js("while (!student.find('goal-reached')) await student.click('[data-name=step]')")
         .await?;
     assert_ne!(course.close(1.0, "completed").await?, state);
-
-    course.open("bo").await?;
-    page.js(
-        "await student.click('[data-name=leave-lesson]');
-        await student.click('[data-name=learn]');
-        await student.click('[data-lesson=exam-heart]');
-        await until(() => student.text('name').includes('Exam'));
-        await student.answer('5');
-        await until(() => student.root.querySelector('.scorm-note').textContent.includes('not the assigned'));",
-    )
-    .await?;
-    course.close(0.0, "incomplete").await?;
     course.finish().await
-}
-
-/// No built-in activity reaches the limit quickly, so this test records the results itself.
-#[tokio::test]
-async fn a_state_that_does_not_fit_keeps_the_score_and_the_last_position() -> Result {
-    let site = Site::lms(&workspace().join("static"), PREFIX).await?;
-    let page = Page::open_url(&site.url("lms.html")).await?;
-    let script = format!(
-        "const {{ Session }} = await import('{PREFIX}/scorm-session.js');
-        const visit = (...results) => {{
-            startRuntime('ada');
-            const session = Session.start();
-            return [session.state.length, ...results.map((result) => session.record(result))];
-        }};
-        const fits = {{ score: 0, complete: false, state: 'x'.repeat(4096) }};
-        const visits = [visit(fits, {{ score: 1, complete: true, state: 'x'.repeat(4097) }}), visit(fits)];
-        const {{ score, lesson_status }} = gradebook.ada.core;
-        return [visits, score.raw, lesson_status];"
-    );
-    let visits = json!([[0, "saved", "too-long"], [4096, "saved"]]);
-    assert_eq!(page.js(&script).await?, json!([visits, "100", "completed"]));
-    page.finish().await
 }

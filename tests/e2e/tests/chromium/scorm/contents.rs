@@ -1,0 +1,163 @@
+//! Checks the size of packages, and that they contain whatever their pages lead to.
+
+use super::{ACTIVITY_LIMIT, Course, PREFIX};
+use crate::app::App;
+use e2e::{Page, Result, Size, app_dir_name, workspace};
+use serde_json::json;
+use std::fs;
+
+/// The most bytes in the package of a built-in lesson or exam.
+const LESSON_LIMIT: u64 = 1_900_000;
+
+impl Course {
+    /// Returns whether the package has this file or directory among its assets.
+    fn has_asset(&self, name: &str) -> bool {
+        self.package.join(app_dir_name()).join(name).exists()
+    }
+
+    /// Checks that the full layout offers no way to the rest of the site, and can switch languages.
+    async fn check_full_layout(&self) -> Result {
+        let page = &self.page;
+        page.wait_for_element("[data-name=language]").await?;
+        for key in ["u", "e", "o"] {
+            page.js("document.querySelector('.raftglass').focus()")
+                .await?;
+            page.keys(key).await?;
+            assert_eq!(page.count(".raftglass.has-panel").await?, 0, "{key}");
+        }
+        page.js("document.querySelector('[data-name=menu]').click()")
+            .await?;
+        page.wait_for_element("[data-name=settings]").await?;
+        for name in [
+            "share",
+            "learn",
+            "open",
+            "script",
+            "leave-lesson",
+            "edit-logs",
+        ] {
+            assert_eq!(
+                page.count(&format!("[data-name={name}]")).await?,
+                0,
+                "{name}"
+            );
+        }
+        page.js("document.querySelector('[data-name=language]').click()")
+            .await?;
+        page.wait_for_element(".raftglass[lang^=zh]").await
+    }
+
+    fn url(&self, file: &str) -> String {
+        self.site.url(&format!("{}/{file}", &PREFIX[1..]))
+    }
+}
+
+/// Returns the names of the subdirectories of a directory of the repository.
+fn ids_in(dir: &str) -> Vec<String> {
+    let entries = fs::read_dir(workspace().join(dir))
+        .expect("it exists")
+        .flatten();
+    let dirs = entries.filter(|entry| entry.path().is_dir());
+    Vec::from_iter(dirs.map(|entry| entry.file_name().to_string_lossy().into_owned()))
+}
+
+/// Returns the size in bytes of a package with these optional parts.
+async fn measure(page: &Page, parts: &[String]) -> Result<u64> {
+    let activity = json!({ "title": "", "locale": "en", "options": {}, "parts": parts });
+    let packager = format!("./{}/scorm-package.js", app_dir_name());
+    let script = format!("return (await import('{packager}')).measure({activity})");
+    page.read(&script).await
+}
+
+/// `Course` checks the packages that Share makes, which is too slow to do for every activity.
+#[tokio::test]
+async fn every_built_in_activity_is_well_below_the_upload_limit() -> Result {
+    let app = App::open_page(Size::DESKTOP, "puzzle.html#exercise=7").await?;
+    let lessons = ids_in("lessons");
+    let alone = |limit| move |id| (vec![id], limit);
+    // No path or practice set needs more than all lessons.
+    let packages = [(lessons.clone(), ACTIVITY_LIMIT)]
+        .into_iter()
+        .chain(lessons.into_iter().map(alone(LESSON_LIMIT)))
+        .chain(ids_in("challenges").into_iter().map(alone(ACTIVITY_LIMIT)))
+        .chain([(vec!["puzzle".to_owned()], ACTIVITY_LIMIT)]);
+    for (parts, limit) in packages {
+        let bytes = measure(&app.page, &parts).await?;
+        println!("{bytes} {parts:?}");
+        assert!(bytes <= limit, "{parts:?} has {bytes} bytes");
+    }
+    app.page.finish().await
+}
+
+#[tokio::test]
+async fn the_review_links_of_an_exam_open_their_cards() -> Result {
+    let course = Course::with_activity("?lesson=exam-heart", "review").await?;
+    let page = &course.page;
+    assert!(!course.has_asset("raftglass-puzzle_bg.wasm") && !course.has_asset("challenges"));
+    assert!(!course.has_asset("lessons/exam-etcd"));
+    course.open("ada").await?;
+    let script = "for (let left = 12; left > 0; left -= 1) await student.answer(null);
+        await student.finish();
+        const links = [...student.root.querySelectorAll('a[href*=\"mark=\"]')];
+        const byLesson = new Map(links.map(({ href }) => [new URL(href).searchParams.get('lesson'), href]));
+        return [[...byLesson], student.find('result-link').href];";
+    let (links, result): (Vec<(String, String)>, String) = page.read(script).await?;
+    course.close(0.0, "completed").await?;
+
+    assert!(links.len() > 1, "{links:?}");
+    for (lesson, url) in links {
+        let (_, mark) = url.rsplit_once("mark=").expect("the link names a card");
+        let file = workspace().join("lessons").join(lesson).join("en.md");
+        let text = fs::read_to_string(file).expect("the lesson exists");
+        let heading = format!("## {mark}: ");
+        let title = text.lines().find_map(|line| line.strip_prefix(&heading));
+        page.goto(&url).await?;
+        page.wait_for_text("[data-name=card-title]", title.expect("the card exists"))
+            .await?;
+    }
+    course.check_full_layout().await?;
+    page.visit(&result).await?;
+    page.wait_for_element("[data-name=result-link]").await?;
+    course.finish_with_storage().await
+}
+
+#[tokio::test]
+async fn the_pages_of_a_challenge_offer_nothing_that_is_missing() -> Result {
+    let course = Course::with_activity("?lesson=01-two-leaders", "layout").await?;
+    let page = &course.page;
+    for file in ["launch.html", "index.html"] {
+        page.visit(&course.url(file)).await?;
+        course.check_full_layout().await?;
+        assert_eq!(page.count("a[href$='.html']").await?, 0);
+    }
+    page.goto(&course.url("speaker.html")).await?;
+    course.finish_with_storage().await
+}
+
+#[tokio::test]
+async fn a_lecturers_lesson_brings_the_lesson_and_the_page_that_it_links_to() -> Result {
+    let text = "# Links\n\n## start: Start\n\n\
+        Read [this](?lesson=23-handing-over), then try [that](puzzle.html#exercise=7).\n";
+    let app = App::open(Size::DESKTOP, "?").await?;
+    let files = [
+        ("lesson.raft", "cluster nodes=3\nmark start\n"),
+        ("en.md", text),
+    ];
+    app.drop_files(&files).await?;
+    app.wait_for_text("card-title", "Start").await?;
+    app.keys("u").await?;
+    let course = Course::from_share(app, "links").await?;
+    let page = &course.page;
+    course.open("ada").await?;
+    let script = "return [...student.find('lesson').querySelectorAll('p a:not(.button)')].map((link) => link.href)";
+    let links: Vec<String> = page.read(script).await?;
+    page.goto(&links[0]).await?;
+    page.wait_for_text("[data-name=name]", "Lesson 23").await?;
+    page.goto(&links[1]).await?;
+    page.wait_for_element("[data-name=share]").await?;
+    page.js("document.querySelector('[data-name=share]').click()")
+        .await?;
+    page.wait_for_element("[data-name=share].is-on").await?;
+    assert_eq!(page.count("[data-name=share-package]").await?, 0);
+    course.finish_with_storage().await
+}
