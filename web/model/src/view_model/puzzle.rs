@@ -7,8 +7,11 @@ use crate::store::lesson::StudyState;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use ::script::InitialLogs;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use raft_core::Index;
-use std::fmt::Write;
+
+/// The characters of the logs that a URL escapes.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b':').remove(b'-');
 
 /// The longest log that the solver accepts.
 const MAX_ENTRIES: Index = 64;
@@ -116,13 +119,7 @@ fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
         return None;
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());
-    let mut url = format!("puzzle.html?locale={locale}&theme={theme}#logs=");
-    for byte in logs.trim_end().bytes() {
-        if byte.is_ascii_alphanumeric() || matches!(byte, b':' | b'-') {
-            url.push(char::from(byte));
-        } else {
-            let _ = write!(url, "%{byte:02X}");
-        }
-    }
+    let logs = utf8_percent_encode(logs.trim_end(), ESCAPED);
+    let url = format!("puzzle.html?locale={locale}&theme={theme}#logs={logs}");
     Some(url)
 }
