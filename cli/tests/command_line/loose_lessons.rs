@@ -66,3 +66,21 @@ fn a_result_without_an_id_or_files_is_graded_only_if_there_is_one_candidate() {
     dir.write("course/other/lesson.raft", quiz(7).script);
     assert_like(&dir.exits(1, command).out, "…refused…no ID…task…");
 }
+
+#[test]
+fn the_names_of_a_lessons_files_can_have_any_case() {
+    let dir = TestDir::new("loose-case");
+    let text = "# Mine\n\n## start: My card\n\nText.\n";
+    for (folder, script, text_file) in
+        [("a", "lesson.raft", "en.md"), ("b", "Lesson.RAFT", "EN.md")]
+    {
+        dir.write(
+            &format!("{folder}/{script}"),
+            "cluster nodes=3\nmark start\n",
+        );
+        dir.write(&format!("{folder}/{text_file}"), text);
+    }
+    let summary = |folder| dir.exits(0, &format!("check {folder}")).out;
+    let renamed = summary("a").replace("a/lesson.raft", "b/Lesson.RAFT");
+    assert_eq!(summary("b"), renamed);
+}

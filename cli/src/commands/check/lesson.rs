@@ -10,9 +10,10 @@ use story::i18n::Locale;
 /// Returns whether `script` belongs to a lesson or a challenge, judging by its file name. Returns
 /// `None` for any other script.
 pub(super) fn kind_of(script: &Path) -> Option<Kind> {
+    let name = script.file_name()?;
     [Kind::Lesson, Kind::Challenge]
         .into_iter()
-        .find(|kind| script.file_name().is_some_and(|name| name == kind.script()))
+        .find(|kind| name.eq_ignore_ascii_case(kind.script()))
 }
 
 /// Checks a lesson or a challenge, prints its warnings, and returns its summary line. The error has
@@ -50,6 +51,11 @@ fn read_translations(dir: &Path, script: &Path) -> Result<Vec<(String, String)>,
     for entry in entries.flatten() {
         let path = entry.path();
         let name = entry.file_name().to_string_lossy().into_owned();
+        // Windows and macOS ignore the case of file names, but a tag such as `zh-TW` keeps its own.
+        let name = match lesson::language(&name) {
+            Some(_) => name,
+            None => name.to_ascii_lowercase(),
+        };
         if is_translation(dir, &name) {
             let text = files::read(&path)
                 .map_err(|error| PathError::new(script, format!("{name}: {}", error.reason)))?;
