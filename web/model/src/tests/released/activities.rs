@@ -1,6 +1,6 @@
 //! Checks that lessons, exams, paths, challenges and practice sets open with the student's work.
 use super::browser::{Stored, act, open, visit};
-use super::outcome::{attempt_number, check_shown};
+use super::outcome::check_shown;
 use super::{CheckResult, check_written_back, require};
 use crate::action::{Direction, Study};
 use crate::store::Store;
@@ -39,18 +39,11 @@ pub(super) fn check_attempt(progress: &str, line: &str) -> CheckResult {
         progress,
         ..Stored::default()
     };
-    let store = visit(url, &stored);
-    if follows_finished_attempt(&store, expected) {
-        return check_shown(&store, "unfinished");
+    let mut store = visit(url, &stored);
+    if expected.split("; ").any(|fact| fact == "finished") {
+        act(&mut store, Study::ShowResult);
     }
     check_shown(&store, expected)
-}
-
-/// Returns whether `expected` describes a finished attempt, and the store has begun the next one.
-fn follows_finished_attempt(store: &Store, expected: &str) -> bool {
-    let has = |fact: &str| expected.split("; ").any(|other| other == fact);
-    let is_next = |number: u32| has(&format!("attempt {}", number.saturating_sub(1)));
-    has("finished") && attempt_number(store).is_ok_and(is_next)
 }
 
 /// Checks that a practice set asks the questions in `expected`, in this order, and no others.

@@ -39,7 +39,7 @@ fn completion(store: &Store) -> Result<&'static str, String> {
 }
 
 /// Reads the number from the result link, whose fields `docs/compatibility.md` keeps stable.
-pub(super) fn attempt_number(store: &Store) -> Result<u32, String> {
+fn attempt_number(store: &Store) -> Result<u32, String> {
     let link = store.activity_result().and_then(|result| result.link);
     let link = Link::parse(&link.ok_or("there is no result link")?);
     let view = link.map_err(|error| error.to_string())?.view;
