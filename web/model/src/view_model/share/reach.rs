@@ -107,18 +107,16 @@ mod tests {
 
     #[test]
     fn an_authors_lesson_needs_its_links_and_the_solver_for_its_disk_lines() {
-        let mut files = lesson_files("29-look-at-a-real-one");
+        let mut files = lesson_files("02-an-election");
         let mut store = Store::fresh();
         store.reduce(Study::Start(Box::new(files.clone())));
-        assert_eq!(parts(&store), ["29-look-at-a-real-one"]);
+        assert_eq!(parts(&store), ["02-an-election"]);
 
         files.is_built_in = false;
-        files.texts[0].1 += "\nSee [the exam](?lesson=exam-etcd).\n";
+        files.script = "cluster nodes=3\ndisk 1 1 1\nmark start\n".to_owned();
+        let text = "# Logs\n\n## start: Start\n\nSee [the exam](?lesson=exam-etcd).\n";
+        files.texts = vec![("en".to_owned(), text.to_owned())];
         store.reduce(Study::Start(Box::new(files)));
-        let parts = parts(&store);
-        assert!(
-            parts.contains(&"exam-etcd") && parts.contains(&PUZZLE),
-            "{parts:?}"
-        );
+        assert_eq!(parts(&store), ["exam-etcd", PUZZLE]);
     }
 }
