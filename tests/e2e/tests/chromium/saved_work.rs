@@ -93,7 +93,7 @@ async fn open_quiz(app: &App) -> Result {
         "# Quiz\n\n## sum: Sum\n\n1 + 1?\n\n### other\n\nTwo.\n\n## end: End\n\nThat is all.\n";
     app.drop_files(&[("lesson.raft", script), ("en.md", text)])
         .await?;
-    app.wait_for_text("card-title", "Sum").await?;
+    app.wait_for_text("name", "Quiz").await?;
     Ok(())
 }
 
@@ -144,7 +144,10 @@ async fn a_second_tab_cannot_replace_a_first_answer() -> Result {
     driver.close_window().await?;
 
     driver.switch_to_window(first_tab).await?;
-    answer_and_finish(&app, "2").await?;
+    app.page.fill("[data-name=answer]", "2").await?;
+    app.until(|view| !view.has("answer")).await?;
+    app.click("card-next").await?;
+    app.until(|view| view.has("result-link")).await?;
     let shown = app.page.attr("[data-name=result-link]", "href").await?;
     assert_eq!(shown, link);
     app.finish().await

@@ -287,10 +287,10 @@ impl Store {
         has_changed
     }
 
-    /// Merges in the progress of all tabs, whose answers came first. Returns whether it was news.
-    pub(super) fn take_stored_progress(&mut self, mut stored: LessonProgress) -> bool {
+    /// Merges in the progress of all tabs, whose answers came first.
+    pub(super) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
         stored.merge(&self.study.lesson_progress);
-        super::replace(&mut self.study.lesson_progress, stored)
+        self.study.lesson_progress = stored;
     }
 
     /// Says at which one-based card the activity has resumed, with a button that starts it again.

@@ -61,7 +61,11 @@ impl Store {
             }
             Study::StartAgain => self.start_again(),
             Study::ShowResult => self.show_result(),
-            Study::ProgressLoaded(stored) => self.take_stored_progress(stored),
+            Study::ProgressLoaded(stored) => {
+                self.take_stored_progress(stored);
+                // The next action shows the answers. Otherwise it would dismiss their notice.
+                false
+            }
             Study::Missing(id) => {
                 self.finish_fetch();
                 self.notify_error(

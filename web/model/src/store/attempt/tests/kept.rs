@@ -128,18 +128,20 @@ fn another_students_result_neither_replaces_nor_joins_the_own() {
 
 #[test]
 fn the_link_of_a_solved_challenge_is_offered_again_for_the_same_seed() {
-    let options = [("lesson", "01-two-leaders")];
+    let options = [("lesson", "01-two-leaders"), ("mark", "goal")];
     let mut store = visit(&options, "");
     let node = store.run.leader().unwrap();
     store.reduce(Input::Network(NetworkInput::Isolate { node }));
-    while super::shown_card(&store).result_link.is_none() {
+    let is_solved = (0..2_000).any(|_| {
         store.reduce(Time::Step);
-    }
+        super::shown_card(&store).result_link.is_some()
+    });
+    assert!(is_solved, "{:?}", super::shown_card(&store));
     let (link, progress) = (super::shown_card(&store).result_link, super::stored(&store));
     let card = super::shown_card(&visit(&options, &progress));
     assert!(card.earlier_result.is_some());
     assert_eq!(card.result_link, link);
-    let other_seed = visit(&[options[0], ("seed", "4711")], &progress);
+    let other_seed = visit(&[options[0], options[1], ("seed", "4711")], &progress);
     assert_eq!(super::shown_card(&other_seed).result_link, None);
 }
 

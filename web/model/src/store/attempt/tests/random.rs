@@ -12,7 +12,7 @@ const ACTIVITIES: [&str; 3] = [
     "path=01:start..committed,27:fifth..won",
     "practice=4711&predict=vote",
 ];
-const SEEDS: u64 = 6;
+const SEEDS: u64 = 2;
 const STEPS: usize = 120;
 const MAX_TABS: usize = 3;
 

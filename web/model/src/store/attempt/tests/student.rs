@@ -6,6 +6,9 @@ use activity::{Attempt, ResultLink};
 
 pub(super) const NEXT: Study = Study::TurnCard(Direction::Next);
 
+/// More actions than any activity needs, so that a fault fails a test instead of hanging it.
+const MAX_ACTIONS: usize = 400;
+
 impl Tab {
     pub(super) fn card(&self) -> CardVm {
         let store = &self.store;
@@ -22,7 +25,8 @@ impl Tab {
                 .card
                 .as_ref()
                 .filter(|it| it.reply.is_none())?;
-            let right = card.question.answer.to_string();
+            let answer = card.question.answer;
+            let right = answer.index.map_or(answer.to_string(), |it| it.to_string());
             return Some((String::new(), practice.index.to_string(), right));
         }
         let lesson = self.store.study.lesson.as_ref()?;
@@ -38,7 +42,10 @@ impl Tab {
     /// Goes on until `count` more questions are answered, or to the result. Reveals the answers
     /// unless `is_right` is set.
     pub(super) fn work(&mut self, mut count: usize, is_right: bool) {
-        while count > 0 && !self.is_at_result() {
+        for _ in 0..MAX_ACTIONS {
+            if count == 0 || self.is_at_result() {
+                return;
+            }
             let action = match self.open_question() {
                 Some((.., right)) if is_right => Study::Answer(right),
                 Some(_) => Study::ShowSolution,
@@ -47,6 +54,7 @@ impl Tab {
             count -= usize::from(action != NEXT);
             self.act(action);
         }
+        panic!("stuck at {:?}", self.card());
     }
 
     /// Clicks a button of the card, and returns whether the card has it.
