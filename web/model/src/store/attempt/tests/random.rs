@@ -59,15 +59,17 @@ impl Visit<'_> {
             }
             21 => self.tabs.push(self.browser.open(self.activity)),
             22 => tab.act(View::Open(crate::action::Panel::Library)),
-            _ => {
-                if tab.click("start-again") {
-                    self.coverage.started_again += 1;
-                    self.finished = None;
-                }
-            }
+            _ => self.start_again(at),
         }
         if self.tabs.len() > MAX_TABS {
             self.tabs.remove(0);
+        }
+    }
+
+    fn start_again(&mut self, at: usize) {
+        if self.tabs[at].click("start-again") {
+            self.coverage.started_again += 1;
+            self.finished = None;
         }
     }
 
@@ -77,6 +79,8 @@ impl Visit<'_> {
         let Some((lesson, card, right)) = tab.open_question() else {
             if !tab.is_at_result() {
                 tab.act(NEXT);
+            } else if self.rng.below(2) == 0 {
+                self.start_again(at);
             }
             return;
         };
