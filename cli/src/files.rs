@@ -85,8 +85,8 @@ pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Pat
     Ok(files)
 }
 
-/// `.RAFT` is a script too, as in the web app. Other extensions must be in lower case, because a file
-/// such as `README.TXT` is not meant to be run.
+/// `.RAFT` is a script too, as in the web app. Other extensions must be in lower case, because a
+/// file such as `README.TXT` is not meant to be run.
 fn has_extension(path: &Path, wanted: &str) -> bool {
     let extension = path.extension().unwrap_or_default();
     extension == wanted || (wanted == "raft" && extension.eq_ignore_ascii_case(wanted))

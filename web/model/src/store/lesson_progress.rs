@@ -1,8 +1,8 @@
 //! The learner's progress and its storage format.
 //!
 //! For each lesson and challenge it records the furthest card, which questions were answered
-//! correctly on the first try, and how many inputs it took to reach the goal. It also has the latest
-//! attempt at each lesson, path and practice set, and the link to each solved challenge.
+//! correctly on the first try, and how many inputs it took to reach the goal. It also has the
+//! latest attempt at each lesson, path and practice set, and the link to each solved challenge.
 
 use super::lesson::GoalResult;
 use activity::{Attempt, Subject};

@@ -1,6 +1,6 @@
 //! Finds the optional parts of the site that the open activity leads to. A part is a built-in
-//! lesson or challenge, the puzzle page or the logs page. `xtask/src/scorm_files.rs` lists the files
-//! of each part, and the lessons that a built-in text links to.
+//! lesson or challenge, the puzzle page or the logs page. `xtask/src/scorm_files.rs` lists the
+//! files of each part, and the lessons that a built-in text links to.
 use crate::store::catalogue::{self, CHALLENGES, LESSONS};
 use crate::store::{Store, path};
 use ::script::InitialLogs;
