@@ -7,6 +7,7 @@ use super::markdown::word_count;
 use super::text::{Card, Text, View, chosen_view, read_leniently};
 use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, language, run, without_solution};
 use crate::challenge::count_actions;
+use cluster::input::{Input, NodeInput, Setting};
 use script::{ERROR_LIMIT, Goal, Predicate, Question, Run, ScriptError, command_text};
 use std::collections::BTreeSet;
 
@@ -104,6 +105,17 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
         report.cards = report.cards.saturating_sub(1);
     }
     report
+}
+
+/// Returns whether only a script can give this input, because the web app has no control for it.
+fn needs_script(input: &Input) -> bool {
+    match input {
+        Input::Node(_, input) => matches!(input, NodeInput::ReportUnreachable { .. }),
+        Input::Set(Setting::Link { link, .. }) => link.is_some(),
+        Input::Set(Setting::Fsync { node, .. } | Setting::Tick { node, .. }) => node.is_some(),
+        Input::SetClock { on } => !on,
+        _ => false,
+    }
 }
 
 fn is_english(file: &str) -> bool {
@@ -262,6 +274,15 @@ impl Checker<'_> {
                 "the solution uses `{command}`, which the goal does not allow: expected `allow=(…)`"
             );
             self.report_problem(goal.line, message);
+        }
+        let actions = run.timeline.inputs().actions();
+        let mut solution = actions.filter(|(at, _)| *at >= goal.position);
+        if let Some((_, input)) = solution.find(|(_, input)| needs_script(input)) {
+            let command = command_text(input);
+            let message = format!(
+                "the solution uses `{command}`, which no control in the app can do: use another command"
+            );
+            self.warn(goal.line, message);
         }
         self.report.par = count_actions(&run.timeline, goal.position, run.timeline.len());
     }

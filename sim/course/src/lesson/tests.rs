@@ -239,6 +239,11 @@ fn errors_in_the_script_are_reported() {
             "only the solution can follow the goal",
         ),
         (goal, "expect up(1)", "has no goal"),
+        (
+            "crash 3\n",
+            "link 1->2 delay=20ms\ncrash 3\n",
+            "which no control in the app can do",
+        ),
         ("propose 3 x=1", "propse 3 x=1", "propose"),
     ] {
         assert!(SCRIPT.contains(from), "{from}");
