@@ -96,7 +96,12 @@ fn restore(place: &Place, root: &Element) -> Option<()> {
     let mut remaining = place.iter().filter(|it| root.contains(Some(it)));
     let target = (group.and_then(|group| find(group, CONTROLS)))
         .or_else(|| remaining.find_map(|ancestor| find(ancestor, HEADINGS)));
-    focus_without_scrolling(target.as_ref().unwrap_or(root));
+    // A heading that is hidden cannot take the focus.
+    for candidate in target.iter().chain([root]) {
+        if is_focus_lost(root) {
+            focus_without_scrolling(candidate);
+        }
+    }
     Some(())
 }
 

@@ -137,6 +137,7 @@ async fn the_focus_survives_the_removal_of_its_control() -> Result {
         ("?nodes=3", "", "crash restart isolate heal present"),
         ("?", "", "start-follow home-page begin-learn"),
         ("?lesson=09&step=10", "p Right Right m", "hold drop"),
+        ("?nodes=3&depth=etcd", "p Right Right / Escape m", "drop"),
         ("?lesson=09&step=10&", "p Right Right m", "deliver"),
         ("?lesson=exam-heart&step=2", "5", "answer card-next"),
     ] {

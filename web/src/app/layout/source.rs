@@ -19,7 +19,7 @@ impl Layout<'_> {
     /// Renders the source in place of the logs and the side panel, if it fills the page.
     pub(super) fn source_page(&self) -> Option<Html> {
         let store = self.store;
-        let headline = html! { <h2 class="say" data-name="headline">{ rich_text(&self.narration.headline) }</h2> };
+        let headline = html! { <h2 class="say" data-name="headline" tabindex="-1">{ rich_text(&self.narration.headline) }</h2> };
         Some(match store.screen().source_layout()? {
             SourceLayout::Columns => html! {
                 <div key="source" class="bench source-columns">
