@@ -71,7 +71,7 @@ const showExercise = async (root, { options, locale }, state, onResult) => {
 
 /** @type {Show} */
 const showRun = async (root, { title, options, locale, seeded }, state, onResult) => {
-  // `home` selects the layout of an embed. A challenge can need the panel for links and partitions, which embeds lack.
+  // `home` selects the layout of an embed. A challenge is open-ended, so it gets the tabs and panels of the full app.
   const layout = seeded === 'seed' ? {} : { home: new URL('../index.html', BASE).href };
   const all = { ...options, ...layout, locale, state, keys: 'inside' };
   const { mount } = await load(all);
@@ -88,6 +88,25 @@ const showRun = async (root, { title, options, locale, seeded }, state, onResult
   if ('home' in layout) root.prepend(Object.assign(document.createElement('h1'), { className: 'scorm-title', textContent: title }));
 };
 
+/** If less than this many CSS pixels of the frame are in view, the student has to scroll in any case. */
+const MIN_HEIGHT = 440;
+
+/**
+ * Limits the page to the part of its frame that is in view before the student scrolls. Moodle's frame is almost as
+ * high as the window but starts below the course's header, which would hide the buttons at the bottom.
+ */
+const fitToWindow = () => {
+  // This is null in a window of its own, and in a frame of another origin.
+  const frame = window.frameElement;
+  if (!frame) return;
+  const fit = () => {
+    const visible = parent.innerHeight - frame.getBoundingClientRect().top - parent.scrollY;
+    document.body.style.maxHeight = visible < MIN_HEIGHT ? '' : `${visible}px`;
+  };
+  fit();
+  addEventListener('resize', fit);
+};
+
 /**
  * @param {HTMLElement} root
  * @param {Activity} activity
@@ -101,6 +120,7 @@ const launch = async (root, activity) => {
   note.className = 'scorm-note';
   note.setAttribute('role', 'status');
   root.before(note);
+  fitToWindow();
   /** @param {keyof NOTES} name */
   const showNote = (name) => {
     const text = NOTES[name][isChinese ? 1 : 0];
