@@ -20,6 +20,7 @@ pub(crate) mod network;
 pub(crate) mod node;
 pub(crate) mod node_tree;
 pub(crate) mod notices;
+pub(crate) mod partition_preview;
 pub(crate) mod picker;
 pub(crate) mod playback_controls;
 pub(crate) mod present;

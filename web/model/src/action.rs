@@ -9,6 +9,7 @@ use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::options::Options;
+use crate::store::partition::Side;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Tab, Theme};
 use crate::store::route::Stop;
@@ -115,8 +116,10 @@ pub enum Select {
     Field(Option<String>),
     /// Selects a visible row of the Node tab. `expand` shows or hides its children.
     FieldRow { path: String, expand: Option<bool> },
-    /// Moves this node to the next side in the partition editor.
-    CycleSide(u64),
+    /// Moves this node to a side in the partition editor, or takes it off that side.
+    ToggleSide(u64, Side),
+    /// Sets whether the partition editor cuts only the links from side A to side B.
+    OneWay(bool),
 }
 
 /// Actions of the source view and its search.

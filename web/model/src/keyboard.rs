@@ -315,9 +315,10 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         return true;
     }
     match action {
-        Action::View(View::Open(_)) => false,
+        Action::View(View::Open(panel)) => store.screen().embed_offers(*panel),
         Action::View(View::Escape) => {
             view.presentation != Presentation::default()
+                || view.panel.is_some()
                 || selection.node.is_some()
                 || selection.message.is_some()
                 || view.shows_embedded_tabs

@@ -23,6 +23,7 @@ pub mod network_diagram;
 pub mod node;
 pub mod node_tree;
 pub mod notices;
+pub mod partition;
 pub mod playback_controls;
 pub mod predict;
 pub mod progress;

@@ -19,8 +19,8 @@ use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::segmented_control::segmented_control;
 use crate::components::{
-    client, header, legend, logs, network_diagram, node, notices, playback_controls, puzzle, start,
-    timeline_pane,
+    client, header, legend, logs, network_diagram, node, notices, partition_preview,
+    playback_controls, puzzle, start, timeline_pane,
 };
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
@@ -392,9 +392,12 @@ impl Layout<'_> {
 
     /// Renders the logs pane.
     fn logs(&self) -> Html {
+        let (screen, draft) = (self.store.screen(), &self.store.selection.partition);
+        let preview = view_model::partition::preview(screen, draft, &self.logs);
         html! {
-            <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
+            <Measured pane={MeasuredPane::Logs} class={if preview.is_some() { "logs-pane has-preview" } else { "logs-pane" }} scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| logs::pane(props, *redraw)) }
+                if let Some(vm) = &preview { { partition_preview::preview(vm) } }
                 if self.logs.scrolls && self.store.view.is_narrow() { <RevealLane node={self.narration.subject} height={self.store.view.sizes.logs.height} /> }
             </Measured>
         }

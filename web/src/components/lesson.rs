@@ -1,22 +1,32 @@
 //! The card of a lesson, a challenge or Predict.
 mod facts;
+mod tools;
 
 use super::button::Button;
-use super::focus::use_focused_heading;
+use super::focus::{reveal_in, use_focused_heading};
 use super::handlers::{filter_map_event, input_value};
-use model::action::{Action, Client, Direction, Export, Select, Study};
+use model::action::{Action, Direction, Export, Select, Study};
 use model::i18n::keys;
 use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 type CardProps = super::props::Props<CardVm>;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct LessonCardProps {
+    pub card: CardProps,
+    /// The open panel of an embed. It is below the text, so that the task stays in view.
+    #[prop_or_default]
+    pub panel: Option<Html>,
+}
 
 /// The space below a button that is scrolled into view, in CSS pixels.
 const REVEAL_MARGIN: i32 = 8;
 
 /// Renders a lesson card, and moves the focus and the scroll position when the card changes.
 #[component]
-pub(crate) fn LessonCard(props: &CardProps) -> Html {
+pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProps) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let (card, heading) = (use_node_ref(), use_node_ref());
     use_focused_heading(
@@ -48,6 +58,15 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             reveal_result_link(&card);
         }
     });
+    let hints = vm.goal.as_ref().map_or(0, |goal| goal.hints.len());
+    use_effect_with((hints, is_solved), {
+        let card = card.clone();
+        move |(hints, is_solved)| {
+            if !has_link && (*hints > 0 || *is_solved) {
+                reveal_latest_remark(&card);
+            }
+        }
+    });
     let explanation = vm
         .question
         .as_ref()
@@ -62,7 +81,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         _ => "",
     };
     html! {
-        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"))} data-name="lesson" aria-label={vm.lesson.clone()}>
+        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 if count > 0 {
                     <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
@@ -104,7 +123,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                     <div data-name="lesson-verdict">{ blocks(explanation) }</div>
                 }
                 if let Some(goal) = &vm.goal {
-                    { self::goal(goal, props) }
+                    { self::goal(goal) }
                 }
                 if let Some(text) = &vm.earlier_result {
                     <p class="hint" data-name="earlier-result">{ text.clone() }</p>
@@ -123,6 +142,8 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                     </details>
                 }
             </div>
+            { for vm.goal.iter().map(|goal| tools::tools(goal, dispatch)) }
+            { for panel.clone() }
             <div class="card-actions">
                 if vm.can_go_back {
                     { Button::new("card-back", props.text(keys::LESSON_BACK), "", Study::TurnCard(Direction::Previous)).render(dispatch) }
@@ -156,6 +177,19 @@ fn scroll_to_top(card: &NodeRef) {
             pane.set_scroll_top(0);
         }
     }
+}
+
+/// Scrolls the verdict or the latest hint into view, because the buttons that lead to them are
+/// outside the text.
+fn reveal_latest_remark(card: &NodeRef) -> Option<()> {
+    let card = card.cast::<web_sys::Element>()?;
+    let text = card.query_selector(".card-text").ok()??;
+    let remarks = text
+        .query_selector_all(".goal > :is(.hint, .verdict)")
+        .ok()?;
+    let latest = remarks.get(remarks.length().checked_sub(1)?)?;
+    reveal_in(&text, latest.unchecked_ref(), 0.0);
+    Some(())
 }
 
 /// Scrolls the button that copies the result link into view, if the card has one. Unlike
@@ -274,7 +308,7 @@ fn on_single_click(dispatch: &Callback<Action>, study: Study) -> Callback<MouseE
 }
 
 /// Renders a task with its hints, its status and, once it is solved, the closing text.
-fn goal(vm: &GoalVm, props: &CardProps) -> Html {
+fn goal(vm: &GoalVm) -> Html {
     html! {
         <div class="goal" data-name="goal">
             if let Some(count) = &vm.count {
@@ -291,15 +325,6 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                 <div class="verdict good" data-name="goal-reached">
                     <p><strong>{ title.clone() }</strong></p>
                     { blocks(text) }
-                </div>
-            } else if vm.propose_label.is_some() || vm.hint_label.is_some() {
-                <div class="deeds">
-                    if let Some(label) = &vm.propose_label {
-                        { Button::new("propose", label.clone(), "P", Client::ProposeDraft).render(&props.dispatch) }
-                    }
-                    if let Some(label) = &vm.hint_label {
-                        { Button::new("hint", label.clone(), "", Study::Hint).render(&props.dispatch) }
-                    }
                 </div>
             }
         </div>

@@ -4,6 +4,7 @@ use super::settings;
 use model::action::Command;
 use model::i18n::keys;
 use model::view_model::network::{FaultVm, LinkVm, NetworkVm};
+use model::view_model::partition::SideVm;
 use yew::prelude::*;
 
 type Props = super::props::Props<NetworkVm>;
@@ -14,8 +15,8 @@ pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
             if vm.accepts_input {
-                { faults(props) }
                 { partition(props) }
+                { faults(props) }
                 { links(props) }
                 <h3>{ props.text(keys::NETWORK_ALL_LINKS) }</h3>
                 { for vm.settings.iter().map(|row| settings::row(row, &props.dispatch)) }
@@ -53,30 +54,41 @@ fn faults(props: &Props) -> Html {
                 <p class="note">{ props.text(keys::NETWORK_NO_FAULTS) }</p>
             } else {
                 <ul class="faults">{ for props.vm.faults.iter().map(fault) }</ul>
-                { Button::new("heal-all", props.text(keys::NETWORK_HEAL), "H", Command::Heal).primary(true).render(&props.dispatch) }
+                { Button::new("heal-all", props.text(keys::NETWORK_HEAL), "H", Command::Heal).render(&props.dispatch) }
             }
         </>
     }
 }
 
-/// Renders the editor that assigns each node to a side of a partition.
+/// Renders the editor that chooses the sides and the direction of a partition.
 fn partition(props: &Props) -> Html {
-    let divide = on_click(&props.dispatch, Command::Partition);
+    let (vm, dispatch) = (&props.vm.partition, &props.dispatch);
+    let side = |side: &SideVm| {
+        html! {
+            <>
+                <span aria-hidden="true">{ side.label.clone() }</span>
+                <div class="sides" role="group" aria-label={side.label.clone()}>
+                    { for side.nodes.iter().map(|node| html! {
+                        <button type="button" class="side-pick" data-name={format!("side-{}-{}", side.letter, node.label)}
+                            aria-pressed={node.selected.to_string()} onclick={on_click(dispatch, node.action.clone())}>{ node.label.clone() }</button>
+                    }) }
+                </div>
+            </>
+        }
+    };
+    let direction = props.text(keys::PARTITION_DIRECTION);
     html! {
-        <>
-            <h3>{ props.text(keys::NETWORK_PARTITION) }</h3>
-            <p class="note">{ props.text(keys::NETWORK_PARTITION_HELP) }</p>
-            <div class="sides" role="group" aria-label={props.text(keys::NETWORK_PARTITION)}>
-                { for props.vm.sides.iter().map(|side| html! {
-                    <button type="button" class={classes!("pick", "side-pick", format!("side-{}", side.side))} key={side.node.clone()}
-                        data-name={format!("side-{}", side.node)} title={side.title.clone()}
-                        onclick={on_click(&props.dispatch, side.action.clone())}>
-                        { side.node.clone() }{ " " }<strong>{ side.side }</strong>
-                    </button>
+        <div class="partition-editor">
+            { for vm.sides.iter().map(side) }
+            <span aria-hidden="true">{ direction.clone() }</span>
+            <div class="segment" role="group" aria-label={direction} data-name="direction">
+                { for ["both-ways", "one-way"].into_iter().zip(&vm.directions).map(|(name, choice)| html! {
+                    <button type="button" data-name={name} aria-pressed={choice.selected.to_string()} onclick={on_click(dispatch, choice.action.clone())}>{ choice.label.clone() }</button>
                 }) }
             </div>
-            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ props.text(keys::NETWORK_DIVIDE) }{ " " }<code>{ props.vm.partition_text.clone() }</code></button>
-        </>
+            <p class="note" role="status" data-name="partition-effect">{ vm.effect.clone() }</p>
+            { Button::new("divide", vm.button.clone(), "", Command::Partition).primary(true).render(dispatch) }
+        </div>
     }
 }
 

@@ -1,6 +1,6 @@
 //! The action bar for the selected node, and the node panel.
 
-use super::button::{Button, on_click, shortcut_hint};
+use super::button::{on_click, shortcut_hint};
 use super::props::Props;
 use model::action::{Action, Command, Panel, View};
 use model::i18n::keys;
@@ -57,8 +57,11 @@ pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
         <>
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
-                { Button::new("network", props.text(keys::NETWORK_OPEN), "›", View::Open(Panel::Network)).render(dispatch) }
             </div>
+            if !vm.crashes.is_empty() {
+                <h3>{ props.text(keys::NODE_CRASH_STAGES) }</h3>
+                <div class="deeds">{ for vm.crashes.iter().map(|action| action_button(action, dispatch)) }</div>
+            }
             <h3>{ props.text(keys::NODE_MEMBERS) }</h3>
             <p class="note">{ vm.membership.clone() }</p>
             <div class="deeds">{ for vm.members.iter().map(|action| action_button(action, dispatch)) }</div>

@@ -208,7 +208,7 @@ async fn an_answered_card_has_question_answer_and_explanation() {
         )
         .expect("a lesson is open"),
     );
-    let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
+    let html = memo::markup(html! { <super::lesson::LessonCard {card} /> }).await;
     let parts = ["In which term", "Answer: 2", "increments its"];
     let offsets = parts.map(|part| html.find(part));
     assert!(offsets.is_sorted() && offsets[0].is_some(), "{html}");

@@ -10,6 +10,7 @@ mod etcd_cases;
 mod examples;
 mod files;
 mod first_look;
+mod goals;
 mod host_page;
 mod labels;
 mod lecture;

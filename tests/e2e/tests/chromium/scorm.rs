@@ -4,6 +4,7 @@ mod contents;
 mod grades;
 
 use crate::app::App;
+use crate::goals;
 use e2e::{Page, Result, Site, Size};
 use serde::Deserialize;
 use serde_json::json;
@@ -326,5 +327,34 @@ async fn a_challenge_is_solved_after_it_is_resumed() -> Result {
     page.js("while (!student.find('goal-reached')) await student.click('[data-name=step]')")
         .await?;
     assert_ne!(course.close(1.0, "completed").await?, state);
+    course.finish().await
+}
+
+#[tokio::test]
+async fn a_goal_is_solved_with_the_keyboard_and_next_is_in_view_in_moodles_frame() -> Result {
+    const FRAME: &str = "document.querySelector('iframe').contentDocument.querySelector('iframe')";
+    let course = Course::with_activity("?lesson=14-a-leader-that-is-cut-off", "goal").await?;
+    let page = &course.page;
+    page.resize(Size::new(1366, 768)).await?;
+    course.open("ada").await?;
+    let place = "position: absolute; top: 260px; width: 714px; height: 666px; border: 0";
+    page.js(&format!("{FRAME}.style.cssText = '{place}'"))
+        .await?;
+    let document = format!("{FRAME}.contentDocument");
+    let turn_to_goal = format!(
+        "while (!{document}.querySelector('[data-name=goal]')) {{
+            const step = student.text('lesson-step');
+            {document}.querySelector('[data-name=card-next], [data-name=solution]').click();
+            await until(() => student.text('lesson-step') !== step || {document}.querySelector('[data-name=card-next]'));
+            await new Promise((done) => setTimeout(done, 50));
+        }}"
+    );
+    page.js(&turn_to_goal).await?;
+    let next = format!("{document}.querySelector('[data-name=card-next]')");
+    page.until(&format!(
+        "{next}.getBoundingClientRect().bottom + 260 <= 768"
+    ))
+    .await?;
+    goals::solve(page, &document, goals::ONE_WAY_PARTITION).await?;
     course.finish().await
 }

@@ -52,9 +52,7 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
         app.click("close").await?;
         app.until(|view| !view.has(dialog)).await?;
     }
-    app.click("more").await?;
-    app.click("network").await?;
-    app.click("side-n3").await?;
+    app.click("partition").await?;
     app.click("divide").await?;
     app.click("close").await?;
     app.click("heal").await?;

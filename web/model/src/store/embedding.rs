@@ -100,6 +100,11 @@ impl EmbedOptions {
         self.panes.is_empty() || self.panes.contains(&pane)
     }
 
+    /// Returns whether the options include the actions that change the cluster.
+    pub(crate) fn has_actions(&self) -> bool {
+        self.controls != Controls::None && self.shows(Pane::Client)
+    }
+
     /// Returns whether a panel can be opened. A package has no panel that leads to the rest of the
     /// site.
     pub fn offers(&self, panel: Panel) -> bool {

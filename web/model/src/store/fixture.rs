@@ -73,17 +73,21 @@ impl Store {
     }
 }
 
-/// Reads the script and the English text of a built-in lesson from the repository.
+/// Reads the script and the English text of a built-in lesson or challenge from the repository.
 pub fn lesson_files(id: &str) -> LessonFiles {
-    let directory = format!("{}/../../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
+    let root = format!("{}/../..", env!("CARGO_MANIFEST_DIR"));
+    let (kind, directory) = match super::catalogue::CHALLENGES.iter().any(|it| it.id == id) {
+        true => (Kind::Challenge, format!("{root}/challenges/{id}")),
+        false => (Kind::Lesson, format!("{root}/lessons/{id}")),
+    };
     let file = |name| {
         std::fs::read_to_string(format!("{directory}/{name}")).expect("the lesson file exists")
     };
     LessonFiles {
         is_built_in: true,
         id: id.to_owned(),
-        kind: Kind::Lesson,
-        script: file(Kind::Lesson.script()),
+        kind,
+        script: file(kind.script()),
         texts: vec![("en".to_owned(), file("en.md"))],
     }
 }

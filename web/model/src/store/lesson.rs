@@ -6,7 +6,10 @@ mod cards;
 mod study;
 #[cfg(test)]
 mod tests;
+mod tools;
+
 pub use study::StudyState;
+pub use tools::Tool;
 
 use super::attempt::OpenAttempt;
 use super::catalogue;
@@ -45,6 +48,8 @@ pub struct Lesson {
     pub kind: Kind,
     /// The number of inputs in the worked solution, not counting the passing of time.
     pub solution_inputs: usize,
+    /// The controls that the worked solution needs.
+    pub tools: Vec<Tool>,
     /// The view that the front matter chooses.
     view: Option<View>,
     /// The parsed texts by language tag.

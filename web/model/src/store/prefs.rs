@@ -161,6 +161,14 @@ pub struct Prefs {
 }
 
 impl Prefs {
+    /// Opens the Message tab instead of the Calls tab in the Paper view, because the calls have
+    /// etcd's names. The user can still open them.
+    pub(crate) fn avoid_calls_in_paper_view(&mut self) {
+        if self.depth == Depth::Paper && self.tab == Tab::Calls {
+            self.tab = Tab::Message;
+        }
+    }
+
     /// Returns preferences that step from event to event, which is how most tests count steps.
     #[cfg(any(test, feature = "fixtures"))]
     pub(crate) fn stepping_by_event() -> Self {

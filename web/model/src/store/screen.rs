@@ -1,7 +1,7 @@
 //! What is on screen, and what the user may do there. These answers depend on several parts of the
 //! store at once, so they are derived here instead of being stored.
 use super::embedding::{Controls, Pane};
-use super::lesson::StudyState;
+use super::lesson::{StudyState, Tool};
 use super::predict::Practice;
 use super::prefs::{Depth, Tab};
 use super::run::RunState;
@@ -117,12 +117,13 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
-    /// there is room, or if the network panel is open.
+    /// there is room, or if the full app has the network panel open.
     pub fn shows_network(&self) -> bool {
         let view = &self.view;
         let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.embed.shows(Pane::Logs);
         let is_wanted = view.embed.panes.contains(&Pane::Network) && !view.presentation.presenting;
-        (is_wanted && has_room) || view.panel == Some(Panel::Network)
+        let is_in_panel = view.panel == Some(Panel::Network) && !view.embed.is_embedded;
+        (is_wanted && has_room) || is_in_panel
     }
 
     /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
@@ -218,17 +219,41 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
-    /// highlighted only while the toolbar shows its commands.
+    /// highlighted only while a bar shows its commands.
     pub fn highlighted_node(&self) -> Option<u64> {
         let is_asked = self.run.shown_question().is_some();
-        let is_highlighted = self.selection.is_user_selected || self.has_node_toolbar() || is_asked;
+        let has_bar = self.has_node_toolbar() || self.is_on_embedded_goal();
+        let is_highlighted = self.selection.is_user_selected || has_bar || is_asked;
         self.selection.node.filter(|_| is_highlighted)
     }
 
     /// Returns whether the selected node's commands appear although there is no toolbar.
     pub fn shows_node_actions(&self) -> bool {
         let has_node = self.selection.is_user_selected && self.selection.node.is_some();
-        has_node && self.accepts_input() && !self.has_node_toolbar()
+        (has_node || self.is_on_embedded_goal()) && self.accepts_input() && !self.has_node_toolbar()
+    }
+
+    /// Returns whether an embed shows a goal card together with the actions that reach the goal.
+    fn is_on_embedded_goal(&self) -> bool {
+        self.view.embed.is_embedded && self.has_action_panels() && self.goal_tools().is_some()
+    }
+
+    /// Returns whether the panels that change the cluster can be opened.
+    pub(crate) fn has_action_panels(&self) -> bool {
+        self.accepts_input() && self.view.embed.has_actions() && !self.view.presentation.presenting
+    }
+
+    /// Returns the controls that the goal needs, if its card is shown.
+    pub(crate) fn goal_tools(&self) -> Option<&'a [Tool]> {
+        let lesson = self.study.lesson.as_ref()?;
+        lesson.is_on_goal_card().then_some(&lesson.tools)
+    }
+
+    /// Returns whether an embed, which has no menu, has a button for `panel`.
+    pub fn embed_offers(&self, panel: Panel) -> bool {
+        let mut tools = self.goal_tools().into_iter().flatten();
+        let is_in_node_bar = matches!(panel, Panel::Node | Panel::Network);
+        self.has_action_panels() && (is_in_node_bar || tools.any(|it| it.panel() == Some(panel)))
     }
 
     /// Returns whether the start page's actions are available.

@@ -1,6 +1,6 @@
 //! The selected node, message and follower, and the thing under the pointer.
 use super::fields::FieldSelection;
-use super::partition::Sides;
+use super::partition::PartitionDraft;
 use super::prefs::Tab;
 use super::source::SourceView;
 use super::{Store, replace};
@@ -29,7 +29,7 @@ pub struct Selection {
     pub fields: FieldSelection,
     pub source: SourceView,
     /// The sides assigned in the partition editor.
-    pub sides: Sides,
+    pub partition: PartitionDraft,
 }
 
 impl Store {
@@ -86,7 +86,8 @@ impl Store {
             }
             Select::Field(path) => self.selection.fields.reveal(path),
             Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
-            Select::CycleSide(node) => self.selection.cycle_side(node),
+            Select::ToggleSide(node, side) => self.selection.partition.toggle(node, side),
+            Select::OneWay(is_one_way) => self.selection.partition.is_one_way = is_one_way,
         }
         true
     }

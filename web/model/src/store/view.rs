@@ -72,8 +72,10 @@ impl ViewState {
     pub fn new(options: &Options, prefs: Prefs) -> Self {
         let mut notices = Notices::default();
         notices.show_combined(options.notices.clone());
+        let mut prefs = options.override_prefs(prefs);
+        prefs.avoid_calls_in_paper_view();
         ViewState {
-            prefs: options.override_prefs(prefs),
+            prefs,
             has_depth_option: options.depth.is_some(),
             presentation: Presentation {
                 presenting: options.presenting,
@@ -203,7 +205,13 @@ impl Store {
         match view {
             View::Theme(theme) => replace(&mut state.prefs.theme, theme),
             View::Locale(locale) => replace(&mut state.prefs.locale, locale),
-            View::Depth(depth) => replace(&mut state.prefs.depth, depth),
+            View::Depth(depth) => {
+                let is_changed = replace(&mut state.prefs.depth, depth);
+                if is_changed && !self.selection.source.is_open {
+                    state.prefs.avoid_calls_in_paper_view();
+                }
+                is_changed
+            }
             View::StepSize(stop) => replace(&mut state.prefs.stop, stop),
             // Panels are hidden in presentation mode. The only part of the presentation panel that
             // is needed then is the speaker window.
@@ -218,6 +226,10 @@ impl Store {
                 let changed = replace(&mut state.panel, (!same).then_some(panel));
                 if panel == Panel::Network {
                     self.selection.preselect_sides(&self.run);
+                }
+                // A goal card offers this panel before the learner has selected a node.
+                if panel == Panel::Node && self.selection.node.is_none() {
+                    self.selection.node = self.selection.default_via(&self.run);
                 }
                 self.refresh_comparison();
                 if panel == Panel::Library {

@@ -1,6 +1,7 @@
 //! The current card of a lesson.
 mod question;
 mod result;
+mod tools;
 
 use super::labels;
 use super::predict::FactsVm;
@@ -21,6 +22,7 @@ use question::{datum_text, question_vm};
 pub use result::ScoreVm;
 pub(super) use result::start_again;
 use script::{AnswerKind, Datum};
+pub use tools::{ToolVm, ToolsVm};
 
 /// The current card of a lesson, a challenge or Predict.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -92,9 +94,8 @@ pub struct GoalVm {
     pub hints: Vec<Vec<Block>>,
     /// The label of the button for the next hint; `None` if there are no more hints.
     pub hint_label: Option<String>,
-    /// The label of the button that proposes a value. Only an embed has it on the card, because
-    /// the other layouts have their own.
-    pub propose_label: Option<String>,
+    /// The actions that the solution uses.
+    pub tools: ToolsVm,
 }
 
 /// What a card shows once its goal is reached.
@@ -180,7 +181,7 @@ pub fn card(
                 };
                 locale.get(key).into_owned()
             }),
-            propose_label: embedded_propose_label(scene, study, view),
+            tools: tools::tools(scene, study, view, lesson),
         }),
         can_go_back: lesson.card_index > 0,
         next: (!is_open && !is_last_slide).then(|| next_label(scene, study, is_loading, lesson)),

@@ -1,8 +1,9 @@
 //! The network panel: a partition editor, every directed link, and all network faults.
 use super::labels;
 use super::network_diagram::connected_groups;
+use super::partition::{PartitionVm, partition};
 use super::settings::SettingRowVm;
-use crate::action::{Action, Select};
+use crate::action::Action;
 use crate::i18n::{Locale, args, keys};
 use crate::store::selection::Selection;
 use crate::store::view::ViewState;
@@ -19,25 +20,12 @@ pub struct NetworkVm {
     /// Whether the user can change the network. False for an etcd test script, a trace or a
     /// read-only embed.
     pub accepts_input: bool,
-    pub sides: Vec<SideVm>,
-    /// The partition that the user has composed, such as `n1, n2 | n3`.
-    pub partition_text: String,
+    pub partition: PartitionVm,
     /// The directed links, with a row for each sender.
     pub rows: Vec<LinkRowVm>,
     pub faults: Vec<FaultVm>,
     /// The settings for delay, loss, duplication and reordering on all links.
     pub settings: Vec<SettingRowVm>,
-}
-
-/// The side of the partition to which a node is assigned.
-#[derive(Clone, Debug, PartialEq)]
-pub struct SideVm {
-    pub node: String,
-    /// The letter of the side: `A`, `B` or `C`.
-    pub side: char,
-    /// Moves the node to the next side.
-    pub action: Action,
-    pub title: String,
 }
 
 /// The links from one sender.
@@ -78,25 +66,10 @@ pub fn network(scene: Scene, selection: &Selection, view: &ViewState) -> Network
     let locale = scene.locale;
     let lab = scene.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
-    let side = |id: &u64| {
-        let (node, side) = (labels::node(*id), side_letter(selection.sides.side_of(*id)));
-        SideVm {
-            title: scene.fill(keys::NETWORK_SIDE, args![node, side]),
-            node,
-            side,
-            action: Action::Select(Select::CycleSide(*id)),
-        }
-    };
-    let groups = selection.sides.groups(ids.iter().copied());
-    let names: Vec<String> = groups
-        .iter()
-        .map(|group| labels::nodes(locale, group))
-        .collect();
     let settings = super::settings::settings(scene, view).into_iter();
     NetworkVm {
         accepts_input: scene.accepts_input,
-        sides: ids.iter().map(side).collect(),
-        partition_text: names.join(" | "),
+        partition: partition(scene, &selection.partition),
         rows: link_rows(locale, &ids, &lab.links()),
         faults: faults(scene),
         settings: settings
@@ -104,10 +77,6 @@ pub fn network(scene: Scene, selection: &Selection, view: &ViewState) -> Network
             .filter(|row| LINK_SETTINGS.contains(&row.name))
             .collect(),
     }
-}
-
-fn side_letter(side: u8) -> char {
-    char::from(b'A' + side)
 }
 
 fn link_rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {

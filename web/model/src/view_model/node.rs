@@ -3,6 +3,7 @@ mod actions;
 mod buttons;
 
 use crate::store::client::ClientState;
+use crate::store::lesson::Tool;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::view_model::Scene;
@@ -34,6 +35,9 @@ pub struct NodePanelVm {
     pub name: String,
     /// Actions on the node's machine and on its Raft instance.
     pub machine: Vec<ActionVm>,
+    /// The crashes after each stage of a `Ready`, if a goal needs one. The Node tab has them too,
+    /// but a goal card can hide the tabs.
+    pub crashes: Vec<ActionVm>,
     /// A sentence about the node's role in the configuration.
     pub membership: String,
     /// The possible membership changes.
@@ -60,8 +64,8 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
                 labels::node(view.id),
                 inactivity_reason(scene.locale, &view),
             )),
-            actions: actions::primary(scene, &view),
-            has_more: scene.accepts_input && screen.has_node_toolbar(),
+            actions: actions::primary(scene, screen, &view),
+            has_more: screen.has_action_panels(),
             ..no_selection
         },
     }
@@ -87,8 +91,8 @@ pub fn node_panel(
     let view = selection.node.and_then(|id| scene.run.node(id))?;
     let mut machine = Vec::new();
     // A narrow toolbar has room only for the first action.
-    if screen.is_narrow() {
-        machine.extend(actions::primary(scene, &view).into_iter().skip(1));
+    if screen.is_narrow() && screen.has_node_toolbar() {
+        machine.extend(actions::primary(scene, screen, &view).into_iter().skip(1));
         machine.extend(screen.can_cause_rejection().then(|| ActionVm {
             name: "cause-rejection-in-panel",
             label: scene.text(keys::REJECTION_CAUSE),
@@ -98,7 +102,10 @@ pub fn node_panel(
         }));
     }
     machine.extend(actions::secondary(scene, client, &view));
+    let needs_crashes = (screen.goal_tools()).is_some_and(|it| it.contains(&Tool::CrashStages));
+    let crashes = (needs_crashes && view.up).then(|| actions::crashes(scene, &view));
     Some(NodePanelVm {
+        crashes: crashes.unwrap_or_default(),
         name: labels::node(view.id),
         machine,
         membership: actions::describe_membership(scene, &view),

@@ -1,6 +1,7 @@
 //! The start page, which replaces the narration until the user does something, and the notes
 //! about its actions afterwards.
 
+use super::labels::Choice;
 use super::library;
 use crate::action::{Action, Client, Command, Panel, Predict, Run, StartAction, Study, View};
 use crate::i18n::{Key, args, keys};
@@ -17,6 +18,8 @@ use ::script::library::DEFAULT_NODES;
 pub struct StartVm {
     pub title: String,
     pub text: String,
+    /// The Paper view and the etcd view.
+    pub views: Vec<Choice>,
     /// The large buttons. The first one is the primary button.
     pub actions: Vec<StartActionVm>,
     /// The links within the app. The link to the logs page follows them.
@@ -79,6 +82,7 @@ pub fn start(
     Some(StartVm {
         title: scene.text(title),
         text: scene.text(text),
+        views: super::menu::view_choices(scene),
         actions,
         links: links(scene, screen, study, saved_runs),
     })

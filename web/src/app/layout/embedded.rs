@@ -40,13 +40,17 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders what is beside the logs: Why or the tabs if the reader has opened them, else the
-    /// selected message, the lesson card and the Progress pane. A card with tabs replaces the other
-    /// two.
+    /// Renders what is beside the logs: Why, a panel or the tabs if the reader has opened them,
+    /// else the selected message, the lesson card and the Progress pane. A card with tabs replaces
+    /// the other two, and a card shows the panel itself.
     fn embedded_side(&self) -> Html {
         let view = &self.store.view;
         if let Some(why) = self.why() {
             return why;
+        }
+        let panel = self.embedded_panel();
+        if let (Some(panel), None) = (&panel, &self.card) {
+            return panel.clone();
         }
         if view.shows_embedded_tabs && self.card.is_none() {
             return self.tabs();
@@ -58,7 +62,7 @@ impl Layout<'_> {
         html! {
             <>
                 { for message }
-                if let Some(card) = &self.card { <LessonCard ..self.shared_props(card) /> }
+                if let Some(card) = &self.card { <LessonCard card={self.shared_props(card)} {panel} /> }
                 if has_tabs {
                     { self.tabs() }
                 } else if has_progress {
@@ -66,6 +70,13 @@ impl Layout<'_> {
                 }
             </>
         }
+    }
+
+    /// Renders the open panel, if it is one that an embed offers.
+    fn embedded_panel(&self) -> Option<Html> {
+        let open = self.store.view.panel?;
+        let is_offered = self.store.screen().embed_offers(open);
+        is_offered.then(|| self.panel()).flatten()
     }
 
     fn embedded_footer(&self) -> Html {

@@ -8,6 +8,7 @@ use crate::components::{
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
 use model::action::Panel;
+use model::i18n::keys;
 use model::view_model::diagram_context::DiagramContext;
 use model::view_model::{self as vm};
 use yew::prelude::*;
@@ -33,7 +34,8 @@ impl Layout<'_> {
     /// Renders the open panel. Returns `None` if none is open or the library is.
     pub(super) fn panel(&self) -> Option<Html> {
         let (store, view) = (self.store, &self.store.view);
-        Some(match view.panel? {
+        let open = view.panel?;
+        let content = match open {
             Panel::Library => return None,
             Panel::Menu => menu::menu(&self.props(vm::menu::menu(store.scene(), &store.view))),
             Panel::Node => {
@@ -43,7 +45,7 @@ impl Layout<'_> {
                     &store.selection,
                     &store.client,
                 )?;
-                html! { <>{ node::panel(&self.props(vm)) } if view.is_narrow() { { self.edit_logs() } }</> }
+                html! { <>{ node::panel(&self.props(vm)) } if view.is_narrow() && !view.embed.is_embedded { { self.edit_logs() } }</> }
             }
             Panel::Playback => playback_controls::playback_panel(&self.props(
                 vm::playback_controls::playback_panel(store.scene(), &store.playback),
@@ -90,9 +92,13 @@ impl Layout<'_> {
                     )),
                     network::panel,
                 );
-                html! { <>{ for self.network_diagram() }{ panel }</> }
+                html! { <>{ panel } if !view.embed.is_embedded { { for self.network_diagram() } }</> }
             }
             Panel::Share => memo(self.props(vm::share::share(store)), share::panel),
+        };
+        // Each panel has its own key, so that it does not inherit a scroll position.
+        Some(html! {
+            <div key={open as usize} class="open-panel scrolls" tabindex="0" role="group" aria-label={store.text(keys::APP_PANEL)}>{ content }</div>
         })
     }
 }

@@ -43,7 +43,7 @@ impl Layout<'_> {
         let store = self.store;
         match &self.card {
             Some(card) if !store.study.has_left_card(&store.run) => {
-                html! { <LessonCard ..self.shared_props(card) /> }
+                html! { <LessonCard card={self.shared_props(card)} /> }
             }
             None if !store.run.has_left_question() => {
                 let others = || self.narration.other_headlines.clone();

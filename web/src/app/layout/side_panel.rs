@@ -23,25 +23,29 @@ impl Layout<'_> {
     pub(super) fn side_column(&self) -> Html {
         let view = &self.store.view;
         let content = match (self.panel(), &self.card) {
-            (None, _) if self.store.screen().answer().is_some() => html! { <>{ for self.why() }{ self.notices() }</> },
+            (None, _) if self.store.screen().answer().is_some() => {
+                html! { <>{ for self.why() }{ self.notices() }</> }
+            }
             (None, Some(card)) => {
                 // A small page has no room for both, so the message replaces the card.
                 let message = self.selected_message().filter(|_| !self.has_card_tabs());
                 html! {
                     <>
                         { self.notices() }
-                        if message.is_none() || !view.is_small() { <LessonCard ..self.shared_props(card) /> }
+                        if message.is_none() || !view.is_small() { <LessonCard card={self.shared_props(card)} /> }
                         { for message }
                         if self.has_card_tabs() { { self.tabs() } }
                     </>
                 }
             }
-            // Each panel has its own key, so that it does not inherit a scroll position.
-            (Some(panel), _) => self.narration_above(html! {
-                <div key={view.panel.map_or(0, |panel| panel as usize)} class="open-panel scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div>
-            }),
-            (None, None) => match self.start_page().filter(|_| self.store.screen().is_on_start_page()) {
-                Some(start) => html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> },
+            (Some(panel), _) => self.narration_above(panel),
+            (None, None) => match self
+                .start_page()
+                .filter(|_| self.store.screen().is_on_start_page())
+            {
+                Some(start) => {
+                    html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> }
+                }
                 None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
             },
         };

@@ -334,6 +334,9 @@ impl Store {
         let solution_inputs = goal.as_ref().map_or(0, |goal| {
             count_actions(&solution.timeline, goal.position, end)
         });
+        let tools = (goal.iter())
+            .flat_map(|goal| super::Tool::used_from(&solution.timeline, goal.position))
+            .collect();
         self.replace_run(setup, timeline);
         self.run.has_user_moved = true;
         let (path_position, step) = self.study.path_step_for(&files.id).unzip();
@@ -341,6 +344,7 @@ impl Store {
             id: files.id.clone(),
             kind: files.kind,
             solution_inputs,
+            tools,
             view: (files.texts.iter()).find_map(|(_, source)| lesson::chosen_view(source)),
             texts,
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),

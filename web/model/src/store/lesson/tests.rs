@@ -2,6 +2,7 @@
 mod challenges;
 mod embedded;
 mod presenting;
+mod reachable;
 
 use super::*;
 use crate::action::{Client, Direction, Select, Study, Time, View};

@@ -69,7 +69,8 @@ fn playback_repeats_neither_the_goal_nor_a_sentence() {
     let goals = heard
         .iter()
         .filter(|text| text.contains("Goal not reached"));
-    assert!((1..=2).contains(&goals.count()), "{heard:#?}");
+    // The reason changes from a missing leader to a missing acknowledgement, then a missing value.
+    assert!((1..=3).contains(&goals.count()), "{heard:#?}");
     assert!(heard.iter().all(|text| !text.contains("speed")));
     assert!(
         heard.windows(3).all(|it| it[0] != it[1] && it[0] != it[2]),

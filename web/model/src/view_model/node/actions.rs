@@ -1,12 +1,14 @@
 //! The actions on a node: common faults, less common operations, and membership changes.
 use super::buttons::{self, ButtonInfo};
-use crate::action::{Action, Client, Command, Shortcut};
+use crate::action::{Action, Client, Command, Panel, Shortcut, View};
 use crate::i18n::{args, keys};
 use crate::store::client::ClientState;
+use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NodeInput};
-use cluster::view::NodeView;
+use cluster::view::{HostStage, NodeView};
+use inspector::fields::stage_name;
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
 
 /// A button that applies an action to a node or a message.
@@ -71,7 +73,7 @@ impl ActionBuilder<'_> {
 }
 
 /// Returns the common actions that the node's state allows.
-pub(super) fn primary(scene: Scene, view: &NodeView) -> Vec<ActionVm> {
+pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
     let builder = ActionBuilder {
         scene,
@@ -100,6 +102,9 @@ pub(super) fn primary(scene: Scene, view: &NodeView) -> Vec<ActionVm> {
             &buttons::ISOLATE
         };
         actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
+        if screen.has_action_panels() {
+            actions.push(builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
+        }
     }
     if view.role != StateType::Leader {
         actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
@@ -146,6 +151,32 @@ pub(super) fn secondary(scene: Scene, client: &ClientState, view: &NodeView) -> 
         actions.push(builder.input(&buttons::LOSE_DISK, NodeInput::LoseDisk));
     }
     actions
+}
+
+/// Returns the actions that crash the node after a stage of its next `Ready`.
+pub(super) fn crashes(scene: Scene, view: &NodeView) -> Vec<ActionVm> {
+    let crash = |stage| {
+        let (node, name) = (labels::node(view.id), stage_name(stage));
+        ActionVm {
+            name: "crash-after",
+            label: scene.fill(keys::NODE_STAGE_CRASH, args![node, stage = name]),
+            title: None,
+            shortcut: "",
+            action: Input::Node(view.id, NodeInput::CrashAfter { stage }).into(),
+        }
+    };
+    // The other stages run only with a snapshot or with asynchronous writes.
+    use HostStage::{Advance, Apply, Send, StorageAppend, TakeReady, WalSave, WalSync};
+    let stages = [
+        TakeReady,
+        WalSave,
+        WalSync,
+        StorageAppend,
+        Send,
+        Apply,
+        Advance,
+    ];
+    stages.map(crash).to_vec()
 }
 
 /// Returns the possible membership changes for the node, and the action that adds a machine.
@@ -213,7 +244,12 @@ mod tests {
         for (torn_tail, expected) in [(false, "loses all data"), (true, "can survive")] {
             let mut store = Store::fresh();
             store.open_script_text(&format!("cluster nodes=3 torn-tail={torn_tail}"));
-            let crash = primary(store.scene(), &store.run.node(1).expect("n1 exists")).remove(0);
+            let crash = primary(
+                store.scene(),
+                store.screen(),
+                &store.run.node(1).expect("n1 exists"),
+            )
+            .remove(0);
             let tooltip = crash.title.expect("Crash has a tooltip");
             assert!(tooltip.contains(expected), "{tooltip}");
         }

@@ -53,6 +53,13 @@ pub(super) const ISOLATE: ButtonInfo = ButtonInfo {
     shortcut: "X",
 };
 
+pub(super) const PARTITION: ButtonInfo = ButtonInfo {
+    name: "partition",
+    label: keys::NETWORK_PARTITION,
+    tooltip: Some(keys::PARTITION_OPEN_TITLE),
+    shortcut: "",
+};
+
 pub(super) const TIME_OUT: ButtonInfo = ButtonInfo {
     name: "time-out",
     label: keys::DEED_TIME_OUT,

@@ -15,7 +15,10 @@ fn only_an_embed_with_controls_has_a_propose_button_on_the_goal_card() {
             store.pending.is_some(),
         )?
         .goal?
-        .propose_label
+        .tools
+        .buttons
+        .into_iter()
+        .find_map(|button| (button.name == "propose").then_some(button.label))
     };
     let embed = ("home", "https://a.example/");
     assert_eq!(label(&[embed]).as_deref(), Some("Propose x=2"));

@@ -1,0 +1,81 @@
+//! The controls that a goal needs, derived from the inputs of its worked solution.
+use crate::action::Panel;
+use cluster::input::{Input, NetworkInput, NodeInput, Setting};
+use timeline::Timeline;
+
+/// A control that a goal card offers. The common actions on a node are not among them, because the
+/// node's own bar is always beside a goal card.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tool {
+    Partition,
+    /// The table of links, which is in the same panel as the partition editor.
+    Links,
+    Heal,
+    Requests,
+    Settings,
+    /// The less common actions on a node.
+    More,
+    /// The crashes after each stage of a `Ready`, which the node panel then adds.
+    CrashStages,
+    /// The actions on a selected message.
+    Message,
+}
+
+impl Tool {
+    /// Returns the tools for the inputs from position `from` on, in the order of their first use.
+    pub(super) fn used_from(timeline: &Timeline, from: usize) -> Vec<Tool> {
+        let inputs = timeline.inputs().interventions();
+        let mut tools = Vec::new();
+        for (_, input) in inputs.filter(|(at, _)| *at >= from) {
+            tools.extend(Tool::for_input(input).filter(|tool| !tools.contains(tool)));
+        }
+        tools
+    }
+
+    fn for_input(input: &Input) -> Option<Tool> {
+        Some(match input {
+            Input::Next | Input::SetClock { .. } => return None,
+            Input::AddNode => Tool::More,
+            Input::Message(..) => Tool::Message,
+            Input::Set(Setting::Link { .. }) => Tool::Links,
+            Input::Set(_) => Tool::Settings,
+            Input::Network(input) => match input {
+                NetworkInput::Isolate { .. } => return None,
+                NetworkInput::Cut { .. } | NetworkInput::Partition { .. } => Tool::Partition,
+                NetworkInput::Uncut { .. } | NetworkInput::HoldLink { .. } => Tool::Links,
+                NetworkInput::Heal => Tool::Heal,
+            },
+            Input::Node(_, input) => match input {
+                NodeInput::Ask { .. } => Tool::Requests,
+                NodeInput::CrashAfter { .. } => Tool::CrashStages,
+                NodeInput::Tick
+                | NodeInput::ProposeConfChange { .. }
+                | NodeInput::Pause
+                | NodeInput::LoseDisk
+                | NodeInput::StallDisk { .. }
+                | NodeInput::TransferLeader { .. }
+                | NodeInput::ForgetLeader
+                | NodeInput::TakeSnapshot => Tool::More,
+                NodeInput::Stage
+                | NodeInput::ThreadStage { .. }
+                | NodeInput::Campaign
+                | NodeInput::Propose { .. }
+                | NodeInput::Crash
+                | NodeInput::Restart
+                | NodeInput::Resume
+                | NodeInput::ReportUnreachable { .. } => return None,
+            },
+        })
+    }
+
+    /// Returns the panel that the tool's button opens.
+    pub(crate) fn panel(self) -> Option<Panel> {
+        match self {
+            Tool::Partition | Tool::Links => Some(Panel::Network),
+            Tool::Requests => Some(Panel::Requests),
+            Tool::Settings => Some(Panel::Settings),
+            Tool::More | Tool::CrashStages => Some(Panel::Node),
+            Tool::Heal | Tool::Message => None,
+        }
+    }
+}
