@@ -52,7 +52,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
     let path = |class, d| html! { <path {class} {d} /> };
     match symbol {
         LegendSymbol::ConfChange => {
-            html! { <text class="cell__text is-no-op" x="12" y="12" textLength="22" lengthAdjust="spacingAndGlyphs">{ "conf" }</text> }
+            html! { <text class="cell__text is-name" x="12" y="12">{ "+n4" }</text> }
         }
         LegendSymbol::NoOp => html! { <text class="cell__text" x="12" y="13">{ "∅" }</text> },
         LegendSymbol::Entry => {

@@ -13,7 +13,7 @@ use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
     EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, StorageView,
 };
-use raft_core::{Index, Message, NodeId, ProbeStrategy, StateType, Term};
+use raft_core::{ConfChangeV2, Index, Message, NodeId, ProbeStrategy, StateType, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
 use timeline::{Backoff, Timeline};
@@ -39,6 +39,11 @@ pub trait EntrySource {
         &[]
     }
 
+    /// Returns the membership change in a node's entry, if its data is known.
+    fn conf_change(&self, _: NodeId, _: Index) -> Option<ConfChangeV2> {
+        None
+    }
+
     /// Returns the term of the entry that was committed at an index.
     fn committed_term(&self, _: Index) -> Option<Term> {
         None
@@ -62,8 +67,31 @@ impl EntrySource for Lab {
         Lab::outgoing(self, node)
     }
 
+    fn conf_change(&self, node: NodeId, index: Index) -> Option<ConfChangeV2> {
+        self.cluster()?.entry(node, index)?.conf_change().ok()?
+    }
+
     fn committed_term(&self, index: Index) -> Option<Term> {
         self.committed_entry(index).map(|(term, _)| term)
+    }
+}
+
+/// How large the cluster gets in the recorded run. A presentation has room for that from the first
+/// step on, so that its scale does not change.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct RunSize {
+    pub nodes: usize,
+    /// The last index of the longest log.
+    pub entries: Index,
+}
+
+impl RunSize {
+    pub(super) fn new(run: &Timeline) -> Self {
+        let logs = run.lab().nodes().into_iter().map(|node| node.log.last);
+        RunSize {
+            nodes: run.chronicle().nodes().count(),
+            entries: logs.max().unwrap_or(0),
+        }
     }
 }
 
@@ -98,7 +126,8 @@ pub struct DiagramContext<'a> {
     pub depth: Depth,
     /// Whether to use large type, as on a projector.
     pub large_type: bool,
-    pub presenting: bool,
+    /// The size of the run in presentation mode, and `None` otherwise.
+    pub presented: Option<RunSize>,
     /// Whether a lesson or a practice set is open.
     pub in_lesson: bool,
     /// Whether a question of Predict is on screen. The diagram then shows only what nodes know.
@@ -171,7 +200,8 @@ impl<'a> DiagramContext<'a> {
             locale: store.locale(),
             depth: store.screen().depth(),
             large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
-            presenting: store.view.presentation.presenting,
+            presented: (store.view.presentation.presenting)
+                .then(|| RunSize::new(&store.run.timeline)),
             in_lesson: store.screen().is_studying(),
             is_predicting: card.is_some(),
             is_embedded: store.view.embed.is_embedded,

@@ -37,7 +37,7 @@ pub fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         locale: Locale::EN,
         depth: Depth::Etcd,
         large_type: false,
-        presenting: false,
+        presented: None,
         in_lesson: false,
         is_predicting: false,
         is_embedded: false,

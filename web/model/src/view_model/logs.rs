@@ -6,6 +6,7 @@ mod bars;
 mod cell_size;
 mod columns;
 mod dots;
+mod entry_text;
 mod geometry;
 mod head;
 mod label;
@@ -19,6 +20,7 @@ mod rejection;
 mod rows;
 mod ruler;
 mod screen_reader;
+mod slide;
 mod step_effects;
 #[cfg(test)]
 mod tests;
@@ -27,9 +29,9 @@ mod vm;
 use crate::store::playback::Playback;
 use crate::view_model::Scene;
 pub use cell_size::CellText;
+pub use entry_text::NO_OP;
 pub use geometry::{BarMetrics, CELL_GAP, Geometry};
 pub use label::{Align, LABEL_PADDING, LabelStyle, LabelVm};
-pub use lane::NO_OP;
 pub(crate) use markers::marker_names;
 pub(crate) use messages::HEARTBEAT_SIZE;
 pub use progress::CARET_REACH;
@@ -39,7 +41,7 @@ pub use vm::{
     FoldLabelVm, FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm,
     MessageStyle, OutlineKind, OutlineVm, Point, PointerVm, PrefixBarVm, PrefixKind,
     ProgressCaretsVm, QuorumCount, QuorumDotsVm, RemovedEntriesVm, RemovedEntryVm, RulerVm, Size,
-    SnapshotVm, TableVm, TermRunVm, TickVm,
+    SnapshotVm, TableVm, TermRunVm, TickVm, VoterColumnVm,
 };
 
 use super::diagram_context::DiagramContext;
@@ -122,18 +124,7 @@ pub fn logs(store: &Store, size: PaneSize) -> LogsVm {
 pub fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
     let rows = Rows::new(context);
     let count = rows.nodes.len();
-    let zooms = match (context.presenting, context.large_type) {
-        (true, _) => ZoomRange::PRESENTING,
-        (_, true) => ZoomRange::LARGE_TYPE,
-        _ => ZoomRange::NORMAL,
-    };
-    let is_compact = context.shown_nodes.is_some();
-    let fitted = if is_compact { COMPACT_LANES } else { count };
-    let mut geometry = Geometry::new(size, fitted, context.depth, zooms);
-    // A lesson, an embed or a talk is about all of its nodes, so there they have to stay in view.
-    if !(is_compact || context.in_lesson || context.is_embedded || context.presenting) {
-        geometry = geometry.with_progress_numbers(size, count);
-    }
+    let geometry = choose_geometry(context, size, count);
     let widths = geometry.column_widths(longest_value_chars(context));
     let columns = Columns::choose(context, geometry.log_width, widths);
     let geometry = geometry.for_columns(columns.column_width);
@@ -177,6 +168,31 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
     }
 }
 
+/// Returns the dimensions of a pane with `count` lanes.
+fn choose_geometry(context: &DiagramContext, size: PaneSize, count: usize) -> Geometry {
+    let is_compact = context.shown_nodes.is_some();
+    let lanes = match context.presented {
+        _ if is_compact => COMPACT_LANES,
+        Some(run) => run.nodes.max(count),
+        None => count,
+    };
+    if let Some(run) = context.presented {
+        return slide::geometry(size, lanes, run.entries, context.depth);
+    }
+    let zooms = if context.large_type {
+        ZoomRange::LARGE_TYPE
+    } else {
+        ZoomRange::NORMAL
+    };
+    let geometry = Geometry::new(size, lanes, context.depth, zooms);
+    // A lesson or an embed is about all of its nodes, so there they have to stay in view.
+    if is_compact || context.in_lesson || context.is_embedded {
+        geometry
+    } else {
+        geometry.with_progress_numbers(size, count)
+    }
+}
+
 /// The longest log whose values are measured to choose a column width.
 const MAX_MEASURED_LOG: Index = 16;
 
@@ -189,8 +205,11 @@ fn longest_value_chars(context: &DiagramContext) -> usize {
     {
         return 0;
     }
-    let nodes = context.nodes.iter();
-    let entries = nodes.flat_map(|node| context.entries.in_range(node.id, 1..=node.log.last));
-    let chars = entries.map(|entry| inspector::fields::entry_label(&entry).chars().count());
+    let chars = context.nodes.iter().flat_map(|node| {
+        let entries = context.entries.in_range(node.id, 1..=node.log.last);
+        entries
+            .into_iter()
+            .map(|entry| entry_text::label(context, node.id, &entry).chars().count())
+    });
     chars.max().unwrap_or(0)
 }

@@ -13,8 +13,12 @@ use yew::prelude::*;
 const MAX_CORNER_RADIUS: i32 = 7;
 /// How much wider and taller than its cell a highlight is.
 const HALO_GROWTH: i32 = 5;
-/// The maximum space before the term and after the value in a side-by-side cell.
-const MAX_SIDE_PADDING: i32 = 6;
+/// The total horizontal padding of the tab that holds the term.
+const TAB_PADDING: i32 = 6;
+/// The width of a digit of the term.
+const DIGIT_WIDTH: i32 = 8;
+/// The height of the tab in the corner of a stacked cell.
+const CORNER_TAB_HEIGHT: i32 = 17;
 /// From this height on, a stacked cell has more space under its value.
 const TALL_CELL_HEIGHT: i32 = 46;
 /// The space under the baseline of the value in a stacked cell.
@@ -64,22 +68,24 @@ pub(crate) fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
             if cell.is_still_unstable {
                 <rect class="cell__hatch" x="1" y="1" width={px(width - 2)} height={px(height - 2)} rx={corner_radius(geometry)} fill={hatch_fill(cell.hue)} />
             }
-            { cell_texts((&cell.term, &cell.text), width, geometry) }
+            { cell_texts((&cell.term, &cell.text), cell.is_name, width, geometry) }
         </g>
     }
 }
 
-/// Renders the term and, if there is room, the value of an entry.
-fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> Html {
+/// Renders the term and, if there is room, the value of an entry. Beside a value, the term is in a
+/// solid tab, so that it cannot be read as a part of the previous entry.
+fn cell_texts((term, value): (&str, &str), is_name: bool, width: i32, geometry: &Geometry) -> Html {
     let height = geometry.cell_height;
     let baseline = height / 2 + TEXT_BASELINE;
-    let bottom_padding = if height < TALL_CELL_HEIGHT {
-        VALUE_PADDING_BOTTOM
-    } else {
-        VALUE_PADDING_BOTTOM_TALL
-    };
-    let no_op = (value == NO_OP).then_some("is-no-op");
-    let padding = (width / 12).min(MAX_SIDE_PADDING);
+    let tab_width = TAB_PADDING + DIGIT_WIDTH * term.len() as i32;
+    let class = classes!(
+        "cell__text",
+        is_name.then_some("is-name"),
+        (value == NO_OP).then_some("is-no-op"),
+        (value == "∅").then_some("is-empty"),
+    );
+    let radius = (height / 4).min(MAX_CORNER_RADIUS);
     let shown = (!value.is_empty()).then_some(geometry.text);
     match shown.unwrap_or(CellText::TermOnly) {
         CellText::TermOnly => html! {
@@ -87,16 +93,25 @@ fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> H
         },
         CellText::SideBySide => html! {
             <>
-                <text class="cell__term" x={px(padding)} y={px(baseline)}>{ term }</text>
-                <text class={classes!("cell__text", "is-side", no_op, (value == "∅").then_some("is-empty"))} x={px(width - padding)} y={px(baseline)}>{ value }</text>
+                <path class="cell__tab" d={format!("M{tab_width} 0H{radius}Q0 0 0 {radius}V{}Q0 {height} {radius} {height}H{tab_width}z", height - radius)} />
+                <text class="cell__term is-on-tab" x={px(tab_width / 2)} y={px(baseline)}>{ term }</text>
+                <text class={classes!(class, "is-side")} x={px((tab_width + width) / 2)} y={px(baseline)}>{ value }</text>
             </>
         },
-        CellText::Stacked => html! {
-            <>
-                <text class="cell__term" x="7" y="15">{ term }</text>
-                <text class={classes!("cell__text", no_op)} x={px(width / 2)} y={px(height - bottom_padding)}>{ value }</text>
-            </>
-        },
+        CellText::Stacked => {
+            let bottom_padding = if height < TALL_CELL_HEIGHT {
+                VALUE_PADDING_BOTTOM
+            } else {
+                VALUE_PADDING_BOTTOM_TALL
+            };
+            html! {
+                <>
+                    <path class="cell__tab" d={format!("M{} 0H{radius}Q0 0 0 {radius}V{CORNER_TAB_HEIGHT}H{tab_width}q4 0 4 -4z", tab_width + 4)} />
+                    <text class="cell__term is-on-tab" x={px(tab_width / 2 + 2)} y="13">{ term }</text>
+                    <text {class} x={px(width / 2)} y={px(height - bottom_padding)}>{ value }</text>
+                </>
+            }
+        }
     }
 }
 
@@ -115,7 +130,7 @@ pub(crate) fn removed_entries(
                     <rect width={px(width)} height={px(geometry.cell_height)} rx={corner_radius(geometry)} />
                     // The text of a replaced entry would cover that of its replacement.
                     if !removed.replaced {
-                        { cell_texts((&entry.term, &entry.text), width, geometry) }
+                        { cell_texts((&entry.term, &entry.text), false, width, geometry) }
                     }
                 </g>
             </g>
@@ -135,7 +150,7 @@ pub(crate) fn stale_entry(entry: &RemovedEntryVm, column: i32, geometry: &Geomet
     html! {
         <g class={classes!("stale-entry", hue_class(entry.hue))} transform={format!("translate({} {})", entry.x + CELL_GAP / 2, band.top)}>
             <rect width={px(width)} height={px(band.height)} rx={corner_radius(&low)} />
-            { cell_texts((&entry.term, &entry.text), width, &low) }
+            { cell_texts((&entry.term, &entry.text), false, width, &low) }
         </g>
     }
 }

@@ -8,6 +8,8 @@ use yew::prelude::*;
 
 /// The height of the highlight behind a label that changed.
 const HIGHLIGHT_HEIGHT: i32 = 16;
+/// The height of the background that hides a bar behind a label. It must not reach the cells.
+const BACKDROP_HEIGHT: i32 = 10;
 /// The height of a pill.
 const PILL_HEIGHT: i32 = 20;
 
@@ -40,6 +42,8 @@ pub(super) fn label(label: &LabelVm) -> Html {
     };
     let (height, radius) = if is_pill {
         (PILL_HEIGHT, PILL_HEIGHT / 2)
+    } else if label.has_backdrop && !label.changed && !label.is_inspected {
+        (BACKDROP_HEIGHT, 0)
     } else {
         (HIGHLIGHT_HEIGHT, 4)
     };

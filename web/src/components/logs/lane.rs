@@ -15,7 +15,7 @@ use model::store::why::{Variable, Watch};
 use model::tenths::Tenths;
 use model::view_model::logs::{
     BarMetrics, BracketVm, CELL_GAP, CellVm, Extent, Geometry, LaneVm, PrefixBarVm, PrefixKind,
-    QuorumCount, QuorumDotsVm,
+    QuorumCount, QuorumDotsVm, VoterColumnVm,
 };
 use model::view_model::style::hue_class;
 use std::rc::Rc;
@@ -149,6 +149,7 @@ fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
             if let Some(Extent { x, width }) = lane.highlighted_column {
                 <rect class="column-highlight" x={px(x)} y="0" width={px(width)} height={px(geometry.lane_height)} />
             }
+            <g>{ for lane.voter_columns.iter().map(|column| voter_column(column, geometry)) }</g>
             <g>{ for lane.inspected.iter().map(|extent| inspected_entries(*extent, geometry)) }</g>
             <g>{ for lane.prefix_bars.iter().map(|bar| prefix_bar(bar, geometry)) }</g>
             <g>{ for lane.dots.iter().map(|group| quorum_dots(group, lane.column_width - CELL_GAP, geometry)) }</g>
@@ -205,11 +206,11 @@ fn bracket(bracket: &BracketVm, geometry: &Geometry) -> Html {
 
 /// Renders a dot for each node that a majority needs, in a column `width` pixels wide.
 fn quorum_dots(dots: &QuorumDotsVm, width: i32, geometry: &Geometry) -> Html {
-    let top = geometry.bar_metrics().top;
+    let BarMetrics { top, thickness, .. } = geometry.bar_metrics();
     let QuorumCount { have, needed } = dots.count;
     let step = DOT_PITCH.min(f64::from(width) / needed as f64);
     let start = f64::from(dots.x) - step * (needed as f64 - 1.0) / 2.0;
-    let y = top + DOT_GAP;
+    let y = top + DOT_GAP.max(thickness / 2);
     let radius = DOT_RADIUS
         .min(step * DOT_RADIUS_RATIO)
         .min(f64::from(y - geometry.bands.bars.top) - 1.0);
@@ -219,6 +220,18 @@ fn quorum_dots(dots: &QuorumDotsVm, width: i32, geometry: &Geometry) -> Html {
             for at in 0..needed {
                 <circle class={classes!("dot", (at < have).then_some("is-full"))} cx={px(Tenths(start + step * at as f64))} cy={px(y)} r={px(Tenths(radius))} />
             }
+        </g>
+    }
+}
+
+/// Renders a node's part of a column of voters. Its dot is filled if the node has acknowledged.
+fn voter_column(column: &VoterColumnVm, geometry: &Geometry) -> Html {
+    let extent = column.extent;
+    html! {
+        <g class="voters">
+            <title>{ &column.title }</title>
+            <rect x={px(extent.x + CELL_GAP / 2)} width={px(extent.width - CELL_GAP + 1)} height={px(geometry.lane_height)} />
+            <circle class={classes!("dot", column.has_acknowledged.then_some("is-full"))} cx={px(extent.centre())} cy={px(geometry.bands.cells.centre())} r="7" />
         </g>
     }
 }

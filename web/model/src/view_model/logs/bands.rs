@@ -15,6 +15,8 @@ pub enum MarkerLayout {
     Line,
     /// Only as bars, without numbers. The Paper view uses this in a narrow pane.
     BarsOnly,
+    /// As one thick commit bar that ends in its number. The Paper view uses this on a slide.
+    CommitBar,
 }
 
 /// Where a lane shows the leader's `Progress` for its node.
@@ -106,6 +108,8 @@ type Limits = (i32, i32);
 const UNUSED: Limits = (0, 0);
 /// A lower band has carets and arcs, but no text.
 pub(super) const MIN_LABELLED_CARET_BAND: i32 = 13;
+/// The spare height that the cells of a slide get before any other band.
+const SLIDE_CELL_PRIORITY: i32 = 7;
 /// The space above the first band and under the last one.
 const PADDING: Limits = (0, 6);
 
@@ -122,6 +126,7 @@ impl Bands {
         let [carets, cells, bars, numbers, messages] = match markers {
             MarkerLayout::Inline => [(15, 26), (28, 54), (34, 42), UNUSED, (20, 27)],
             MarkerLayout::Line => [(8, 22), (18, 44), (6, 14), line, (15, 24)],
+            MarkerLayout::CommitBar => [(0, 16), (15, 40), (13, 17), UNUSED, (14, 18)],
             MarkerLayout::Columns | MarkerLayout::BarsOnly => {
                 [(7, 22), (16, 44), (6, 16), UNUSED, (15, 26)]
             }
@@ -137,9 +142,19 @@ impl Bands {
         let min: i32 = limits.iter().map(|(min, _)| min).sum();
         let lane_height = wanted.max(min);
         // The first spare pixels go to the carets, so that the arcs can be numbered.
-        let extra = (MIN_LABELLED_CARET_BAND - carets.0).clamp(0, lane_height - min);
+        // On a slide, cells of a legible height come before that.
+        let spare = match markers {
+            MarkerLayout::CommitBar => (lane_height - min - SLIDE_CELL_PRIORITY).max(0),
+            _ => lane_height - min,
+        };
+        let extra = (MIN_LABELLED_CARET_BAND - carets.0).clamp(0, spare);
+        let for_cells = lane_height - min - spare;
         limits[1].0 += extra;
-        let (min, max) = (min + extra, limits.iter().map(|(_, max)| max).sum::<i32>());
+        limits[3].0 += for_cells;
+        let (min, max) = (
+            min + extra + for_cells,
+            limits.iter().map(|(_, max)| max).sum::<i32>(),
+        );
         let growth = lane_height.min(max) - min;
         let heights = limits.map(|(low, high)| low + (high - low) * growth / (max - min));
         let mut top = (lane_height - heights.iter().sum::<i32>()) / 2;

@@ -1,5 +1,6 @@
 //! How wide a column can be, and how much of an entry fits in its cell.
 
+use super::bands::MarkerLayout;
 use super::columns::ColumnWidths;
 use super::geometry::{CELL_GAP, Geometry};
 
@@ -8,16 +9,14 @@ use super::geometry::{CELL_GAP, Geometry};
 pub enum CellText {
     /// Only the term, centred.
     TermOnly,
-    /// The term on the left, the value on the right.
+    /// The term in a tab on the left, and the value beside it.
     SideBySide,
-    /// The term in the corner, the value in the middle.
+    /// The term in a tab in the corner, the value in the middle.
     Stacked,
 }
 
 /// The maximum width of a column.
 const MAX_COLUMN: i32 = 76;
-/// A column is not widened beyond this to fit a value.
-const MAX_VALUE_COLUMN: i32 = 64;
 /// The width of a column that shows only the term.
 const TIGHT_COLUMN: i32 = 21;
 /// The widths of the columns in a slim pane, where showing every entry matters most.
@@ -31,7 +30,7 @@ const SLIM_COLUMNS: ColumnWidths = ColumnWidths {
 /// The minimum width of a normal column.
 const MIN_COLUMN: i32 = 30;
 /// The minimum width of a column that is meant to show values.
-const MIN_VALUE_COLUMN: i32 = 46;
+pub(super) const MIN_VALUE_COLUMN: i32 = 46;
 /// The width of a folded range.
 const FOLD_WIDTH: i32 = 48;
 /// From this height on, a cell shows its value below its term.
@@ -69,16 +68,21 @@ impl Geometry {
     pub(super) fn column_widths(&self, chars: usize) -> ColumnWidths {
         let value = self
             .column_width_for(chars)
-            .clamp(MIN_VALUE_COLUMN, MAX_VALUE_COLUMN);
+            .clamp(MIN_VALUE_COLUMN, MAX_COLUMN);
         if self.is_slim() {
             return ColumnWidths {
                 value,
                 ..SLIM_COLUMNS
             };
         }
+        // On a slide, entries are collapsed before they lose their values.
+        let min = match self.markers {
+            MarkerLayout::CommitBar => MIN_VALUE_COLUMN,
+            _ => MIN_COLUMN,
+        };
         ColumnWidths {
             tight: TIGHT_COLUMN,
-            min: MIN_COLUMN,
+            min,
             value,
             max: MAX_COLUMN,
             fold: FOLD_WIDTH,
@@ -91,6 +95,12 @@ impl Geometry {
             CellText::Stacked => CHAR_WIDTH_STACKED,
             _ => CHAR_WIDTH,
         }
+    }
+
+    /// Returns how many characters of a name, such as `no-op`, fit in a column of width `column`.
+    /// Names are set in the small font in every layout.
+    pub(super) fn name_chars(&self, column: i32) -> usize {
+        (self.value_width(column) / CHAR_WIDTH).max(0) as usize
     }
 
     /// Returns the width of a column that fits a value of `chars` characters.

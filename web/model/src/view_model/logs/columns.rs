@@ -1,5 +1,6 @@
 //! The columns of the logs: which indexes get a column, which ranges are folded, and where each is
 //! placed. All lanes share the columns, so an index has the same x coordinate in every log.
+use super::cell_size::MIN_VALUE_COLUMN;
 use super::lane::FONT_SIZE;
 use super::{CELL_GAP, Extent};
 use crate::view_model::diagram_context::DiagramContext;
@@ -15,6 +16,8 @@ pub(super) const GUTTER: i32 = 16;
 const RIGHT_MARGIN: i32 = 6;
 /// Minimum number of columns, so that a short log does not move when it grows.
 const MIN_COLUMNS: Index = 8;
+/// The minimum number of columns in a presentation: five entries and the free slot after them.
+const MIN_PRESENTED_COLUMNS: Index = 6;
 /// Columns are added in groups of this size, so that the diagram does not shift with every entry.
 const COLUMN_GROUP: Index = 4;
 /// Spare columns are added only if all columns keep at least this width.
@@ -75,6 +78,9 @@ impl Columns {
                 .max(widest_range.min(available / MIN_RANGES_PER_PANE)),
             ..widths
         };
+        if let Some(run) = context.presented {
+            return Self::for_run(context, run.entries, end, available, widths);
+        }
         let reserved = reserved_columns(end, available, widths);
         let fits = (available / widths.min) as Index;
         let tight = ColumnWidths {
@@ -87,6 +93,31 @@ impl Columns {
             ((1..=end).collect(), tight)
         } else {
             (choose_indexes(context, end, available, widths), widths)
+        };
+        Self::lay_out(&chosen, end, available, widths)
+    }
+
+    /// Chooses columns that fill the width when the run's longest log has `entries` entries. They
+    /// have the same width in every step, so indexes that do not fit are folded.
+    fn for_run(
+        context: &DiagramContext,
+        entries: Index,
+        end: Index,
+        available: i32,
+        widths: ColumnWidths,
+    ) -> Self {
+        let wanted = presented_columns(entries);
+        let width = ((available as Index / wanted) as i32).max(widths.min);
+        let widths = ColumnWidths {
+            min: width,
+            max: width,
+            ..widths
+        };
+        let fits = (available / width) as Index;
+        let chosen = if end <= fits {
+            (1..=fits).collect()
+        } else {
+            choose_indexes(context, end, available, widths)
         };
         Self::lay_out(&chosen, end, available, widths)
     }
@@ -187,6 +218,16 @@ impl Columns {
     pub(super) fn last_covered_index(&self) -> Index {
         self.spans.last().map_or(0, |span| span.last)
     }
+}
+
+/// Returns how many columns a presentation needs for a log with `entries` entries.
+fn presented_columns(entries: Index) -> Index {
+    (entries + 1).max(MIN_PRESENTED_COLUMNS)
+}
+
+/// Returns the width that a presentation needs to show the values of `entries` entries.
+pub(super) fn presented_width(entries: Index) -> i32 {
+    GUTTER + presented_columns(entries) as i32 * MIN_VALUE_COLUMN + RIGHT_MARGIN
 }
 
 /// Returns how many columns to reserve for indexes up to `end`. Spare columns are added as long as

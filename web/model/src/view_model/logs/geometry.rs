@@ -59,10 +59,10 @@ impl ZoomRange {
         wanted: NO_ZOOM,
         max: 140,
     };
-    /// Enlarges 12 px labels to more than 16 px.
+    /// Enlarges 12 px labels to more than 16 px. `slide::geometry` zooms in further if it can.
     pub(crate) const PRESENTING: Self = Self {
         wanted: 140,
-        max: 200,
+        max: 140,
     };
     pub(crate) const LARGE_TYPE: Self = Self {
         wanted: 120,
@@ -90,6 +90,10 @@ pub(super) const PROGRESS_COLUMNS: [i32; 3] = [44, 44, 54];
 const ETCD_MARKER_COLUMNS: [i32; 4] = [56, 56, 66, 52];
 /// The widths of the `commitIndex` and `lastApplied` columns.
 const PAPER_MARKER_COLUMNS: [i32; 2] = [82, 74];
+/// The width of the column for one set of voters of a joint configuration, on a slide.
+pub(super) const VOTER_COLUMN: i32 = 26;
+/// The space after the last column of a slide. The columns of voters also use the log's margin.
+const SLIDE_RESERVE: i32 = 2 * VOTER_COLUMN - EDGE_MARGIN;
 /// The space after the last column for a label at the end of a bar.
 const INLINE_LABEL_RESERVE: i32 = 56;
 
@@ -113,6 +117,8 @@ const MIN_ZOOMED_WIDTH: i32 = 350;
 pub(super) const RULER_HEIGHT: i32 = 24;
 /// The height of a ruler that also has a heading above the `Progress` columns.
 const TALL_RULER_HEIGHT: i32 = 38;
+/// The height of the ruler above lanes that have only a commit bar.
+const SLIDE_RULER_HEIGHT: i32 = 20;
 /// The maximum height of a lane.
 const MAX_LANE: i32 = 260;
 /// A narrower pane has a slim margin, a slim head and small labels.
@@ -140,6 +146,10 @@ const MIN_LOG_WIDTH: i32 = 120;
 const MIN_LABELLED_BAR_SPACING: i32 = 16;
 /// The maximum height of a caret.
 const CARET_HEIGHT: i32 = 9;
+/// A caret keeps this height even if it has to reach out of its band.
+const MIN_CARET_HEIGHT: i32 = 5;
+/// The thickness of the commit bar if it is the only bar.
+const THICK_BAR: i32 = 6;
 
 /// The measures that vary with the width of the pane.
 struct Scale {
@@ -154,6 +164,7 @@ impl Scale {
     fn new(width: i32, lane_height: i32, markers: MarkerLayout, progress: ProgressLayout) -> Self {
         let is_inline = markers == MarkerLayout::Inline;
         let (font, margin, max_radius, name_width) = match width {
+            _ if markers == MarkerLayout::CommitBar => (12, 8, MIN_RADIUS, 72),
             ..SLIM_PANE_WIDTH => (11, 8, MIN_RADIUS, 72),
             ROOMY_PANE_WIDTH.. if is_inline && lane_height >= ROOMY_LANE => (13, 16, 24, 112),
             _ if is_inline => (12, 12, 17, 100),
@@ -223,13 +234,27 @@ impl Geometry {
         }
     }
 
-    fn at_zoom(zoom: i32, size: Size, lanes: usize, depth: Depth) -> Self {
+    /// Returns the dimensions at this zoom, with the most explicit layouts that fit.
+    pub(super) fn at_zoom(zoom: i32, size: Size, lanes: usize, depth: Depth) -> Self {
+        let width = size.width as i32 * 100 / zoom;
+        let lane = lane_share(size.height as i32 * 100 / zoom - RULER_HEIGHT, lanes);
+        Self::with_layouts(zoom, size, lanes, depth, choose_layouts(depth, width, lane))
+    }
+
+    /// Returns the dimensions at this zoom and with these layouts.
+    pub(super) fn with_layouts(
+        zoom: i32,
+        size: Size,
+        lanes: usize,
+        depth: Depth,
+        (markers, progress): (MarkerLayout, ProgressLayout),
+    ) -> Self {
         let width = size.width as i32 * 100 / zoom;
         let height = size.height as i32 * 100 / zoom;
-        let share = |ruler: i32| ((height - ruler) / lanes.max(1) as i32).min(MAX_LANE);
-        let (markers, progress) = choose_layouts(depth, width, share(RULER_HEIGHT));
+        let share = |ruler: i32| lane_share(height - ruler, lanes);
         let ruler_height = match progress {
             ProgressLayout::Columns => TALL_RULER_HEIGHT,
+            _ if markers == MarkerLayout::CommitBar => SLIDE_RULER_HEIGHT,
             _ => RULER_HEIGHT,
         };
         let scale = Scale::new(width, share(ruler_height), markers, progress);
@@ -263,6 +288,7 @@ impl Geometry {
         let markers_width = match markers {
             MarkerLayout::Inline => INLINE_LABEL_RESERVE,
             MarkerLayout::Columns => marker_columns(depth).iter().sum::<i32>() + EDGE_MARGIN,
+            MarkerLayout::CommitBar => SLIDE_RESERVE,
             MarkerLayout::Line | MarkerLayout::BarsOnly => 0,
         };
         let width = (width - head_width).max(MIN_LOG_WIDTH);
@@ -323,7 +349,7 @@ impl Geometry {
     /// Returns the vertical extent of the carets. The arcs use the space above it.
     pub fn caret(&self) -> Band {
         let band = self.bands.carets;
-        let height = CARET_HEIGHT.min(band.height - 2);
+        let height = (band.height - 2).clamp(MIN_CARET_HEIGHT, CARET_HEIGHT);
         let gap = if self.labels_carets() { 3 } else { 1 };
         Band {
             top: band.bottom() - gap - height,
@@ -339,6 +365,13 @@ impl Geometry {
     /// Returns the layout of the bars under the cells.
     pub fn bar_metrics(&self) -> BarMetrics {
         let Band { top, height } = self.bands.bars;
+        if self.markers == MarkerLayout::CommitBar {
+            return BarMetrics {
+                top: top + (height - THICK_BAR + 1) / 2,
+                spacing: 0,
+                thickness: THICK_BAR,
+            };
+        }
         let thickness = (height / 4).clamp(2, 4);
         let (gap, spacing) = match self.markers {
             // Each bar is in the middle of the line that holds its label.
@@ -354,6 +387,11 @@ impl Geometry {
             thickness,
         }
     }
+}
+
+/// Returns the height of each of `lanes` lanes that share `height` pixels.
+fn lane_share(height: i32, lanes: usize) -> i32 {
+    (height / lanes.max(1) as i32).min(MAX_LANE)
 }
 
 /// Returns the widths of the columns that hold the markers to the right of the log.

@@ -1,6 +1,7 @@
 //! The head of a lane: the node's role and term, and its `Progress` or its Ready.
 
 use super::bands::ProgressLayout;
+use super::dots::joint_leader;
 use super::label::{Draft, LabelStyle, LabelVm};
 use super::progress::{ShownProgress, block_lines, progress_text};
 use super::{HeadVm, Layout};
@@ -91,7 +92,7 @@ fn detail(layout: &Layout, node: &NodeView, role: RoleStyle) -> String {
             let keys = [keys::PICTURE_HEAD_VOTED, keys::PICTURE_HEAD_VOTED_SHORT];
             keys.map(|key| context.fill(key, args![vote = node.vote]))
         }
-        _ => match joint_half(context, node) {
+        _ => match joint_half(context, node).filter(|_| joint_leader(layout).is_none()) {
             Some(keys) => keys.map(|key| context.text(key)),
             None if node.isolated && node.up && geometry.progress == ProgressLayout::Block => {
                 return context.fill(keys::PICTURE_HEAD_ISOLATED, args![term]);

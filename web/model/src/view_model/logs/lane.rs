@@ -17,7 +17,7 @@ use super::{
     CellVm, Extent, FoldVm, Geometry, HighlightVm, LaneVm, Layout, MessageMarkerVm, RemovedEntryVm,
     SnapshotVm, TermRunVm,
 };
-use super::{dots, screen_reader, step_effects};
+use super::{dots, entry_text, screen_reader, step_effects};
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
@@ -29,10 +29,6 @@ use raft_core::Index;
 
 /// The largest font size of the label of a snapshot or a fold.
 pub(super) const FONT_SIZE: i32 = 13;
-/// The value of a no-op entry in a cell of the etcd view that is wide enough for it.
-pub const NO_OP: &str = "no-op";
-/// The width of [`NO_OP`], which is set in a small font.
-const NO_OP_WIDTH: i32 = 36;
 /// The total horizontal padding of a snapshot's label.
 const SNAPSHOT_PADDING: i32 = 4;
 
@@ -104,6 +100,7 @@ pub(super) fn lane(
             .collect(),
         prefix_bars: bars,
         dots,
+        voter_columns: dots::voter_columns(layout, node),
         brackets: markers.brackets(layout),
         labels,
         outlines,
@@ -185,7 +182,7 @@ fn stale_note(
 /// the side of a partition.
 fn remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
     let (context, node) = (layout.context, layout.rows.nodes[row]);
-    let joint = dots::joint_texts(context, node);
+    let joint = dots::joint_texts(context, node).filter(|_| dots::joint_leader(layout).is_none());
     let joint = joint.map(|texts| Draft::new(LabelStyle::Value, texts).at(Align::Start, GUTTER));
     let mut remarks = Vec::from_iter(joint);
     let snapshot = snapshot_index(node);
@@ -355,13 +352,12 @@ fn cell_vm(
     geometry: &Geometry,
 ) -> CellVm {
     let value = match (cell.text.is_empty(), cell.conf_change) {
-        (_, true) => context.fill(keys::PICTURE_CELL_CONF, args![text = cell.text]),
+        (_, true) => entry_text::change_description(context, node.id, cell),
         (true, false) => context.text(keys::PICTURE_CELL_EMPTY),
         (false, false) => cell.text.to_string(),
     };
-    let spells_no_op = context.is_etcd_view()
-        && entry_label(cell) == "∅"
-        && NO_OP_WIDTH <= geometry.value_width(columns.column_width);
+    let room = geometry.name_chars(columns.column_width);
+    let name = entry_text::fitting_name(context, node.id, cell, room);
     let is_still_unstable = context.is_etcd_view()
         && cell.durability == Durability::Stored
         && cell.index >= node.log.unstable_offset;
@@ -375,11 +371,8 @@ fn cell_vm(
         x: columns.left(cell.index),
         term: cell.term.to_string(),
         hue: hue(cell.term),
-        text: if spells_no_op {
-            NO_OP.to_owned()
-        } else {
-            truncated_value(cell, columns, geometry)
-        },
+        text: name.unwrap_or_else(|| truncated_value(cell, columns, geometry)),
+        is_name: cell.text.is_empty(),
         durability: cell.durability,
         is_still_unstable,
         highlighted: step_effects::cell_changed(context, node.id, cell.index),

@@ -222,6 +222,11 @@ impl Markers {
                     geometry.font,
                 )
             }
+            MarkerLayout::CommitBar => {
+                let [committed, applied] = self.prefix_drafts(layout.context);
+                let differs = self.applied.now != self.committed.now;
+                under_log.place_on_one_line(layout, committed, differs.then_some(applied))
+            }
             MarkerLayout::Line => self.line_labels(layout),
             MarkerLayout::BarsOnly => Vec::new(),
         }

@@ -103,8 +103,14 @@ pub(super) fn pack(
                 _ if message.is_probe(layout) => {
                     pointer(layout, &label, x, LabelStyle::Leader(marker.hue))
                 }
-                // Even a tip would touch the label at the end of the applied bar.
-                _ if layout.geometry.markers == MarkerLayout::Inline => None,
+                // Even a tip would touch the label at the end of a bar.
+                _ if matches!(
+                    layout.geometry.markers,
+                    MarkerLayout::Inline | MarkerLayout::CommitBar
+                ) =>
+                {
+                    None
+                }
                 // Routine messages only have a tip, which does not cross the labels above them.
                 style => {
                     let style = match style {

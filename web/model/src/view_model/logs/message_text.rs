@@ -1,5 +1,6 @@
 //! The label of a message: its type and the fields that matter, at several lengths.
 
+use super::entry_text::change_label;
 use crate::i18n::{Locale, args, keys};
 use crate::store::prefs::Depth;
 use crate::view_model::labels::{self, range};
@@ -51,8 +52,12 @@ fn only_value(message: &MessageView) -> Option<String> {
     message.entries.filter(|(first, last)| first == last)?;
     let entries = message.text.entries();
     let [entry] = &entries[..] else { return None };
-    let value = inspector::fields::entry_label(entry);
-    (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then(|| value.to_owned())
+    let change = message.text.message().entries.first()?.conf_change();
+    let value = match change {
+        Ok(Some(change)) => change_label(&change),
+        _ => inspector::fields::entry_label(entry).to_owned(),
+    };
+    (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then_some(value)
 }
 
 /// Returns the possible lists of fields with etcd's names, longest first.

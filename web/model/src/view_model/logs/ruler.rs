@@ -6,7 +6,7 @@ use super::geometry::{PROGRESS_COLUMNS, RULER_HEIGHT, marker_columns};
 use super::label::{Align, Draft, LabelStyle, LabelVm, Line};
 use super::lane::fold_label;
 use super::markers::marker_names;
-use super::{Extent, FoldLabelVm, HighlightVm, Layout, RulerVm, TickVm, rejection};
+use super::{Extent, FoldLabelVm, HighlightVm, Layout, RulerVm, TickVm, dots, rejection};
 use crate::action::Hover;
 use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
@@ -95,7 +95,7 @@ fn headings(layout: &Layout) -> Vec<LabelVm> {
     let (context, geometry) = (layout.context, layout.geometry);
     let (y, font) = (geometry.ruler_height - RULER_HEIGHT / 2, geometry.font);
     let mut headings = Vec::new();
-    // The columns are sized for their headings, which are not translated.
+    // The columns are sized for their headings.
     let mut add_columns = |names: &[&str], mut x: i32, widths: &[i32]| {
         for (name, &width) in names.iter().zip(widths) {
             let draft = Draft::new(LabelStyle::Caption, [(*name).to_owned()]).at(Align::Centre, x);
@@ -121,6 +121,12 @@ fn headings(layout: &Layout) -> Vec<LabelVm> {
             progress_x,
             &PROGRESS_COLUMNS,
         );
+    }
+    if dots::joint_leader(layout).is_some() {
+        for (key, column) in dots::voter_headings(layout) {
+            let x = geometry.head_width + column.x;
+            add_columns(&[&context.text(key)], x, &[column.width]);
+        }
     }
     let owner = match layout.leader {
         Some(leader) => {

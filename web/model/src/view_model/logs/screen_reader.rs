@@ -2,7 +2,8 @@
 //! index, and the messages in flight.
 mod notes;
 
-use super::lane::{NO_OP, snapshot_index, term_runs};
+use super::entry_text::{NO_OP, change_description};
+use super::lane::{snapshot_index, term_runs};
 use super::{DiagramTextVm, Layout, TableVm, head, progress};
 use crate::i18n::{Key, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
@@ -227,7 +228,7 @@ fn describe_entries(
         Durability::Written => keys::SPOKEN_ENTRY_WRITTEN,
         Durability::Unstable => keys::SPOKEN_ENTRY_IN_MEMORY,
     };
-    describe_entry(context, key, entry)
+    describe_entry(context, key, node.id, entry)
 }
 
 /// Lists the terms in a collapsed range, which the diagram shows by their colours.
@@ -246,10 +247,11 @@ fn describe_terms(context: &DiagramContext, node: &NodeView, first: Index, last:
 }
 
 /// Fills the text `key` with the index, the term and the value of an entry.
-fn describe_entry(context: &DiagramContext, key: Key, entry: &EntryView) -> String {
+fn describe_entry(context: &DiagramContext, key: Key, node: u64, entry: &EntryView) -> String {
     let value = match entry_label(entry) {
-        "∅" => NO_OP,
-        value => value,
+        _ if entry.conf_change => change_description(context, node, entry),
+        "∅" => NO_OP.to_owned(),
+        value => value.to_owned(),
     };
     context.fill(key, args![index = entry.index, term = entry.term, value])
 }

@@ -4,6 +4,7 @@ mod legibility;
 mod messages;
 mod rejection;
 mod sizing;
+mod slide;
 mod text;
 
 use super::*;

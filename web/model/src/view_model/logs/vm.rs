@@ -148,6 +148,16 @@ pub struct QuorumDotsVm {
     pub title: String,
 }
 
+/// A node's part of the column for one set of voters of a joint configuration.
+#[derive(Clone, Debug, PartialEq)]
+pub struct VoterColumnVm {
+    pub extent: Extent,
+    /// Whether the node has acknowledged the entry that the leader commits next.
+    pub has_acknowledged: bool,
+    /// The tooltip.
+    pub title: String,
+}
+
 /// The progress of an entry towards one majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QuorumCount {
@@ -239,6 +249,8 @@ pub struct LaneVm {
     pub prefix_bars: Vec<PrefixBarVm>,
     /// The quorum dots under a leader's uncommitted entries.
     pub dots: Vec<QuorumDotsVm>,
+    /// The columns of the old and the new voters that include this node.
+    pub voter_columns: Vec<VoterColumnVm>,
     pub brackets: Vec<BracketVm>,
     /// The markers with their values, and the notes about this step.
     pub labels: Vec<LabelVm>,
@@ -322,6 +334,8 @@ pub struct CellVm {
     pub hue: Hue,
     /// The part of the value that fits.
     pub text: String,
+    /// Whether `text` names a no-op entry or a membership change instead of quoting a value.
+    pub is_name: bool,
     pub durability: Durability,
     /// Whether the entry is fsynced but still in `unstable`. Only the etcd view shows this.
     pub is_still_unstable: bool,

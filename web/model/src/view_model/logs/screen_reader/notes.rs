@@ -44,12 +44,17 @@ pub(super) fn notes(layout: &Layout, node: &NodeView) -> Vec<String> {
     notes.extend(rejections(layout, node));
     for entry in step_effects::truncated(context, node.id).unwrap_or_default() {
         if layout.columns.shows(entry.index) {
-            notes.push(describe_entry(context, keys::SPOKEN_REMOVED, entry));
+            notes.push(describe_entry(
+                context,
+                keys::SPOKEN_REMOVED,
+                node.id,
+                entry,
+            ));
         }
     }
     if context.is_etcd_view() {
         let stale = context.storage(node).stale;
-        let describe = |entry| describe_entry(context, keys::SPOKEN_STALE, entry);
+        let describe = |entry| describe_entry(context, keys::SPOKEN_STALE, node.id, entry);
         notes.extend(stale.iter().map(describe));
     }
     let index = context.last_unknowingly_committed_index(node);

@@ -204,7 +204,7 @@ fn the_legend_always_names_the_four_markers() {
 }
 
 /// Asserts that the labels and messages are within the pane and that no two of them overlap.
-fn assert_no_overlap(vm: &LogsVm) {
+pub(super) fn assert_no_overlap(vm: &LogsVm) {
     let geometry = &vm.geometry;
     let mut boxes: Vec<(Extent, i32, &str)> = Vec::new();
     for (row, lane) in (0..).zip(&vm.lanes) {
@@ -253,7 +253,7 @@ fn assert_no_overlap(vm: &LogsVm) {
 }
 
 /// Asserts that every lane has its four markers, and its `Progress` state if there is a leader.
-fn assert_complete(vm: &LogsVm) {
+pub(super) fn assert_complete(vm: &LogsVm) {
     use LabelStyle::{Applied, Committed, Value};
     for lane in &vm.lanes {
         let count = |style| {

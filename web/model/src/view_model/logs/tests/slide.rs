@@ -1,0 +1,144 @@
+//! Tests of presentation mode and of the labels of membership changes, over built-in scenarios.
+
+use super::labels::{assert_complete, assert_no_overlap};
+use crate::action::Time;
+use crate::store::Store;
+use crate::store::sizes::Size;
+use crate::view_model::logs::{LabelStyle, LogsVm, PrefixKind, logs};
+
+/// The logs pane of a 1280×720 presentation, above a headline and above a lesson card.
+const PANES: [Size; 2] = [Size::new(1280.0, 560.0), Size::new(1280.0, 469.0)];
+const SCENARIOS: [&str; 4] = ["membership", "two-leaders", "figure-8", "stale-tail"];
+
+fn presented(scenario: &str, depth: &str) -> Store {
+    Store::with_options(&[("scenario", scenario), ("depth", depth), ("present", "")])
+}
+
+/// Calls `check` with the slides of about 60 steps, spread over the whole run.
+fn for_steps(store: &mut Store, size: Size, mut check: impl FnMut(&Store, &LogsVm)) {
+    let length = store.run.timeline.len();
+    for position in (0..=length).step_by(length / 60 + 1) {
+        store.reduce(Time::Seek(position));
+        let vm = logs(store, size);
+        assert_no_overlap(&vm);
+        check(store, &vm);
+    }
+}
+
+#[test]
+fn a_slide_of_the_paper_view_has_text_of_24_pixels_and_one_numbered_bar() {
+    for (scenario, size) in SCENARIOS
+        .into_iter()
+        .flat_map(|it| PANES.map(|size| (it, size)))
+    {
+        for_steps(&mut presented(scenario, "paper"), size, |store, vm| {
+            let at = format!("{scenario} at {}", store.position());
+            assert!(
+                vm.geometry.font * vm.geometry.zoom >= 2400 && !vm.scrolls,
+                "{at}"
+            );
+            for node in store.lab().nodes() {
+                let lane = vm.lanes.iter().find(|lane| lane.id == node.id).unwrap();
+                let label = |style| lane.labels.iter().find(|it| it.style == style);
+                let committed = label(LabelStyle::Committed).expect(&at);
+                assert!(committed.text.contains(&node.log.committed.to_string()));
+                let applied = label(LabelStyle::Applied);
+                assert_eq!(
+                    applied.is_some(),
+                    node.log.machine != node.log.committed,
+                    "{at}"
+                );
+                assert!(
+                    lane.prefix_bars
+                        .iter()
+                        .all(|it| it.kind != PrefixKind::Applied)
+                );
+            }
+        });
+    }
+}
+
+#[test]
+fn a_slide_of_the_etcd_view_keeps_the_markers_and_progress() {
+    for (scenario, zoom) in [("membership", 150), ("stale-tail", 180)] {
+        let mut store = presented(scenario, "etcd");
+        store.reduce(Time::End);
+        let vm = logs(&store, PANES[0]);
+        assert!(vm.geometry.zoom >= zoom, "{:?}", vm.geometry);
+        let mut cells = vm.lanes[0].cells.iter();
+        assert!(cells.all(|cell| !cell.text.is_empty()), "{scenario}");
+        assert_complete(&vm);
+        let followers = vm.lanes.iter().filter(|lane| lane.head.labels.len() >= 4);
+        assert!(followers.count() >= vm.lanes.len() - 1);
+    }
+}
+
+#[test]
+fn a_long_log_is_collapsed_before_its_text_shrinks() {
+    let mut store = presented("election", "paper");
+    store.open_script_text(
+        "cluster nodes=5\nrun until leader\nrepeat 30 propose leader x=1\nrun 1s\n",
+    );
+    store.reduce(Time::End);
+    let vm = logs(&store, PANES[0]);
+    assert_eq!((vm.geometry.zoom, vm.ruler.folds.len()), (200, 1));
+    let last = vm.lanes[0].cells.last().unwrap();
+    assert_eq!((last.index, &*last.text), (31, "x=1"));
+}
+
+#[test]
+fn membership_entries_say_what_they_do() {
+    let expected = [
+        ("membership", &["n4,n5→L", "new", "old+new", "new"][..]),
+        ("lost-disk", &["-n3", "n4→L", "+n4"]),
+    ];
+    for (scenario, labels) in expected {
+        for (depth, present) in [("paper", "true"), ("paper", "false"), ("etcd", "false")] {
+            let options = [
+                ("scenario", scenario),
+                ("depth", depth),
+                ("present", present),
+            ];
+            let mut store = Store::with_options(&options);
+            store.reduce(Time::End);
+            let vm = logs(&store, PANES[0]);
+            let cells = vm.lanes[0].cells.iter();
+            let changes = cells.filter(|cell| cell.title.contains("membership change"));
+            assert_eq!(Vec::from_iter(changes.map(|cell| &*cell.text)), labels);
+            let table = vm.text.entries.rows.concat();
+            assert!(table.iter().any(|it| it.contains("make n4 a learner")));
+        }
+    }
+}
+
+#[test]
+fn a_joint_configuration_has_a_column_for_each_set_of_voters() {
+    let mut store = presented("election", "paper");
+    store.open_script_text(
+        "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nadd-node\n\
+         propose-conf-change 1 v4 r3 transition=explicit\nstabilize 1 2\n",
+    );
+    store.reduce(Time::End);
+    let vm = logs(&store, PANES[0]);
+    let heading = |x: i32| {
+        let mut headings = vm.ruler.headings.iter();
+        &*headings
+            .find(|it| it.extent.contains(vm.geometry.head_width + x))
+            .unwrap()
+            .text
+    };
+    let dots = vm.lanes.iter().map(|lane| {
+        let columns = lane.voter_columns.iter();
+        Vec::from_iter(columns.map(|it| (heading(it.extent.centre()), it.has_acknowledged)))
+    });
+    let both = vec![("old", true), ("new", true)];
+    assert_eq!(
+        Vec::from_iter(dots),
+        [
+            both.clone(),
+            both,
+            vec![("old", false)],
+            vec![("new", false)]
+        ]
+    );
+}
