@@ -46,8 +46,7 @@ impl Layout<'_> {
                 html! { <LessonCard card={self.shared_props(card)} /> }
             }
             None if !store.run.has_left_question() => {
-                let others = || self.narration.other_headlines.clone();
-                let explanation = script::caption(store.scene()).or_else(others);
+                let explanation = script::caption(store.scene());
                 narration::caption(&self.narration, explanation, None, self.dispatch)
             }
             _ => {
