@@ -311,9 +311,13 @@ impl StepDescription {
     fn own_notable_headline(&self) -> Option<NotableHeadline> {
         let headline = self.key_of(self.headline);
         let is_routine = ROUTINE_HEADLINES.contains(&headline);
+        // Every node applies a membership change, but only a change at a different index is news.
+        let is_compared =
+            |(name, _): &&(&str, Arg)| headline != keys::TOLD_CHANGE_APPLIED || *name == "index";
+        let args = || self.args.iter().filter(is_compared).cloned().collect();
         (self.is_event && !MINOR_HEADLINES.contains(&headline)).then(|| NotableHeadline {
             headline,
-            args: (!is_routine).then(|| self.args.clone()),
+            args: (!is_routine).then(args),
         })
     }
 }

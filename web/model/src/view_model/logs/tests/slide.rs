@@ -2,7 +2,9 @@
 
 use super::labels::{assert_complete, assert_no_overlap};
 use crate::action::Time;
+use crate::i18n::Locale;
 use crate::store::Store;
+use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
 use crate::view_model::logs::{LabelStyle, LogsVm, PrefixKind, logs};
 
@@ -141,4 +143,21 @@ fn a_joint_configuration_has_a_column_for_each_set_of_voters() {
             vec![("new", false)]
         ]
     );
+}
+
+#[test]
+fn followers_that_apply_the_same_change_in_a_row_share_one_stop() {
+    let mut run = presented("membership", "paper").run.timeline;
+    let mut stops = Vec::new();
+    for position in 1..=run.len() {
+        run.seek(position);
+        let report = ::story::describe_step(run.lab(), run.events(), Depth::Paper);
+        let text = report.headline_text(Locale::EN);
+        if text.contains("applies") && text.contains("make n4 a voter") {
+            stops.push(report.notable_headline().unwrap());
+        }
+    }
+    assert_eq!(stops.len(), 5);
+    stops.dedup();
+    assert_eq!(stops.len(), 1);
 }
