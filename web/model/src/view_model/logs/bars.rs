@@ -29,7 +29,7 @@ impl UnderLog<'_> {
     }
 
     /// Places the label of the commit bar, and that of the applied prefix on the same line: after
-    /// everything else if there is room, and otherwise on the bar.
+    /// everything else if there is room, and otherwise on the bar, whose end stays visible.
     pub(super) fn place_on_one_line(
         &self,
         layout: &Layout,
@@ -58,7 +58,7 @@ impl UnderLog<'_> {
                 .pop();
             after.or_else(|| {
                 let label = Line { right, ..line }
-                    .pack(&[draft.at(Align::End, right)])
+                    .pack(&[draft.at(Align::End, right - MIN_VISIBLE_BAR)])
                     .pop()?;
                 Some(LabelVm {
                     has_backdrop: true,
