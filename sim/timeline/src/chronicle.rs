@@ -124,6 +124,8 @@ pub struct Chronicle {
     requests: RequestSpans,
     /// All backoffs, oldest first.
     backoffs: Vec<Backoff>,
+    /// Each position at which a log grew longer than any before it, with its last index.
+    longest_logs: Vector<(usize, Index)>,
     changes: Changes,
 }
 
@@ -134,6 +136,7 @@ impl Chronicle {
         for node in lab.nodes() {
             let span = chronicle.span_starting_at(0, node.id);
             (span.role, span.term, span.up) = (node.role, node.term, node.up);
+            chronicle.record_log_length(0, node.log.last);
         }
         for message in lab.messages() {
             chronicle.record_send(0, &message);
@@ -165,6 +168,12 @@ impl Chronicle {
     pub fn backoffs_until(&self, position: usize) -> &[Backoff] {
         let count = (self.backoffs).partition_point(|backoff| backoff.position <= position);
         &self.backoffs[..count]
+    }
+
+    /// Returns the highest index that any log reaches in the run.
+    #[doc(hidden)]
+    pub fn longest_log(&self) -> Index {
+        self.longest_logs.back().map_or(0, |(_, last)| *last)
     }
 
     /// Returns the positions at which a variable of a simulated cluster's node can have changed.
@@ -216,6 +225,9 @@ impl Chronicle {
                 Event::Network(NetworkEvent::Lost { message, reason }) => {
                     self.record_end(position, message, MessageOutcome::Lost(*reason));
                 }
+                Event::Log(LogEvent::Appended { last, .. }) => {
+                    self.record_log_length(position, *last);
+                }
                 &Event::Log(LogEvent::RejectHandled {
                     leader,
                     follower,
@@ -244,6 +256,8 @@ impl Chronicle {
     pub(super) fn truncate(&mut self, position: usize) {
         self.requests.truncate(position);
         self.changes.truncate(position);
+        let kept = partition_point(&self.longest_logs, |(at, _)| *at <= position);
+        truncate(&mut self.longest_logs, kept);
         self.backoffs.truncate(self.backoffs_until(position).len());
         for (_, spans) in &mut self.spans {
             spans.retain(|span| span.from <= position);
@@ -275,6 +289,13 @@ impl Chronicle {
         let last = spans.last().copied().unwrap_or(first);
         spans.pop_if(|last| last.from == from);
         spans.push_mut(Span { from, ..last })
+    }
+
+    /// Records that a log ends at index `last` at `position`.
+    fn record_log_length(&mut self, position: usize, last: Index) {
+        if last > self.longest_log() {
+            self.longest_logs.push_back((position, last));
+        }
     }
 
     /// Records that `message` was sent in the step that led to `position`.

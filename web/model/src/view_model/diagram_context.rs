@@ -90,7 +90,7 @@ impl RunSize {
         let logs = run.lab().nodes().into_iter().map(|node| node.log.last);
         RunSize {
             nodes: run.chronicle().nodes().count(),
-            entries: logs.max().unwrap_or(0),
+            entries: logs.fold(run.chronicle().longest_log(), Index::max),
         }
     }
 }

@@ -25,8 +25,6 @@ pub struct NarrationVm {
     pub explanation: RichText,
     /// The reports about what followed in the same step.
     pub after: Vec<RichText>,
-    /// The headlines of those other reports, for places that have no room for reasons.
-    pub other_headlines: Option<String>,
     /// The headlines of all reports in order, for screen readers.
     pub announcement: String,
     /// Whether the headline says that the cluster has nothing left to do.
@@ -119,7 +117,6 @@ pub fn narration(
     let headlines = description
         .reports_in_order()
         .map(|it| it.headline_text(locale));
-    let others = description.also().iter().map(|it| it.headline_text(locale));
     let headline = render(description.headline);
     let next_input = scene.run.next_recorded_input();
     NarrationVm {
@@ -127,7 +124,6 @@ pub fn narration(
         subject: subject(&headline),
         headline,
         after: render_all(after),
-        other_headlines: others.reduce(|all, next| format!("{all} {next}")),
         announcement: Vec::from_iter(headlines).join(" "),
         is_quiet: description.is_quiet(),
         caption,

@@ -61,6 +61,20 @@ fn a_slide_of_the_paper_view_has_text_of_24_pixels_and_one_numbered_bar() {
 }
 
 #[test]
+fn the_scale_of_a_slide_is_the_same_in_every_step() {
+    for (scenario, depth) in SCENARIOS
+        .into_iter()
+        .flat_map(|it| [(it, "paper"), (it, "etcd")])
+    {
+        let mut first = None;
+        for_steps(&mut presented(scenario, depth), PANES[0], |_, vm| {
+            let scale = (vm.geometry, vm.lanes[0].column_width);
+            assert_eq!(*first.get_or_insert(scale), scale, "{scenario}");
+        });
+    }
+}
+
+#[test]
 fn a_slide_of_the_etcd_view_keeps_the_markers_and_progress() {
     for (scenario, zoom) in [("membership", 150), ("stale-tail", 180)] {
         let mut store = presented(scenario, "etcd");
