@@ -107,7 +107,7 @@ const start = async () => {
   await init({ module_or_path: new Response(counted, { headers: { 'Content-Type': 'application/wasm' } }) });
   clearTimeout(timer);
   if (PACKAGE_PARTS?.includes('puzzle') ?? true) setSolver(checkLogs);
-  if (!PACKAGE_PARTS) setPackager(downloadPackage, measurePackage);
+  if (!PACKAGE_PARTS) setPackager(downloadPackage, measurePackage, archiveFiles);
   return { mount, needs, learn };
 };
 
@@ -132,6 +132,9 @@ export const downloadPackage = async (activity) => (await import(`${BASE}scorm-p
 
 /** Resolves to the size of that package in bytes. */
 export const measurePackage = async (activity) => (await import(`${BASE}scorm-package.js`)).measure(JSON.parse(activity));
+
+/** Resolves to a zip archive of pairs of a path and a content. The first call loads the code that writes it. */
+const archiveFiles = async (files) => (await import(`${BASE}zip.js`)).archive(files);
 
 /** When the service worker caches all files, in milliseconds after the start. Earlier, it would compete with the first steps. */
 const OFFLINE_AFTER = 10_000;

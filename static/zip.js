@@ -71,3 +71,16 @@ export const zip = (files) => {
   ];
   return new Blob([...entries, Uint8Array.from([...directory, ...end])], { type: 'application/zip' });
 };
+
+/**
+ * Compresses these files and returns their archive.
+ * @param {[path: string, content: Blob | string][]} files
+ */
+export const archive = async (files) => {
+  /** @type {[string, CompressedFile][]} */
+  const compressed = [];
+  for (const [path, content] of files) {
+    compressed.push([path, await compress(new Uint8Array(await new Response(content).arrayBuffer()))]);
+  }
+  return zip(compressed);
+};

@@ -7,6 +7,7 @@ mod layout;
 mod pending_fetch;
 mod perform;
 mod redraw_throttle;
+mod slide_export;
 mod staged_redraw;
 
 use crate::clock::Clock;
@@ -36,6 +37,7 @@ use model::view_model::logs::{LogsVm, logs};
 use model::{assets, keyboard};
 use pending_fetch::PendingFetch;
 use redraw_throttle::RedrawThrottle;
+use slide_export::{Job, SlideExport};
 use staged_redraw::StagedRedraw;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -105,6 +107,10 @@ pub(crate) struct App {
     speaker: Option<SpeakerWindow>,
     host_events: HostEvents,
     pending_fetch: PendingFetch,
+    /// The running export of pictures for slides.
+    slide_job: Option<Job>,
+    /// The number of exports so far. As a key, it gives each export a new component.
+    slide_job_count: u32,
     is_hidden: bool,
 }
 
@@ -149,6 +155,8 @@ impl Component for App {
             speaker: SpeakerWindow::reconnect(ctx.link().callback(Msg::SpeakerRequest)),
             host_events: HostEvents::new(on_event, &store),
             pending_fetch: PendingFetch::default(),
+            slide_job: None,
+            slide_job_count: 0,
             is_hidden: false,
             store,
         };
@@ -200,7 +208,14 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let prepared = self.staged_redraw.take_page();
-        prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), Redraw::AtOnce))
+        let page =
+            prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), Redraw::AtOnce));
+        html! {
+            <>
+                { page }
+                if let Some(job) = self.slide_job.clone() { <SlideExport key={self.slide_job_count} ..job /> }
+            </>
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {

@@ -39,6 +39,7 @@ pub(crate) mod segmented_control;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shortcuts;
+pub(crate) mod slides;
 pub(crate) mod source;
 pub(crate) mod splitter;
 pub(crate) mod start;

@@ -57,8 +57,8 @@ impl Page {
             _ => Default::default(),
         };
         format!(
-            "<header class=\"header\"><a class=\"logo\" href=\"index.html\" aria-label=\"{}\">{LOGO}<span aria-hidden=\"true\">Raftglass</span></a>{title}\
-             <nav>{tools}<a class=\"top learn\" href=\"index.html\">{}</a>\
+            "<header class=\"header\"><a class=\"logo\" href=\"./\" aria-label=\"{}\">{LOGO}<span aria-hidden=\"true\">Raftglass</span></a>{title}\
+             <nav>{tools}<a class=\"top learn\" href=\"./\">{}</a>\
              <button type=\"button\" class=\"top\" data-act=\"language\">{}</button></nav></header>",
             self.text(templates::HOME),
             self.text(templates::LEARN),

@@ -137,7 +137,7 @@ impl Page {
         }
         let replay = self.analysis.scenario(finding).map_or(String::new(), |script| {
             format!(
-                "<a class=\"button\" data-name=\"replay\" href=\"index.html?autoplay=true{}\" target=\"_blank\" rel=\"noopener\">{}</a>",
+                "<a class=\"button\" data-name=\"replay\" href=\"./?autoplay=true{}\" target=\"_blank\" rel=\"noopener\">{}</a>",
                 script_link(&script),
                 self.text(templates::REPLAY)
             )
@@ -145,7 +145,7 @@ impl Page {
         let lesson = lesson_for(finding.kind).filter(|_| !finding.is_recovery());
         let lesson = lesson.map_or(String::new(), |lesson| {
             format!(
-                "<p class=\"note\">{} <a data-name=\"lesson\" href=\"index.html?lesson={}\" target=\"_blank\" rel=\"noopener\">{}</a></p>",
+                "<p class=\"note\">{} <a data-name=\"lesson\" href=\"./?lesson={}\" target=\"_blank\" rel=\"noopener\">{}</a></p>",
                 self.text(lesson.summary),
                 lesson.directory,
                 self.format(templates::LESSON, Args::new().text("minutes", lesson.minutes))

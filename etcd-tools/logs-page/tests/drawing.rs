@@ -86,8 +86,8 @@ fn shows_the_worst_finding_with_its_lines() {
         "unresponsive for 4.1 s",
         "a &lt;line&gt; of etcd's",
         "all members stopped",
-        "href=\"index.html?lesson=14-",
-        "href=\"index.html?autoplay=true#r1.",
+        "href=\"./?lesson=14-",
+        "href=\"./?autoplay=true#r1.",
     ] {
         assert!(markup.contains(part), "{part}: {markup}");
     }

@@ -187,7 +187,7 @@ impl Component for Page {
     }
 
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
-        // The package's size is not a user action, so it leaves "Copied" on screen.
+        // The size arrives by itself, and must not take away the confirmation of a copy.
         if !matches!(message, Message::SetPackageSize(_)) {
             self.copied = None;
         }

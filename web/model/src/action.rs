@@ -15,6 +15,7 @@ use crate::store::prefs::{Depth, StopAt, Tab, Theme};
 use crate::store::route::Stop;
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
+use crate::store::slides::SlidesAction;
 use crate::store::storage::SaveProblem;
 use crate::store::why::Watch;
 use cluster::input::Input;
@@ -417,6 +418,8 @@ pub enum View {
     FocusProposal,
     /// Opens the speaker window, or brings it to the front.
     OpenSpeakerWindow,
+    /// Edits, starts or ends the export of pictures for slides.
+    Slides(SlidesAction),
     /// A measured pane has a new size.
     Resized(MeasuredPane, Size),
     /// Shows the informational notice with this locale key, to report the result of an effect.

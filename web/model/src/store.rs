@@ -52,6 +52,7 @@ pub mod selection;
 pub mod settings;
 pub mod setup;
 pub mod sizes;
+pub mod slides;
 pub mod source;
 pub mod storage;
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! Performs the store's effects and turns their results into actions.
 
+use super::slide_export::Job;
 use super::{App, Msg, is_new_run};
 use crate::effects::dropped::{self, Dropped};
 use crate::effects::lessons::{self, Loaded};
@@ -11,7 +12,10 @@ use model::action::{Action, Client, Run, Study, View};
 use model::assets;
 use model::i18n::keys;
 use model::store::effect::Effect;
+use model::view_model::share::slides::Slides;
 use model::view_model::speaker::{self, SpeakerVm};
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::Context;
@@ -22,6 +26,20 @@ impl App {
             self.perform(ctx, effect);
         }
         self.check_initial_logs();
+        self.update_slide_job();
+    }
+
+    /// Starts or drops the export of pictures, so that it runs exactly while the store says so.
+    fn update_slide_job(&mut self) {
+        if !self.store.view.slides.is_running() {
+            self.slide_job = None;
+        } else if self.slide_job.is_none() {
+            self.slide_job_count += 1;
+            self.slide_job = Slides::new(&self.store).map(|slides| Job {
+                slides: Rc::new(RefCell::new(slides)),
+                dispatch: self.dispatch.clone(),
+            });
+        }
     }
 
     /// Asks the solver about the logs of the run's `disk` lines, unless it has been asked already.

@@ -1,5 +1,6 @@
 //! The panel for sharing the current position.
 use super::button::{Button, on_click};
+use super::slides;
 use crate::effects::packager;
 use model::action::Export;
 use model::i18n::{Locale, keys};
@@ -38,6 +39,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { export_button("share-text", keys::PRESENT_TEXT, Export::Text) }
                 { export_button("share-script", keys::SHARE_SCRIPT, Export::Run) }
             </div>
+            { for vm.slides.iter().map(|form| slides::form(form, props.locale, &props.dispatch)) }
         </>
     };
     props.panel("share", "share-dialog", keys::SHARE_TITLE, body)
@@ -90,6 +92,9 @@ fn row(row: &SnippetVm, props: &Props) -> Html {
             <button type="button" class="button" data-name={format!("copy-{}", row.name)} aria-label={copy_label} onclick={copy}>
                 { props.text(keys::SHARE_COPY) }
             </button>
+            if let Some(note) = &row.note {
+                <p class="note" data-name={format!("share-{}-note", row.name)}>{ note.clone() }</p>
+            }
         </div>
     }
 }

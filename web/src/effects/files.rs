@@ -1,5 +1,6 @@
 //! Downloads files and copies text to the clipboard.
 use crate::components::focus::focus_without_scrolling;
+use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -7,6 +8,9 @@ use web_sys::{
     Blob, BlobPropertyBag, Clipboard, Element, HtmlAnchorElement, HtmlDocument,
     HtmlTextAreaElement, Url,
 };
+
+/// How long the browser has to start the download of a large file.
+const DOWNLOAD_MS: u32 = 60_000;
 
 /// Downloads `text` as a file with this name and MIME type.
 pub(crate) fn download_text(root: &Element, name: &str, mime_type: &str, text: &str) {
@@ -20,6 +24,14 @@ pub(crate) fn download_text(root: &Element, name: &str, mime_type: &str, text: &
         download(root, name, &url);
         let _ = Url::revoke_object_url(&url);
     }
+}
+
+/// Downloads a blob as a file with this name. Returns `None` if a DOM call fails.
+pub(crate) fn download_blob(name: &str, blob: &Blob) -> Option<()> {
+    let url = Url::create_object_url_with_blob(blob).ok()?;
+    let started = download(&super::document()?.document_element()?, name, &url);
+    Timeout::new(DOWNLOAD_MS, move || drop(Url::revoke_object_url(&url))).forget();
+    started
 }
 
 /// Downloads the contents of a URL as a file with this name. Returns `None` if a DOM call fails.

@@ -1,12 +1,21 @@
 //! Exports the visible diagrams as one SVG image, or as a PNG drawn from it.
 //!
 //! Styles are inlined, so the image needs neither the app's style sheets nor its fonts and looks
-//! the same in any viewer.
+//! the same in any viewer. Office programs support only a part of SVG, so the image avoids the
+//! rest.
+mod slide;
+
+pub(crate) use slide::slide;
+
 use cluster::observe::escape_control_chars;
 use etcd_text::html::escape;
+use js_sys::Promise;
 use model::tenths::Tenths;
-use wasm_bindgen::{JsCast, closure::Closure};
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{
+    Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window,
+};
 
 /// The CSS properties that the diagrams use.
 const PROPERTIES: [&str; 18] = [
@@ -42,16 +51,7 @@ const PNG_SCALE: f64 = 2.0;
 /// `None` if there are no diagrams.
 pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
     let window = root.owner_document()?.default_view()?;
-    let found = root.query_selector_all(".logs svg, .ring svg").ok()?;
-    let diagrams: Vec<Element> = (0..found.length())
-        .filter_map(|at| found.get(at)?.dyn_into().ok())
-        // Keep the SVG that defines the hatch patterns for unpersisted entries, although it has no
-        // size.
-        .filter(|svg: &Element| {
-            svg.get_bounding_client_rect().width() > 0.0
-                || svg.query_selector("pattern").is_ok_and(|it| it.is_some())
-        })
-        .collect();
+    let diagrams = find_diagrams(root);
     let boxes: Vec<_> = diagrams
         .iter()
         .map(Element::get_bounding_client_rect)
@@ -67,16 +67,10 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
     let caption_height = MARGIN + LINE_HEIGHT * lines.len() as f64;
     let width = max_of(|rect| rect.right()) - left + 2.0 * MARGIN;
     let height = max_of(|rect| rect.bottom()) - top + caption_height + MARGIN;
-    let (right, bottom) = (width.round() as i32, height.round() as i32);
-    let mut text = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{right}\" height=\"{bottom}\" viewBox=\"0 0 {right} {bottom}\">\n"
-    );
+    let mut text = String::new();
     let style = |element: &Element, property: &str| computed_style(&window, element, property);
     let background = style(root, "background-color");
     let ink = style(root, "color");
-    text.push_str(&format!(
-        "<rect width=\"100%\" height=\"100%\" fill=\"{background}\"/>\n"
-    ));
     for (at, line) in lines.iter().enumerate() {
         let weight = if at == 0 { 700 } else { 400 };
         text.push_str(&format!(
@@ -86,27 +80,95 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
             escape(line),
         ));
     }
-    for (diagram, rect) in diagrams.iter().zip(&boxes) {
-        let copy: Element = diagram.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
-        inline_styles(&window, diagram, &copy);
-        let set = |name: &str, value: f64| copy.set_attribute(name, &Tenths(value).to_string());
-        set("x", rect.left() - left + MARGIN).ok()?;
-        set("y", rect.top() - top + caption_height).ok()?;
-        set("width", rect.width()).ok()?;
-        set("height", rect.height()).ok()?;
-        // A line of labels can extend from a lane's head to its log.
-        copy.set_attribute("overflow", "visible").ok()?;
-        copy.set_attribute("xmlns", "http://www.w3.org/2000/svg")
-            .ok()?;
-        text.push_str(&copy.outer_html());
-        text.push('\n');
+    for diagram in &diagrams {
+        let frame = Frame::of(diagram);
+        let frame = frame.at(frame.left - left + MARGIN, frame.top - top + caption_height);
+        text.push_str(&copy_diagram(&window, diagram, frame)?);
     }
-    text.push_str("</svg>\n");
-    Some(SvgImage {
-        text: html_to_xml(&text),
-        width,
-        height,
-    })
+    Some(SvgImage::new(width, height, &background, &text))
+}
+
+fn find_all(root: &Element, selector: &str) -> Vec<Element> {
+    let Ok(found) = root.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    let elements = (0..found.length()).filter_map(|at| found.get(at)?.dyn_into().ok());
+    elements.collect()
+}
+
+/// Returns the visible parts of the logs and of the network diagram, and the SVG that defines the
+/// hatch patterns for unpersisted entries, although it has no size.
+fn find_diagrams(root: &Element) -> Vec<Element> {
+    let mut diagrams = find_all(root, ".logs svg, .ring svg");
+    diagrams.retain(|svg| {
+        Frame::of(svg).width > 0.0 || svg.query_selector("pattern").is_ok_and(|it| it.is_some())
+    });
+    diagrams
+}
+
+/// A rectangle in CSS pixels.
+#[derive(Clone, Copy)]
+struct Frame {
+    left: f64,
+    top: f64,
+    width: f64,
+    height: f64,
+}
+
+impl Frame {
+    /// Returns the place of an element in the window.
+    fn of(element: &Element) -> Self {
+        let rect = element.get_bounding_client_rect();
+        Frame {
+            left: rect.left(),
+            top: rect.top(),
+            width: rect.width(),
+            height: rect.height(),
+        }
+    }
+
+    /// Returns the `viewBox` of an SVG element, if it has one.
+    fn view_box(svg: &Element) -> Option<Self> {
+        let text = svg.get_attribute("viewBox")?;
+        let mut numbers = text.split(' ').map(js_sys::parse_float);
+        Some(Frame {
+            left: numbers.next()?,
+            top: numbers.next()?,
+            width: numbers.next()?,
+            height: numbers.next()?,
+        })
+    }
+
+    fn at(self, left: f64, top: f64) -> Self {
+        Frame { left, top, ..self }
+    }
+}
+
+/// Returns the markup that draws `diagram` in `frame`. It is a group, because some viewers clip a
+/// nested `<svg>`, and labels and connectors extend beyond their diagram.
+fn copy_diagram(window: &Window, diagram: &Element, frame: Frame) -> Option<String> {
+    let copy: Element = diagram.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
+    inline_styles(window, diagram, &copy);
+    let (mut left, mut top, mut scale) = (frame.left, frame.top, 1.0);
+    if let Some(view) = Frame::view_box(diagram).filter(|it| it.width > 0.0 && it.height > 0.0) {
+        scale = (frame.width / view.width).min(frame.height / view.height);
+        left += (frame.width - view.width * scale) / 2.0 - view.left * scale;
+        top += (frame.height - view.height * scale) / 2.0 - view.top * scale;
+    }
+    Some(format!(
+        "<g transform=\"translate({} {}) scale({})\" opacity=\"{}\">{}</g>\n",
+        Tenths(left),
+        Tenths(top),
+        decimal(scale),
+        computed_style(window, diagram, "opacity"),
+        copy.inner_html(),
+    ))
+}
+
+/// Formats a scale factor. Rust's own formatting of floats would enlarge the module.
+fn decimal(value: f64) -> String {
+    let text = js_sys::Number::from(value).to_fixed(3);
+    text.map(String::from).unwrap_or_default()
 }
 
 /// SVG source text and its size in CSS pixels.
@@ -117,32 +179,63 @@ pub(crate) struct SvgImage {
 }
 
 impl SvgImage {
-    /// Starts rendering the image as a PNG, and later passes its `data:` URL to `done`. Returns
-    /// `None` if no canvas can be created. Does not call `done` if rendering fails.
-    pub(crate) fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
-        let canvas = super::document()?.create_element("canvas").ok()?;
-        let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
-        canvas.set_width((self.width * PNG_SCALE) as u32);
-        canvas.set_height((self.height * PNG_SCALE) as u32);
-        let context: CanvasRenderingContext2d =
-            canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
-        let image = HtmlImageElement::new().ok()?;
-        let (drawn, width, height) = (
-            image.clone(),
-            self.width * PNG_SCALE,
-            self.height * PNG_SCALE,
+    /// Creates an image of `content`, which is markup from the browser's HTML serializer.
+    fn new(width: f64, height: f64, background: &str, content: &str) -> Self {
+        let (right, bottom) = (width.round() as i32, height.round() as i32);
+        let size = format!("width=\"{right}\" height=\"{bottom}\"");
+        let text = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" {size} viewBox=\"0 0 {right} {bottom}\">\n\
+             <rect {size} fill=\"{background}\"/>\n{content}</svg>\n"
         );
-        let onload = Closure::once_into_js(move || {
-            let result = context
-                .draw_image_with_html_image_element_and_dw_and_dh(&drawn, 0.0, 0.0, width, height);
-            if let Some(url) = result.ok().and_then(|()| canvas.to_data_url().ok()) {
+        SvgImage {
+            text: html_to_xml(&text),
+            width,
+            height,
+        }
+    }
+
+    /// Starts rendering the image as a PNG, and later passes its `data:` URL to `done`. Does not
+    /// call `done` if rendering fails.
+    pub(crate) fn draw_png(self, done: impl FnOnce(String) + 'static) {
+        wasm_bindgen_futures::spawn_local(async move {
+            let canvas = self.draw(PNG_SCALE).await;
+            if let Some(url) = canvas.and_then(|canvas| canvas.to_data_url().ok()) {
                 done(url);
             }
         });
-        image.set_onload(Some(onload.unchecked_ref()));
+    }
+
+    /// Renders the image as a PNG with `scale` pixels per CSS pixel.
+    pub(crate) async fn to_png(&self, scale: f64) -> Option<Blob> {
+        let canvas = self.draw(scale).await?;
+        let encoded = Promise::new(&mut |resolve, reject| {
+            if let Err(error) = canvas.to_blob(&resolve) {
+                let _ = reject.call1(&canvas, &error);
+            }
+        });
+        JsFuture::from(encoded).await.ok()?.dyn_into().ok()
+    }
+
+    async fn draw(&self, scale: f64) -> Option<HtmlCanvasElement> {
+        let image = HtmlImageElement::new().ok()?;
+        let loaded = Promise::new(&mut |resolve, reject| {
+            image.set_onload(Some(&resolve));
+            image.set_onerror(Some(&reject));
+        });
         let code = String::from(js_sys::encode_uri_component(&self.text));
         image.set_src(&format!("data:image/svg+xml;charset=utf-8,{code}"));
-        Some(())
+        JsFuture::from(loaded).await.ok()?;
+        let canvas = super::document()?.create_element("canvas").ok()?;
+        let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
+        let (width, height) = (self.width * scale, self.height * scale);
+        canvas.set_width(width as u32);
+        canvas.set_height(height as u32);
+        let context: CanvasRenderingContext2d =
+            canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
+        context
+            .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
+            .ok()?;
+        Some(canvas)
     }
 }
 
@@ -152,19 +245,46 @@ fn inline_styles(window: &Window, shown: &Element, copy: &Element) {
     for property in PROPERTIES {
         let value = computed_style(window, shown, property);
         if !value.is_empty() && value != "normal" {
-            let _ = copy.set_attribute(property, &value);
+            let _ = copy.set_attribute(property, &portable_value(property, value));
         }
     }
     if computed_style(window, shown, "display") == "none" {
         let _ = copy.set_attribute("display", "none");
     }
     let _ = copy.remove_attribute("class");
-    let (shown, copies) = (shown.children(), copy.children());
-    for at in 0..shown.length() {
-        if let (Some(shown), Some(copy)) = (shown.item(at), copies.item(at)) {
+    // Go backward, because a halo is inserted before its text.
+    let (children, copies) = (shown.children(), copy.children());
+    for at in (0..children.length()).rev() {
+        if let (Some(shown), Some(copy)) = (children.item(at), copies.item(at)) {
             inline_styles(window, &shown, &copy);
         }
     }
+    separate_halo(copy);
+}
+
+/// Rewrites a computed value in the form of SVG 1.1, which has nine weights and no quotes in URLs.
+fn portable_value(property: &str, value: String) -> String {
+    match value.parse::<u32>() {
+        Ok(weight) if property == "font-weight" => ((weight + 49) / 100 * 100).to_string(),
+        _ if value.starts_with("url(") => value.replace('\'', ""),
+        _ => value,
+    }
+}
+
+/// Moves the halo of a text to a copy underneath it. A viewer that ignores `paint-order` would
+/// paint the halo over the letters.
+fn separate_halo(text: &Element) -> Option<()> {
+    let has_halo = text.tag_name() == "text"
+        && text.get_attribute("paint-order")?.starts_with("stroke")
+        && text.get_attribute("stroke")? != "none";
+    if has_halo {
+        let halo = text.clone_node_with_deep(true).ok()?;
+        text.before_with_node_1(&halo).ok()?;
+        for part in find_all(text, "tspan").iter().chain([text]) {
+            part.set_attribute("stroke", "none").ok()?;
+        }
+    }
+    Some(())
 }
 
 /// Returns the computed value of a CSS property, quoted for use in an XML attribute.

@@ -5,20 +5,28 @@ use e2e::{Page, Result, Size};
 
 const EMBED: Size = Size::new(800, 580);
 
+/// The shadow root that contains the embed.
+const ROOT: &str = "document.querySelector('raft-glass').shadowRoot";
+
 /// More presses of Tab than any screen has controls.
 const MAX_TABS: usize = 150;
 
-/// Presses Tab until the control `name` has the focus, checks that nothing hides it, and presses
-/// Enter. `document` is an expression for the document of the app.
-pub(crate) async fn activate(page: &Page, document: &str, name: &str) -> Result {
+/// Moves to the control `name` and presses Enter.
+async fn activate(page: &Page, document: &str, name: &str) -> Result {
+    tab_to(page, document, name).await?;
+    page.keys("Enter").await
+}
+
+/// Presses Tab until the control `name` has the focus, and checks that nothing hides it.
+/// `document` is an expression for the document or shadow root of the app.
+async fn tab_to(page: &Page, document: &str, name: &str) -> Result {
     let css = format!("[data-name={name}]");
     page.until(&format!("!!{document}.querySelector('{css}')"))
         .await?;
-    let has_focus = format!("return {document}.activeElement.matches('{css}')");
+    let has_focus = format!("return !!{document}.activeElement?.matches('{css}')");
     for _ in 0..MAX_TABS {
         if page.read(&has_focus).await? {
-            expect_in_view(page, document, name).await?;
-            return page.keys("Enter").await;
+            return expect_in_view(page, document, name).await;
         }
         page.keys("Tab").await?;
     }
@@ -70,7 +78,7 @@ async fn open_goal(lesson: &str) -> Result<App> {
 async fn a_disk_is_stalled_from_the_card_of_lesson_4() -> Result {
     let app = open_goal("04-the-life-of-an-entry").await?;
     app.keys("Tab 3").await?;
-    solve(&app.page, "document", "goal-more stall-disk propose").await?;
+    solve(&app.page, ROOT, "goal-more stall-disk propose").await?;
     app.expect_accessible().await?;
     app.finish().await
 }
@@ -78,10 +86,10 @@ async fn a_disk_is_stalled_from_the_card_of_lesson_4() -> Result {
 #[tokio::test]
 async fn the_partition_editor_of_lesson_14_is_in_view_with_the_task_and_next() -> Result {
     let app = open_goal("14-a-leader-that-is-cut-off").await?;
-    activate(&app.page, "document", "partition").await?;
+    activate(&app.page, ROOT, "partition").await?;
     app.until(|view| view.has("divide")).await?;
     assert_eq!(
-        app.page.texts(".partition-preview text").await?,
+        app.page.read::<Vec<String>>(&format!("return [...{ROOT}.querySelectorAll('.partition-preview text')].map((it) => it.textContent)")).await?,
         ["A", "A", "A", "B", "B"]
     );
     for name in [
@@ -92,24 +100,24 @@ async fn the_partition_editor_of_lesson_14_is_in_view_with_the_task_and_next() -
         "divide",
         "card-next",
     ] {
-        expect_in_view(&app.page, "document", name).await?;
+        expect_in_view(&app.page, ROOT, name).await?;
     }
     app.expect_accessible().await?;
     app.keys("Escape").await?;
-    solve(&app.page, "document", ONE_WAY_PARTITION).await?;
+    solve(&app.page, ROOT, ONE_WAY_PARTITION).await?;
     app.finish().await
 }
 
 #[tokio::test]
 async fn a_read_is_sent_from_the_card_of_lesson_19() -> Result {
     let app = open_goal("19-reading-the-newest-value").await?;
-    activate(&app.page, "document", "goal-requests").await?;
+    activate(&app.page, ROOT, "goal-requests").await?;
     app.until(|view| view.has("operation")).await?;
     // A closed list selects the option that starts with the typed letter.
     for (list, letter) in [("operation", "g"), ("read-mode", "r")] {
-        app.focus(list).await?;
+        tab_to(&app.page, ROOT, list).await?;
         app.keys(letter).await?;
     }
-    solve(&app.page, "document", "ask").await?;
+    solve(&app.page, ROOT, "ask").await?;
     app.finish().await
 }

@@ -33,6 +33,7 @@ mod scorm;
 mod screen_reader;
 mod share;
 mod side_panel;
+mod slides;
 mod smoke;
 mod splice;
 mod start_page;

@@ -8,6 +8,7 @@ use super::prefs::{Depth, Prefs, Theme};
 use super::presentation::Presentation;
 use super::setup::ScriptDraft;
 use super::sizes::{PanelWidth, Sizes};
+use super::slides::SlidesState;
 use super::{Store, replace, toggle};
 use crate::action::{Code, Panel, Table, View};
 use crate::i18n::keys;
@@ -54,7 +55,8 @@ pub struct ViewState {
     pub script: ScriptDraft,
     /// The text in the library's search field.
     pub library_query: String,
-    /// Whether this build can write a SCORM package. The single file cannot.
+    pub slides: SlidesState,
+    /// Whether this build can write archives, such as a SCORM package. The single file cannot.
     pub has_packager: bool,
     pub notices: Notices,
     pub sizes: Sizes,
@@ -87,6 +89,7 @@ impl ViewState {
             requested_inspection: options.inspection.clone(),
             script: ScriptDraft::default(),
             library_query: String::new(),
+            slides: SlidesState::default(),
             has_packager: false,
             notices,
             sizes: Sizes::default(),
@@ -272,6 +275,7 @@ impl Store {
                 self.queue_effect(Effect::OpenSpeakerWindow);
                 replace(&mut self.view.panel, None)
             }
+            View::Slides(action) => self.reduce_slides(action),
             View::Resized(pane, size) => state.sizes.set(pane, size),
             View::Notify(key) => {
                 if [keys::NOTICE_PACKAGED, keys::NOTICE_NOT_PACKAGED].contains(&key) {

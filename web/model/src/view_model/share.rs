@@ -1,7 +1,8 @@
 //! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
-//! element and a QR code, and the current activity as a SCORM package.
+//! element and a QR code, the current activity as a SCORM package, and the run as pictures.
 mod package;
 mod reach;
+pub mod slides;
 
 pub use package::{PackageSizeVm, package, package_size};
 
@@ -34,6 +35,8 @@ pub struct ShareVm {
     pub package: Option<String>,
     /// The QR code of the link; `None` if the URL is too long.
     pub code: Option<QrCodeVm>,
+    /// `None` if this build cannot write an archive.
+    pub slides: Option<slides::SlidesFormVm>,
 }
 
 /// A text that the user can copy.
@@ -43,6 +46,8 @@ pub struct SnippetVm {
     pub name: &'static str,
     pub label: String,
     pub text: String,
+    /// What the user has to know before pasting the text.
+    pub note: Option<String>,
     pub export: Export,
 }
 
@@ -110,6 +115,7 @@ pub fn share(store: &Store) -> ShareVm {
             store.text(keys::SHARE_NO_PACKAGE)
         }
     });
+    let slides = store.view.has_packager.then(|| slides::form(store));
     let Some(texts) = snippets(store) else {
         return ShareVm {
             rows: Vec::new(),
@@ -118,6 +124,7 @@ pub fn share(store: &Store) -> ShareVm {
             package_note,
             package,
             code: None,
+            slides,
         };
     };
     let url = texts[0].1.clone();
@@ -142,12 +149,14 @@ pub fn share(store: &Store) -> ShareVm {
         package_note,
         package,
         code: qr_code(&url),
+        slides,
         rows: texts
             .into_iter()
             .map(|(shared, text)| SnippetVm {
                 name: label(shared).0,
                 label: store.text(label(shared).1),
                 text,
+                note: (shared == ShareFormat::Element).then(|| store.text(keys::SHARE_TAG_CORS)),
                 export: Export::Share(shared),
             })
             .collect(),
@@ -219,6 +228,15 @@ mod tests {
             element.contains(&fallback),
             "the element has a fallback link"
         );
+    }
+
+    #[test]
+    fn only_the_element_names_the_header_that_it_needs() {
+        for row in share(&store()).rows {
+            let note = row.note.unwrap_or_default();
+            let is_element = row.export == Export::Share(ShareFormat::Element);
+            assert_eq!(note.contains("Access-Control-Allow-Origin: *"), is_element);
+        }
     }
 
     #[test]

@@ -15,8 +15,6 @@ const ACTIVITIES: [&str; 3] = [
 const SEEDS: u64 = 2;
 const STEPS: usize = 120;
 const MAX_TABS: usize = 3;
-/// Opening a tab takes much longer than a step.
-const STEPS_PER_CHECK: usize = 4;
 
 /// How often the interesting cases occurred.
 #[derive(Debug, Default)]
@@ -142,11 +140,9 @@ fn no_link_claims_a_better_first_attempt_and_no_result_disappears_unasked() {
                 finished: None,
                 coverage: &mut coverage,
             };
-            for step in 1..=STEPS {
+            for _ in 0..STEPS {
                 visit.step();
-                if step % STEPS_PER_CHECK == 0 {
-                    visit.check();
-                }
+                visit.check();
             }
         }
         let counts = [

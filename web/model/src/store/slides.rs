@@ -1,0 +1,139 @@
+//! The state of the export of pictures for slides: the chosen part of the run, and the progress.
+use super::Store;
+use crate::action::Panel;
+use crate::i18n::{Key, args, keys};
+use std::ops::RangeInclusive;
+
+/// Maximum number of pictures in one archive, which the browser has to keep in memory.
+pub const MAX_PICTURES: usize = 200;
+
+/// An action of the export.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SlidesAction {
+    /// Replaces the text of the field for the first event.
+    From(String),
+    /// Replaces the text of the field for the last event.
+    To(String),
+    Start,
+    /// Reports progress or ends the export. It is ignored unless an export is running.
+    Report(Status),
+}
+
+/// How far the export is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Status {
+    #[default]
+    Idle,
+    /// The fields do not describe a part of the run.
+    InvalidPart,
+    Running {
+        count: usize,
+        percent: usize,
+    },
+    /// The archive is downloaded. `next_event` is the first picture that exceeded the limit.
+    Done {
+        count: usize,
+        next_event: Option<usize>,
+    },
+    Cancelled,
+    Failed,
+}
+
+/// The form in the share panel.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SlidesState {
+    /// The typed event numbers. An empty field has its default.
+    pub from: String,
+    pub to: String,
+    pub status: Status,
+}
+
+impl SlidesState {
+    pub fn is_running(&self) -> bool {
+        matches!(self.status, Status::Running { .. })
+    }
+}
+
+impl Store {
+    pub(super) fn reduce_slides(&mut self, action: SlidesAction) -> bool {
+        let is_running = self.view.slides.is_running();
+        match action {
+            SlidesAction::From(text) => self.view.slides.from = text,
+            SlidesAction::To(text) => self.view.slides.to = text,
+            SlidesAction::Start if !is_running => {
+                self.view.slides.status = match self.chosen_slide_part() {
+                    Some(_) => Status::Running {
+                        count: 0,
+                        percent: 0,
+                    },
+                    None => Status::InvalidPart,
+                };
+            }
+            SlidesAction::Report(status) if is_running => {
+                self.view.slides.status = status;
+                let is_unseen =
+                    !self.view.slides.is_running() && self.view.panel != Some(Panel::Share);
+                if let Some((key, args)) = self.slides_message().filter(|_| is_unseen) {
+                    self.notify(key, args);
+                }
+            }
+            SlidesAction::Start | SlidesAction::Report(_) => return false,
+        }
+        true
+    }
+
+    /// Returns the text that describes the status, and its arguments.
+    pub(crate) fn slides_message(&self) -> Option<(Key, Vec<(&'static str, String)>)> {
+        Some(match self.view.slides.status {
+            Status::Idle => return None,
+            Status::InvalidPart => {
+                let last = self.event_at(*self.default_slide_part().end());
+                (keys::SLIDES_INVALID, args![last].to_vec())
+            }
+            Status::Running { .. } => (keys::SLIDES_RUNNING, Vec::new()),
+            Status::Done { count, next_event } => match next_event {
+                Some(event) => (keys::SLIDES_LIMITED, args![count, event].to_vec()),
+                None => (keys::SLIDES_DONE, args![count].to_vec()),
+            },
+            Status::Cancelled => (keys::SLIDES_CANCELLED, Vec::new()),
+            Status::Failed => (keys::SLIDES_FAILED, Vec::new()),
+        })
+    }
+
+    /// Returns the number of the event at `position`, as the timeline shows it.
+    pub(crate) fn event_at(&self, position: usize) -> usize {
+        self.run.timeline.summary_at(position).ordinal
+    }
+
+    /// Returns the positions of the whole run, without the steps that set the scene and those that
+    /// a lesson or a question still hides.
+    pub(crate) fn default_slide_part(&self) -> RangeInclusive<usize> {
+        let len = self.run.timeline.len();
+        let end = match &self.study.lesson {
+            _ if self.run.shown_question().is_some() => self.position(),
+            Some(lesson) => self.position().max(lesson.anchor().position).min(len),
+            None => len,
+        };
+        let start = self.run.setup.start_position;
+        (if start < end { start } else { 0 })..=end
+    }
+
+    /// Returns the positions that the fields select, or `None` if the fields are invalid.
+    pub(crate) fn chosen_slide_part(&self) -> Option<RangeInclusive<usize>> {
+        let (start, end) = self.default_slide_part().into_inner();
+        let position_of = |text: &str| {
+            let event: usize = text.parse().ok()?;
+            (0..=end).find(|position| self.event_at(*position) == event)
+        };
+        let to = match self.view.slides.to.trim() {
+            "" => end,
+            text => position_of(text)?,
+        };
+        let from = match self.view.slides.from.trim() {
+            "" if start <= to => start,
+            "" => 0,
+            text => position_of(text)?,
+        };
+        (from <= to).then_some(from..=to)
+    }
+}

@@ -1,0 +1,101 @@
+//! Breaks a caption into lines, because SVG text does not wrap.
+use super::{CAPTION_HEIGHT, SIDE_MARGIN, SLIDE};
+
+/// The font sizes of the headline and the note, in the order in which they are tried.
+const FONTS: [(i32, i32); 4] = [(30, 20), (26, 18), (22, 16), (18, 14)];
+/// The space above the first line and below the last.
+const PADDING: i32 = 8;
+/// The average width of a Latin character, in hundredths of the font size. It is generous, because
+/// the viewer chooses the font.
+const NARROW_WIDTH: i32 = 56;
+const WIDE_WIDTH: i32 = 100;
+/// Chinese punctuation that must not start a line.
+const CLOSING: &str = "，。、；：！？）”";
+
+/// A line of a caption.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CaptionLineVm {
+    pub text: String,
+    /// The distance from the top of the picture.
+    pub baseline: i32,
+    pub font: i32,
+    pub is_headline: bool,
+}
+
+/// Lays out the headline and the note in the largest fonts that fit. If none fit, cuts the text.
+pub(super) fn lay_out(headline: &str, note: &str) -> Vec<CaptionLineVm> {
+    let fits = |line: &CaptionLineVm| line.baseline <= SLIDE.height as i32 - PADDING;
+    let mut lines = Vec::new();
+    for (headline_font, note_font) in FONTS {
+        lines.clear();
+        let mut top = (SLIDE.height - CAPTION_HEIGHT) as i32 + PADDING;
+        for (text, font, is_headline) in [(headline, headline_font, true), (note, note_font, false)]
+        {
+            for text in wrap(text, font) {
+                lines.push(CaptionLineVm {
+                    text,
+                    baseline: top + font,
+                    font,
+                    is_headline,
+                });
+                top += font * 5 / 4;
+            }
+        }
+        if lines.iter().all(fits) {
+            return lines;
+        }
+    }
+    lines.retain(fits);
+    if let Some(last) = lines.last_mut() {
+        last.text.push('…');
+    }
+    lines
+}
+
+/// Breaks lines after a space or before a Chinese character, and within a word that fills a line.
+fn wrap(text: &str, font: i32) -> Vec<String> {
+    let max_width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 * 100 / font;
+    let is_wide = |c: char| c >= '\u{2e80}';
+    let width = |c| if is_wide(c) { WIDE_WIDTH } else { NARROW_WIDTH };
+    let mut lines = Vec::new();
+    let (mut line, mut last_break) = (String::new(), 0);
+    for c in text.chars() {
+        if line.ends_with(char::is_whitespace) || (is_wide(c) && !CLOSING.contains(c)) {
+            last_break = line.len();
+        }
+        if line.chars().chain([c]).map(width).sum::<i32>() > max_width {
+            let at = Some(std::mem::take(&mut last_break)).filter(|at| *at > 0);
+            let rest = line.split_off(at.unwrap_or(line.len()));
+            lines.push(std::mem::replace(&mut line, rest));
+        }
+        line.push(c);
+    }
+    lines.push(line);
+    let trimmed = lines.iter().map(|line| line.trim().to_owned());
+    trimmed.filter(|line| !line.is_empty()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_caption_wraps_without_losing_text_or_splitting_a_word() {
+        for (sentence, separator) in [
+            ("n3 rejects the entries. ", " "),
+            ("跟随者拒绝了条目。", ""),
+        ] {
+            let text = sentence.repeat(8);
+            let lines = Vec::from_iter(lay_out(&text, "").into_iter().map(|line| line.text));
+            assert!(lines.len() > 1);
+            assert_eq!(lines.join(separator), text.trim());
+        }
+    }
+
+    #[test]
+    fn a_caption_that_cannot_fit_is_cut_inside_the_picture() {
+        let lines = lay_out("Headline", &"x".repeat(5_000));
+        let last = lines.last().expect("there are lines");
+        assert!(last.text.ends_with('…') && f64::from(last.baseline) < SLIDE.height);
+    }
+}

@@ -1,0 +1,114 @@
+use super::*;
+use crate::action::{Client, Select, Study, View};
+use crate::store::fixture::{at_backoff, lesson_files};
+use crate::store::prefs::StopAt;
+use crate::store::sizes::MeasuredPane;
+use crate::store::slides::SlidesAction;
+
+fn export(store: &Store) -> (Vec<SlideVm>, Status) {
+    let mut slides = Slides::new(store).expect("the part is valid");
+    let mut pictures = Vec::new();
+    loop {
+        match slides.advance() {
+            Advance::Picture(picture) => pictures.push(*picture),
+            Advance::Searching => {}
+            Advance::Finished(status) => return (pictures, status),
+        }
+    }
+}
+
+fn choose(store: &mut Store, from: &str, to: &str) {
+    store.reduce(View::Slides(SlidesAction::From(from.to_owned())));
+    store.reduce(View::Slides(SlidesAction::To(to.to_owned())));
+}
+
+#[test]
+fn each_sentence_of_the_chosen_part_gets_one_picture() {
+    let mut store = at_backoff();
+    store.reduce(View::StepSize(StopAt::Headline));
+    let mut sentences = Vec::new();
+    let from = store.event_at(store.position()).to_string();
+    for _ in 0..4 {
+        sentences.push(narration::headline(store.scene()));
+        store.reduce(Time::Step);
+    }
+    store.reduce(Time::Back);
+    let to = store.event_at(store.position()).to_string();
+    choose(&mut store, &from, &to);
+    let (pictures, _) = export(&store);
+    let names = Vec::from_iter(pictures.iter().map(|picture| &picture.name));
+    assert_eq!(names, ["001", "002", "003", "004"]);
+    for (picture, sentence) in pictures.iter().zip(&sentences) {
+        assert!(picture.caption.starts_with(sentence), "{}", picture.caption);
+    }
+}
+
+#[test]
+fn the_pictures_depend_on_neither_the_window_nor_the_position_nor_the_selection() {
+    let mut store = at_backoff();
+    let (before, _) = export(&store);
+    store.reduce(View::Resized(MeasuredPane::Page, Size::new(390.0, 844.0)));
+    store.reduce(View::Resized(MeasuredPane::Logs, Size::new(370.0, 300.0)));
+    store.reduce(Time::Back);
+    store.reduce(Select::Node(Some(2)));
+    assert!(before.len() > 2 && export(&store).0 == before);
+}
+
+#[test]
+fn the_sequence_diagram_is_included_only_if_it_is_shown() {
+    let mut store = at_backoff();
+    assert!(export(&store).0[0].sequence_diagram.is_none());
+    store.reduce(View::ToggleTallTimeline);
+    assert!(export(&store).0[0].sequence_diagram.is_some());
+}
+
+#[test]
+fn a_long_run_stops_at_the_limit_and_can_be_continued() {
+    let mut store = at_backoff();
+    for turn in 0..70 {
+        let text = format!("x={turn}");
+        store.reduce(Client::Propose { via: None, text });
+        store.repeat(6, Time::Step);
+    }
+    let (pictures, status) = export(&store);
+    let Status::Done {
+        count: MAX_PICTURES,
+        next_event: Some(next),
+    } = status
+    else {
+        panic!("{status:?}");
+    };
+    choose(&mut store, &next.to_string(), "");
+    assert_ne!(export(&store).0[0].logs, pictures[MAX_PICTURES - 1].logs);
+}
+
+#[test]
+fn an_invalid_part_starts_no_export() {
+    let mut store = at_backoff();
+    for (from, to) in [("x", ""), ("-1", ""), ("", "99999"), ("3", "2")] {
+        choose(&mut store, from, to);
+        store.reduce(View::Slides(SlidesAction::Start));
+        assert_eq!(store.view.slides.status, Status::InvalidPart, "{from} {to}");
+    }
+}
+
+#[test]
+fn a_report_does_not_revive_a_cancelled_export() {
+    let mut store = at_backoff();
+    store.reduce(View::Slides(SlidesAction::Start));
+    let running = store.view.slides.status;
+    store.reduce(View::Slides(SlidesAction::Report(Status::Cancelled)));
+    store.reduce(View::Slides(SlidesAction::Report(running)));
+    assert_eq!(store.view.slides.status, Status::Cancelled);
+}
+
+#[test]
+fn a_lesson_exports_only_the_steps_that_its_cards_have_reached() {
+    let mut store = Store::fresh();
+    let files = lesson_files("07-when-logs-disagree");
+    store.reduce(Study::Start(Box::new(files)));
+    assert!(store.position() < store.run.timeline.len());
+    let (pictures, _) = export(&store);
+    let is_reached = |picture: &SlideVm| picture.logs.timing.position <= store.position();
+    assert!(pictures.iter().all(is_reached));
+}

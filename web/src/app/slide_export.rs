@@ -1,0 +1,132 @@
+//! Exports pictures for slides. The component draws one picture at a time, and then downloads the
+//! archive. Unmounting it cancels the export.
+use crate::components::slides::stage;
+use crate::effects::{files, image, packager};
+use gloo_timers::callback::Timeout;
+use js_sys::Array;
+use model::action::{Action, View};
+use model::store::slides::{SlidesAction, Status};
+use model::view_model::share::slides::{Advance, SlideVm, Slides};
+use std::cell::RefCell;
+use std::fmt::Write as _;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use web_sys::Blob;
+use yew::prelude::*;
+
+/// PNG pixels per CSS pixel, which gives 1920×1080.
+const PNG_SCALE: f64 = 1.5;
+
+#[derive(Clone, Properties)]
+pub(super) struct Job {
+    pub slides: Rc<RefCell<Slides>>,
+    pub dispatch: Callback<Action>,
+}
+
+impl PartialEq for Job {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.slides, &other.slides)
+    }
+}
+
+pub(super) enum Msg {
+    Advance,
+    /// The picture on the stage has been drawn as SVG text and as a PNG.
+    Drawn(String, Blob),
+    Archived(Blob, Status),
+    Failed,
+}
+
+#[derive(Default)]
+pub(super) struct SlideExport {
+    root: NodeRef,
+    slide: Option<Box<SlideVm>>,
+    /// The path and the content of each file so far.
+    files: Array,
+    captions: String,
+    timeout: Option<Timeout>,
+}
+
+impl Component for SlideExport {
+    type Message = Msg;
+    type Properties = Job;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        ctx.link().send_message(Msg::Advance);
+        Self::default()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
+        match message {
+            Msg::Advance => return self.advance(ctx),
+            Msg::Drawn(svg, png) => {
+                if let Some(slide) = self.slide.take() {
+                    self.add_file(&format!("png/{}.png", slide.name), &png);
+                    self.add_file(&format!("svg/{}.svg", slide.name), &svg.into());
+                    let _ = writeln!(self.captions, "{} {}", slide.name, slide.caption);
+                }
+                self.advance(ctx);
+                return true;
+            }
+            Msg::Archived(archive, status) => {
+                let saved = files::download_blob("raftglass-slides.zip", &archive);
+                report(ctx, saved.map_or(Status::Failed, |()| status));
+            }
+            Msg::Failed => report(ctx, Status::Failed),
+        }
+        false
+    }
+
+    fn view(&self, _: &Context<Self>) -> Html {
+        html! { <>{ for self.slide.iter().map(|slide| stage(slide, &self.root)) }</> }
+    }
+
+    /// Draws the picture that has just been put on the stage.
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        let Some(slide) = &self.slide else {
+            return;
+        };
+        let svg = self.root.cast().and_then(|root| image::slide(&root, slide));
+        let drawn = async move {
+            let svg = svg?;
+            let png = svg.to_png(PNG_SCALE).await?;
+            Some(Msg::Drawn(svg.text, png))
+        };
+        ctx.link()
+            .send_future(async { drawn.await.unwrap_or(Msg::Failed) });
+    }
+}
+
+impl SlideExport {
+    /// Moves toward the next picture, and returns whether there is one to render.
+    fn advance(&mut self, ctx: &Context<Self>) -> bool {
+        let next = ctx.props().slides.borrow_mut().advance();
+        let progress = ctx.props().slides.borrow().progress();
+        report(ctx, progress);
+        match next {
+            Advance::Picture(slide) => self.slide = Some(slide),
+            Advance::Searching => {
+                let link = ctx.link().clone();
+                self.timeout = Some(Timeout::new(0, move || link.send_message(Msg::Advance)));
+            }
+            Advance::Finished(status) => {
+                self.add_file("captions.txt", &self.captions.as_str().into());
+                let files = std::mem::take(&mut self.files);
+                ctx.link().send_future(async move {
+                    let archive = packager::archive(&files).await;
+                    archive.map_or(Msg::Failed, |archive| Msg::Archived(archive, status))
+                });
+            }
+        }
+        self.slide.is_some()
+    }
+
+    fn add_file(&self, path: &str, content: &JsValue) {
+        self.files.push(&Array::of2(&path.into(), content));
+    }
+}
+
+fn report(ctx: &Context<SlideExport>, status: Status) {
+    let action = View::Slides(SlidesAction::Report(status));
+    ctx.props().dispatch.emit(action.into());
+}

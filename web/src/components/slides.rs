@@ -1,0 +1,74 @@
+//! Pictures for slides: the form in the share panel, and the stage on which a picture is drawn.
+use super::button::Button;
+use super::deferred::Redraw;
+use super::props::Props;
+use super::{logs, timeline_pane};
+use model::action::{Action, View};
+use model::i18n::{Key, Locale, keys};
+use model::store::prefs::Depth;
+use model::store::slides::{SlidesAction, Status};
+use model::view_model::share::slides::{EventFieldVm, SlideVm, SlidesFormVm};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Renders the form. One button starts and cancels the export, so that it keeps the focus.
+pub(super) fn form(vm: &SlidesFormVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let field = |name: &'static str, label: Key, field: &EventFieldVm, edit: fn(String) -> _| {
+        let edit = dispatch.reform(move |text| View::Slides(edit(text)).into());
+        let oninput = edit
+            .reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+        let current = vm.current_event;
+        let onclick = edit.reform(move |_| current.to_string());
+        let (label, use_current) = (locale.get(label), locale.get(keys::SLIDES_CURRENT));
+        html! {
+            <div class="slides-field">
+                <label><span>{ label.to_string() }</span>
+                    <input type="text" inputmode="numeric" autocomplete="off" data-name={name} value={field.text.clone()} placeholder={field.default.to_string()} {oninput} />
+                </label>
+                <button type="button" class="button" data-name={format!("{name}-current")} aria-label={format!("{label}: {use_current}")} {onclick}>{ use_current.to_string() }</button>
+            </div>
+        }
+    };
+    let (name, label, action) = match vm.progress {
+        Some(_) => (
+            "slides-cancel",
+            keys::SLIDES_CANCEL,
+            SlidesAction::Report(Status::Cancelled),
+        ),
+        None => ("slides-start", keys::SLIDES_START, SlidesAction::Start),
+    };
+    html! {
+        <>
+            <h3>{ locale.get(keys::SLIDES_TITLE).into_owned() }</h3>
+            <p class="note">{ vm.help.clone() }</p>
+            { field("slides-from", keys::SLIDES_FROM, &vm.from, SlidesAction::From) }
+            { field("slides-to", keys::SLIDES_TO, &vm.to, SlidesAction::To) }
+            <div class="slides-start">
+                { Button::new(name, locale.get(label), "", View::Slides(action)).render(dispatch) }
+                if let Some((percent, text)) = &vm.progress {
+                    <label><progress max="100" value={percent.to_string()} />{ text.clone() }</label>
+                }
+                <p class={classes!("note", vm.progress.is_some().then_some("hidden"))} data-name="slides-status" role="status">{ vm.status.clone() }</p>
+            </div>
+        </>
+    }
+}
+
+/// Renders the diagrams of a picture out of sight, under a root element of their own, so that the
+/// layout of the app does not affect them. Each picture gets new elements, which never animate.
+pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
+    let logs = Props {
+        vm: vm.logs.clone(),
+        locale: vm.prefs.locale,
+        dispatch: Callback::noop(),
+    };
+    let etcd_view = (vm.prefs.depth == Depth::Etcd).then_some("etcd-view");
+    html! {
+        <div key={vm.name.clone()} class="raftglass-slide-stage" inert=true aria-hidden="true">
+            <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
+                { logs::pane(&logs, Redraw::AtOnce) }
+                { for vm.sequence_diagram.iter().map(|diagram| timeline_pane::pane(&logs.with_vm(diagram))) }
+            </div>
+        </div>
+    }
+}

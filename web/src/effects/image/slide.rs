@@ -1,0 +1,79 @@
+//! Combines the diagrams on the stage with their caption into a picture for a slide.
+use super::{Frame, SvgImage, computed_style, copy_diagram, decimal, find_all, find_diagrams};
+use etcd_text::html::escape;
+use model::tenths::Tenths;
+use model::view_model::share::slides::{CAPTION_HEIGHT, SIDE_MARGIN, SLIDE, SlideVm};
+use std::fmt::Write as _;
+use web_sys::{Element, Window};
+
+/// Returns the picture of `vm`, whose diagrams are rendered in `root`.
+pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
+    let window = root.owner_document()?.default_view()?;
+    let style = |property| computed_style(&window, root, property);
+    let line_color = style("border-top-color");
+    let mut content = logs(&window, root, vm.logs_height, &line_color)?;
+    for diagram in find_all(root, ".timeline__diagram") {
+        let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_height);
+        content.push_str(&rule(vm.logs_height, &line_color));
+        content.push_str(&copy_diagram(&window, &diagram, frame)?);
+    }
+    content.push_str(&rule(SLIDE.height - CAPTION_HEIGHT, &line_color));
+    let (ink, font) = (style("color"), style("font-family"));
+    for line in &vm.caption_lines {
+        let _ = writeln!(
+            content,
+            "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{}\">{}</text>",
+            Tenths(SIDE_MARGIN),
+            line.baseline,
+            line.font,
+            if line.is_headline { 500 } else { 400 },
+            escape(&line.text),
+        );
+    }
+    let background = style("background-color");
+    Some(SvgImage::new(
+        SLIDE.width,
+        SLIDE.height,
+        &background,
+        &content,
+    ))
+}
+
+/// Draws the logs. A picture cannot scroll, so they shrink if they are taller than `height`.
+fn logs(window: &Window, root: &Element, height: f64, line_color: &str) -> Option<String> {
+    let origin = Frame::of(root);
+    let (mut content, mut bottom) = (String::new(), height);
+    // The background and the border of a lane are CSS, and so are not part of any diagram.
+    for lane in find_all(root, ".lane") {
+        let frame = Frame::of(&lane);
+        let style = window.get_computed_style_with_pseudo_elt(&lane, "::before");
+        let fill = style.ok()??.get_property_value("background-color").ok()?;
+        let top = frame.top - origin.top;
+        let _ = writeln!(
+            content,
+            "<rect y=\"{}\" width=\"{}\" height=\"{}\" fill=\"{fill}\"/>",
+            Tenths(top),
+            Tenths(SLIDE.width),
+            Tenths(frame.height),
+        );
+        content.push_str(&rule(top, line_color));
+        bottom = bottom.max(top + frame.height);
+    }
+    for diagram in find_diagrams(root) {
+        let frame = Frame::of(&diagram);
+        let frame = frame.at(frame.left - origin.left, frame.top - origin.top);
+        content.push_str(&copy_diagram(window, &diagram, frame)?);
+    }
+    let scale = height / bottom;
+    Some(format!(
+        "<g transform=\"translate({} 0) scale({})\">\n{content}</g>\n",
+        Tenths(SLIDE.width * (1.0 - scale) / 2.0),
+        decimal(scale),
+    ))
+}
+
+/// Draws a horizontal line across the picture.
+fn rule(y: f64, color: &str) -> String {
+    let (y, width) = (Tenths(y), Tenths(SLIDE.width));
+    format!("<path d=\"M0 {y}H{width}\" fill=\"none\" stroke=\"{color}\"/>\n")
+}
