@@ -76,9 +76,10 @@ impl Store {
 /// Reads the script and the English text of a built-in lesson or challenge from the repository.
 pub fn lesson_files(id: &str) -> LessonFiles {
     let root = format!("{}/../..", env!("CARGO_MANIFEST_DIR"));
-    let (kind, directory) = match super::catalogue::CHALLENGES.iter().any(|it| it.id == id) {
-        true => (Kind::Challenge, format!("{root}/challenges/{id}")),
-        false => (Kind::Lesson, format!("{root}/lessons/{id}")),
+    let (kind, directory) = if super::catalogue::CHALLENGES.iter().any(|it| it.id == id) {
+        (Kind::Challenge, format!("{root}/challenges/{id}"))
+    } else {
+        (Kind::Lesson, format!("{root}/lessons/{id}"))
     };
     let file = |name| {
         std::fs::read_to_string(format!("{directory}/{name}")).expect("the lesson file exists")

@@ -224,23 +224,7 @@ impl Store {
             View::Open(panel) if state.presentation.presenting || !state.embed.offers(panel) => {
                 false
             }
-            View::Open(panel) => {
-                let same = state.panel == Some(panel);
-                let changed = replace(&mut state.panel, (!same).then_some(panel));
-                if panel == Panel::Network {
-                    self.selection.preselect_sides(&self.run);
-                }
-                // A goal card offers this panel before the learner has selected a node.
-                if panel == Panel::Node && self.selection.node.is_none() {
-                    self.selection.node = self.selection.default_via(&self.run);
-                }
-                self.refresh_comparison();
-                if panel == Panel::Library {
-                    self.study.is_confirming_delete = false;
-                    self.queue_effect(Effect::LoadSavedWork);
-                }
-                changed
-            }
+            View::Open(panel) => self.toggle_panel(panel),
             View::Close => replace(&mut state.panel, None),
             View::OpenTab(tab) => replace(&mut state.prefs.tab, tab),
             View::ToggleEmbeddedTabs => toggle(&mut state.shows_embedded_tabs),
@@ -290,6 +274,25 @@ impl Store {
             ),
             View::OnlyOpened(name) => self.notify(keys::NOTICE_ONLY_OPENED, vec![("name", name)]),
         }
+    }
+
+    /// Opens a panel and prepares its content, or closes it if it is already open.
+    fn toggle_panel(&mut self, panel: Panel) -> bool {
+        let same = self.view.panel == Some(panel);
+        let changed = replace(&mut self.view.panel, (!same).then_some(panel));
+        if panel == Panel::Network {
+            self.selection.preselect_sides(&self.run);
+        }
+        // A goal card offers this panel before the learner has selected a node.
+        if panel == Panel::Node && self.selection.node.is_none() {
+            self.selection.node = self.selection.default_via(&self.run);
+        }
+        self.refresh_comparison();
+        if panel == Panel::Library {
+            self.study.is_confirming_delete = false;
+            self.queue_effect(Effect::LoadSavedWork);
+        }
+        changed
     }
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the

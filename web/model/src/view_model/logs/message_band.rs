@@ -91,6 +91,8 @@ pub(super) fn pack(
         );
         band.labels.push(label);
     }
+    let markers = layout.geometry.markers;
+    let has_labels_on_bars = matches!(markers, MarkerLayout::Inline | MarkerLayout::CommitBar);
     for (at, (message, label)) in messages.iter().zip(labels).enumerate() {
         let marker = message.marker(layout, label.clone());
         if let Some(index) = message
@@ -104,13 +106,7 @@ pub(super) fn pack(
                     pointer(layout, &label, x, LabelStyle::Leader(marker.hue))
                 }
                 // Even a tip would touch the label at the end of a bar.
-                _ if matches!(
-                    layout.geometry.markers,
-                    MarkerLayout::Inline | MarkerLayout::CommitBar
-                ) =>
-                {
-                    None
-                }
+                _ if has_labels_on_bars => None,
                 // Routine messages only have a tip, which does not cross the labels above them.
                 style => {
                     let style = match style {
