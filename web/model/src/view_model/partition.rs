@@ -55,7 +55,7 @@ pub fn preview(screen: Screen, draft: &PartitionDraft, logs: &LogsVm) -> Option<
     let mut marks = Vec::new();
     for (row, lane) in (0..).zip(&logs.lanes) {
         marks.extend(draft.side_of(lane.id).map(|side| MarkVm {
-            y: top + row * height + height / 2,
+            y: (top + row * height + height / 2) * logs.geometry.zoom / 100,
             letter: letter(side),
             is_receiver: side == Side::B || !draft.is_one_way,
         }));
