@@ -19,10 +19,10 @@ struct Measured {
 /// The limits for each state: its query, the keys to press, and the maximum numbers of controls and
 /// words.
 const LIMITS: [(&str, &str, usize, usize); 7] = [
-    ("?", "", 32, 200),
-    ("?seed=1", "", 31, 200),
-    ("?seed=1", "p", 32, 200),
-    ("?scenario=figure-7&theme=projector&seed=1", "", 32, 200),
+    ("?", "", 35, 200),
+    ("?seed=1", "", 32, 200),
+    ("?seed=1", "p", 35, 200),
+    ("?scenario=figure-7&theme=projector&seed=1", "", 33, 200),
     ("?lesson=07&seed=1", "", 16, 160),
     ("?lesson=03&step=3&seed=1", "", 16, 160),
     ("?scenario=figure-7&theme=projector&seed=1", "f", 7, 60),

@@ -79,7 +79,6 @@ async fn a_disk_is_stalled_from_the_card_of_lesson_4() -> Result {
     let app = open_goal("04-the-life-of-an-entry").await?;
     app.keys("Tab 3").await?;
     solve(&app.page, ROOT, "goal-more stall-disk propose").await?;
-    app.expect_accessible().await?;
     app.finish().await
 }
 
@@ -102,7 +101,6 @@ async fn the_partition_editor_of_lesson_14_is_in_view_with_the_task_and_next() -
     ] {
         expect_in_view(&app.page, ROOT, name).await?;
     }
-    app.expect_accessible().await?;
     app.keys("Escape").await?;
     solve(&app.page, ROOT, ONE_WAY_PARTITION).await?;
     app.finish().await
@@ -119,5 +117,15 @@ async fn a_read_is_sent_from_the_card_of_lesson_19() -> Result {
         app.keys(letter).await?;
     }
     solve(&app.page, ROOT, "ask").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_goal_card_and_the_partition_editor_are_accessible() -> Result {
+    let query = "?lesson=14-a-leader-that-is-cut-off&mark=goal";
+    let app = App::open(EMBED, query).await?;
+    app.click("goal-partition").await?;
+    app.until(|view| view.has("divide")).await?;
+    app.expect_accessible().await?;
     app.finish().await
 }

@@ -471,3 +471,20 @@ fn an_embed_keeps_its_view_when_another_option_changes() {
         );
     }
 }
+
+#[test]
+fn the_paper_view_does_not_open_on_the_calls_but_still_offers_them() {
+    use crate::store::prefs::{Depth, Tab};
+    let tab = |store: &Store| store.view.prefs.tab;
+    assert_eq!(
+        tab(&Store::with_options(&[("depth", "paper")])),
+        Tab::Message
+    );
+    let mut store = Store::with_options(&[("depth", "etcd")]);
+    assert_eq!(tab(&store), Tab::Calls);
+    store.reduce(View::Depth(Depth::Paper));
+    assert_eq!(tab(&store), Tab::Message);
+    store.reduce(View::OpenTab(Tab::Calls));
+    store.reduce(View::Depth(Depth::Paper));
+    assert_eq!(tab(&store), Tab::Calls);
+}
