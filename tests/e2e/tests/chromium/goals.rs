@@ -59,6 +59,8 @@ pub(crate) async fn solve(page: &Page, document: &str, controls: &str) -> Result
     {
         activate(page, document, "play").await?;
     }
+    // At a lesson's speed, an election timeout takes many seconds.
+    page.keys("= = = =").await?;
     page.until(&format!("!!{}", find("goal-reached")))
         .await
         .map(drop)
