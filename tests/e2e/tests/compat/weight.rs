@@ -6,14 +6,14 @@ use e2e::{Page, Result, Site, Size, dist_dir};
 
 use crate::report_skipped;
 
-/// The maximum size of a first visit with Brotli, in bytes.
-const LIMIT: u64 = 1_000_000;
+/// The maximum size of a first visit with gzip, in bytes.
+const LIMIT: u64 = 1_300_000;
 
-/// A Node.js script that compresses files with Brotli and prints their total size.
+/// A Node.js script that compresses files with gzip and prints their total size.
 const COMPRESS: &str = "
   const { readFileSync } = require('node:fs');
-  const { brotliCompressSync } = require('node:zlib');
-  console.log(process.argv.slice(1).reduce((sum, file) => sum + brotliCompressSync(readFileSync(file)).length, 0));";
+  const { gzipSync } = require('node:zlib');
+  console.log(process.argv.slice(1).reduce((sum, file) => sum + gzipSync(readFileSync(file)).length, 0));";
 
 /// A script that returns the files that the page has requested so far.
 const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
