@@ -52,7 +52,9 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
         app.click("close").await?;
         app.until(|view| !view.has(dialog)).await?;
     }
-    app.click("partition").await?;
+    app.click("more").await?;
+    app.click_css("[data-name=node-dialog] [data-name=partition]")
+        .await?;
     app.click("divide").await?;
     app.click("close").await?;
     app.click("heal").await?;
