@@ -104,8 +104,13 @@ impl Store {
                 query.push_str("&tab=node");
             }
         }
+        let mut implied = self.view.prefs;
+        implied.tab = Tab::Calls;
+        if call.is_none() && lesson.is_none() {
+            implied.avoid_calls_in_paper_view();
+        }
         let _ = match self.view.prefs.tab {
-            Tab::Calls => Ok(()),
+            tab if tab == implied.tab => Ok(()),
             Tab::Node => match (
                 self.screen().inspected_node(),
                 &self.selection.fields.selected,
