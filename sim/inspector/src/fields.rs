@@ -13,6 +13,8 @@ mod tracker;
 
 pub use builder::entry_label;
 pub use changes::mark_changes;
+#[doc(hidden)]
+pub use host::SYNC_STAGES;
 pub use host::stage_name;
 
 use builder::Tree;

@@ -8,7 +8,8 @@ use cluster::view::{HostThread, Internals, MessageFields, MessageView, NodeView,
 use timeline::lab::Lab;
 
 // The stages that each loop lists even if its current work skips them, so that rows stay in place.
-const SYNC_STAGES: &[HostStage] = &[
+#[doc(hidden)]
+pub const SYNC_STAGES: &[HostStage] = &[
     TakeReady,
     WalSave,
     WalSync,

@@ -7,8 +7,8 @@ use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NodeInput};
-use cluster::view::{HostStage, NodeView};
-use inspector::fields::stage_name;
+use cluster::view::NodeView;
+use inspector::fields::{SYNC_STAGES, stage_name};
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
 
 /// A button that applies an action to a node or a message.
@@ -165,18 +165,7 @@ pub(super) fn crashes(scene: Scene, view: &NodeView) -> Vec<ActionVm> {
             action: Input::Node(view.id, NodeInput::CrashAfter { stage }).into(),
         }
     };
-    // The other stages run only with a snapshot or with asynchronous writes.
-    use HostStage::{Advance, Apply, Send, StorageAppend, TakeReady, WalSave, WalSync};
-    let stages = [
-        TakeReady,
-        WalSave,
-        WalSync,
-        StorageAppend,
-        Send,
-        Apply,
-        Advance,
-    ];
-    stages.map(crash).to_vec()
+    SYNC_STAGES.iter().copied().map(crash).collect()
 }
 
 /// Returns the possible membership changes for the node, and the action that adds a machine.
