@@ -27,7 +27,6 @@ pub const PATHS: &[&str] = &[
     "etcd-tools/etcd-wal/Cargo.toml",
     "etcd-tools/etcd-wal/src",
     "etcd-tools/logs-page",
-    "puzzles",
 ];
 
 /// The site's Content-Security-Policy.
