@@ -63,12 +63,11 @@ pub(crate) fn record_action(action: &Action) {
 }
 
 /// Returns a simulator input as a script command, and most other actions as the name of their
-/// group.
+/// group, because they can contain a learner's answers or a whole file.
 fn describe(action: &Action) -> String {
     let text = match action {
         Action::Command(Command::Input(input)) => script::command_text(input),
         Action::Command(_) => "Command".to_owned(),
-        // Naming every action would add 5 kB to the WebAssembly module.
         Action::Time(Time::Step) => "Step".to_owned(),
         Action::Time(_) => "Time".to_owned(),
         Action::Select(_) => "Select".to_owned(),

@@ -15,7 +15,6 @@ mod open;
 pub(crate) use open::OpenRequest;
 pub use open::Wait;
 
-use crate::collections::insertion_sort_by_key;
 use crate::config::{ClusterConfig, RETRY_MS};
 use crate::event::Event;
 use crate::host::Host;
@@ -152,7 +151,7 @@ impl Clients {
         let applied = reads.take_while(|(index, _)| *index <= host.applied());
         ids.extend(applied.map(|(_, id)| *id));
         ids.retain(|id| self.open[id].view.node == host.id());
-        insertion_sort_by_key(&mut ids, |id| *id);
+        ids.sort_unstable();
         ids
     }
 

@@ -1,4 +1,5 @@
 //! Deprecated aliases that keep the former names of public items compiling.
+use crate::Cluster;
 use crate::event::{Event, StateAtCrash, Violation};
 use crate::invariants::{Checker, ClusterState, CommittedEntry, Ledger, add_new_violations};
 use crate::kv::{Kv, Reply, Tag};
@@ -9,7 +10,6 @@ use crate::observe::{
 };
 use crate::units::percent;
 use crate::view::{Durability, EntryView};
-use crate::{Cluster, collect_by_insert, insertion_sort_by_key};
 use raft_core::{Entry, EntryId, Index, Message, NodeId, Payload, RaftEvent, RawNode, Storage};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -27,16 +27,26 @@ pub type Was = StateAtCrash;
 #[deprecated(note = "renamed to `EntryView`")]
 pub type CellView = EntryView;
 
-/// The former name of [`collect_by_insert`].
-#[deprecated(note = "renamed to `collect_by_insert`")]
-pub fn gather<All: Default + Extend<Item>, Item>(items: impl IntoIterator<Item = Item>) -> All {
-    collect_by_insert(items)
+/// Extends an empty collection with the items.
+#[deprecated(note = "use `Iterator::collect`")]
+pub fn collect_by_insert<All: Default + Extend<Item>, Item>(
+    items: impl IntoIterator<Item = Item>,
+) -> All {
+    let mut all = All::default();
+    all.extend(items);
+    all
 }
 
-/// The former name of [`insertion_sort_by_key`].
-#[deprecated(note = "renamed to `insertion_sort_by_key`")]
-pub fn arrange<Item, Key: Ord>(items: &mut [Item], key: impl Fn(&Item) -> Key) {
-    insertion_sort_by_key(items, key);
+/// Sorts a slice, and keeps the order of equal items.
+#[deprecated(note = "use `slice::sort_by_key`")]
+pub fn insertion_sort_by_key<Item, Key: Ord>(items: &mut [Item], key: impl Fn(&Item) -> Key) {
+    items.sort_by_key(key);
+}
+
+/// Shortens a vector to `len` items.
+#[deprecated(note = "use `Vector::truncate`")]
+pub fn truncate<T: Clone>(vector: &mut imbl::Vector<T>, len: usize) {
+    vector.truncate(len);
 }
 
 /// The former name of [`add_new_violations`].

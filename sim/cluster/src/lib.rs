@@ -22,7 +22,6 @@ pub mod view;
 
 mod clients;
 mod cluster;
-mod collections;
 mod compat;
 mod config;
 mod disk;
@@ -45,10 +44,12 @@ pub mod serialize;
 pub mod units;
 
 pub use cluster::Cluster;
-pub use collections::{collect_by_insert, insertion_sort_by_key};
 pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub use disk::Disk;
 pub use options::{ClusterOptions, SimulatorVersion};
 
 #[allow(deprecated)]
-pub use crate::compat::{arrange, gather};
+pub use crate::compat::{
+    collect_by_insert, collect_by_insert as gather, insertion_sort_by_key,
+    insertion_sort_by_key as arrange,
+};

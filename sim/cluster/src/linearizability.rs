@@ -20,7 +20,6 @@ mod linearization;
 #[cfg(test)]
 mod tests;
 
-use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use linearization::Linearization;
@@ -73,7 +72,7 @@ impl Search {
     pub(crate) fn new(value: Value) -> Self {
         Self {
             open: BTreeMap::new(),
-            candidates: collect_by_insert([Linearization::new(value)]),
+            candidates: [Linearization::new(value)].into(),
         }
     }
 
@@ -114,7 +113,7 @@ impl Search {
         candidates
             .iter_mut()
             .for_each(|candidate| candidate.set(value));
-        self.candidates = collect_by_insert(candidates);
+        self.candidates = candidates.collect();
     }
 
     /// Closes a request, and keeps only the linearizations that produce its reply. After a
@@ -126,7 +125,7 @@ impl Search {
             .candidates
             .iter()
             .flat_map(|candidate| candidate.possible_values(id));
-        let possible: BTreeSet<Value> = collect_by_insert(values);
+        let possible: BTreeSet<Value> = values.collect();
         self.open.remove(&id);
         let Some(candidates) = matching else {
             self.candidates.clear();
@@ -140,11 +139,10 @@ impl Search {
             let possible = possible.into_iter().collect();
             return Verdict::NotLinearizable { possible };
         }
-        self.candidates = collect_by_insert(
-            candidates
-                .into_iter()
-                .map(|candidate| candidate.without_request(id)),
-        );
+        self.candidates = candidates
+            .into_iter()
+            .map(|candidate| candidate.without_request(id))
+            .collect();
         Verdict::Linearizable
     }
 
@@ -173,8 +171,9 @@ impl Search {
         }
         let not_applied = |candidate: &&Linearization| !candidate.has_applied(id);
         let candidates = self.candidates.iter().filter(not_applied).cloned();
-        self.candidates =
-            collect_by_insert(candidates.map(|candidate| candidate.without_request(id)));
+        self.candidates = candidates
+            .map(|candidate| candidate.without_request(id))
+            .collect();
         if self.candidates.is_empty() {
             self.restart(newest);
             return Verdict::NotLinearizable {
@@ -193,12 +192,12 @@ impl Search {
                 candidate = candidate.begin_read(*id);
             }
         }
-        self.candidates = collect_by_insert([candidate]);
+        self.candidates = [candidate].into();
     }
 
     /// Replaces every linearization with the result of `change`, merging equal results.
     fn map_candidates(&mut self, change: impl Fn(&Linearization) -> Linearization) {
-        self.candidates = collect_by_insert(self.candidates.iter().map(change));
+        self.candidates = self.candidates.iter().map(change).collect();
     }
 
     /// Applies open writes to the current linearizations in every order, breadth first, and returns

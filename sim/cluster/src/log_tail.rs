@@ -2,13 +2,8 @@
 use imbl::Vector;
 use raft_core::{Entry, EntryId, Index, Term};
 
-/// Shortens a vector to `len` items. [`Vector::truncate`] is faster when it removes many items, but
-/// that is rare and it adds 5 kB to the WebAssembly module.
-pub fn truncate<T: Clone>(vector: &mut Vector<T>, len: usize) {
-    while vector.len() > len {
-        vector.pop_back();
-    }
-}
+#[allow(deprecated)]
+pub use crate::compat::truncate;
 
 /// Consecutive log entries that follow a given position. Clones share their entries.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -80,7 +75,7 @@ impl LogTail {
         let Some(offset) = entry.index.checked_sub(self.first()) else {
             return;
         };
-        truncate(&mut self.entries, offset as usize);
+        self.entries.truncate(offset as usize);
         self.entries.push_back(entry.clone());
     }
 
@@ -100,7 +95,7 @@ impl LogTail {
     /// Removes the entries after `last`.
     pub fn truncate_after(&mut self, last: Index) {
         let keep = last.saturating_sub(self.prev_id.index);
-        truncate(&mut self.entries, keep as usize);
+        self.entries.truncate(keep as usize);
     }
 
     /// Returns the part of the log after `id.index`, which is empty if the log ends before that

@@ -104,7 +104,7 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
     if let Some(goal) = run.goals.first() {
         anchors.push(anchor(GOAL, goal.line, goal.position));
     }
-    cluster::insertion_sort_by_key(&mut anchors, |anchor| anchor.line);
+    anchors.sort_by_key(|anchor| anchor.line);
     if let Some(last) = anchors.last() {
         anchors.push(anchor(LEAVES_OUT, last.line, last.position));
     }

@@ -4,23 +4,7 @@
 const MAX_LENGTH: usize = 40;
 
 /// Returns the `known` word with the smallest edit distance to `written`, if any is close enough.
-pub fn closest_match<'a>(
-    written: &str,
-    mut known: impl Iterator<Item = &'a str>,
-) -> Option<String> {
-    closest_match_dyn(written, &mut known)
-}
-
-/// Returns `text`, followed by a "did you mean" hint if there is a `similar` word.
-pub fn suggest(text: &str, similar: Option<&str>) -> String {
-    match similar {
-        Some(similar) => format!("{text} (did you mean `{similar}`?)"),
-        None => text.to_string(),
-    }
-}
-
-/// Implements [`closest_match`] without generics, so that it is compiled only once.
-fn closest_match_dyn(written: &str, known: &mut dyn Iterator<Item = &str>) -> Option<String> {
+pub fn closest_match<'a>(written: &str, known: impl Iterator<Item = &'a str>) -> Option<String> {
     let letters: Vec<char> = written.chars().take(MAX_LENGTH + 1).collect();
     if letters.len() > MAX_LENGTH {
         return None;
@@ -34,6 +18,14 @@ fn closest_match_dyn(written: &str, known: &mut dyn Iterator<Item = &str>) -> Op
         .filter(|(distance, _)| *distance <= max_distance)
         .min()?;
     Some(best.to_string())
+}
+
+/// Returns `text`, followed by a "did you mean" hint if there is a `similar` word.
+pub fn suggest(text: &str, similar: Option<&str>) -> String {
+    match similar {
+        Some(similar) => format!("{text} (did you mean `{similar}`?)"),
+        None => text.to_string(),
+    }
 }
 
 /// Returns the Levenshtein distance between two words.

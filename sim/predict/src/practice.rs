@@ -3,7 +3,6 @@ mod generate;
 mod scenario;
 
 use crate::{Answer, Kind, Kinds, Misconception, Question, View};
-use cluster::insertion_sort_by_key;
 
 /// The version of the generator. Links state it, so that a later generator can take a new number
 /// and leave the sets of this one unchanged.
@@ -71,7 +70,7 @@ impl PracticeSet {
             let diagnosed = item.question.diagnose(answer);
             misconceptions.extend(diagnosed.filter(|it| !misconceptions.contains(it)));
         }
-        insertion_sort_by_key(&mut misconceptions, |it| *it);
+        misconceptions.sort_unstable();
         Grade {
             right,
             count: self.items.len(),

@@ -1,7 +1,6 @@
 //! A question about one decision, and the grading of an answer to it.
 use crate::{Answer, Choice, Kind, Misconception};
 use cluster::input::Input;
-use cluster::insertion_sort_by_key;
 use cluster::view::MessageView;
 use raft_core::{Index, NodeId};
 use std::ops::Range;
@@ -55,7 +54,7 @@ impl Question {
         if self.misconceptions.is_empty() {
             options.push(self.distractor());
         }
-        insertion_sort_by_key(&mut options, |answer| *answer);
+        options.sort_unstable();
         options
     }
 

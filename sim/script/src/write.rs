@@ -22,7 +22,7 @@ pub fn write(timeline: &Timeline) -> String {
         cluster.options(),
     ));
     let mut marks = timeline.names().to_vec();
-    cluster::insertion_sort_by_key(&mut marks, |(_, at)| *at);
+    marks.sort_by_key(|(_, at)| *at);
     let mut marks = marks.into_iter().peekable();
     let actions = timeline
         .inputs()

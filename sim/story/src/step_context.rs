@@ -21,7 +21,7 @@ pub fn running_nodes_by_term(
 ) -> Vec<&NodeView> {
     let matches = |node: &&NodeView| node.up && has_role(node.role);
     let mut found: Vec<_> = nodes.iter().filter(matches).collect();
-    cluster::insertion_sort_by_key(&mut found, |node| Reverse(node.term));
+    found.sort_by_key(|node| Reverse(node.term));
     found
 }
 
@@ -66,7 +66,12 @@ impl Half {
 /// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
 pub(crate) fn voters(node: &NodeView) -> BTreeSet<NodeId> {
     let config = &node.config;
-    cluster::collect_by_insert(config.voters.iter().chain(&config.voters_outgoing).copied())
+    config
+        .voters
+        .iter()
+        .chain(&config.voters_outgoing)
+        .copied()
+        .collect()
 }
 
 /// A step's events and the simulator's state after the step.

@@ -4,7 +4,6 @@
 //! that is listed here therefore has to be replayed to see whether the variable did change.
 use crate::step_summaries::partition_point;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
-use cluster::log_tail::truncate;
 use cluster::view::HostStage;
 use imbl::Vector;
 use raft_core::{Index, MessageType, NodeId};
@@ -98,7 +97,7 @@ impl Changes {
     /// Discards the changes after `position`.
     pub(crate) fn truncate(&mut self, position: usize) {
         let kept = self.count_before(position + 1);
-        truncate(&mut self.0, kept);
+        self.0.truncate(kept);
     }
 
     fn count_before(&self, position: usize) -> usize {

@@ -6,7 +6,6 @@ use crate::requests::{RequestSpan, RequestSpans};
 use crate::step_summaries::partition_point;
 use cluster::event::{Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::MessageId;
-use cluster::log_tail::truncate;
 use cluster::view::MessageView;
 use imbl::Vector;
 use litemap::LiteMap;
@@ -257,14 +256,14 @@ impl Chronicle {
         self.requests.truncate(position);
         self.changes.truncate(position);
         let kept = partition_point(&self.longest_logs, |(at, _)| *at <= position);
-        truncate(&mut self.longest_logs, kept);
+        self.longest_logs.truncate(kept);
         self.backoffs.truncate(self.backoffs_until(position).len());
         for (_, spans) in &mut self.spans {
             spans.retain(|span| span.from <= position);
         }
         self.spans.retain(|_, spans| !spans.is_empty());
         let kept = partition_point(&self.flights, |flight| flight.sent <= position);
-        truncate(&mut self.flights, kept);
+        self.flights.truncate(kept);
         self.in_flight.retain(|_, index| *index < kept);
         for index in 0..kept {
             let Flight { id, end, .. } = self.flights[index];

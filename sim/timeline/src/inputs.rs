@@ -2,7 +2,6 @@
 //! the *actions*, are stored.
 use crate::step_summaries::partition_point;
 use cluster::input::Input;
-use cluster::log_tail::truncate;
 use imbl::Vector;
 
 /// A list of inputs. Two values are equal if they hold the same inputs in the same order.
@@ -88,7 +87,7 @@ impl Inputs {
                 .map(|(index, input)| (index - at, input.clone()))
                 .collect(),
         };
-        truncate(&mut self.actions, cut);
+        self.actions.truncate(cut);
         self.len = self.len.min(at);
         tail
     }

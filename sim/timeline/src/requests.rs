@@ -2,7 +2,6 @@
 use crate::step_summaries::partition_point;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::RequestId;
-use cluster::log_tail::truncate;
 use imbl::Vector;
 use raft_core::NodeId;
 use std::collections::BTreeMap;
@@ -75,7 +74,7 @@ impl RequestSpans {
     /// progress again.
     pub(crate) fn truncate(&mut self, position: usize) {
         let kept = partition_point(&self.spans, |span| span.from <= position);
-        truncate(&mut self.spans, kept);
+        self.spans.truncate(kept);
         self.in_progress.retain(|_, index| *index < kept);
         for index in 0..kept {
             let RequestSpan { id, end, .. } = self.spans[index];

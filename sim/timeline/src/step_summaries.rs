@@ -1,6 +1,5 @@
 //! The list of step summaries of a run.
 use crate::StepSummary;
-use cluster::log_tail::truncate;
 use imbl::Vector;
 use std::cmp::Ordering;
 use std::ops::Range;
@@ -53,7 +52,7 @@ impl StepSummaries {
     }
 
     pub(crate) fn truncate(&mut self, len: usize) {
-        truncate(&mut self.0, len);
+        self.0.truncate(len);
     }
 }
 

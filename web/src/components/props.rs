@@ -64,8 +64,6 @@ impl<T: PartialEq> Props<T> {
     }
 }
 
-/// Renders a panel header. It is not generic, so that the WebAssembly module contains its code only
-/// once.
 fn panel_header(title: String, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let close = Button::new("close", locale.get(keys::APP_CLOSE), "Esc", View::Close);
     html! { <div class="panel-head"><h2>{ title }</h2>{ close.render(dispatch) }</div> }

@@ -190,9 +190,9 @@ impl ReportedState {
         let newest_notice = store.view.notices.list().last();
         Self {
             cursor: store.run.cursor(),
-            answers: cluster::collect_by_insert(
-                answers.map(|answer| (answer.card.to_owned(), answer.given.to_owned())),
-            ),
+            answers: answers
+                .map(|answer| (answer.card.to_owned(), answer.given.to_owned()))
+                .collect(),
             lesson: lesson.map(|lesson| lesson.id.clone()),
             reached: lesson.is_some_and(|lesson| lesson.goal_result.is_some()),
             predictions: store.study.predict.outcomes.len(),

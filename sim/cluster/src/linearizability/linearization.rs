@@ -1,6 +1,5 @@
 //! One possible order in which the requests for a key took effect.
 use super::{Decision, OpenOperation, Value};
-use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use litemap::LiteMap;
@@ -29,9 +28,7 @@ impl Linearization {
     /// Returns a copy with a newly called read, which can return the current value.
     pub(super) fn begin_read(&self, id: u64) -> Self {
         let mut candidate = self.clone();
-        candidate
-            .readable
-            .insert(id, collect_by_insert([self.value.clone()]));
+        candidate.readable.insert(id, [self.value.clone()].into());
         candidate
     }
 

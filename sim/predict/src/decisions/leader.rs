@@ -4,7 +4,6 @@ use crate::Misconception::{
     CountsOldTerms, Decrements, OneAck, StaysInProbe, TrustsHint, WaitsForAck, WaitsForAll,
 };
 use crate::{Answer, Choice, Kind, Question, View};
-use cluster::insertion_sort_by_key;
 use cluster::view::{MessageView, ProgressView};
 use raft_core::ProgressState::{Probe, Replicate, Snapshot};
 use raft_core::{Index, ProbeStrategy};
@@ -78,7 +77,7 @@ pub(super) fn commit(step: &Step<'_>, response: &MessageView) -> Option<Question
             matches.push(progress.matched);
         }
     }
-    insertion_sort_by_key(&mut matches, |index| *index);
+    matches.sort_unstable();
     let (on_all, on_majority) = (matches[0], matches[(matches.len() - 1) / 2]);
     let advance_to = |index: Index| Answer::at(index.max(leader.log.committed));
     let if_own_term = |index| {

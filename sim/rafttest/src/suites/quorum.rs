@@ -71,7 +71,9 @@ fn by_voter<T>(ids: &[NodeId], values: Vec<Option<T>>) -> BTreeMap<NodeId, T> {
     let mut seen = BTreeSet::new();
     let voters = ids.iter().filter(|id| seen.insert(**id));
     let known = voters.zip(values);
-    cluster::collect_by_insert(known.filter_map(|(id, value)| Some((*id, value?))))
+    known
+        .filter_map(|(id, value)| Some((*id, value?)))
+        .collect()
 }
 
 /// Formats the output of `committed` for a simple configuration: the table, any failed cross-checks

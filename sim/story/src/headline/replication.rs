@@ -91,7 +91,7 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         Sentence::SendsSeveral
     };
     // A membership change can add a node that does not exist, so the receivers are not looked up.
-    let others: BTreeSet<_> = cluster::collect_by_insert(appends().map(|it| it.1));
+    let others: BTreeSet<_> = appends().map(|it| it.1).collect();
     let others = Nodes(Vec::from_iter(others));
     // While the message waited for an fsync, a later leader might have replaced its entries.
     let value = if step.node(from).is_some_and(|node| node.term > term) {

@@ -5,7 +5,6 @@ use crate::json::MAX_NUMBER;
 use crate::merge::merged_order;
 use crate::runs::{Part, Run, assign_runs};
 use crate::{NodeAtStart, Record, RecordKind};
-use cluster::insertion_sort_by_key;
 use datadriven::ScriptError;
 use raft_core::{NodeId, StateType};
 
@@ -39,7 +38,7 @@ impl Reader {
             if nodes.is_empty() {
                 nodes = infer_initial_nodes(&parsed.trace.records[first..]);
             }
-            insertion_sort_by_key(&mut nodes, |node| node.node);
+            nodes.sort_by_key(|node| node.node);
             let records = first..parsed.lines.len();
             let is_ambiguous = parts.iter().any(|part| part.is_ambiguous);
             runs.push(Run {

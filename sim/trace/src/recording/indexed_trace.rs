@@ -304,7 +304,7 @@ impl Oddities {
             let reason = "every node is back in term 0; add a header line if a new run starts here";
             warnings.push(ScriptError::new(line, reason.to_owned()));
         }
-        cluster::insertion_sort_by_key(warnings, ScriptError::line);
+        warnings.sort_by_key(ScriptError::line);
     }
 }
 

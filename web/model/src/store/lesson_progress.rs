@@ -284,7 +284,7 @@ fn parse_record(line: &str) -> Option<(&str, LessonRecord)> {
     let record = LessonRecord {
         furthest_card: card.parse().ok()?,
         card_count: card_count.parse().ok()?,
-        answers: cluster::collect_by_insert(answers),
+        answers: answers.collect(),
         fewest_inputs: inputs.parse().ok(),
     };
     Some((id, record))

@@ -380,8 +380,8 @@ fn misspelling_notice(name: &str) -> Option<NoticeText> {
     ))
 }
 
-/// Parses a decimal such as `0.5` or `.5`. It avoids `str::parse`, which would add 20 kB of tables
-/// to the WebAssembly module.
+/// Parses a decimal such as `0.5` or `.5`. It avoids `str::parse`, which would add 15 kB with
+/// gzip to the WebAssembly module.
 fn parse_number(value: &str) -> Option<f64> {
     match value.strip_prefix('.') {
         Some(decimals) => serde_json::from_str(&format!("0.{decimals}")).ok(),

@@ -123,7 +123,7 @@ fn selection(store: &Store) -> Option<String> {
             .iter()
             .flat_map(|_| scene.lab().messages()),
     );
-    cluster::insertion_sort_by_key(&mut messages, |message| message.id);
+    messages.sort_by_key(|message| message.id);
     if let Some(at) = messages
         .iter()
         .position(|it| Some(it.id.0) == selection.message)

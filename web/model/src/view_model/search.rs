@@ -156,7 +156,7 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
 fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
     let place = |hit: &Hit| (hit.position, hit.index);
     let mut hits = Vec::from_iter(&tally.nearest);
-    cluster::insertion_sort_by_key(&mut hits, |hit| place(hit));
+    hits.sort_by_key(|hit| place(hit));
     let past = hits
         .iter()
         .filter(|hit| hit.position <= scene.position())

@@ -185,7 +185,7 @@ pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     }
     let all = scene.lab().node_summaries().into_iter().map(|node| node.id);
     let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
-    cluster::insertion_sort_by_key(&mut shown, |id| *id != involved[0]);
+    shown.sort_by_key(|id| *id != involved[0]);
     if shown.is_empty() { others } else { shown }
 }
 

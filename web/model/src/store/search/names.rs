@@ -172,7 +172,7 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         Some(((rank?, differs, is_field, name.etcd.len()), name))
     };
     let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
-    cluster::insertion_sort_by_key(&mut ranked, |(rank, _)| *rank);
+    ranked.sort_by_key(|(rank, _)| *rank);
     ranked
         .into_iter()
         .take(MAX_NAMES)

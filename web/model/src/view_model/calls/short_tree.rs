@@ -92,7 +92,7 @@ fn choose(
         is_own_row && calls[*at].node == calls[main].node && go_caller(calls, *at) == parent
     };
     let mut siblings = Vec::from_iter(calls.listed().filter(is_sibling));
-    cluster::insertion_sort_by_key(&mut siblings, |at| at.abs_diff(anchor));
+    siblings.sort_by_key(|at| at.abs_diff(anchor));
     // A call without a caller or siblings says more together with its callees.
     let callees = calls.listed().filter(|at| {
         parent.is_none() && !is_part(&calls[*at]) && go_caller(calls, *at) == Some(main)

@@ -165,7 +165,7 @@ impl Line {
             .map(|(draft, choice)| draft.place(choice, self.y, self.font))
             .collect();
         let mut order: Vec<usize> = (0..drafts.len()).collect();
-        cluster::insertion_sort_by_key(&mut order, |at| labels[*at].extent.x);
+        order.sort_by_key(|at| labels[*at].extent.x);
         let mut left = self.left;
         for &at in &order {
             let extent = &mut labels[at].extent;

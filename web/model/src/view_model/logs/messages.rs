@@ -64,7 +64,7 @@ pub(super) fn assign<'m>(layout: &Layout<'m>) -> Vec<LaneMessage<'m>> {
             None => {}
         }
     }
-    cluster::insertion_sort_by_key(&mut assigned, |assigned| match assigned.style {
+    assigned.sort_by_key(|assigned| match assigned.style {
         MessageStyle::Heartbeat => 3,
         _ if context.selected_message == Some(assigned.message.id.0) => 0,
         MessageStyle::Rejection => 1,

@@ -229,7 +229,7 @@ impl<'a> Listing<'a> {
             .iter()
             .filter(|(_, place)| place.line == number);
         let mut callees = Vec::from_iter(on_line.map(|(index, _)| *index));
-        cluster::insertion_sort_by_key(&mut callees, |index| *index);
+        callees.sort_unstable();
         let callees = Vec::from_iter(callees.into_iter().map(|index| &self.step.calls[index]));
         let line = values::Line {
             call: self.call,
