@@ -5,7 +5,7 @@ use crate::outcome::Outcome;
 use crate::output::{self, BufferedStdout};
 use crate::script::{check_completed, play_file};
 use clap::{Args, ValueEnum};
-use predict::{Answer, Choice, Misconception, Question, View};
+use predict::{Answer, Choice, Depth, Misconception, Question};
 use raft_core::{Index, NodeId};
 use serde::{Serialize, Serializer};
 use std::path::{Path, PathBuf};
@@ -39,7 +39,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let mut out = BufferedStdout::default();
     while !output::is_stdout_closed() && timeline.position() < timeline.len() {
         timeline.step();
-        for question in predict::questions(&timeline, View::Etcd) {
+        for question in predict::questions(&timeline, Depth::Etcd) {
             let line = JsonQuestion::new(timeline.position(), &question);
             writeln!(out, "{}", output::json(&line));
         }

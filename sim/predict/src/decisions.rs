@@ -7,7 +7,7 @@ mod send;
 mod step;
 mod vote;
 
-use crate::{Question, View};
+use crate::{Depth, Question};
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::MessageView;
@@ -18,7 +18,7 @@ use timeline::lab::Lab;
 
 /// Returns the questions of the step that led to the timeline's position, in the order of their
 /// kinds. It seeks to the state before the step only if the step's events can lead to a question.
-pub fn questions(timeline: &Timeline, view: View) -> Vec<Question> {
+pub fn questions(timeline: &Timeline, view: Depth) -> Vec<Question> {
     let find = || {
         let (input, after) = (timeline.last_input()?, timeline.lab());
         let trigger = Trigger::find(&input, timeline.events(), after)?;
@@ -81,7 +81,7 @@ impl<'a> Trigger<'a> {
     }
 
     /// Returns the step's questions, given the state before it.
-    pub(crate) fn questions(&self, before: &Lab, view: View) -> Option<Vec<Question>> {
+    pub(crate) fn questions(&self, before: &Lab, view: Depth) -> Option<Vec<Question>> {
         let step = Step::new(self, before, view)?;
         let mut found = Vec::new();
         match self.cause {

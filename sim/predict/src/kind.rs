@@ -101,12 +101,3 @@ impl FromStr for Kinds {
         })
     }
 }
-
-/// The vocabulary and the level of detail of the questions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum View {
-    /// Asks about everything that etcd decides.
-    Etcd,
-    /// Asks only about what the paper's Figure 2 specifies.
-    Paper,
-}

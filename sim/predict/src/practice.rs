@@ -2,7 +2,7 @@
 mod generate;
 mod scenario;
 
-use crate::{Answer, Kind, Kinds, Misconception, Question, View};
+use crate::{Answer, Depth, Kind, Kinds, Misconception, Question};
 
 /// The version of the generator. Links state it, so that a later generator can take a new number
 /// and leave the sets of this one unchanged.
@@ -27,7 +27,7 @@ pub struct PracticeSet {
     /// The kinds of its questions.
     pub kinds: Kinds,
     /// The view in which its questions are asked.
-    pub view: View,
+    pub view: Depth,
     /// The questions, in the order of asking.
     pub items: Vec<Item>,
 }
@@ -48,9 +48,9 @@ impl PracticeSet {
     pub fn new(seed: u64, kinds: Kinds) -> Self {
         let is_in_paper = |kind| matches!(kind, Kind::Vote | Kind::Append | Kind::Commit);
         let view = if kinds.iter().all(is_in_paper) {
-            View::Paper
+            Depth::Paper
         } else {
-            View::Etcd
+            Depth::Etcd
         };
         Self {
             seed,

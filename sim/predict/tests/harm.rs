@@ -1,7 +1,7 @@
 //! The branches that show the harm of a misconception.
 use crate::support::{all_questions, open};
 use cluster::input::{Input, Setting};
-use predict::{Misconception, View, harm};
+use predict::{Depth, Misconception, harm};
 
 const TWO_CANDIDATES: &str = "cluster nodes=3 clock=off
 campaign 1
@@ -33,7 +33,7 @@ stabilize";
 /// Tries `misconception` at the first question to which it applies. If there is a branch, plays it
 /// and returns the rule that it switches off and the invariant that fails in its last step.
 fn show(script: &str, misconception: Misconception) -> Option<(&'static str, &'static str)> {
-    let mut all = all_questions(script, View::Etcd).into_iter();
+    let mut all = all_questions(script, Depth::Etcd).into_iter();
     let found = all.find(|(_, it)| it.misconceptions.iter().any(|it| it.0 == misconception));
     let (step, question) = found.expect("the misconception applies");
     let mut timeline = open(script);

@@ -3,7 +3,7 @@ use crate::model::{self, Decision};
 use crate::support::{answer, describe, open, scenario_dir};
 use cluster::Cluster;
 use cluster::input::Input;
-use predict::{Kind, Misconception, Question, View, questions};
+use predict::{Depth, Kind, Misconception, Question, questions};
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::Range;
@@ -36,7 +36,7 @@ impl Oracle {
 
     fn check_step(&mut self, name: &str, timeline: &Timeline, decisions: &[Decision]) {
         let in_paper = Vec::from_iter(decisions.iter().filter_map(Decision::in_paper));
-        for (view, expected) in [(View::Etcd, decisions), (View::Paper, &in_paper)] {
+        for (view, expected) in [(Depth::Etcd, decisions), (Depth::Paper, &in_paper)] {
             let asked = questions(timeline, view);
             assert_eq!(
                 Vec::from_iter(asked.iter().map(describe)),
@@ -46,7 +46,7 @@ impl Oracle {
             );
             for (question, decision) in asked.iter().zip(expected) {
                 check_options(question);
-                if view == View::Paper && question.kind == Kind::Next {
+                if view == Depth::Paper && question.kind == Kind::Next {
                     check_right_indexes(question, &decision.paper_next);
                 }
             }

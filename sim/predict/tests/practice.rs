@@ -2,7 +2,9 @@
 use crate::support::{answer, before, describe};
 use cluster::SimulatorVersion;
 use expect_test::expect_file;
-use predict::{Grade, Kind, Kinds, Misconception, PracticeSet, Question, VERSION, View, questions};
+use predict::{
+    Depth, Grade, Kind, Kinds, Misconception, PracticeSet, Question, VERSION, questions,
+};
 
 fn kinds(text: &str) -> Kinds {
     text.parse().expect("these are kinds")
@@ -66,15 +68,15 @@ fn each_question_is_asked_in_its_run_whose_logs_fit_the_diagram() {
 #[test]
 fn a_limited_set_singles_out_each_misconception_of_its_kinds() {
     for (text, count, view) in [
-        ("vote", 3, View::Paper),
-        ("append", 4, View::Paper),
-        ("hint", 3, View::Etcd),
-        ("next", 4, View::Etcd),
-        ("commit", 4, View::Paper),
-        ("crash", 4, View::Etcd),
-        ("send", 3, View::Etcd),
-        ("vote,append,commit", 11, View::Paper),
-        ("vote,crash", 7, View::Etcd),
+        ("vote", 3, Depth::Paper),
+        ("append", 4, Depth::Paper),
+        ("hint", 3, Depth::Etcd),
+        ("next", 4, Depth::Etcd),
+        ("commit", 4, Depth::Paper),
+        ("crash", 4, Depth::Etcd),
+        ("send", 3, Depth::Etcd),
+        ("vote,append,commit", 11, Depth::Paper),
+        ("vote,crash", 7, Depth::Etcd),
     ] {
         let set = PracticeSet::new(7, kinds(text));
         assert_eq!((set.items.len(), set.view), (count, view), "{text}");

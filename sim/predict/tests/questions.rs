@@ -1,7 +1,7 @@
 //! When questions are asked, how answers are graded, and the lettered options.
 use crate::support::{all_questions, answer, describe, open, questions_of, scenario};
 use expect_test::expect;
-use predict::{Answer, Kind, Misconception, Question, View, questions};
+use predict::{Answer, Depth, Kind, Misconception, Question, questions};
 
 /// n2's log is longer than the leader's, but diverges after entry 1.
 const REPAIR: &str = "cluster nodes=3 clock=off
@@ -21,7 +21,7 @@ fn options(question: &Question) -> String {
 }
 
 /// Lists the questions that n3 has no part in, with their options.
-fn list(script: &str, view: View) -> String {
+fn list(script: &str, view: Depth) -> String {
     let mut text = String::new();
     for (_, question) in all_questions(script, view) {
         if question.node != 3 && question.peer != Some(3) {
@@ -33,7 +33,7 @@ fn list(script: &str, view: View) -> String {
 
 /// Returns the kinds of the questions in the last step of a script.
 fn last_kinds(script: &str) -> Vec<Kind> {
-    let found = questions(&open(script), View::Etcd);
+    let found = questions(&open(script), Depth::Etcd);
     found.iter().map(|question| question.kind).collect()
 }
 
@@ -52,7 +52,7 @@ fn the_etcd_view_asks_every_kind() {
         send n1 with n2: append4 [nothing append4]
         send n1 with n2: append5, resends append4, stop-and-wait nothing [nothing append4 append5]
         crash n1: 4, memory-survives 6 [4 6]
-    "#]].assert_eq(&list(REPAIR, View::Etcd));
+    "#]].assert_eq(&list(REPAIR, Depth::Etcd));
 }
 
 #[test]
@@ -67,12 +67,12 @@ fn the_paper_view_leaves_out_hints_and_flow_control() {
         append n2 with n1: accept4 [reject accept4]
         commit n2 with n1: 4 [4 5]
         crash n1: 4, memory-survives 6 [4 6]
-    "#]].assert_eq(&list(REPAIR, View::Paper));
+    "#]].assert_eq(&list(REPAIR, Depth::Paper));
 }
 
 #[test]
 fn the_paper_view_accepts_any_lower_next_index_above_the_match_index() {
-    let question = &questions_of(Kind::Next, REPAIR, View::Paper)[0];
+    let question = &questions_of(Kind::Next, REPAIR, Depth::Paper)[0];
     let right = (0..10).filter(|index| question.is_right(answer(&index.to_string())));
     assert_eq!(Vec::from_iter(right), [1, 2, 3]);
 }
@@ -84,7 +84,7 @@ fn an_index_implies_accept_or_append_but_not_a_state() {
         (Kind::Send, true),
         (Kind::Next, false),
     ] {
-        let found = questions_of(kind, REPAIR, View::Etcd);
+        let found = questions_of(kind, REPAIR, Depth::Etcd);
         let question = found.iter().find(|it| it.answer.index.is_some());
         let question = question.expect("an answer has an index");
         let index_alone = Answer {
@@ -97,7 +97,7 @@ fn an_index_implies_accept_or_append_but_not_a_state() {
 
 #[test]
 fn the_first_matching_misconception_is_diagnosed() {
-    let question = &questions_of(Kind::Crash, REPAIR, View::Etcd)[0];
+    let question = &questions_of(Kind::Crash, REPAIR, Depth::Etcd)[0];
     assert_eq!(question.diagnose(question.answer), None);
     assert_eq!(question.diagnose(answer("99")), None);
 
@@ -106,7 +106,7 @@ disk 1 1: 1:a=1 term=2
 disk 2 2: term=2
 campaign 1
 stabilize";
-    let question = &questions_of(Kind::Vote, script, View::Etcd)[0];
+    let question = &questions_of(Kind::Vote, script, Depth::Etcd)[0];
     let both = "vote n2 with n1: deny, ignores-log grant, longer-log grant";
     assert_eq!(describe(question), both);
     let diagnosed = question.diagnose(answer("grant"));
@@ -140,7 +140,7 @@ fn nothing_is_asked_in_an_etcd_test_script_or_a_trace() {
     for source in [etcd_script, trace] {
         let mut timeline = open(source);
         while timeline.step() {
-            assert_eq!(questions(&timeline, View::Etcd), []);
+            assert_eq!(questions(&timeline, Depth::Etcd), []);
         }
         assert!(timeline.len() > 10 && timeline.lab().cluster().is_none());
     }
@@ -150,13 +150,13 @@ fn nothing_is_asked_in_an_etcd_test_script_or_a_trace() {
 fn only_a_plain_crash_is_asked() {
     assert_eq!(last_kinds(&format!("{ELECTED}crash 2")), [Kind::Crash]);
     for name in ["crash-at", "torn-tail"] {
-        assert_eq!(questions_of(Kind::Crash, &scenario(name), View::Etcd), []);
+        assert_eq!(questions_of(Kind::Crash, &scenario(name), Depth::Etcd), []);
     }
 }
 
 #[test]
 fn hints_and_rejections_are_asked_only_with_term_hints() {
     let script = REPAIR.replace("clock=off", "clock=off probe=decrement");
-    assert_eq!(questions_of(Kind::Hint, &script, View::Etcd), []);
-    assert_eq!(questions_of(Kind::Next, &script, View::Paper), []);
+    assert_eq!(questions_of(Kind::Hint, &script, Depth::Etcd), []);
+    assert_eq!(questions_of(Kind::Next, &script, Depth::Paper), []);
 }

@@ -1,5 +1,5 @@
 //! Helpers that play scripts and find their questions.
-use predict::{Answer, Item, Kind, Question, View, questions};
+use predict::{Answer, Depth, Item, Kind, Question, questions};
 use script::OpenOptions;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -25,7 +25,7 @@ pub(crate) fn scenario(name: &str) -> String {
 }
 
 /// Returns every question of a script's run, each with the position after its step.
-pub(crate) fn all_questions(script: &str, view: View) -> Vec<(usize, Question)> {
+pub(crate) fn all_questions(script: &str, view: Depth) -> Vec<(usize, Question)> {
     let mut timeline = open(script);
     let mut found = Vec::new();
     for step in 1..=timeline.len() {
@@ -35,7 +35,7 @@ pub(crate) fn all_questions(script: &str, view: View) -> Vec<(usize, Question)> 
     found
 }
 
-pub(crate) fn questions_of(kind: Kind, script: &str, view: View) -> Vec<Question> {
+pub(crate) fn questions_of(kind: Kind, script: &str, view: Depth) -> Vec<Question> {
     let all = all_questions(script, view).into_iter();
     all.map(|(_, it)| it).filter(|it| it.kind == kind).collect()
 }

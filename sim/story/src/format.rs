@@ -7,6 +7,7 @@ use raft_core::{MessageType, ProgressState};
 
 #[allow(deprecated)]
 pub use crate::compat::with_messages;
+pub use ::i18n::Depth;
 
 /// A labelled value that is shown with an event or a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,29 +59,6 @@ pub fn range(range: (u64, u64)) -> String {
         range.0.to_string()
     } else {
         format!("{}–{}", range.0, range.1)
-    }
-}
-
-/// The level of detail, which also selects the vocabulary.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Depth {
-    /// The Paper view, which shows only what the Raft paper has: roles, terms, logs and commits.
-    Paper,
-    /// The etcd view, which adds the details of etcd's implementation and uses its names.
-    #[default]
-    Etcd,
-}
-
-impl Depth {
-    /// All levels, from least to most detailed.
-    pub const ALL: [Depth; 2] = [Depth::Paper, Depth::Etcd];
-
-    /// Returns the level's name in options and stored preferences.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Depth::Paper => "paper",
-            Depth::Etcd => "etcd",
-        }
     }
 }
 

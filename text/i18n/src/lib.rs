@@ -21,10 +21,12 @@
 #![forbid(unsafe_code)]
 
 mod compat;
+mod depth;
 pub mod keys;
 pub mod locale;
 pub mod rich_text;
 
+pub use depth::Depth;
 pub use keys::{Key, Sentence};
 pub use locale::Locale;
 

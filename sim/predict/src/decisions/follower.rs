@@ -5,7 +5,7 @@ use crate::Misconception::{
     SeesLeaderLog,
 };
 use crate::question::end_of;
-use crate::{Answer, Choice, Kind, Question, View};
+use crate::{Answer, Choice, Depth, Kind, Question};
 use cluster::event::{Event, LogEvent};
 use cluster::view::MessageView;
 use raft_core::{Index, ProbeStrategy, StateType};
@@ -26,7 +26,7 @@ pub(super) fn questions(step: &Step<'_>, message: &MessageView) -> Vec<Question>
         return vec![append(step, message, accepted), commit(step, message)];
     };
     let mut found = vec![append(step, message, Choice::Reject.alone())];
-    if step.view == View::Etcd && step.lab_before.probe() == ProbeStrategy::TermHint {
+    if step.view == Depth::Etcd && step.lab_before.probe() == ProbeStrategy::TermHint {
         found.push(hint(step, message, sent_hint));
     }
     found

@@ -3,7 +3,7 @@ use super::step::Step;
 use crate::Misconception::{
     CountsOldTerms, Decrements, OneAck, StaysInProbe, TrustsHint, WaitsForAck, WaitsForAll,
 };
-use crate::{Answer, Choice, Kind, Question, View};
+use crate::{Answer, Choice, Depth, Kind, Question};
 use cluster::view::{MessageView, ProgressView};
 use raft_core::ProgressState::{Probe, Replicate, Snapshot};
 use raft_core::{Index, ProbeStrategy};
@@ -19,7 +19,7 @@ pub(super) fn next(step: &Step<'_>, response: &MessageView) -> Option<Question> 
     if step.lab_before.probe() != ProbeStrategy::TermHint {
         return None;
     }
-    if step.view == View::Paper {
+    if step.view == Depth::Paper {
         return next_in_paper(step, before, after);
     }
     let mut question = step.ask(Kind::Next, position(after));
@@ -47,7 +47,7 @@ fn next_after_acceptance(
     let last = step.before.log.last;
     let starts_replicating = before.state == Probe && after.state == Replicate;
     let sends_the_rest = response.index < last && after.next == last + 1;
-    (step.view == View::Etcd && starts_replicating && sends_the_rest).then(|| {
+    (step.view == Depth::Etcd && starts_replicating && sends_the_rest).then(|| {
         let mut question = step.ask(Kind::Next, position(after));
         question.consider(WaitsForAck, Choice::Replicate.at(response.index + 1));
         question.consider(StaysInProbe, Choice::Probe.at(response.index + 1));

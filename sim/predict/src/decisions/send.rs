@@ -1,7 +1,7 @@
 //! What a leader sends to each follower after it has appended a proposal.
 use super::step::Step;
 use crate::Misconception::{IgnoresPause, Resends, StopAndWait};
-use crate::{Choice, Kind, Question, View};
+use crate::{Choice, Depth, Kind, Question};
 use cluster::view::ProgressView;
 use raft_core::MessageType;
 
@@ -11,7 +11,7 @@ pub(super) fn questions(step: &Step<'_>) -> Vec<Question> {
     // A node that wins an election in this step has no `Progress` yet, so its no-op is not asked.
     for progress in &leader.progress {
         let is_compacted = progress.next < leader.log.first;
-        if step.view == View::Etcd && progress.follower != leader.id && !is_compacted {
+        if step.view == Depth::Etcd && progress.follower != leader.id && !is_compacted {
             found.push(question(step, progress));
         }
     }

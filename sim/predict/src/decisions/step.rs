@@ -1,6 +1,6 @@
 //! The deciding node before and after a step.
 use super::Trigger;
-use crate::{Answer, Kind, Question, View};
+use crate::{Answer, Depth, Kind, Question};
 use cluster::event::Event;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{Index, NodeId, StateType, Term};
@@ -9,7 +9,7 @@ use timeline::lab::Lab;
 /// A step, seen from the node that decides in it.
 pub(super) struct Step<'a> {
     trigger: &'a Trigger<'a>,
-    pub(super) view: View,
+    pub(super) view: Depth,
     pub(super) events: &'a [Event],
     pub(super) lab_before: &'a Lab,
     pub(super) lab_after: &'a Lab,
@@ -18,7 +18,7 @@ pub(super) struct Step<'a> {
 }
 
 impl<'a> Step<'a> {
-    pub(super) fn new(trigger: &'a Trigger<'a>, lab_before: &'a Lab, view: View) -> Option<Self> {
+    pub(super) fn new(trigger: &'a Trigger<'a>, lab_before: &'a Lab, view: Depth) -> Option<Self> {
         Some(Self {
             trigger,
             view,

@@ -4,14 +4,14 @@
 //! needs a new [`VERSION`](super::VERSION).
 use super::{Item, scenario};
 use crate::decisions::Trigger;
-use crate::{Kinds, Misconception, Question, View};
+use crate::{Depth, Kinds, Misconception, Question};
 use cluster::input::{Input, MessageInput, NodeInput};
 use puzzle::exercise::Random;
 use script::OpenOptions;
 
 /// Returns the items of a set. The loop ends because each scenario is drawn for the first missing
 /// misconception, and reveals it with a fixed probability.
-pub(super) fn items(seed: u64, kinds: Kinds, view: View) -> Vec<Item> {
+pub(super) fn items(seed: u64, kinds: Kinds, view: Depth) -> Vec<Item> {
     let mut random = Random(seed);
     let mut missing = kinds.misconceptions();
     let mut items = Vec::new();
@@ -36,7 +36,7 @@ pub(super) fn items(seed: u64, kinds: Kinds, view: View) -> Vec<Item> {
 fn best_question(
     script: &str,
     missing: &[Misconception],
-    view: View,
+    view: Depth,
 ) -> Option<(usize, usize, Question)> {
     let timeline = script::open(script, &OpenOptions::default()).ok()?;
     // One replay is much cheaper than a seek for each decision.

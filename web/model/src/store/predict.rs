@@ -216,16 +216,12 @@ impl RunState {
         depth: Depth,
         state: &PredictState,
     ) -> Option<(usize, Vec<Question>)> {
-        let view = match depth {
-            Depth::Etcd => predict::View::Etcd,
-            Depth::Paper => predict::View::Paper,
-        };
         let mut copy = None;
         let mut events = steps.filter(|step| Stop::Event.matches(&self.timeline.summary_at(*step)));
         events.find_map(|step| {
             let timeline = copy.get_or_insert_with(|| self.timeline.clone());
             timeline.seek(step);
-            let mut questions = predict::questions(timeline, view);
+            let mut questions = predict::questions(timeline, depth);
             questions.retain(|question| state.wants(question));
             (!questions.is_empty()).then_some((step, questions))
         })

@@ -106,7 +106,7 @@ impl<'a> Screen<'a> {
     /// etcd view if the `panes` option selects the Progress pane, else the preferred one.
     pub fn depth(&self) -> Depth {
         if let Some(practice) = &self.run.practice {
-            return practice.depth();
+            return practice.set.view;
         }
         match &self.study.lesson {
             Some(lesson) => lesson.depth(),

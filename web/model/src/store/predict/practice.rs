@@ -1,7 +1,6 @@
 //! Practice sets: one short run for each question, and a result at the end.
 use super::Reply;
 use crate::store::attempt::OpenAttempt;
-use crate::store::prefs::Depth;
 use crate::store::setup::{Setup, Source};
 use crate::store::{RunState, Store};
 use activity::PracticeLink;
@@ -23,13 +22,6 @@ pub struct Practice {
 impl Practice {
     pub fn is_finished(&self) -> bool {
         self.index == self.set.items.len()
-    }
-
-    pub(in crate::store) fn depth(&self) -> Depth {
-        match self.set.view {
-            predict::View::Etcd => Depth::Etcd,
-            predict::View::Paper => Depth::Paper,
-        }
     }
 }
 
