@@ -113,7 +113,7 @@ impl Search {
         candidates
             .iter_mut()
             .for_each(|candidate| candidate.set(value));
-        self.candidates = candidates.collect();
+        self.candidates = candidates.into_iter().collect();
     }
 
     /// Closes a request, and keeps only the linearizations that produce its reply. After a
