@@ -4,7 +4,6 @@
 //! exhaustively, so a forgotten case does not compile.
 
 use crate::i18n::{Key, Locale};
-use crate::store::calls::{Stride, Subject};
 use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
@@ -12,18 +11,21 @@ use crate::store::options::Options;
 use crate::store::partition::Side;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Tab, Theme};
-use crate::store::route::Stop;
 use crate::store::saved_run::SavedRun;
 use crate::store::sizes::{MeasuredPane, Size};
 use crate::store::slides::SlidesAction;
 use crate::store::storage::SaveProblem;
-use crate::store::why::Watch;
+use analysis::calls::Subject;
+use analysis::route::Stop;
+use analysis::why::Watch;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
 use std::ops::RangeInclusive;
 use timeline::EventFilter;
 
+pub use analysis::calls::Stride;
+pub use analysis::tables::Table;
 pub use timeline::Direction;
 
 /// An input to [`Store::reduce`](crate::store::Store::reduce).
@@ -428,21 +430,6 @@ pub enum View {
     OnlyOpened(String),
     /// An asset that an action needed could not be fetched.
     AssetFetchFailed,
-}
-
-/// A table of texts that is fetched on demand.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Table {
-    /// The source of each traced function, by its name. The site's build writes it.
-    Source,
-    /// The names that the search knows. The site's build takes them from the etcd map.
-    Names,
-    /// The explanation of each traced function, by its name in the catalogue.
-    Functions,
-    /// The explanation of each field in the Node tab.
-    Fields,
-    /// The text of each card and scenario, for the library's search. The site's build writes it.
-    Library,
 }
 
 /// The direction in which to zoom by one level.

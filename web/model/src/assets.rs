@@ -1,23 +1,21 @@
 //! Assets that are fetched on demand: translations, scenario scripts, and the inspector's texts.
 use crate::action::{Action, Code, Run, View};
 use crate::i18n::Locale;
-use crate::inspector_texts;
 use crate::store::Store;
 use crate::store::options::Options;
 use crate::store::saved_run::SavedText;
 use crate::store::scripts;
 use crate::store::search::example_options;
 use crate::store::setup::is_built_in_scenario;
+use analysis::tables;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
 pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => unfetched_locale_file(*locale),
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
-        Action::View(View::LoadTexts(table)) => {
-            (!inspector_texts::is_loaded(*table, store.locale()))
-                .then(|| inspector_texts::file(*table, store.locale()))
-        }
+        Action::View(View::LoadTexts(table)) => (!tables::is_loaded(*table, store.locale()))
+            .then(|| tables::file(*table, store.locale())),
         Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
         Action::Code(Code::OpenExample(query)) => for_options(&example_options(query), None).pop(),
         Action::Run(Run::Reopen(name)) => {
@@ -48,8 +46,8 @@ pub fn add(name: &str, text: &str) -> bool {
     if let Some(tag) = stem("locales/", ".json") {
         return Locale::from_tag(tag).is_some_and(|locale| locale.load(text));
     }
-    if inspector_texts::is_table(name) {
-        return inspector_texts::load(name, text);
+    if tables::is_table(name) {
+        return tables::load(name, text);
     }
     let id = stem("scenarios/", ".raft").filter(|id| is_built_in_scenario(id));
     id.map(|id| scripts::insert(id, text)).is_some()

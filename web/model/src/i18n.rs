@@ -1,9 +1,7 @@
 //! Localization of the web app. The texts are in `text/i18n/locales/`, and the app fetches only the
 //! file of the current language.
+pub(crate) use analysis::role::role_key;
 pub use i18n::{Key, Locale, Sentence, args, keys};
-
-use cluster::view::NodeView;
-use raft_core::StateType;
 
 /// Returns the title of a built-in scenario.
 pub(crate) fn scenario_title(locale: Locale, id: &str) -> String {
@@ -28,28 +26,6 @@ pub(crate) fn path_description(locale: Locale, name: &str) -> String {
 /// Returns the text of a key that is derived from data, or the key itself if there is no such text.
 fn text_or_key(locale: Locale, key: String) -> String {
     locale.lookup(&key).map_or(key, Into::into)
-}
-
-/// Returns whether a node is missing from the voters of its own configuration, including the
-/// outgoing ones. Returns `false` if the node has no configuration yet.
-fn is_non_member(view: &NodeView) -> bool {
-    let config = &view.config;
-    let mut members = config.voters.iter().chain(&config.voters_outgoing);
-    !config.voters.is_empty() && !members.any(|member| *member == view.id)
-}
-
-/// Returns the key of the name of a node's role, which also covers learners, non-members and nodes
-/// that are down.
-pub(crate) fn role_key(view: &NodeView) -> Key {
-    match view.role {
-        _ if !view.up => keys::ROLE_DOWN,
-        StateType::Follower if view.is_learner => keys::ROLE_LEARNER,
-        StateType::Follower if is_non_member(view) => keys::ROLE_OUTSIDE,
-        StateType::Follower => keys::ROLE_FOLLOWER,
-        StateType::Candidate => keys::ROLE_CANDIDATE,
-        StateType::Leader => keys::ROLE_LEADER,
-        StateType::PreCandidate => keys::ROLE_PRE_CANDIDATE,
-    }
 }
 
 #[cfg(test)]
@@ -81,6 +57,7 @@ mod tests {
         let files = [
             "src",
             "../src",
+            "../../sim/analysis/src",
             "../../sim/story/src",
             "../../text/i18n/src",
         ]

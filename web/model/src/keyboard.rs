@@ -4,8 +4,8 @@ use crate::action::{
 };
 use crate::i18n::{Key, keys};
 use crate::store::Store;
-use crate::store::calls::Stride;
 use crate::store::presentation::Presentation;
+use analysis::calls::Stride;
 use cluster::input::{Input, NetworkInput};
 
 /// The kind of element that has the focus when a key is pressed.

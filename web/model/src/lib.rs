@@ -11,7 +11,6 @@
 pub mod action;
 pub mod assets;
 pub mod i18n;
-pub mod inspector_texts;
 pub mod keyboard;
 pub mod store;
 pub mod tenths;

@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
 use model::action::Panel;
-use model::store::why::Watch;
+use model::view_model::why::Watch;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;

@@ -1,11 +1,11 @@
 //! Stores for tests. They step from event to event and have animations turned off.
 use super::Store;
-use super::calls::call_name;
 use super::lesson::LessonFiles;
 use super::options::Options;
 use super::prefs::{Motion, Prefs};
 use crate::action::{Action, Command, Run, Time};
 use crate::i18n::Key;
+use analysis::calls::call_name;
 use cluster::event::{Event, LogEvent};
 use course::lesson::Kind;
 

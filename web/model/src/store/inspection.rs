@@ -4,7 +4,6 @@
 mod tests;
 
 use super::Store;
-use super::calls::{Subject, call_name, stand_in_for};
 use super::fields::vocabulary;
 use super::notice::{self, NoticeKind, NoticeText};
 use super::prefs::{Depth, Tab};
@@ -12,6 +11,7 @@ use crate::action::Direction;
 use crate::i18n::keys;
 use crate::store::player::Player;
 use crate::store::{Playback, Prefs, RunState, Selection};
+use analysis::calls::{Subject, call_name, stand_in_for};
 use inspector::{catalogue, fields};
 use raft_core::NodeId;
 use script::{CallSelector, InspectorCue};

@@ -8,8 +8,8 @@ use super::run::RunState;
 use super::selection::Selection;
 use super::setup::{DEFAULT_SCENARIO, Source};
 use super::view::ViewState;
-use super::why::Answer;
 use crate::action::Panel;
+use analysis::why::Answer;
 
 /// The minimum width at which an embed shows the network next to the logs.
 const MIN_NETWORK_WIDTH: f64 = 740.0;

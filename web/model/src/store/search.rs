@@ -1,83 +1,14 @@
-//! The search for a function, a channel or a field, and for the calls in the run.
+//! Starts the search for a function, a channel or a field.
 
-mod names;
-mod scan;
 #[cfg(test)]
 mod tests;
 
-pub use names::{Alias, Kind, Name, Relation};
-pub use scan::{Hit, Tally};
-
-use super::Store;
 use super::inspection::Inspector;
 use super::options::Options;
-use super::run::RunState;
-use scan::Scan;
+use analysis::search::Search;
 
 /// The maximum length of a query.
 const MAX_QUERY_CHARS: usize = 200;
-
-/// The results for a query. Its first word selects the names, and the others filter the hits.
-pub struct Search {
-    pub names: Vec<Name>,
-    /// Whether no name matches, so that `names` are only suggestions.
-    pub are_suggestions: bool,
-    /// The index of the name whose hits are shown.
-    pub expanded: usize,
-    /// The selected row of that name, or `None` for its default row.
-    pub row: Option<usize>,
-    scan: Scan,
-}
-
-impl Search {
-    fn new(run: &RunState, query: &str) -> Self {
-        let mut words = query.split_whitespace();
-        let word = words.next().unwrap_or_default();
-        let matching = names::matching(word);
-        let are_suggestions = matching.is_empty();
-        let names = if are_suggestions {
-            names::suggestions(word)
-        } else {
-            matching
-        };
-        let filters = words.map(scan::filter).collect();
-        Search {
-            scan: Scan::new(run, &names, filters),
-            names,
-            are_suggestions,
-            expanded: 0,
-            row: None,
-        }
-    }
-
-    /// Returns what has been found so far for each name.
-    pub fn tallies(&self) -> &[Tally] {
-        &self.scan.tallies
-    }
-
-    /// Returns whether all recorded steps have been replayed.
-    pub fn is_counted(&self) -> bool {
-        self.scan.is_counted()
-    }
-
-    pub fn is_finished(&self) -> bool {
-        self.scan.is_finished()
-    }
-
-    pub fn has_filter(&self) -> bool {
-        self.scan.has_filter()
-    }
-}
-
-impl RunState {
-    /// Replays some more steps for the search. Returns `false` if none were left.
-    pub(super) fn continue_search(&mut self) -> bool {
-        let search = self.calls.search.as_mut().filter(|it| !it.is_finished());
-        search
-            .map(|search| search.scan.advance(&self.timeline))
-            .is_some()
-    }
-}
 
 impl Inspector<'_> {
     pub(super) fn search(&mut self, query: Option<String>) {
@@ -86,7 +17,8 @@ impl Inspector<'_> {
             self.selection.source.query = query.chars().take(MAX_QUERY_CHARS).collect();
         }
         let run = &mut *self.player.run;
-        run.calls.search = Some(Search::new(run, &self.selection.source.query));
+        let query = &self.selection.source.query;
+        run.calls.search = Some(Search::new(&run.timeline, query, run.has_user_input));
     }
 }
 

@@ -1,12 +1,12 @@
 //! The source view: opening it, and moving its cursor from step to step.
 
 use super::Store;
-use super::calls::{Cursor, Stride, Subject, call_name, is_stand_in};
 use super::inspection::Inspector;
-use super::origin::{CallRef, Item, completed_stage};
-use super::past::Past;
 use super::prefs::{StopAt, Tab};
 use crate::action::{Code, Direction};
+use analysis::calls::{Cursor, Stride, Subject, call_name, is_stand_in};
+use analysis::origin::{CallRef, Item, completed_stage};
+use analysis::past::Past;
 use cluster::view::HostStage;
 use timeline::Stop;
 
@@ -48,7 +48,11 @@ impl Store {
                     (search.expanded, search.row) = (name, row);
                 }
             }
-            Code::ContinueSearch => return self.run.continue_search(),
+            Code::ContinueSearch => {
+                if let Some(search) = &mut self.run.calls.search {
+                    search.advance(&self.run.timeline);
+                }
+            }
             Code::CloseSearch => return self.run.calls.search.take().is_some(),
         }
         true

@@ -1,27 +1,17 @@
-//! The Why panel, which follows the causes of a value in the diagram back to a tick or an action.
+//! Asks why a value is what it is, and moves along the answer and the routes of messages.
 
-mod answer;
-mod assignment;
-mod cause;
-mod conditions;
-#[cfg(test)]
-mod oracle;
-mod row;
 #[cfg(test)]
 mod tests;
-mod watch;
-
-pub use answer::{Answer, Ending};
-pub use assignment::Assignment;
-pub use row::{Relevance, Row};
-pub use timeline::Variable;
-pub use watch::{Reading, Transition, Watch};
 
 use super::Store;
-use super::calls::Subject;
 use super::inspection::Inspector;
-use super::route::{Place, Stop};
+use super::run::RunState;
 use crate::action::{Direction, Why};
+use analysis::calls::Subject;
+use analysis::route::{Place, Route, Stop};
+use analysis::why::{Answer, Transition, Watch};
+use cluster::input::MessageId;
+use std::cell::RefCell;
 
 impl Store {
     pub(super) fn reduce_why(&mut self, why: Why) -> bool {
@@ -57,10 +47,11 @@ impl Inspector<'_> {
         self.player.playback.pause();
         *self.player.panel = None;
         self.selection.source.is_open = false;
-        let mut answer = Answer::new(self.player.run, watch, horizon);
+        let run = &mut *self.player.run;
+        let mut answer = Answer::new(&run.timeline, watch, horizon, run.has_user_input);
         // The first task usually finds the line, which then needs no second frame.
         answer.advance();
-        self.player.run.why = Some(answer);
+        run.why = Some(answer);
     }
 
     fn ask_at_adjacent_change(&mut self, direction: Direction) {
@@ -118,5 +109,20 @@ impl Inspector<'_> {
         let answer = self.player.run.why.take();
         self.player.go_to(position);
         self.player.run.why = answer;
+    }
+}
+
+/// The route of the message that the Message tab showed last. Finding it replays steps, which is
+/// too slow to repeat for every redraw.
+#[derive(Default)]
+pub(super) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);
+
+impl RunState {
+    /// Returns the route of a message up to the current step, or `None` if it is not recorded.
+    pub(crate) fn route(&self, id: MessageId) -> Option<Route> {
+        let mut shown = self.shown_route.0.borrow_mut();
+        shown.take_if(|(shown, _)| *shown != id);
+        let find = || (id, Route::so_far(&self.timeline, id));
+        shown.get_or_insert_with(find).1.clone()
     }
 }

@@ -2,12 +2,12 @@
 //! of the inspector.
 use crate::action::{Table, Time};
 use crate::i18n::Locale;
-use crate::inspector_texts;
 use crate::store::Store;
-use crate::store::calls::call_name;
 use crate::store::fields::vocabulary;
 use crate::store::prefs::Tab;
 use crate::view_model::node_tree::node_tree;
+use analysis::calls::call_name;
+use analysis::tables;
 use inspector::catalogue::{self, PARTS};
 use inspector::fields::{self, Change, Field};
 use std::collections::BTreeSet;
@@ -202,7 +202,7 @@ fn check_field(row: &Row) -> Result<String, String> {
 
 /// Checks each row of a section, and that the rows cover the inspector's `table` of explanations.
 fn check_section(section: &str, table: Table, check: fn(&Row) -> Result<String, String>) {
-    let texts = inspector_texts::texts(table, Locale::EN).expect("the table exists");
+    let texts = tables::texts(table, Locale::EN).expect("the table exists");
     let mut missing = BTreeSet::from_iter(texts.keys().map(String::as_str));
     missing.remove(OMITTED_ELEMENTS);
     let mut problems = Vec::new();

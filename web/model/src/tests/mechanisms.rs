@@ -2,9 +2,9 @@
 //! it.
 use crate::action::{Code, Time};
 use crate::store::Store;
-use crate::store::calls::Subject;
 use crate::store::fields::vocabulary;
 use crate::store::prefs::StopAt;
+use analysis::calls::Subject;
 use inspector::fields::Value;
 use raft_core::{MessageType, NodeId};
 

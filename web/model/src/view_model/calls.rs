@@ -11,9 +11,9 @@ pub use stages::StageRowVm;
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
-use crate::inspector_texts;
-use crate::store::calls::{Channel, Cursor, StepCalls, Subject, call_name, is_stand_in};
 use crate::store::playback::Playback;
+use analysis::calls::{Channel, Cursor, StepCalls, Subject, call_name, is_stand_in};
+use analysis::tables;
 use raft_core::NONE;
 use values::value_text;
 
@@ -315,7 +315,7 @@ impl Tree<'_> {
                 is_taken: true,
                 is_nil: false,
             })),
-            explanation: inspector_texts::get(Table::Functions, self.scene.locale, name),
+            explanation: tables::get(Table::Functions, self.scene.locale, name),
             is_selected: self.is_selected(index),
             action: self.open(Subject::Call(index)),
         }

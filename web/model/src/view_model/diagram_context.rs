@@ -4,11 +4,11 @@ use crate::i18n::{Key, Locale};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::screen::SourceLayout;
-use crate::store::why::{Variable, Watch};
 use crate::view_model::highlights::LessonHighlights;
 use crate::view_model::inspected::Inspected;
 use crate::view_model::source::involved_nodes;
 use ::story::running_nodes_by_term;
+use analysis::why::{Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
     EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, StorageView,

@@ -4,13 +4,13 @@
 use super::node_tree;
 use super::source::syntax::{self, TokenKind};
 use crate::action::Hover;
-use crate::store::calls::{Calls, FunctionText, call_name};
 use crate::store::playback::Playback;
 use crate::store::prefs::{Depth, Prefs, Tab};
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
-use crate::store::why::{Variable, Watch};
 use crate::view_model::Scene;
+use analysis::calls::{Calls, FunctionText, call_name};
+use analysis::why::{Variable, Watch};
 use inspector::fields;
 use raft_core::calls::{Call, Value};
 use raft_core::{Index, NONE, NodeId};

@@ -9,15 +9,15 @@ use crate::store::playback::Playback;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::store::view::ViewState;
-use crate::store::why::{Variable, Watch};
 use crate::view_model::Scene;
+use analysis::why::{Variable, Watch};
 pub use stages::{StageButtonVm, StageVm};
 
 use super::labels::{self, Choice};
 use crate::action::{Select, Table};
 use crate::i18n::keys;
-use crate::inspector_texts;
 use crate::store::prefs::Depth;
+use analysis::tables;
 use cluster::view::NodeView;
 use inspector::fields::{self, Change, Field, Kind, Status, Target, Value};
 
@@ -182,7 +182,7 @@ fn row(
         _ if is_expanded == Some(false) => RowChange::Hidden,
         _ => RowChange::None,
     };
-    let explanation = inspector_texts::get(Table::Fields, scene.locale, &field.explanation);
+    let explanation = tables::get(Table::Fields, scene.locale, &field.explanation);
     let is_selected = selection.fields.selected.as_ref() == Some(&field.path);
     RowVm {
         path: field.path.clone(),

@@ -3,7 +3,7 @@
 use super::Scene;
 use crate::action::{Action, Why};
 use crate::i18n::keys;
-use crate::store::route::{Place, Route, Stop};
+use analysis::route::{Place, Route, Stop};
 
 /// The places that a message has passed and has yet to pass, in order.
 pub type RouteVm = Vec<StopVm>;

@@ -4,12 +4,13 @@ use super::calls::values::{arguments, value_text};
 use super::{Scene, labels};
 use crate::action::{Action, Code};
 use crate::i18n::{self, args, keys};
-use crate::store::calls::{Subject, is_stand_in};
 use crate::store::fields::vocabulary;
 use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
-use crate::store::search::{Hit, Kind, Name, Relation, Search, Tally, example_options};
+use crate::store::search::example_options;
 use crate::store::source::SourceView;
+use analysis::calls::{Subject, is_stand_in};
+use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
 use inspector::fields;
 
 /// The search field, with its results while it is open.

@@ -15,12 +15,10 @@ use super::calls::{ROOT, empty_note};
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
-use crate::inspector_texts;
-use crate::store::calls::{
-    Cursor, FunctionText, StepCalls, Subject, call_name, is_stand_in, port_of,
-};
 use crate::store::playback::Playback;
 use crate::store::source::SourceView;
+use analysis::calls::{Cursor, FunctionText, StepCalls, Subject, call_name, is_stand_in, port_of};
+use analysis::tables;
 use cluster::event::{Event, NetworkEvent};
 use inspector::catalogue::{self, GoFunction, Group};
 use lines::Listing;
@@ -108,7 +106,7 @@ pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm 
 /// Builds the header and the footer of the function with this name.
 fn frame(scene: Scene, name: &'static str) -> SourceVm {
     let text = FunctionText::named(name);
-    let mut footer = inspector_texts::get(Table::Functions, scene.locale, name)
+    let mut footer = tables::get(Table::Functions, scene.locale, name)
         .unwrap_or_default()
         .to_owned();
     if is_stand_in(name) {

@@ -7,11 +7,13 @@ use super::style::{Hue, hue};
 use super::{Scene, labels};
 use crate::action::{Action, Direction, Why};
 use crate::i18n::{args, keys};
-use crate::store::calls::{FunctionText, call_name, is_stand_in};
 use crate::store::prefs::Depth;
-use crate::store::why::{Answer, Assignment, Ending, Reading, Relevance, Row, Variable};
+use analysis::calls::{FunctionText, call_name, is_stand_in};
+use analysis::why::{Answer, Assignment, Ending, Reading, Relevance, Row};
 use cluster::view::MessageView;
 use raft_core::{MessageType, StateType};
+
+pub use analysis::why::{Variable, Watch};
 
 /// A message has fewer fields if its label would be longer, so that it fits on one line.
 const MAX_MESSAGE_CHARS: usize = 44;

@@ -11,13 +11,13 @@ use crate::components::handlers::{filter_map_event, on_hover};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
 use model::action::{Action, Hover, Select, Study, Why};
-use model::store::why::{Variable, Watch};
 use model::tenths::Tenths;
 use model::view_model::logs::{
     BarMetrics, BracketVm, CELL_GAP, CellVm, Extent, Geometry, LaneVm, PrefixBarVm, PrefixKind,
     QuorumCount, QuorumDotsVm, VoterColumnVm,
 };
 use model::view_model::style::hue_class;
+use model::view_model::why::{Variable, Watch};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Marks the values of the diagram that answer "Why?". One handler per lane finds the clicked one,
 //! because a handler per value would have to be replaced in every redraw.
 
-use model::store::why::Watch;
+use model::view_model::why::Watch;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::keys;
 use crate::store::commands::rejection_notice;
-use crate::store::past::{Past, Step};
 use crate::store::player::Player;
 use crate::store::prefs::{Depth, StopAt};
 use crate::store::{RunState, Store};
+use analysis::past::{Past, Step};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;

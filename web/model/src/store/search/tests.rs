@@ -1,11 +1,10 @@
 //! Tests the search as a user sees it: a query, and the rows that it offers.
 
-use super::*;
-use crate::action::{Client, Run};
-use crate::store::Code;
-use crate::store::calls::Subject;
+use crate::action::{Client, Code, Run};
+use crate::store::Store;
 use crate::store::fixture::at_backoff;
 use crate::store::prefs::Tab;
+use analysis::calls::Subject;
 use expect_test::expect;
 
 /// Returns the results as text. The selected row starts with `>`.

@@ -3,7 +3,7 @@
 
 use super::values::{brief_text, change_text};
 use super::{CallRowVm, Tree, in_parentheses};
-use crate::store::calls::{Calls, is_dispatcher};
+use analysis::calls::{Calls, is_dispatcher};
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
 

@@ -2,9 +2,9 @@
 
 use crate::action::{Action, Code, Direction};
 use crate::i18n::{Key, keys};
-use crate::store::calls::StepCalls;
-use crate::store::origin::{Item, completed_stage};
 use crate::view_model::Scene;
+use analysis::calls::StepCalls;
+use analysis::origin::{Item, completed_stage};
 use inspector::fields::{self, Field, Kind, Status, Value, View};
 
 /// A stage in the list.

@@ -1,7 +1,7 @@
 //! Formats recorded values for the trees, the source and the search.
 
-use crate::store::calls::{FunctionText, main_change};
 use crate::view_model::labels;
+use analysis::calls::{FunctionText, main_change};
 use raft_core::calls::{Call, NoteKind, ToValue, Value};
 use raft_core::{Message, NONE};
 

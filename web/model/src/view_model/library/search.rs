@@ -1,10 +1,10 @@
 //! The library's search over the titles and text of lessons, challenges and scenarios.
 use crate::action::{Action, Run, Study, Table};
 use crate::i18n::{self, args, keys};
-use crate::inspector_texts;
 use crate::store::catalogue;
 use crate::store::setup::is_built_in_scenario;
 use crate::view_model::Scene;
+use analysis::tables;
 
 /// Maximum number of results that are listed.
 const MAX_RESULTS: usize = 40;
@@ -38,7 +38,7 @@ pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
     let query = query.to_ascii_lowercase();
     let words = Vec::from_iter(query.split_whitespace());
     let first = words.first()?;
-    let Some(texts) = inspector_texts::texts(Table::Library, scene.locale) else {
+    let Some(texts) = tables::texts(Table::Library, scene.locale) else {
         return Some(FoundVm {
             status: scene.text(keys::LIBRARY_SEARCHING),
             results: Vec::new(),

@@ -4,7 +4,7 @@ use super::bands::MarkerLayout;
 use super::label::{Align, Draft, LabelVm, Line};
 use super::{CELL_GAP, Extent, Layout, PointerVm, PrefixBarVm, PrefixKind, QuorumDotsVm};
 use crate::i18n::{args, keys};
-use crate::store::why::Variable;
+use analysis::why::Variable;
 use cluster::view::NodeView;
 use raft_core::{Index, StateType};
 

@@ -1,8 +1,8 @@
 //! Labels, and how several of them share one line without covering each other.
 
 use super::Extent;
-use crate::store::why::Watch;
 use crate::view_model::style::{Hue, text_width};
+use analysis::why::Watch;
 
 /// The space on each side of a label's text.
 pub const LABEL_PADDING: i32 = 3;

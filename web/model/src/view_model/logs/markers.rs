@@ -8,10 +8,10 @@ use super::label::{Align, Draft, LabelStyle, LabelVm, Line, Number, in_columns, 
 use super::{BracketVm, Extent, Layout};
 use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
-use crate::store::why::Variable;
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::inspected::Target;
 use crate::view_model::labels::range;
+use analysis::why::Variable;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView, StorageView};
 use raft_core::Index;

@@ -6,11 +6,11 @@ use super::geometry::{EDGE_MARGIN, MIN_BLOCK_HEIGHT, PROGRESS_COLUMNS, block_hei
 use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Number, in_columns};
 use super::{ArcVm, Extent, Layout, ProgressCaretsVm, rejection};
 use crate::i18n::{args, keys};
-use crate::store::why::{Variable, Watch};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::inspected::{Inspected, Target};
 use crate::view_model::labels::progress_state;
 use crate::view_model::style::hue;
+use analysis::why::{Variable, Watch};
 use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{NodeId, ProgressState};

@@ -1,10 +1,10 @@
 //! The types that describe the logs pane. All coordinates are in pixels before zooming.
 use super::geometry::Geometry;
 use super::label::{LabelStyle, LabelVm};
-use crate::store::why::Watch;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::legend::LegendLine;
 use crate::view_model::style::{Hue, RoleStyle};
+use analysis::why::Watch;
 pub use cluster::view::Durability;
 use std::ops::RangeInclusive;
 use std::rc::Rc;

@@ -328,7 +328,7 @@ fn every_field_has_a_usable_path_and_an_explanation_in_every_language() {
         }
     });
     for locale in Locale::all() {
-        let texts = inspector_texts::texts(Table::Fields, locale).expect("the table exists");
+        let texts = tables::texts(Table::Fields, locale).expect("the table exists");
         let explained: BTreeSet<String> = texts.keys().cloned().collect();
         let differing = Vec::from_iter(explained.symmetric_difference(&used));
         assert!(differing.is_empty(), "{}: {differing:?}", locale.tag());

@@ -4,7 +4,7 @@ use super::syntax::{TokenKind, tokens};
 use super::values::{self, ValueVm};
 use crate::action::{Action, Code};
 use crate::i18n::Locale;
-use crate::store::calls::{Cursor, FunctionText, StepCalls, Subject, call_name};
+use analysis::calls::{Cursor, FunctionText, StepCalls, Subject, call_name};
 use raft_core::calls::Call;
 use raft_core::calls::source::Place;
 use std::borrow::Cow;

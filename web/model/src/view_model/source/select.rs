@@ -1,9 +1,9 @@
 //! The table of the `select` in `node.run`, which the simulator has no code for.
 
 use crate::i18n::keys;
-use crate::store::calls::{Channel, StepCalls};
 use crate::view_model::Scene;
 use crate::view_model::calls::channels;
+use analysis::calls::{Channel, StepCalls};
 
 /// The cases of the `select`, and how the simulator differs from etcd's `Node`.
 #[derive(Clone, Debug, PartialEq)]

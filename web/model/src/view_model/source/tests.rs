@@ -5,8 +5,8 @@ use super::*;
 use crate::action::{Client, Direction};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::calls::{Calls, Stride};
 use crate::store::fixture::at_backoff;
+use analysis::calls::{Calls, Stride};
 use expect_test::expect;
 use raft_core::calls::{Call, NoteKind};
 use std::collections::BTreeSet;
@@ -293,7 +293,7 @@ fn the_source_matches_the_places_that_the_calls_recorded() {
 #[test]
 fn the_catalogue_and_the_explanations_cover_exactly_the_traced_functions() {
     let names = |table, locale| {
-        let texts = inspector_texts::texts(table, locale).expect("the table is loaded");
+        let texts = tables::texts(table, locale).expect("the table is loaded");
         BTreeSet::from_iter(texts.keys().map(String::as_str))
     };
     let traced = names(Table::Source, Locale::EN);
@@ -318,7 +318,7 @@ fn highlighting_classifies_tokens_and_loses_no_text() {
         (Comment, "// if"),
     ];
     assert_eq!(coloured, expected);
-    let sources = inspector_texts::texts(Table::Source, Locale::EN).expect("the source is loaded");
+    let sources = tables::texts(Table::Source, Locale::EN).expect("the source is loaded");
     for line in sources.values().flat_map(|text| text.lines()) {
         assert_eq!(
             String::from_iter(tokens(line).into_iter().map(|(_, text)| text)),

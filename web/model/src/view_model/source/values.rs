@@ -1,8 +1,8 @@
 //! The values beside a line of source.
 
 use crate::i18n::{Locale, args, keys};
-use crate::store::calls::FunctionText;
 use crate::view_model::calls::values::{brief_text, change_text};
+use analysis::calls::FunctionText;
 use raft_core::calls::source::Comparison;
 use raft_core::calls::{Call, Note, NoteKind, Value};
 

@@ -2,8 +2,7 @@
 //! step in both directions, so the nearest hits come first.
 
 use super::names::{Kind, Name};
-use crate::store::calls::{Calls, Channel, Subject, call_name};
-use crate::store::run::RunState;
+use crate::calls::{Calls, Channel, Subject, call_name};
 use cluster::input::Input;
 use inspector::text;
 use raft_core::calls::Call;
@@ -70,8 +69,13 @@ pub(super) struct Scan {
 }
 
 impl Scan {
-    pub(super) fn new(run: &RunState, names: &[Name], filters: Vec<String>) -> Self {
-        let (origin, recorded) = (run.position(), run.timeline.len());
+    pub(super) fn new(
+        timeline: &Timeline,
+        names: &[Name],
+        filters: Vec<String>,
+        starts_clock: bool,
+    ) -> Self {
+        let (origin, recorded) = (timeline.position(), timeline.len());
         let has_calls = names
             .iter()
             .any(|name| !matches!(name.kind, Kind::Field(_)));
@@ -89,10 +93,10 @@ impl Scan {
             filters,
             origin,
             recorded,
-            starts_clock: run.has_user_input,
-            earlier: interval_before(&run.timeline, origin).filter(|_| has_calls),
+            starts_clock,
+            earlier: interval_before(timeline, origin).filter(|_| has_calls),
             later: has_calls.then(|| Replay {
-                lab: run.lab().clone(),
+                lab: timeline.lab().clone(),
                 start: origin,
                 position: origin,
                 end: (recorded + SEARCH_LIMIT).min(INPUT_LIMIT).max(recorded),

@@ -1,12 +1,10 @@
 //! The cause of a call. It is the trigger and not every input: the cause of a commit is the
 //! response that completed the quorum.
 
-use crate::store::calls::{Calls, call_name, is_stand_in};
-use crate::store::origin::{
-    CallRef, Item, completed_stage, count_queued, message_argument, send_of,
-};
-use crate::store::past::{Past, Step};
-use crate::store::route::crashes;
+use crate::calls::{Calls, call_name, is_stand_in};
+use crate::origin::{CallRef, Item, completed_stage, count_queued, message_argument, send_of};
+use crate::past::{Past, Step};
+use crate::route::crashes;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent};
 use cluster::input::{Input, MessageId, NodeInput};
 use cluster::view::{HostStage, MessageFields};

@@ -1,8 +1,8 @@
 //! The cursor of the source view, and how it steps into, over and out of the calls of one step.
 
 use super::{Calls, FunctionText, call_name, is_dispatcher, main_change};
-use crate::action::Direction;
 use raft_core::calls::NoteKind;
+use timeline::Direction;
 
 /// How far the cursor moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,15 +6,14 @@ use super::cause::{Cause, Effect};
 use super::conditions::{end_of_fault, entry_of, first_append};
 use super::row::{Relevance, Row};
 use super::watch::{Reading, Scan, Transition, Watch};
-use crate::action::Direction;
-use crate::store::origin::CallRef;
-use crate::store::past::Past;
-use crate::store::route::{Route, crashes};
-use crate::store::run::RunState;
+use crate::origin::CallRef;
+use crate::past::Past;
+use crate::route::{Route, crashes};
 use std::collections::VecDeque;
 use std::ops::Range;
 use std::task::Poll;
-use timeline::SEARCH_LIMIT;
+use timeline::Direction;
+use timeline::{SEARCH_LIMIT, Timeline};
 
 /// The number of messages that the chain shows at first, and that "More" adds.
 const MESSAGES_PER_PAGE: usize = 4;
@@ -65,7 +64,7 @@ pub struct Answer {
     /// The route of the first message that the selected row queued.
     pub departure: Option<Route>,
     /// In a lesson, the position after which nothing may be shown.
-    pub(super) horizon: Option<usize>,
+    pub horizon: Option<usize>,
     max_messages: usize,
     /// The length up to which the copy of the run can grow.
     max_steps: usize,
@@ -75,10 +74,17 @@ pub struct Answer {
 }
 
 impl Answer {
-    pub(super) fn new(run: &RunState, watch: Watch, horizon: Option<usize>) -> Self {
+    /// Asks about the value at the timeline's position. `starts_clock` says whether stepping past
+    /// the end turns the virtual clock on.
+    pub fn new(
+        timeline: &Timeline,
+        watch: Watch,
+        horizon: Option<usize>,
+        starts_clock: bool,
+    ) -> Self {
         let mut answer = Answer {
             watch,
-            value: watch.read(run.lab()),
+            value: watch.read(timeline.lab()),
             change: None,
             earlier: None,
             later: None,
@@ -89,12 +95,12 @@ impl Answer {
             departure: None,
             horizon,
             max_messages: MESSAGES_PER_PAGE,
-            max_steps: horizon.unwrap_or(run.timeline.len() + SEARCH_LIMIT),
-            starts_clock: run.has_user_input,
-            past: Past::new(&run.timeline),
+            max_steps: horizon.unwrap_or(timeline.len() + SEARCH_LIMIT),
+            starts_clock,
+            past: Past::new(timeline),
             tasks: VecDeque::new(),
         };
-        let (next, last) = (run.position() + 1, horizon.unwrap_or(run.timeline.len()));
+        let (next, last) = (timeline.position() + 1, horizon.unwrap_or(timeline.len()));
         answer.tasks = VecDeque::from([
             Task::Change(answer.scan(1..next, Direction::Previous)),
             Task::Later(answer.scan(next..last + 1, Direction::Next)),
@@ -107,7 +113,7 @@ impl Answer {
     }
 
     /// Does the next task. Tasks take turns, so that a long search does not hold up the others.
-    pub(super) fn advance(&mut self) {
+    pub fn advance(&mut self) {
         match self.tasks.pop_front() {
             Some(Task::Change(mut scan)) => match scan.advance(&mut self.past) {
                 Poll::Ready(change) => self.start_chain(change),
@@ -126,7 +132,7 @@ impl Answer {
         }
     }
 
-    pub(super) fn select(&mut self, row: usize) {
+    pub fn select(&mut self, row: usize) {
         (self.selected, self.arrival, self.departure) = (row, None, None);
         self.tasks.push_front(Task::Departure);
         // The panel must not be painted without the route and then jump.
@@ -134,7 +140,7 @@ impl Answer {
     }
 
     /// Follows the chain for some more messages.
-    pub(super) fn show_more(&mut self) {
+    pub fn show_more(&mut self) {
         if self.ending != Some(Ending::Cut) {
             return;
         }

@@ -1,9 +1,8 @@
 //! The names that the search knows, and which of them a word matches.
 
-use crate::action::Table;
-use crate::i18n::Locale;
-use crate::inspector_texts;
-use crate::store::calls::Channel;
+use crate::calls::Channel;
+use crate::tables::{self, Table};
+use i18n::Locale;
 use inspector::catalogue;
 use std::ops::Range;
 
@@ -57,7 +56,7 @@ pub struct Name {
 
 /// Returns the items of the table whose keys start with `prefix`, without it.
 fn items(prefix: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let table = inspector_texts::texts(Table::Names, Locale::EN)
+    let table = tables::texts(Table::Names, Locale::EN)
         .into_iter()
         .flatten();
     table.filter_map(move |(key, value)| Some((key.strip_prefix(prefix)?, value.as_str())))

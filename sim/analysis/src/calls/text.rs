@@ -1,9 +1,8 @@
 //! The text of a traced function, as the site's build cut it from the source.
 
 use super::call_name;
-use crate::action::Table;
-use crate::i18n::Locale;
-use crate::inspector_texts;
+use crate::tables::{self, Table};
+use i18n::Locale;
 use raft_core::calls::{Call, Note};
 
 /// The source of a function.
@@ -19,8 +18,8 @@ pub struct FunctionText {
 
 impl FunctionText {
     /// Returns the function with this name, or `None` if the source has not been fetched yet.
-    pub(crate) fn named(name: &str) -> Option<Self> {
-        let item = inspector_texts::get(Table::Source, Locale::EN, name)?;
+    pub fn named(name: &str) -> Option<Self> {
+        let item = tables::get(Table::Source, Locale::EN, name)?;
         let (head, text) = item.split_once('\n')?;
         let mut words = head.split(' ');
         Some(FunctionText {
@@ -31,7 +30,7 @@ impl FunctionText {
         })
     }
 
-    pub(crate) fn for_call(call: &Call) -> Option<Self> {
+    pub fn for_call(call: &Call) -> Option<Self> {
         Self::named(call_name(call))
     }
 
@@ -45,20 +44,20 @@ impl FunctionText {
         self.slice(note.line, note.column, note.len)
     }
 
-    pub(crate) fn slice(self, line: u32, column: u32, len: u32) -> &'static str {
+    pub fn slice(self, line: u32, column: u32, len: u32) -> &'static str {
         let line = self.lines().find(|(number, _)| *number == line);
         let range = column as usize..(column + len) as usize;
         line.and_then(|(_, line)| line.get(range)).unwrap_or("")
     }
 
     /// Returns the line on which the signature ends.
-    pub(crate) fn signature_end(self) -> u32 {
+    pub fn signature_end(self) -> u32 {
         let end = self.lines().find(|(_, line)| line.ends_with('{'));
         end.map_or(self.first_line, |(number, _)| number)
     }
 
     /// Returns the line that produced the result of a call.
-    pub(crate) fn exit_line(self, call: &Call) -> u32 {
+    pub fn exit_line(self, call: &Call) -> u32 {
         let is_code = |(number, line): &(u32, &str)| {
             call.ran(*number) && !call.is_folded(*number) && line.contains(char::is_alphanumeric)
         };

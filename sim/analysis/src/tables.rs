@@ -1,12 +1,26 @@
-//! The texts of the inspector and of the library's search, which are fetched only when needed.
+//! The texts that the inspector and the searches work on. The app fetches each table on demand.
 
-use crate::action::Table;
-use crate::i18n::Locale;
+use i18n::Locale;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 /// The directory of the tables, relative to the app's assets.
 const DIRECTORY: &str = "inspector/";
+
+/// A table of texts that is fetched on demand.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Table {
+    /// The source of each traced function, by its name. The site's build writes it.
+    Source,
+    /// The names that the search knows. The site's build takes them from the etcd map.
+    Names,
+    /// The explanation of each traced function, by its name in the catalogue.
+    Functions,
+    /// The explanation of each field in the Node tab.
+    Fields,
+    /// The text of each card and scenario, for the library's search. The site's build writes it.
+    Library,
+}
 
 type Texts = BTreeMap<String, String>;
 
@@ -28,7 +42,7 @@ pub fn file(table: Table, locale: Locale) -> String {
 }
 
 /// Returns whether a path belongs to a table.
-pub(crate) fn is_table(file: &str) -> bool {
+pub fn is_table(file: &str) -> bool {
     file.starts_with(DIRECTORY)
 }
 

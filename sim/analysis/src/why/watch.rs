@@ -1,13 +1,14 @@
 //! A value of the diagram, and the steps that change it.
 
-use crate::action::Direction;
-use crate::i18n::{Key, role_key};
-use crate::store::past::{Past, STATE_GAP};
+use crate::past::{Past, STATE_GAP};
+use crate::role::role_key;
+use i18n::Key;
 use raft_core::{NodeId, ProgressState, Term};
 use std::fmt;
 use std::ops::Range;
 use std::str::FromStr;
 use std::task::Poll;
+use timeline::Direction;
 use timeline::Variable;
 use timeline::lab::Lab;
 

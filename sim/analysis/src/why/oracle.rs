@@ -246,7 +246,7 @@ fn delivers_snapshot(event: &Event) -> bool {
 
 /// Returns the values that the diagram shows for a node, by their names.
 fn values(lab: &Lab, node: &NodeView) -> BTreeMap<String, (Variable, String)> {
-    let role = format!("{:?}", crate::i18n::role_key(node));
+    let role = format!("{:?}", crate::role::role_key(node));
     let mut values = vec![
         (Variable::Role, role),
         (Variable::Term, node.term.to_string()),

@@ -2,12 +2,12 @@
 
 use super::cause::Effect;
 use super::watch::{Reading, Scan, Watch};
-use crate::action::Direction;
-use crate::store::past::Past;
+use crate::past::Past;
 use cluster::event::LossReason;
 use cluster::input::{Input, MessageId};
 use raft_core::{Index, NodeId, StateType, Term};
 use std::task::Poll;
+use timeline::Direction;
 use timeline::{Flight, MessageOutcome, Variable};
 
 /// Returns the step that ended a fault, if the previous message on the link of a message was lost

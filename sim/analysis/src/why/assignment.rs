@@ -1,7 +1,7 @@
 //! Finds the call and the line that changed a variable in a step.
 
 use super::watch::{Reading, Watch};
-use crate::store::calls::{Calls, Change, call_name};
+use crate::calls::{Calls, Change, call_name};
 use raft_core::NodeId;
 use raft_core::calls::{Call, Value};
 use timeline::Variable;

@@ -2,10 +2,10 @@
 
 use super::assignment::Assignment;
 use super::cause::{Effect, entry_point};
-use crate::store::calls::{Subject, call_name, is_dispatcher};
-use crate::store::origin::{CallRef, queued_by};
-use crate::store::past::{Past, Step};
-use crate::store::route::sent_message;
+use crate::calls::{Subject, call_name, is_dispatcher};
+use crate::origin::{CallRef, queued_by};
+use crate::past::{Past, Step};
+use crate::route::sent_message;
 use cluster::input::MessageId;
 use cluster::view::MessageView;
 use raft_core::Index;
@@ -35,7 +35,7 @@ pub struct Row {
     pub message: Option<MessageView>,
     /// The simulator after the step.
     pub lab: Lab,
-    pub(crate) step: Rc<Step>,
+    pub step: Rc<Step>,
 }
 
 impl Row {
@@ -57,7 +57,7 @@ impl Row {
     }
 
     /// Returns what the source shows for this row.
-    pub(super) fn subject(&self) -> Option<Subject> {
+    pub fn subject(&self) -> Option<Subject> {
         let index = self.named_index()?;
         Some(match &self.relevance {
             Relevance::Change(Some(Assignment { line, .. })) => {

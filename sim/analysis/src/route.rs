@@ -3,14 +3,12 @@
 use super::calls::Calls;
 use super::origin::{CallRef, count_queued, message_argument, queued_by, send_of, sent_messages};
 use super::past::Past;
-use super::run::RunState;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::observe::message_view;
 use cluster::view::{HostStage, MessageFields, MessageView};
 use raft_core::{Message, MessageType, NodeId};
-use std::cell::RefCell;
-use timeline::{MessageOutcome, SEARCH_LIMIT};
+use timeline::{MessageOutcome, SEARCH_LIMIT, Timeline};
 
 /// A place on a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +58,19 @@ pub(crate) fn sent_message(past: &mut Past, send: CallRef) -> Option<MessageView
 }
 
 impl Route {
+    /// Returns the route of a message up to the timeline's position, or `None` if it is not
+    /// recorded.
+    pub fn so_far(timeline: &Timeline, id: MessageId) -> Option<Self> {
+        if timeline.lab().recording().is_some() {
+            return None;
+        }
+        let (past, position) = (&mut Past::new(timeline), timeline.position());
+        let send = send_of(past, id, position)?;
+        let mut route = Route::follow(past, send, Some(id))?;
+        route.stops.retain(|stop| stop.position <= position);
+        Some(route)
+    }
+
     /// Follows the message that `send` queued. If it was duplicated, `copy` chooses among its IDs.
     pub(crate) fn follow(past: &mut Past, send: CallRef, copy: Option<MessageId>) -> Option<Self> {
         let mut route = Route {
@@ -160,28 +171,4 @@ fn takes_ready(event: &Event, id: NodeId) -> bool {
 
 pub(super) fn crashes(event: &Event, id: NodeId) -> bool {
     matches!(event, Event::Machine(MachineEvent::Crashed { node, .. }) if *node == id)
-}
-
-/// The route of the message that the Message tab showed last. Finding it replays steps, which is
-/// too slow to repeat for every redraw.
-#[derive(Default)]
-pub(super) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);
-
-impl RunState {
-    /// Returns the route of a message up to the current step, or `None` if it is not recorded.
-    pub(crate) fn route(&self, id: MessageId) -> Option<Route> {
-        if self.lab().recording().is_some() {
-            return None;
-        }
-        let find = || {
-            let past = &mut Past::new(&self.timeline);
-            let send = send_of(past, id, self.position())?;
-            let mut route = Route::follow(past, send, Some(id))?;
-            route.stops.retain(|stop| stop.position <= self.position());
-            Some(route)
-        };
-        let mut shown = self.shown_route.0.borrow_mut();
-        shown.take_if(|(shown, _)| *shown != id);
-        shown.get_or_insert_with(|| (id, find())).1.clone()
-    }
 }

@@ -23,13 +23,13 @@ pub(super) const STATE_GAP: usize = 16;
 const MAX_STATES: usize = 128;
 
 /// What happened in one step.
-pub(crate) struct Step {
+pub struct Step {
     pub events: Vec<Event>,
     pub calls: Calls,
 }
 
 /// A copy of a timeline, for a caller that walks backward.
-pub(crate) struct Past {
+pub struct Past {
     timeline: Timeline,
     steps: BTreeMap<usize, Rc<Step>>,
     states: BTreeMap<usize, Lab>,
@@ -37,7 +37,7 @@ pub(crate) struct Past {
 }
 
 impl Past {
-    pub(crate) fn new(timeline: &Timeline) -> Self {
+    pub fn new(timeline: &Timeline) -> Self {
         Past {
             timeline: timeline.clone(),
             steps: BTreeMap::new(),
@@ -78,11 +78,7 @@ impl Past {
 
     /// Replays the ascending `positions` without recording calls. At each of them, `visit` gets the
     /// simulator and the events that led there.
-    pub(crate) fn visit(
-        &mut self,
-        positions: &[usize],
-        visit: &mut dyn FnMut(usize, &Lab, &[Event]),
-    ) {
+    pub fn visit(&mut self, positions: &[usize], visit: &mut dyn FnMut(usize, &Lab, &[Event])) {
         let Some((first, last)) = positions.first().zip(positions.last()) else {
             return;
         };
@@ -101,7 +97,7 @@ impl Past {
     }
 
     /// Returns the latest step up to `position` in which `find` finds something, with its result.
-    pub(crate) fn find<T>(
+    pub fn find<T>(
         &mut self,
         position: usize,
         find: &mut dyn FnMut(&Step) -> Option<T>,

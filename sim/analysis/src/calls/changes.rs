@@ -11,7 +11,7 @@ pub struct Change<'a> {
 
 impl<'a> Change<'a> {
     /// Returns the assignments among `notes`, in order.
-    pub(crate) fn all(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
+    pub fn all(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
         notes.windows(2).filter_map(|pair| {
             let (before, after) = (&pair[0], &pair[1]);
             let is_assignment = (before.kind, after.kind) == (NoteKind::Before, NoteKind::After);
@@ -20,7 +20,7 @@ impl<'a> Change<'a> {
     }
 
     /// Returns the assignments among `notes` that changed their target, in order.
-    pub(crate) fn among(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
+    pub fn among(notes: &'a [Note]) -> impl DoubleEndedIterator<Item = Self> {
         Self::all(notes).filter(|change| change.before.value != change.after.value)
     }
 }

@@ -13,7 +13,7 @@ use timeline::lab::Lab;
 
 /// A call in the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct CallRef {
+pub struct CallRef {
     /// The position that its step leads to.
     pub position: usize,
     /// Its index among the calls of that step.
@@ -22,7 +22,7 @@ pub(crate) struct CallRef {
 
 /// Something that a stage handles.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Item {
+pub enum Item {
     /// A message, and the number of identical messages that the node queued after it.
     Message(MessageFields, usize),
     /// An entry that is being persisted.
@@ -36,7 +36,7 @@ pub(crate) enum Item {
 }
 
 /// Returns the node and the stage of the Ready loop that a step completed.
-pub(crate) fn completed_stage(events: &[Event]) -> Option<(NodeId, HostStage)> {
+pub fn completed_stage(events: &[Event]) -> Option<(NodeId, HostStage)> {
     events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::StageDone { node, stage, .. }) => Some((*node, *stage)),
         _ => None,
@@ -126,7 +126,7 @@ impl Item {
     }
 
     /// Returns the first message or entry of the stage that a step from `before` completed.
-    pub(crate) fn first_of_stage(before: &Lab, events: &[Event]) -> Option<Self> {
+    pub fn first_of_stage(before: &Lab, events: &[Event]) -> Option<Self> {
         let (node, stage) = completed_stage(events)?;
         if let Some((_, message)) = sent_messages(events).next() {
             return Some(Self::sent(before, events, message.id)?.1);
@@ -150,7 +150,7 @@ impl Item {
     }
 
     /// Returns the call on `node` that queued this item, in a step up to `position`.
-    pub(crate) fn origin(&self, past: &mut Past, node: NodeId, position: usize) -> Option<CallRef> {
+    pub fn origin(&self, past: &mut Past, node: NodeId, position: usize) -> Option<CallRef> {
         let mut later = match self {
             Item::Message(_, later) => *later,
             _ => 0,

@@ -39,7 +39,7 @@ const ONLY_IF_TRUE: [&str; 2] = ["raft.maybeCommit", "maybeSendSnapshot"];
 /// The functions that only pass their work on to another one.
 const DISPATCHERS: [&str; 4] = ["Step", "stepLeader", "stepFollower", "stepCandidate"];
 
-pub(crate) fn is_dispatcher(name: &str) -> bool {
+pub fn is_dispatcher(name: &str) -> bool {
     DISPATCHERS.contains(&name)
 }
 

@@ -1,0 +1,20 @@
+//! Explains a run in terms of etcd's code: the [calls] of a step, the causes of a value ([why]),
+//! the [route] of a message, and the [search] for a name.
+//!
+//! A timeline stores only inputs, so everything here replays steps on a copy of it.
+//!
+//! This crate is internal. Its items are public only for the web app, and change freely.
+#![doc(hidden)]
+#![forbid(unsafe_code)]
+
+pub mod calls;
+pub mod origin;
+pub mod past;
+pub mod role;
+pub mod route;
+pub mod search;
+pub mod tables;
+pub mod why;
+
+#[cfg(test)]
+mod test_runs;

@@ -1,0 +1,71 @@
+//! The search for a function, a channel or a field, and for the calls in the run.
+
+mod names;
+mod scan;
+#[cfg(test)]
+mod tests;
+
+pub use names::{Alias, Kind, Name, Relation};
+pub use scan::{Hit, Tally};
+
+use scan::Scan;
+use timeline::Timeline;
+
+/// The results for a query. Its first word selects the names, and the others filter the hits.
+pub struct Search {
+    pub names: Vec<Name>,
+    /// Whether no name matches, so that `names` are only suggestions.
+    pub are_suggestions: bool,
+    /// The index of the name whose hits are shown.
+    pub expanded: usize,
+    /// The selected row of that name, or `None` for its default row.
+    pub row: Option<usize>,
+    scan: Scan,
+}
+
+impl Search {
+    /// Starts a search around the timeline's position. `starts_clock` says whether stepping past
+    /// the end turns the virtual clock on.
+    pub fn new(timeline: &Timeline, query: &str, starts_clock: bool) -> Self {
+        let mut words = query.split_whitespace();
+        let word = words.next().unwrap_or_default();
+        let matching = names::matching(word);
+        let are_suggestions = matching.is_empty();
+        let names = if are_suggestions {
+            names::suggestions(word)
+        } else {
+            matching
+        };
+        let filters = words.map(scan::filter).collect();
+        Search {
+            scan: Scan::new(timeline, &names, filters, starts_clock),
+            names,
+            are_suggestions,
+            expanded: 0,
+            row: None,
+        }
+    }
+
+    /// Replays some more steps of the timeline that the search started on.
+    pub fn advance(&mut self, timeline: &Timeline) {
+        self.scan.advance(timeline);
+    }
+
+    /// Returns what has been found so far for each name.
+    pub fn tallies(&self) -> &[Tally] {
+        &self.scan.tallies
+    }
+
+    /// Returns whether all recorded steps have been replayed.
+    pub fn is_counted(&self) -> bool {
+        self.scan.is_counted()
+    }
+
+    pub fn is_finished(&self) -> bool {
+        self.scan.is_finished()
+    }
+
+    pub fn has_filter(&self) -> bool {
+        self.scan.has_filter()
+    }
+}

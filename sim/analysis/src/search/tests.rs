@@ -1,0 +1,58 @@
+use super::*;
+use crate::test_runs::random_run;
+use cluster::event::{Event, NodeEvent};
+use cluster::view::HostStage;
+
+fn finished(timeline: &Timeline, query: &str) -> Search {
+    let mut search = Search::new(timeline, query, false);
+    while !search.is_finished() {
+        search.advance(timeline);
+    }
+    search
+}
+
+/// Returns the positions at which a node takes a Ready, according to the events.
+fn taken_readies(timeline: &Timeline, id: u64) -> Vec<usize> {
+    let mut lab = timeline.origin().clone();
+    let is_taken = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { node, stage: HostStage::TakeReady, .. }) if *node == id);
+    let steps = (1..).zip(timeline.inputs().iter());
+    steps
+        .filter_map(|(position, input)| lab.apply(&input).iter().any(is_taken).then_some(position))
+        .collect()
+}
+
+#[test]
+fn the_hits_are_the_same_from_every_position() {
+    for seed in 0..3 {
+        let mut timeline = random_run(seed);
+        let expected = taken_readies(&timeline, 1);
+        for position in [0, timeline.len() / 3, timeline.len()] {
+            timeline.seek(position);
+            let search = finished(&timeline, "readyc n1");
+            let tally = &search.tallies()[0];
+            let past = expected.partition_point(|at| *at <= position);
+            assert_eq!((tally.hits, tally.past_hits), (expected.len(), past));
+            let nearest = expected.iter().map(|at| at.abs_diff(position)).min();
+            let found = tally.nearest.first();
+            assert_eq!(found.map(|it| it.position.abs_diff(position)), nearest);
+        }
+    }
+}
+
+#[test]
+fn a_name_is_found_in_either_language_and_in_any_case() {
+    let timeline = random_run(0);
+    for word in [
+        "MaybeDecrTo",
+        "maybe_decr_to",
+        "Progress::maybe_decr",
+        "DECRTO",
+    ] {
+        let search = Search::new(&timeline, word, false);
+        assert_eq!(search.names[0].etcd, "MaybeDecrTo", "{word}");
+        assert!(!search.are_suggestions, "{word}");
+    }
+    let misspelled = Search::new(&timeline, "MaybeDecrement", false);
+    assert!(misspelled.are_suggestions);
+    assert_eq!(misspelled.names[0].etcd, "MaybeDecrTo");
+}
