@@ -4,11 +4,9 @@
 //! that needs a browser is returned as an [`Effect`].
 //!
 //! Each part of the state has the methods that change only that part. Work on several parts goes
-//! through a struct that borrows just those, such as [`player::Player`]. `Store` itself dispatches
-//! actions, and opens runs and lessons, which replaces nearly every part.
-//!
-//! Unless its comment says otherwise, a method of `Store` that returns `bool` returns whether the
-//! app must be redrawn.
+//! through a struct that borrows just those, such as [`player::Player`]. `Store` itself routes
+//! actions to them, and opens runs, which replaces nearly every part. A borrowing struct that needs
+//! another run returns the action that opens it.
 
 pub mod attempt;
 pub mod calls;
@@ -40,6 +38,7 @@ pub mod predict;
 pub mod prefs;
 pub mod presentation;
 pub mod progress_changes;
+mod routing;
 pub mod run;
 pub mod saved_run;
 pub mod screen;
@@ -51,6 +50,7 @@ pub mod setup;
 pub mod sizes;
 pub mod slides;
 pub mod source;
+mod start;
 pub mod storage;
 #[cfg(test)]
 mod tests;
@@ -59,7 +59,7 @@ mod url;
 pub mod view;
 mod why;
 
-use crate::action::{Action, Code, Command, Run, Study, Why};
+use crate::action::{Action, Code, Hover, Run, Select, Study, Time, View, Why};
 use crate::i18n::{Key, Locale, keys};
 use activity::ResultLink;
 use client::ClientState;
@@ -68,7 +68,6 @@ use embedding::Start;
 use history::RunHistory;
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
-use notice::{NoticeKind, NoticeText};
 use options::Options;
 use playback::Playback;
 use predict::PredictState;
@@ -76,11 +75,9 @@ use prefs::{Motion, Prefs};
 use run::RunState;
 use saved_run::SavedRun;
 use selection::Selection;
+use sizes::Sizes;
 use timeline::lab::Lab;
 use view::ViewState;
-
-/// Maximum number of steps that are simulated to reach the requested start position.
-const MAX_START_STEPS: usize = 20_000;
 
 /// How to start a run or lesson that is still being fetched.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -122,8 +119,7 @@ pub struct Store {
     pub pending: Option<PendingStart>,
     /// Saved runs, newest first. They are reloaded whenever the library opens.
     pub saved_runs: Vec<SavedRun>,
-    /// Incremented by every change except the passing of displayed time, so the app is redrawn only
-    /// when necessary.
+    /// Incremented whenever the app has to be redrawn.
     pub revision: u64,
     /// Effects that are waiting for [`Store::take_effects`].
     effects: Vec<Effect>,
@@ -206,9 +202,10 @@ impl Store {
             // Reopen the path, because the step to continue at depends on the progress.
             (None, Some(path_position)) => {
                 self.effects.clear();
-                self.open_path(&path_position.path, None);
+                let request = self.paths().open(&path_position.path, None);
+                self.forward(request);
             }
-            (None, None) => self.resume_practice(),
+            (None, None) => self.predictor().resume_practice(),
         }
         self
     }
@@ -258,185 +255,53 @@ impl Store {
         self.locale().format(key, args)
     }
 
-    /// Shows an informational notice. Always returns `true`.
-    fn notify(&mut self, key: Key, args: notice::Args) -> bool {
-        self.view.notices.inform(key, args);
-        true
-    }
-
-    /// Shows a notice that is also reported to the host page. Always returns `true`.
-    fn notify_error(&mut self, kind: NoticeKind, key: Key, args: notice::Args) -> bool {
-        self.view.notices.show(NoticeText::new(kind, key, args));
-        true
-    }
-
-    /// Applies an action, increments the revision if the state changed, and leaves the effects in
-    /// the queue. Also requests the open lesson's translation if it is missing.
+    /// Applies an action, and leaves its effects in the queue. Afterwards, updates what follows
+    /// from the new state.
     pub(super) fn apply(&mut self, action: Action) {
-        let changed = self.reduce_on_card(&action).unwrap_or_else(|| {
-            let departure = self.departure(&action);
-            self.dispatch(action) | self.follow_run(departure)
-        });
-        self.revision += u64::from(changed);
-        if changed && self.study.lesson.is_none() && self.run.card.is_none() {
-            self.selection.follow_newer_leader(&self.run);
+        let before = is_reading(&action).then(|| self.drawn_readings());
+        self.route(action);
+        if before != Some(self.drawn_readings()) {
+            self.revision += 1;
+            if self.study.lesson.is_none() && self.run.card.is_none() {
+                self.selection.follow_newer_leader(&self.run);
+            }
+            self.update_attempt();
         }
-        if changed && self.update_attempt() {
-            self.notify(keys::NOTICE_FIRST_ANSWERS, Vec::new());
-        }
-        self.request_translation();
+        let (locale, lesson) = (self.locale(), self.study.lesson.as_mut());
+        let translation = lesson.and_then(|lesson| lesson.request_translation(locale));
+        self.effects.extend(translation);
         if self.run.comparison.is_pending() {
             self.refresh_comparison();
         }
     }
 
-    /// Passes an action to the reducer of its group.
-    fn dispatch(&mut self, action: Action) -> bool {
-        match action {
-            Action::Time(time) => self.reduce_time(time),
-            Action::Select(select) => self.reduce_selection(select),
-            Action::Code(code) => self.reduce_code(code),
-            Action::Why(why) => self.reduce_why(why),
-            Action::Client(action) => {
-                let (client, mut commands) = self.client_and_commands();
-                client.reduce(&mut commands, action);
-                true
-            }
-            Action::Command(Command::Start(_)) if !self.screen().has_start_actions() => false,
-            Action::Command(command) => {
-                self.commands().reduce(command);
-                true
-            }
-            Action::Run(run) => self.reduce_run(run),
-            Action::Study(study) => self.reduce_study(study),
-            Action::Predict(action) => self.reduce_predict(action),
-            Action::View(view) => self.reduce_view(view),
-            Action::Export(export) => self.queue_effect(Effect::Export(export)),
-            Action::SetOptions {
-                options,
-                is_new_run,
-            } => self.set_options(*options, is_new_run),
-        }
+    /// Returns what is drawn of everything that a [reading](is_reading) can change. Between two
+    /// steps, the browser animates the messages by itself.
+    fn drawn_readings(&self) -> (usize, bool, Option<Hover>, Sizes) {
+        let (playing, hovered) = (self.playback.playing, self.selection.hovered);
+        (self.position(), playing, hovered, self.view.sizes)
     }
 
-    /// Queues an effect. Always returns `false`, because nothing visible changes.
-    pub(crate) fn queue_effect(&mut self, effect: Effect) -> bool {
-        self.effects.push(effect);
-        false
-    }
-
-    /// Restores a saved lesson if `pending` has one. Otherwise seeks to the requested start,
-    /// prepares a path's script, opens the requested tab, and begins playback if autoplay is on and
-    /// motion is not reduced.
-    fn apply_start(&mut self, pending: PendingStart) {
-        if let Some(saved) = pending.saved_text {
-            return self.resume_lesson(&saved);
-        }
-        if let Some(start) = pending.start {
-            self.seek_to_start(&start);
-        }
-        match (&self.study.lesson, pending.offset_in_step) {
-            (Some(lesson), Some(card)) => {
-                self.show_card(card.min(lesson.card_count() - 1));
-            }
-            (None, position) if pending.is_path_script => self.begin_path_script(position),
-            _ => {}
-        }
-        if pending.opens_inspection {
-            self.open_requested_inspection();
-        }
-        if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.playing {
-            let has_user_moved = self.run.has_user_moved;
-            self.player().toggle_play();
-            self.run.has_user_moved = has_user_moved;
-        }
-    }
-
-    /// Applies the pending start after a fetch has succeeded or failed.
-    fn finish_fetch(&mut self) {
-        if let Some(pending) = self.pending.take() {
-            self.apply_start(pending);
-        }
-    }
-
-    /// Seeks to a position or lesson card. Shows a notice if the mark or card does not exist. A
-    /// position past the recorded end is simulated first, up to [`MAX_START_STEPS`].
-    pub fn seek_to_start(&mut self, start: &Start) {
-        let found = match (start, &self.study.lesson) {
-            (Start::Mark(name), Some(lesson)) => lesson.find_card(name),
-            (Start::Step(number), Some(lesson)) => {
-                number.checked_sub(1).filter(|at| *at < lesson.card_count())
-            }
-            (Start::Mark(name), None) => self.run.timeline.named(name),
-            (Start::Step(position), None) => Some(*position),
+    /// Copies the learner's work into the open attempt, and says so if another tab answered first.
+    fn update_attempt(&mut self) {
+        let has_other_answers = match self.run.practice {
+            Some(_) => self.predictor().update_attempt(),
+            None => self.attempts().update(),
         };
-        match (found, self.study.lesson.is_some()) {
-            (Some(card), true) => {
-                self.show_card(card);
-            }
-            (Some(position), false) => {
-                // The position may not be recorded yet. For example, an etcd test script opens at
-                // position 0.
-                while self.run.timeline.len() < position.min(MAX_START_STEPS)
-                    && self.run.timeline.step()
-                {}
-                self.run.timeline.seek(position);
-                self.player().show_position();
-            }
-            (None, _) => {
-                let value = match start {
-                    Start::Mark(name) => notice::excerpt(name),
-                    Start::Step(number) => number.to_string(),
-                };
-                self.notify_error(
-                    NoticeKind::InvalidOption,
-                    keys::OPTION_START,
-                    vec![("value", value)],
-                );
-            }
+        if has_other_answers {
+            (self.view.notices).inform(keys::NOTICE_FIRST_ANSWERS, Vec::new());
         }
-    }
-
-    /// Applies new options from the host page. If `is_new_run` is set, replaces the whole store,
-    /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
-    /// changes only the appearance, the speed and the inspected tab, call and field.
-    fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
-        let stored = self.view.prefs_without_options();
-        if !is_new_run {
-            self.view.set_appearance(&options, stored);
-            if let Some(speed) = options.speed {
-                self.playback.speed = speed;
-            }
-            // An unchanged request must not replace what the reader has opened since.
-            if replace(&mut self.view.requested_inspection, options.inspection) {
-                self.open_requested_inspection();
-            }
-            return true;
-        }
-        let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
-        self.effects
-            .extend(before.work().run_to_save().map(Effect::SavePrevious));
-        if !self.view.embed.has_host_state {
-            self.study.lesson_progress = before.study.lesson_progress;
-            self.resume_practice();
-        }
-        self.view.sizes = before.view.sizes;
-        self.view.is_standalone = before.view.is_standalone;
-        self.view.has_packager = before.view.has_packager;
-        self.revision = before.revision;
-        true
     }
 }
 
-/// Flips a flag. Always returns `true`, because the state always changes.
-fn toggle(on: &mut bool) -> bool {
-    *on = !*on;
-    true
-}
-
-/// Stores `value` in `slot` and returns whether it differs from the previous value.
-fn replace<T: PartialEq>(slot: &mut T, value: T) -> bool {
-    let changed = *slot != value;
-    *slot = value;
-    changed
+/// Returns whether an action only reports the time, the pointer, a size or the stored progress.
+/// These arrive many times a second and mostly change nothing, whereas any other action redraws.
+fn is_reading(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Time(Time::Elapsed(_))
+            | Action::Select(Select::Hover(_))
+            | Action::View(View::Resized(..))
+            | Action::Study(Study::ProgressLoaded(_))
+    )
 }

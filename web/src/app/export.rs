@@ -58,9 +58,10 @@ impl App {
                     Msg::Dispatch(View::Notify(key).into())
                 });
             }
-            Export::OpenFullApp => {
-                effects::open_window(&url(&store.share_query().or(Err(keys::NOTICE_TOO_LONG))?))
-            }
+            Export::OpenFullApp => effects::open_window(&url(&store
+                .screen()
+                .share_query(&store.playback)
+                .or(Err(keys::NOTICE_TOO_LONG))?)),
             Export::Share(shared) => {
                 let mut texts = share::snippets(store).into_iter().flatten();
                 let (_, text) = texts

@@ -166,7 +166,7 @@ impl HostEvents {
         if self.result_revision.replace(store.revision) == Some(store.revision) {
             return None;
         }
-        let result = store.activity_result()?;
+        let result = store.work().activity_result()?;
         let is_new = self.result.replace(result.clone()).as_ref() != Some(&result);
         is_new.then(|| HostEvent::Result {
             score: result.score.fraction(),
@@ -346,7 +346,11 @@ mod tests {
             store.reduce(Study::TurnCard(Direction::Next));
             store.reduce(Study::ShowSolution);
         }
-        let state = store.activity_result().expect("an exam has a result").state;
+        let state = store
+            .work()
+            .activity_result()
+            .expect("an exam has a result")
+            .state;
         let mut resumed = Store::with_options(&[("lesson", "exam-heart"), ("state", &state)]);
         let events = reduce(&mut resumed, start());
         assert_eq!(ReportedState::from_store(&resumed).answers.len(), 1);

@@ -11,20 +11,25 @@ pub use result::{ActivityResult, Score};
 use super::embedding::Start;
 use super::lesson::{Lesson, LessonFiles};
 use super::lesson_progress::LessonProgress;
-use super::notice::{NoticeKind, Offer};
-use super::path::{self, PathPosition};
-use super::predict::Practice;
-use super::{PendingStart, Store, StudyState};
+use super::notice::{NoticeKind, Notices, Offer};
+use super::path::PathPosition;
+use super::{PendingStart, StudyState};
 use crate::action::{Action, Study};
 use crate::i18n::keys;
-use activity::{Attempt, Bundle, ChallengeRun, GivenAnswer, ResultLink, Subject};
-use course::lesson::{GOAL, Kind};
+use activity::{Attempt, Bundle, GivenAnswer, ResultLink, Subject};
+use course::lesson::Kind;
 use course::link::Link;
 
 impl StudyState {
     /// Returns the attempt at the open lesson or its path.
     pub fn current_attempt(&self) -> Option<&Attempt> {
         Some(&self.lesson.as_ref()?.attempt.as_ref()?.attempt)
+    }
+
+    /// Merges in the progress of all tabs, whose answers came first.
+    pub(super) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
+        stored.merge(&self.lesson_progress);
+        self.lesson_progress = stored;
     }
 }
 
@@ -100,17 +105,6 @@ impl Lesson {
     }
 }
 
-impl Practice {
-    /// Copies the answers into the attempt.
-    fn update_attempt(&mut self) {
-        let current = self.link.to_attempt();
-        for answer in current.answers() {
-            self.attempt.record(answer.clone());
-        }
-        self.attempt.attempt.is_complete = current.is_complete;
-    }
-}
-
 /// Returns the action that opens the lesson or path in a link, if it has one.
 pub(super) fn opening_action(link: &ResultLink) -> Option<Action> {
     let study = match link {
@@ -136,47 +130,25 @@ pub(super) fn opening_action(link: &ResultLink) -> Option<Action> {
     Some(study.into())
 }
 
-impl Store {
-    /// Opens the lesson or path in a link, with the link's answers. Returns whether it has one.
-    pub(super) fn open_activity_link(&mut self, link: ResultLink) -> bool {
-        let Some(action) = opening_action(&link) else {
-            return false;
-        };
-        self.pending = Some(PendingStart {
-            state: matches!(link, ResultLink::Attempt(..)).then_some(link),
-            ..PendingStart::default()
-        });
-        self.apply(action);
-        true
-    }
+/// Chooses and keeps the attempt at the open lesson or its path.
+pub(super) struct Attempts<'a> {
+    pub(super) study: &'a mut StudyState,
+    pub(super) notices: &'a mut Notices,
+    pub(super) pending: &'a mut Option<PendingStart>,
+    pub(super) is_presenting: bool,
+    pub(super) has_host_state: bool,
+}
 
-    /// Returns the step at which the path continues according to the pending state or the stored
-    /// attempt. A finished path opens at its start, which offers the result. During the first
-    /// attempt at a listed path, the library decides, because it knows which lessons are done.
-    pub(super) fn attempted_step(&self, path: &str) -> Option<usize> {
-        let subject = Subject::Path(path.to_owned());
-        if let Some(ResultLink::Attempt(given, _)) = self.pending.as_ref()?.state.as_ref() {
-            return (given.subject == subject).then_some(given.step);
-        }
-        let stored = self.study.lesson_progress.attempt(&subject);
-        let stored = stored.filter(|_| !self.view.presentation.presenting)?;
-        if stored.is_complete {
-            return Some(0);
-        }
-        let is_listed = path::names().any(|name| name == path);
-        (stored.number > 1 || !is_listed).then_some(stored.step)
-    }
-
+impl Attempts<'_> {
     /// Chooses the attempt of the lesson that has just started, and restores its answers. A path
-    /// continues the attempt of its `previous` lesson. A lecture always starts afresh.
-    pub(super) fn begin_attempt(&mut self, previous: Option<OpenAttempt>) {
-        let state = self.pending.as_mut().and_then(|it| it.state.take());
-        let Some(lesson) = &self.study.lesson else {
+    /// continues the attempt of its `previous` lesson. A lecture always starts afresh. A challenge
+    /// on its own has no attempt, and leaves the pending state alone.
+    pub(super) fn begin(&mut self, previous: Option<OpenAttempt>) {
+        let lesson = self.study.lesson.as_ref();
+        let Some((lesson, subject)) = lesson.zip(lesson.and_then(Lesson::subject)) else {
             return;
         };
-        let Some(subject) = lesson.subject() else {
-            return state.map_or((), |state| self.resume_challenge(state));
-        };
+        let state = self.pending.as_mut().and_then(|it| it.state.take());
         let given = match &state {
             Some(ResultLink::Attempt(attempt, _)) => Some(attempt.clone()),
             _ => None,
@@ -187,17 +159,17 @@ impl Store {
         });
         let given = given.filter(|attempt| attempt.subject == subject);
         if state.is_some() && given.is_none() {
-            self.reject_state();
+            self.notices.reject_state();
         }
         let is_same_path =
             |it: &OpenAttempt| matches!(subject, Subject::Path(_)) && it.attempt.subject == subject;
         let open = match (given, previous.filter(is_same_path)) {
             (Some(given), _) => {
                 self.resume_at_attempt(&given, true);
-                self.open_given_attempt(given)
+                self.open_given(given)
             }
             (None, Some(previous)) => previous,
-            _ if self.view.presentation.presenting => OpenAttempt::new(Attempt::new(subject, 1)),
+            _ if self.is_presenting => OpenAttempt::new(Attempt::new(subject, 1)),
             _ => {
                 let stored = OpenAttempt::stored(subject, &self.study.lesson_progress);
                 if !stored.attempt.is_complete {
@@ -213,10 +185,10 @@ impl Store {
     }
 
     /// Opens an attempt from a link, a reload or a host page.
-    pub(super) fn open_given_attempt(&mut self, attempt: Attempt) -> OpenAttempt {
+    pub(super) fn open_given(&mut self, attempt: Attempt) -> OpenAttempt {
         let mut open = OpenAttempt::new(attempt);
         // These answers are the learner's own, although the progress lacks them.
-        let is_own = self.view.embed.has_host_state || self.view.presentation.presenting;
+        let is_own = self.has_host_state || self.is_presenting;
         if is_own && !open.attempt.answers().is_empty() {
             open.mark_unsaved();
         }
@@ -226,7 +198,7 @@ impl Store {
     /// Makes the attempt's card the pending start, unless the options name a card. Says so if the
     /// attempt is from the progress, because the learner might expect the first card.
     fn resume_at_attempt(&mut self, attempt: &Attempt, is_given: bool) {
-        let (Some(pending), Some(lesson)) = (&mut self.pending, &self.study.lesson) else {
+        let (Some(pending), Some(lesson)) = (self.pending.as_mut(), &self.study.lesson) else {
             return;
         };
         let card = lesson.find_card(&attempt.card);
@@ -238,13 +210,13 @@ impl Store {
         };
         pending.start = Some(Start::Step(card + 1));
         if !is_given && card > 0 {
-            self.offer_to_start_again(card + 1);
+            self.notices.offer_to_start_again(card + 1);
         }
     }
 
     /// Continues the attempt that an earlier release stored without an ID, if it fits the lesson
     /// that has just started. That release had one such attempt for all lessons without an ID.
-    pub(super) fn adopt_unnamed_attempt(&mut self) {
+    pub(super) fn adopt_unnamed(&mut self) {
         let (progress, unnamed) = (
             &mut self.study.lesson_progress,
             Subject::Lesson(String::new()),
@@ -258,107 +230,35 @@ impl Store {
         }
     }
 
-    /// Copies the learner's work into the open attempt and, except in a lecture, into the progress.
-    /// Returns whether the stored attempt had other answers, which are now shown instead.
-    pub(super) fn update_attempt(&mut self) -> bool {
-        let is_stored = !self.view.presentation.presenting;
-        let progress = &mut self.study.lesson_progress;
-        if let Some(practice) = &mut self.run.practice {
-            practice.update_attempt();
-            if !(is_stored && practice.attempt.reconcile(progress)) {
-                return false;
-            }
-            practice.link.restore(&practice.attempt.attempt);
-            let index = practice.index.min(practice.link.answers.len());
-            return self.show_practice_item(index);
-        }
+    /// Copies the learner's work on the lesson into its attempt and, except in a lecture, into the
+    /// progress. Returns whether the stored attempt had other answers, which are now shown instead.
+    pub(super) fn update(&mut self) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
         lesson.update_attempt();
-        let Some(open) = lesson.attempt.as_mut().filter(|_| is_stored) else {
+        let Some(open) = lesson.attempt.as_mut().filter(|_| !self.is_presenting) else {
             return false;
         };
-        let has_changed = open.reconcile(progress);
+        let has_changed = open.reconcile(&mut self.study.lesson_progress);
         if has_changed {
             let answers = open.attempt.answers().to_vec();
             lesson.restore_answers(&answers);
         }
         has_changed
     }
+}
 
-    /// Merges in the progress of all tabs, whose answers came first.
-    pub(super) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
-        stored.merge(&self.study.lesson_progress);
-        self.study.lesson_progress = stored;
-    }
-
+impl Notices {
     /// Says at which one-based card the activity has resumed, with a button that starts it again.
     pub(super) fn offer_to_start_again(&mut self, card: usize) {
         let offer = Offer::new(keys::NOTICE_FROM_START, Study::StartAgain);
         let args = vec![("card", card.to_string())];
-        (self.view.notices).show_offer(keys::NOTICE_GOES_ON, args, offer);
+        self.show_offer(keys::NOTICE_GOES_ON, args, offer);
     }
 
-    /// Begins the next attempt, at the first card. An unfinished path keeps its answers, and only
-    /// returns to the first card of its lesson.
-    pub(super) fn start_again(&mut self) -> bool {
-        let progress = &mut self.study.lesson_progress;
-        if let Some(practice) = &mut self.run.practice {
-            practice.attempt.start_again(progress);
-            practice.link.restore(&practice.attempt.attempt);
-            return self.show_practice_item(0);
-        }
-        let Some(lesson) = &mut self.study.lesson else {
-            return false;
-        };
-        let path = lesson.path_position.clone();
-        let restarts = |open: &&mut OpenAttempt| path.is_none() || open.attempt.is_complete;
-        let Some(open) = lesson.attempt.as_mut().filter(restarts) else {
-            return self.show_card(0);
-        };
-        open.start_again(progress);
-        lesson.restore_answers(&[]);
-        self.show_card(0);
-        if let Some(position) = path.filter(|it| it.step_index > 0) {
-            self.return_to_step(&position.path, 0, 0);
-        }
-        true
-    }
-
-    /// Shows the last card of the activity, which has the result.
-    pub(super) fn show_result(&mut self) -> bool {
-        let Some(lesson) = &self.study.lesson else {
-            return false;
-        };
-        let position = lesson.path_position.clone();
-        match position.and_then(|it| Some((it.last_lesson_step()?, it.path))) {
-            Some((step, path)) => self.return_to_step(&path, step, usize::MAX),
-            None => _ = self.show_card(lesson.card_count() - 1),
-        }
-        true
-    }
-
-    /// Replays the run in a host page's state on the challenge that has just started.
-    fn resume_challenge(&mut self, state: ResultLink) {
-        let ResultLink::Challenge(ChallengeRun { id, link, is_shown }) = state else {
-            return self.reject_state();
-        };
-        let is_named = |it: &&mut Lesson| id == it.id || id.is_empty() && it.custom_files.is_some();
-        let lesson = self.study.lesson.as_mut().filter(is_named);
-        let run = course::lesson::run(&link.script).ok();
-        let run = run.filter(|run| run.timeline.origin() == self.run.timeline.origin());
-        let (Some(lesson), Some(mut run)) = (lesson, run) else {
-            return self.reject_state();
-        };
-        lesson.solution_shown = is_shown;
-        let goal = lesson.find_card(GOAL).unwrap_or(0);
-        run.timeline.seek(link.position.unwrap_or(usize::MAX));
-        self.show_card(goal);
-        self.player().replay(&run.timeline, true);
-    }
-
-    fn reject_state(&mut self) {
-        self.notify_error(NoticeKind::InvalidOption, keys::OPTION_STATE, Vec::new());
+    /// Says that the `state` option belongs to another activity.
+    pub(super) fn reject_state(&mut self) {
+        self.report(NoticeKind::InvalidOption, keys::OPTION_STATE, Vec::new());
     }
 }

@@ -1,9 +1,7 @@
 //! Compares the three probe strategies on the same logs, and the current run with another branch.
 pub mod strategies;
 
-use super::Store;
 use super::prefs::Depth;
-use crate::action::Panel;
 use crate::i18n::Sentence;
 use crate::store::{RunState, Selection};
 use cluster::event::{Event, LogEvent, NetworkEvent};
@@ -44,27 +42,9 @@ pub struct ComparedBranch {
     pub timeline: Box<Timeline>,
 }
 
-impl Store {
-    /// Pauses and shows the current or latest backoff under each probe strategy.
-    pub(super) fn compare_strategies(&mut self) -> bool {
-        self.playback.pause();
-        self.view.show_panel(Panel::Compare);
-        self.refresh_comparison();
-        true
-    }
-
-    /// Compares the strategies again if the comparison panel is open.
-    pub(super) fn refresh_comparison(&mut self) {
-        if self.view.panel == Some(Panel::Compare) && self.lab().is_interactive() {
-            let depth = self.screen().depth();
-            self.run.replay_backoff(&self.selection, depth);
-        }
-    }
-}
-
 impl RunState {
     /// Replays the backoff under each probe strategy. The current run does not move.
-    fn replay_backoff(&mut self, selection: &Selection, depth: Depth) {
+    pub(super) fn replay_backoff(&mut self, selection: &Selection, depth: Depth) {
         let selected = selection
             .node
             .filter(|node| selection.is_user_selected && self.leader() != Some(*node));
@@ -154,7 +134,8 @@ impl RunState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Client, Command, Run, Select, Time, View};
+    use crate::action::{Client, Command, Panel, Run, Select, Time, View};
+    use crate::store::Store;
     use cluster::input::{Input, NodeInput};
 
     /// Compares the strategies and returns the number of rejections under each.

@@ -161,16 +161,15 @@ impl Player<'_> {
     }
 
     /// Switches to the branch with this index. The switch can be undone.
-    pub(super) fn switch_branch(&mut self, branch: usize) -> bool {
+    pub(super) fn switch_branch(&mut self, branch: usize) {
         if branch >= self.run.timeline.branches().len() {
-            return false;
+            return;
         }
         self.playback.pause();
         let before = self.run.cursor();
         self.run.timeline.switch(branch);
         self.record_undo(before);
         self.on_timeline_changed();
-        true
     }
 
     /// Returns to the state before a command.
@@ -253,33 +252,37 @@ impl Store {
 
     /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
     /// shows a notice if there is none.
-    pub(super) fn undo(&mut self) -> bool {
+    pub(super) fn undo(&mut self) {
         if self.player().undo_command() {
-            return true;
+            return;
         }
         match self.history.before.pop() {
             Some(stashed) => {
                 let current = self.swap_run(stashed);
                 self.history.after.push(current);
-                true
             }
-            None => self.notify(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
+            None => self
+                .view
+                .notices
+                .inform(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
         }
     }
 
     /// Pauses and redoes the last undone command. If there is none, returns to the next run, or
     /// shows a notice if there is none.
-    pub(super) fn redo(&mut self) -> bool {
+    pub(super) fn redo(&mut self) {
         if self.player().redo_command() {
-            return true;
+            return;
         }
         match self.history.after.pop() {
             Some(stashed) => {
                 let current = self.swap_run(stashed);
                 self.history.before.push(current);
-                true
             }
-            None => self.notify(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
+            None => self
+                .view
+                .notices
+                .inform(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
         }
     }
 
@@ -287,7 +290,7 @@ impl Store {
     /// the old run for saving, pauses, expires the notices and selects the new run's leader.
     fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
         if let Some(run) = self.work().run_to_save() {
-            self.queue_effect(Effect::SavePrevious(run));
+            self.effects.push(Effect::SavePrevious(run));
         }
         self.playback.pause();
         self.view.notices.remove_offers();

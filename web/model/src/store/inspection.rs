@@ -3,7 +3,6 @@
 #[cfg(test)]
 mod tests;
 
-use super::Store;
 use super::fields::vocabulary;
 use super::notice::{self, NoticeKind, NoticeText};
 use super::prefs::{Depth, Tab};
@@ -15,7 +14,6 @@ use analysis::calls::{Subject, call_name, stand_in_for};
 use inspector::{catalogue, fields};
 use raft_core::NodeId;
 use script::{CallSelector, InspectorCue};
-use std::fmt::Write as _;
 
 /// The maximum number of steps in each direction that are searched for the call of a link.
 const MAX_SEARCHED_STEPS: usize = 10_000 + timeline::SEARCH_LIMIT;
@@ -50,81 +48,6 @@ fn split_field(value: &str) -> (Option<NodeId>, &str) {
     }
 }
 
-impl Store {
-    /// Opens the tab and selects the call and the field that the options ask for. Shows a warning
-    /// for a call or a field that does not exist.
-    pub(super) fn open_requested_inspection(&mut self) {
-        self.open_inspection(self.view.requested_inspection.clone());
-    }
-
-    pub(super) fn open_inspection(&mut self, inspection: Inspection) {
-        let Some(tab) = inspection.open_tab() else {
-            return;
-        };
-        let may_move = !inspection.has_position && self.study.lesson.is_none();
-        let call = inspection
-            .call
-            .map(|call| self.inspector().open_call(&call, may_move));
-        let shown_node = self.screen().inspected_node();
-        let field = (inspection.field).map(|field| self.inspector().open_field(&field, shown_node));
-        let warnings = [call, field].into_iter().filter_map(|result| result?.err());
-        for warning in warnings {
-            self.view.notices.show_combined(vec![warning]);
-        }
-        self.view.prefs.tab = tab;
-        self.reveal_tabs();
-    }
-
-    /// Shows the tabs in the layouts that hide them at first.
-    pub(super) fn reveal_tabs(&mut self) {
-        // This dismisses the start page, which has no tabs.
-        self.run.has_user_moved |= self.screen().is_on_start_page();
-        match &mut self.study.lesson {
-            Some(lesson) => lesson.shows_tabs = true,
-            None => self.view.shows_embedded_tabs = self.view.embed.is_embedded,
-        }
-    }
-
-    /// Returns the URL parameters that restore the open tab and its selection, each with a leading
-    /// `&`. The default tab without a chosen call needs none.
-    pub(super) fn inspection_query(&self) -> String {
-        let mut query = String::new();
-        let lesson = self.study.lesson.as_ref();
-        // A link to a lesson opens the card's step, so it cannot select a call of another step.
-        if lesson.is_some_and(|it| !it.shows_tabs || it.anchor().position != self.position()) {
-            return query;
-        }
-        let call = self
-            .playback
-            .call_selector(&self.run)
-            .filter(|_| self.selection.source.is_open);
-        if let Some(call) = &call {
-            let _ = write!(query, "&call={call}");
-            if self.view.prefs.tab == Tab::Node {
-                query.push_str("&tab=node");
-            }
-        }
-        let mut implied = self.view.prefs;
-        implied.tab = Tab::Calls;
-        if call.is_none() && lesson.is_none() {
-            implied.avoid_calls_in_paper_view();
-        }
-        let _ = match self.view.prefs.tab {
-            tab if tab == implied.tab => Ok(()),
-            Tab::Node => match (
-                self.screen().inspected_node(),
-                &self.selection.fields.selected,
-            ) {
-                (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
-                (Some(node), None) => write!(query, "&field=n{node}"),
-                (None, _) => write!(query, "&tab={}", Tab::Node.as_str()),
-            },
-            tab => write!(query, "&tab={}", tab.as_str()),
-        };
-        query
-    }
-}
-
 /// Selects calls, fields and messages, and opens the tab that shows them.
 pub struct Inspector<'a> {
     pub(super) player: Player<'a>,
@@ -150,7 +73,11 @@ impl Inspector<'_> {
 
     /// Shows the source of a call of the current step. If there is none and `may_move` is set,
     /// first moves to the next step in which the function runs, or else to the previous one.
-    fn open_call(&mut self, call: &CallSelector, may_move: bool) -> Result<(), NoticeText> {
+    pub(super) fn open_call(
+        &mut self,
+        call: &CallSelector,
+        may_move: bool,
+    ) -> Result<(), NoticeText> {
         let warning = |key| {
             let args = vec![("value", notice::excerpt(&call.to_string()))];
             NoticeText::new(NoticeKind::InvalidOption, key, args)
@@ -181,7 +108,11 @@ impl Inspector<'_> {
     }
 
     /// Selects a node, a field or both. Outside a lesson, switches to the view that has the field.
-    fn open_field(&mut self, value: &str, shown_node: Option<NodeId>) -> Result<(), NoticeText> {
+    pub(super) fn open_field(
+        &mut self,
+        value: &str,
+        shown_node: Option<NodeId>,
+    ) -> Result<(), NoticeText> {
         let in_lesson = self.player.study.lesson.is_some();
         let args = vec![("value", notice::excerpt(value))];
         let warning = NoticeText::new(NoticeKind::InvalidOption, keys::OPTION_FIELD, args);
@@ -236,7 +167,7 @@ impl Inspector<'_> {
 }
 
 impl Playback {
-    fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
+    pub(super) fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
         let selected = self.selected_call(run)?;
         let function = call_name(selected.call());
         let before = selected.step.calls[..selected.index].iter();

@@ -3,6 +3,7 @@
 //! The lesson's run is its script up to the goal. Each card is anchored to a position in that run.
 mod answers;
 mod cards;
+mod load;
 mod study;
 #[cfg(test)]
 mod tests;
@@ -12,9 +13,12 @@ pub use study::StudyState;
 pub use tools::Tool;
 
 use super::attempt::OpenAttempt;
-use super::catalogue;
+use super::embedding::EmbedOptions;
 use super::path::{PathPosition, PathStep};
-use super::prefs::Depth;
+use super::player::Player;
+use super::prefs::{Depth, Prefs};
+use super::selection::Selection;
+use super::{PendingStart, catalogue};
 use crate::i18n::{Locale, keys};
 use activity::GivenAnswer;
 use course::challenge::count_actions;
@@ -26,6 +30,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use timeline::{Inputs, Timeline};
+
+/// Moves through the open lesson. A method that leads to another run returns the action that opens
+/// it.
+pub(super) struct Lessons<'a> {
+    pub(super) player: Player<'a>,
+    pub(super) selection: &'a mut Selection,
+    /// A card can open a tab.
+    pub(super) prefs: &'a mut Prefs,
+    pub(super) pending: &'a mut Option<PendingStart>,
+    pub(super) embed: &'a EmbedOptions,
+}
 
 /// The source files of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
@@ -76,7 +91,7 @@ pub struct Lesson {
     /// The inputs on that branch.
     inputs: Inputs,
     /// The complete script, including the worked solution.
-    solved_script: String,
+    pub(super) solved_script: String,
     /// The index of the current card.
     pub card_index: usize,
     /// The index of the card to show once playback reaches its position.
@@ -291,6 +306,21 @@ impl Lesson {
     /// Returns whether the current card has an unanswered question.
     pub(crate) fn has_open_question(&self) -> bool {
         self.question().is_some() && self.given_answer().is_none()
+    }
+
+    /// Returns whether the current card has an open question, or a goal that is neither reached nor
+    /// shown.
+    pub(super) fn is_unsolved(&self) -> bool {
+        let has_open_goal = self.goal_result.is_none() && !self.solution_shown;
+        self.has_open_question() || self.is_on_goal_card() && has_open_goal
+    }
+
+    /// Returns the selected nodes or the typed answer, which have not been submitted yet.
+    fn prepared_answer(&self) -> Option<String> {
+        match &self.picked_nodes[..] {
+            [] => Some(self.typed_answer.clone()).filter(|it| !it.trim().is_empty()),
+            nodes => Some(script::format_node_set(nodes)),
+        }
     }
 
     pub(crate) fn is_on_last_card(&self) -> bool {

@@ -44,8 +44,10 @@ impl RunState {
     }
 
     /// Records why Raft cannot produce `logs`, unless another run has been opened meanwhile.
-    pub(super) fn on_impossible_logs(&mut self, logs: String, reason: String) -> bool {
+    pub(super) fn on_impossible_logs(&mut self, logs: String, reason: String) {
         let check = &mut self.log_check;
-        check.logs == InitialLogs::Puzzle(logs) && super::replace(&mut check.reason, Some(reason))
+        if check.logs == InitialLogs::Puzzle(logs) {
+            check.reason = Some(reason);
+        }
     }
 }

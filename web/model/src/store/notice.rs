@@ -129,6 +129,11 @@ impl Notices {
         self.show(NoticeText::info(key, args));
     }
 
+    /// Shows a notice that is also reported to the host page.
+    pub(super) fn report(&mut self, kind: NoticeKind, key: Key, args: Args) {
+        self.show(NoticeText::new(kind, key, args));
+    }
+
     /// Shows an informational notice with a button, and removes the earlier notices that have one.
     /// The notice survives one call of [`Notices::expire`].
     pub(crate) fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
@@ -167,21 +172,14 @@ impl Notices {
         }
     }
 
-    /// Removes the notice with this ID and returns whether it existed.
-    pub fn dismiss(&mut self, id: u32) -> bool {
-        let before = self.list.len();
+    /// Removes the notice with this ID.
+    pub fn dismiss(&mut self, id: u32) {
         self.list.retain(|notice| notice.id != id);
-        self.list.len() != before
     }
 
     /// Removes the notice with this key.
     pub(crate) fn remove(&mut self, key: Key) {
         self.list.retain(|notice| notice.key != key);
-    }
-
-    /// Removes the newest notice and returns whether there was one.
-    pub(crate) fn dismiss_last(&mut self) -> bool {
-        self.list.pop().is_some()
     }
 
     /// Removes all notices that have a button.

@@ -1,4 +1,5 @@
 //! Opens a run from a scenario, a script, a dropped file or a link, in place of the current run.
+mod activities;
 #[cfg(test)]
 mod tests;
 
@@ -7,6 +8,7 @@ use super::effect::Effect;
 use super::lesson_progress::is_progress_file;
 use super::notice::{self, NoticeKind, Offer};
 use super::run::RunState;
+use super::search::example_options;
 use crate::action::{FileError, FileErrorKind, Panel, Run};
 use crate::i18n::keys;
 use crate::tenths::Tenths;
@@ -28,13 +30,13 @@ const MAX_ENGINE_CHARS: usize = 20;
 const MAX_CHALLENGE_ID_CHARS: usize = 60;
 
 impl Store {
-    pub(super) fn reduce_run(&mut self, run: Run) -> bool {
+    pub(super) fn reduce_run(&mut self, run: Run) {
         match run {
             Run::LoadScenario(id) if is_built_in_scenario(&id) => {
                 self.view.panel = None;
                 self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
             }
-            Run::LoadScenario(id) => self.notify_error(
+            Run::LoadScenario(id) => self.view.notices.report(
                 NoticeKind::UnknownScenario,
                 keys::NOTICE_UNKNOWN_SCENARIO,
                 vec![("id", id)],
@@ -51,52 +53,44 @@ impl Store {
             Run::Redo => self.redo(),
             Run::Fork => {
                 self.player().fork();
-                true
             }
             Run::SavedWorkLoaded(runs, progress) => {
-                self.take_stored_progress(progress);
+                self.study.take_stored_progress(progress);
                 self.saved_runs = runs;
-                true
             }
-            Run::SaveProblem(problem) => {
-                problem.show(&mut self.view.notices);
-                true
-            }
+            Run::SaveProblem(problem) => problem.show(&mut self.view.notices),
             Run::Reopen(name) => self.reopen(&name),
             Run::SwitchBranch(branch) => self.player().switch_branch(branch),
             Run::OpenScript => {
-                let changed = self.open_script();
+                self.open_script();
                 self.run.is_user_script = true;
-                changed
             }
-            Run::ScriptText(text) => {
-                self.view.script = ScriptDraft::edited(text);
-                true
-            }
+            Run::ScriptText(text) => self.view.script = ScriptDraft::edited(text),
             Run::CopyRunToScript => self.set_script_draft(self.run.to_script()),
             Run::ScriptLoaded { text, open_now } if !open_now && is_progress_file(&text) => {
-                self.import_progress(&text)
+                // Close the library, which would hide the notice.
+                self.view.panel = None;
+                self.study.import_progress(&mut self.view.notices, &text);
             }
             Run::ScriptLoaded { text, open_now } => self.on_script_loaded(text, open_now),
             Run::FileUnreadable(error) => self.report_file_error(error),
-            Run::OpenSource(url) => self.queue_effect(Effect::FetchSource(url)),
+            Run::OpenSource(url) => self.effects.push(Effect::FetchSource(url)),
             Run::SourceMissing(url) => {
                 self.finish_fetch();
                 let args = vec![("address", url)];
-                self.notify_error(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args)
+                self.view
+                    .notices
+                    .report(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args)
             }
             Run::ImpossibleLogs { logs, reason } => self.run.on_impossible_logs(logs, reason),
             Run::CompareStrategies => self.compare_strategies(),
-            Run::CompareBranch(branch) => {
-                self.run.compare_branch(branch);
-                true
-            }
+            Run::CompareBranch(branch) => self.run.compare_branch(branch),
         }
     }
 
     /// Starts a run with default settings: that of the start page if the app is the whole page, and
     /// otherwise the default scenario.
-    pub(super) fn reset(&mut self) -> bool {
+    pub(super) fn reset(&mut self) {
         let is_page = self.view.is_standalone && !self.view.embed.is_embedded;
         let id = if is_page {
             START_SCENARIO
@@ -106,12 +100,12 @@ impl Store {
         self.restart(&|setup| {
             let source = Source::BuiltIn(id.to_owned());
             *setup = Setup::new(source, DEFAULT_NODES, DEFAULT_SEED, Default::default());
-        })
+        });
     }
 
     /// Closes the open panel, ends the pending fetch, and shows the notice that explains why a
     /// dropped or chosen file could not be opened.
-    fn report_file_error(&mut self, error: FileError) -> bool {
+    fn report_file_error(&mut self, error: FileError) {
         // Close the library, which would hide the notice.
         self.view.panel = None;
         self.finish_fetch();
@@ -124,29 +118,28 @@ impl Store {
             FileErrorKind::NoFile => keys::NOTICE_FILE_NONE,
         };
         let limit = (MAX_TRACE_BYTES >> 20).to_string();
-        self.notify_error(
+        self.view.notices.report(
             NoticeKind::UnreadableFile,
             key,
             vec![("name", error.name), ("limit", limit)],
-        )
+        );
     }
 
-    fn set_script_draft(&mut self, text: String) -> bool {
+    fn set_script_draft(&mut self, text: String) {
         self.view.script = ScriptDraft {
             text,
             ..ScriptDraft::default()
         };
-        true
     }
 
     /// Puts a loaded script or trace into the script panel's text and ends the pending fetch. Opens
     /// it as a new run if `open_now` is set or it is a trace. Otherwise, or if it has an error,
     /// shows the script panel. An embed has no panels, so it shows the error in a notice. An
     /// oversized text only shows a notice.
-    fn on_script_loaded(&mut self, text: String, open_now: bool) -> bool {
+    fn on_script_loaded(&mut self, text: String, open_now: bool) {
         if self.reject_if_too_big(&text) {
             self.finish_fetch();
-            return true;
+            return;
         }
         // A dropped trace always opens at once, because traces are not edited.
         let is_dropped = !open_now && trace::is_trace(&text);
@@ -164,13 +157,16 @@ impl Store {
         if let (Some(error), true) = (&self.view.script.error, self.view.embed.is_embedded) {
             let args = vec![("why", error.to_string())];
             self.finish_fetch();
-            return self.notify_error(NoticeKind::StartFailed, keys::NOTICE_CANNOT_START, args);
+            return self.view.notices.report(
+                NoticeKind::StartFailed,
+                keys::NOTICE_CANNOT_START,
+                args,
+            );
         }
         if !open_now || self.view.script.error.is_some() {
             self.view.show_panel(Panel::Script);
         }
         self.finish_fetch();
-        true
     }
 
     /// Shows a notice and returns `true` if the text exceeds its size limit.
@@ -181,7 +177,12 @@ impl Store {
         };
         let (size, limit) = (text.len(), size_limit(text));
         let args = vec![("size", megabytes(size)), ("limit", megabytes(limit))];
-        size > limit && self.notify_error(NoticeKind::StartFailed, keys::NOTICE_TOO_BIG, args)
+        if size > limit {
+            self.view
+                .notices
+                .report(NoticeKind::StartFailed, keys::NOTICE_TOO_BIG, args);
+        }
+        size > limit
     }
 
     /// Opens the run in a link at the link's position. Shows notices if the run diverges, comes
@@ -210,7 +211,7 @@ impl Store {
                 self.player().show_position();
             }
             Err(error) => {
-                self.notify_error(
+                self.view.notices.report(
                     NoticeKind::InvalidLink,
                     keys::NOTICE_LINK,
                     vec![("why", error.to_string())],
@@ -220,11 +221,11 @@ impl Store {
         }
         if let Some(error) = divergence {
             let args = vec![("why", error.to_string())];
-            self.notify(keys::NOTICE_LINK_DEPARTS, args);
+            self.view.notices.inform(keys::NOTICE_LINK_DEPARTS, args);
         }
         if !link.is_current_engine() {
             let engine = link.engine.chars().take(MAX_ENGINE_CHARS).collect();
-            self.notify_error(
+            self.view.notices.report(
                 NoticeKind::LinkFromOtherEngine,
                 keys::NOTICE_LINK_ENGINE,
                 vec![("engine", engine)],
@@ -232,17 +233,38 @@ impl Store {
         }
         if let Some(id) = challenge::challenge_id(link) {
             let id = id.chars().take(MAX_CHALLENGE_ID_CHARS).collect();
-            self.notify(keys::NOTICE_LINK_RESULT, vec![("id", id)]);
+            self.view
+                .notices
+                .inform(keys::NOTICE_LINK_RESULT, vec![("id", id)]);
         }
     }
 
+    /// Replaces the run with an example from the etcd map. This can be undone.
+    pub(super) fn open_example(&mut self, query: &str) {
+        let options = example_options(query);
+        match &options.link {
+            Some(link) => self.open_link(link),
+            None => {
+                let RunState {
+                    setup, timeline, ..
+                } = RunState::open(&options);
+                self.replace_run(setup, timeline);
+            }
+        }
+        self.run.has_user_moved = true;
+        if let Some(start) = &options.start {
+            self.seek_to_start(start);
+        }
+        self.open_inspection(options.inspection);
+    }
+
     /// Restarts with the typed seed, or shows a notice if it is not a number.
-    fn set_seed_from_text(&mut self, text: &str) -> bool {
+    fn set_seed_from_text(&mut self, text: &str) {
         match text.parse() {
             Ok(seed) => self.reduce_run(Run::SetSeed(seed)),
             Err(_) => {
                 let shown = notice::excerpt(text);
-                self.notify_error(
+                self.view.notices.report(
                     NoticeKind::InvalidOption,
                     keys::OPTION_SEED,
                     vec![("value", shown), ("used", self.run.setup.seed.to_string())],
@@ -254,13 +276,13 @@ impl Store {
     /// Starts a new run from the current setup with `change` applied. The setup's seed and probe
     /// strategy override the script's. If the script fails, shows a notice and keeps the current
     /// run.
-    fn restart(&mut self, change: &dyn Fn(&mut Setup)) -> bool {
+    fn restart(&mut self, change: &dyn Fn(&mut Setup)) {
         let mut setup = self.run.setup.clone();
         change(&mut setup);
         setup.uses_script_seed = false;
         match setup.start() {
             Ok(timeline) => self.replace_run(setup, timeline),
-            Err(error) => self.notify_error(
+            Err(error) => self.view.notices.report(
                 NoticeKind::StartFailed,
                 keys::NOTICE_CANNOT_START,
                 vec![("why", error.to_string())],
@@ -270,7 +292,7 @@ impl Store {
 
     /// Switches to a new run and closes the lesson. If the user had moved in the old run, and it
     /// was neither a lesson nor a path step, shows a notice with an Undo button.
-    pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) -> bool {
+    pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) {
         // Do not offer to return to the run of a lesson or a path step.
         let is_free_run = self.study.lesson.is_none() && self.run.path_span.is_none();
         let had_user_moved = self.run.has_user_moved && is_free_run;
@@ -281,18 +303,17 @@ impl Store {
                 .notices
                 .show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
         }
-        true
     }
 
     /// Opens the text in the script panel as a new run and closes the panel. If the script fails,
     /// records its error instead. An oversized text only shows a notice.
-    fn open_script(&mut self) -> bool {
+    fn open_script(&mut self) {
         let text = self.view.script.text.clone();
         if self.reject_if_too_big(&text) {
-            return true;
+            return;
         }
         if Link::parse(&text).is_ok_and(|link| self.open_activity_link(ResultLink::from(&link))) {
-            return true;
+            return;
         }
         // Keep a seed that the script names, because its message and stage numbers only fit that
         // run.
@@ -312,10 +333,11 @@ impl Store {
             Err(error) => {
                 let pasted = &self.view.script.text;
                 if course::lesson::read("en.md", pasted).is_ok_and(|it| !it.cards.is_empty()) {
-                    self.notify(keys::NOTICE_LESSON_TEXT, Vec::new());
+                    self.view
+                        .notices
+                        .inform(keys::NOTICE_LESSON_TEXT, Vec::new());
                 }
                 self.view.script.error = Some(error);
-                true
             }
         }
     }

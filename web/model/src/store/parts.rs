@@ -1,14 +1,19 @@
 //! Lends parts of the store to the code that needs several of them at once.
 
-use super::Store;
+use super::attempt::Attempts;
 use super::client::ClientState;
 use super::commands::Commands;
+use super::embedding::EmbedOptions;
 use super::inspection::Inspector;
+use super::lesson::Lessons;
+use super::path::Paths;
 use super::player::Player;
+use super::predict::Predictor;
 use super::prefs::Prefs;
-use super::saved_run::Work;
+use super::saved_run::{SavedRun, Work};
 use super::screen::Screen;
 use super::selection::Selection;
+use super::{PendingStart, Store};
 
 impl Store {
     pub fn screen(&self) -> Screen<'_> {
@@ -60,6 +65,44 @@ impl Store {
         }
     }
 
+    pub(super) fn lessons(&mut self) -> Lessons<'_> {
+        let parts = self.split();
+        Lessons {
+            player: parts.player,
+            selection: parts.selection,
+            prefs: parts.prefs,
+            pending: parts.pending,
+            embed: parts.embed,
+        }
+    }
+
+    pub(super) fn paths(&mut self) -> Paths<'_> {
+        let Parts {
+            player, pending, ..
+        } = self.split();
+        Paths { player, pending }
+    }
+
+    pub(super) fn attempts(&mut self) -> Attempts<'_> {
+        Attempts {
+            study: &mut self.study,
+            notices: &mut self.view.notices,
+            pending: &mut self.pending,
+            is_presenting: self.view.presentation.presenting,
+            has_host_state: self.view.embed.has_host_state,
+        }
+    }
+
+    pub(super) fn predictor(&mut self) -> Predictor<'_> {
+        let parts = self.split();
+        Predictor {
+            player: parts.player,
+            selection: parts.selection,
+            saved_runs: parts.saved_runs,
+            has_host_state: parts.embed.has_host_state,
+        }
+    }
+
     fn split(&mut self) -> Parts<'_> {
         let depth = self.screen().depth();
         let is_readonly = self.view.embed.readonly || self.run.practice.is_some();
@@ -81,6 +124,9 @@ impl Store {
             selection: &mut self.selection,
             client: &mut self.client,
             prefs: &mut view.prefs,
+            pending: &mut self.pending,
+            embed: &view.embed,
+            saved_runs: &self.saved_runs,
         }
     }
 }
@@ -91,4 +137,7 @@ struct Parts<'a> {
     selection: &'a mut Selection,
     client: &'a mut ClientState,
     prefs: &'a mut Prefs,
+    pending: &'a mut Option<PendingStart>,
+    embed: &'a EmbedOptions,
+    saved_runs: &'a [SavedRun],
 }

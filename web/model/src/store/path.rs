@@ -4,12 +4,14 @@ mod tests;
 
 use super::embedding::Start;
 use super::lesson_progress::{LessonProgress, LessonRecord};
+use super::player::Player;
 use super::run::PathSpan;
-use super::{PendingStart, Store, catalogue};
-use crate::action::{Run, Study};
+use super::{PendingStart, catalogue};
+use crate::action::{Action, Run, Study};
 use crate::store::StudyState;
 use activity::path::is_script_url;
 pub use activity::path::{PathStep, names, split_query};
+use activity::{ResultLink, Subject};
 use timeline::Stop;
 
 /// A script step continues past its last command if the cluster becomes quiet within this many
@@ -69,16 +71,22 @@ pub(crate) fn record_name(path: &str) -> String {
     format!("path-{path}")
 }
 
-impl Store {
+/// Moves between the steps of a path. Each step is a run of its own, so the methods return the
+/// action that fetches it.
+pub(super) struct Paths<'a> {
+    pub(super) player: Player<'a>,
+    pub(super) pending: &'a mut Option<PendingStart>,
+}
+
+impl Paths<'_> {
     /// Opens the step of a path with this index, and records it in the progress if the path is
     /// built in. With `None`, a built-in path continues where the learner stopped. In any other
     /// case without a valid index, the first step opens. Does nothing if the path is invalid.
-    pub(super) fn open_path(&mut self, path: &str, step_index: Option<usize>) -> bool {
-        let Ok(steps) = steps(path) else {
-            return false;
-        };
+    #[must_use]
+    pub(super) fn open(&mut self, path: &str, step_index: Option<usize>) -> Option<Action> {
+        let steps = steps(path).ok()?;
         let step_index = step_index.or_else(|| self.attempted_step(path));
-        let progress = &mut self.study.lesson_progress;
+        let progress = &mut self.player.study.lesson_progress;
         let is_built_in = names().any(|name| name == path);
         let next = match step_index {
             None if is_built_in => next_step(progress, path, &steps),
@@ -95,19 +103,36 @@ impl Store {
                 pending.start = cards.map(Start::Step);
             }
         }
-        self.study.path_position = Some(PathPosition {
+        self.player.study.path_position = Some(PathPosition {
             path: path.to_owned(),
             step_index: opened_index,
             card: None,
         });
-        self.open_step(&steps[opened_index])
+        Some(self.open_step(&steps[opened_index]))
+    }
+
+    /// Returns the step at which the path continues according to the pending state or the stored
+    /// attempt. A finished path opens at its start, which offers the result. During the first
+    /// attempt at a listed path, the library decides, because it knows which lessons are done.
+    fn attempted_step(&self, path: &str) -> Option<usize> {
+        let subject = Subject::Path(path.to_owned());
+        if let Some(ResultLink::Attempt(given, _)) = self.pending.as_ref()?.state.as_ref() {
+            return (given.subject == subject).then_some(given.step);
+        }
+        let stored = self.player.study.lesson_progress.attempt(&subject);
+        let stored = stored.filter(|_| !self.player.is_presenting)?;
+        if stored.is_complete {
+            return Some(0);
+        }
+        let is_listed = names().any(|name| name == path);
+        (stored.number > 1 || !is_listed).then_some(stored.step)
     }
 
     /// Requests the lesson or script of a step. For a URL, also makes the step's first card or mark
     /// the pending start, unless there already is one.
-    fn open_step(&mut self, step: &PathStep) -> bool {
+    fn open_step(&mut self, step: &PathStep) -> Action {
         if let Some(location) = catalogue::locate(&step.target) {
-            return self.reduce_study(Study::Open(location.id.to_owned()));
+            return Study::Open(location.id.to_owned()).into();
         }
         let first = step.first_card().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();
@@ -116,36 +141,40 @@ impl Store {
             .start
             .take()
             .or(first.map(|first| Start::Mark(first.to_owned())));
-        self.reduce_run(Run::OpenSource(step.target.clone()))
+        Run::OpenSource(step.target.clone()).into()
     }
 
     /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
-    pub(super) fn return_to_step(&mut self, path: &str, step_index: usize, offset: usize) {
-        self.pending = Some(PendingStart {
+    #[must_use]
+    pub(super) fn return_to_step(
+        &mut self,
+        path: &str,
+        step_index: usize,
+        offset: usize,
+    ) -> Option<Action> {
+        *self.pending = Some(PendingStart {
             offset_in_step: Some(offset),
             ..PendingStart::default()
         });
-        self.open_path(path, Some(step_index));
+        self.open(path, Some(step_index))
     }
 
-    /// Opens the previous step at its end. Returns `false` if there is none or a fetch is pending.
-    pub(super) fn open_previous_step(&mut self) -> bool {
-        let current = self.study.path_position.clone();
-        let Some(current) =
-            current.filter(|current| current.step_index > 0 && self.pending.is_none())
-        else {
-            return false;
-        };
-        self.return_to_step(&current.path, current.step_index - 1, usize::MAX);
-        true
+    /// Opens the previous step at its end, unless there is none or a fetch is pending.
+    #[must_use]
+    pub(super) fn open_previous_step(&mut self) -> Option<Action> {
+        let current = self.player.study.path_position.clone();
+        let current = current.filter(|_| self.pending.is_none())?;
+        let previous = current.step_index.checked_sub(1)?;
+        self.return_to_step(&current.path, previous, usize::MAX)
     }
 
     /// Records which positions of the fetched script belong to the current step, and seeks to
     /// `position` if given. They end at the step's last mark, or else where the cluster becomes
     /// quiet. If the step names no first mark and the script opens at that end, a tour starts from
     /// its beginning.
-    pub(super) fn begin_path_script(&mut self, position: Option<usize>) {
+    pub(super) fn begin_script(&mut self, position: Option<usize>) {
         let Some(step) = self
+            .player
             .study
             .path_position
             .as_ref()
@@ -153,7 +182,7 @@ impl Store {
         else {
             return;
         };
-        let timeline = &self.run.timeline;
+        let timeline = &self.player.run.timeline;
         let last = step.last_card().and_then(|last| timeline.named(last));
         let end = last.unwrap_or_else(|| {
             let mut ahead = timeline.clone();
@@ -161,65 +190,76 @@ impl Store {
             let quiet_at = (0..MAX_EVENTS_UNTIL_QUIET).find_map(|_| {
                 let here = ahead.position();
                 let description =
-                    story::describe_step(ahead.lab(), ahead.events(), self.screen().depth());
+                    story::describe_step(ahead.lab(), ahead.events(), self.player.depth);
                 (description.is_quiet() || !ahead.step_until(Stop::Event)).then_some(here)
             });
             quiet_at.unwrap_or(timeline.len())
         });
-        if step.first_card().is_none_or(str::is_empty) && self.position() >= end {
-            self.player().start_tour();
+        if step.first_card().is_none_or(str::is_empty) && self.player.run.position() >= end {
+            self.player.start_tour();
         }
-        self.run.path_span = Some(PathSpan {
-            start: self.position(),
+        self.player.run.path_span = Some(PathSpan {
+            start: self.player.run.position(),
             end,
         });
         if let Some(position) = position {
-            self.seek_to_start(&Start::Step(position.min(end)));
+            self.player.start_at(position.min(end));
         }
     }
 
-    /// Handles the clicker's back button at the start of a script by opening the previous step.
-    /// Returns whether it did.
-    pub(super) fn rewind_path(&mut self) -> bool {
-        let span = self.run.path_span;
-        span.is_some_and(|span| self.position() <= span.start) && self.open_previous_step()
+    /// Handles the clicker's back button outside a lesson. It steps back, or opens the previous
+    /// step at the start of a script.
+    #[must_use]
+    pub(super) fn rewind(&mut self) -> Option<Action> {
+        let run = &*self.player.run;
+        if run.path_span.is_some_and(|it| run.position() <= it.start)
+            && let Some(request) = self.open_previous_step()
+        {
+            return Some(request);
+        }
+        self.player.back_by_preference();
+        None
     }
 
-    /// Handles the clicker's forward button outside a lesson, and returns whether the path used it.
-    ///
-    /// In a script step, it undoes the user's commands, or opens the next step at the script's end.
-    /// In any other run, it returns to the step that the user left.
-    pub(super) fn advance_path(&mut self) -> bool {
-        let current = self.study.path_position.clone();
-        let Some((step, current)) = current.as_ref().and_then(PathPosition::step).zip(current)
-        else {
-            return false;
+    /// Handles the clicker's forward button outside a lesson. Without a path, it steps. In a run
+    /// that is not part of the path, it returns to the step that the user left.
+    #[must_use]
+    pub(super) fn advance(&mut self) -> Option<Action> {
+        let current = self.player.study.path_position.clone();
+        let step = current.as_ref().and_then(PathPosition::step);
+        let Some((current, step)) = current.zip(step) else {
+            self.player.step_by_preference();
+            return None;
         };
-        if let Some(PathSpan { end, .. }) = self.run.path_span {
-            // With Predict on, the class first predicts what the command leads to.
-            let is_busy = || !self.run.describe_step(self.screen().depth()).is_quiet();
-            if self.study.predict.is_on && self.run.undo_stack.has_commands() && is_busy() {
-                return false;
-            }
-            if self.pending.is_some() || self.player().undo_all() {
-                return true;
-            }
-            let next = self
-                .study
-                .next_path_step(self.pending.is_some())
-                .filter(|_| self.position() >= end);
-            return next.is_some_and(|(next, _)| {
-                self.pending = Some(PendingStart::default());
-                self.open_path(&next.path, Some(next.step_index));
-                true
-            });
+        if let Some(PathSpan { end, .. }) = self.player.run.path_span {
+            return self.advance_script(end);
         }
-        self.pending = Some(PendingStart {
+        *self.pending = Some(PendingStart {
             start: current.card.map(Start::Mark),
             ..PendingStart::default()
         });
-        self.open_step(&step);
-        true
+        Some(self.open_step(&step))
+    }
+
+    /// Undoes the user's commands, or else steps, or opens the next step at the script's `end`.
+    fn advance_script(&mut self, end: usize) -> Option<Action> {
+        let player = &mut self.player;
+        // With Predict on, the class first predicts what the command leads to.
+        let is_predicting = player.study.predict.is_on
+            && player.run.undo_stack.has_commands()
+            && !player.run.describe_step(player.depth).is_quiet();
+        if !is_predicting {
+            if self.pending.is_some() || player.undo_all() {
+                return None;
+            }
+            let next = player.study.next_path_step(false);
+            if let Some((next, _)) = next.filter(|_| player.run.position() >= end) {
+                *self.pending = Some(PendingStart::default());
+                return self.open(&next.path, Some(next.step_index));
+            }
+        }
+        player.step_by_preference();
+        None
     }
 }
 

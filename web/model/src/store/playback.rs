@@ -3,17 +3,15 @@ mod guided;
 mod steps;
 mod tour;
 
-use super::Store;
 use super::options::Options;
 use super::prefs::{Depth, Motion};
-use crate::action::Time;
 use crate::store::RunState;
 use crate::store::player::Player;
 use cluster::event::{Event, LabEvent};
 use guided::Itinerary;
 pub(super) use guided::{Focus, Waypoint};
 use story::NotableHeadline;
-use timeline::{Direction, EventFilter, Stop};
+use timeline::{EventFilter, Stop};
 
 /// The ratio of virtual time to real time, stored as a power-of-two exponent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -151,53 +149,9 @@ impl Playback {
     }
 }
 
-impl Store {
-    pub(super) fn reduce_time(&mut self, time: Time) -> bool {
-        if !matches!(time, Time::Elapsed(_)) {
-            self.view.notices.expire();
-            self.selection.expanded = None;
-            self.playback.seek_target = match time {
-                Time::Seek(position) => Some(position),
-                _ => None,
-            };
-        }
-        let exponent = self.playback.speed.exponent();
-        match time {
-            Time::Elapsed(ms) => return self.animate(ms),
-            Time::Clicker(direction) => return self.handle_clicker(direction),
-            Time::TogglePlay => self.player().toggle_play(),
-            Time::Step => self.player().step_by_preference(),
-            Time::Back => self.player().back_by_preference(),
-            Time::Seek(position) => self.player().seek(position),
-            Time::Home => self.player().seek_home(),
-            Time::End => self.player().seek(usize::MAX),
-            Time::NextMatch => self.player().seek_match(Direction::Next),
-            Time::PrevMatch => self.player().seek_match(Direction::Previous),
-            Time::RunToStage { node, stage } => self.player().run_to_stage(node, stage),
-            Time::SkipToRejection => self.player().skip_to_rejection(),
-            Time::SetEventFilter(filter) => self.playback.event_filter = filter,
-            Time::Faster => self.playback.speed = Speed::new(exponent + 1),
-            Time::Slower => self.playback.speed = Speed::new(exponent - 1),
-            Time::SetSpeed(speed) => self.playback.speed = speed,
-        }
-        true
-    }
-
-    /// Handles an animation frame. It needs no redraw if only the displayed time has advanced.
-    fn animate(&mut self, ms: f64) -> bool {
-        let before = (self.position(), self.playback.playing);
-        let had_target = self.playback.target.is_some();
-        self.player().advance_time(ms);
-        if had_target && self.playback.target.is_none() {
-            self.show_pending_card();
-        }
-        before != (self.position(), self.playback.playing)
-    }
-}
-
 impl Player<'_> {
     /// Advances playback by `ms` of real time, at most [`MAX_FRAME_MS`].
-    fn advance_time(&mut self, ms: f64) {
+    pub(super) fn advance_time(&mut self, ms: f64) {
         let ms = if ms.is_finite() {
             ms.clamp(0.0, MAX_FRAME_MS)
         } else {
@@ -370,6 +324,11 @@ impl Playback {
         let guided = guided.filter(|_| !self.is_holding());
         let rate = target.or(guided).unwrap_or(self.speed.factor());
         self.playing.then_some(rate)
+    }
+
+    /// Returns whether a step or a card change is being animated.
+    pub(super) fn has_target(&self) -> bool {
+        self.target.is_some()
     }
 
     /// Returns whether playback continues by itself, as opposed to animating a single step.

@@ -30,6 +30,19 @@ pub struct Player<'a> {
 }
 
 impl Player<'_> {
+    /// Lends the same parts to another struct.
+    pub(super) fn reborrow(&mut self) -> Player<'_> {
+        Player {
+            run: self.run,
+            playback: self.playback,
+            history: self.history,
+            notices: self.notices,
+            panel: self.panel,
+            study: self.study,
+            ..*self
+        }
+    }
+
     /// Updates everything that depends on the step that led to the current position: the
     /// explanation, the Progress changes, the calls, the compared branch and the lesson's goal.
     pub(super) fn record_step(&mut self) {

@@ -13,11 +13,12 @@ pub use practice::Practice;
 
 use super::history::Cursor;
 use super::playback::Playback;
+use super::player::Player;
 use super::prefs::Depth;
-use super::{RunState, Store, toggle};
-use crate::action::{Action, Command, Direction, Predict, StartAction, Time};
+use super::saved_run::SavedRun;
+use super::{RunState, Selection};
+use crate::action::{Action, Direction, Time};
 use crate::i18n::keys;
-use activity::PracticeLink;
 use predict::{Kind, Kinds, Misconception, Question};
 use timeline::Stop;
 
@@ -83,128 +84,121 @@ pub(super) enum Departure {
     Acting(Cursor),
 }
 
-impl Store {
-    pub(super) fn reduce_predict(&mut self, action: Predict) -> bool {
-        match action {
-            Predict::Toggle => {
-                self.run.card = None;
-                toggle(&mut self.study.predict.is_on)
-            }
-            Predict::Start => {
-                self.study.predict.is_on = true;
-                self.apply(Command::Start(StartAction::Reconnect).into());
-                true
-            }
-            Predict::Practice(seed) => {
-                self.open_practice(PracticeLink::new(seed, Kinds::ALL));
-                self.resume_practice();
-                true
-            }
-            Predict::ChooseState(state) => self.run.card.as_mut().is_some_and(|card| {
-                card.state = Some(state);
-                true
-            }),
-            Predict::ShowHarm => self.show_harm(),
-            Predict::Compare => self.compare_from_card(),
-        }
-    }
+/// Asks the questions of a run or a practice set, and takes their answers.
+pub(super) struct Predictor<'a> {
+    pub(super) player: Player<'a>,
+    pub(super) selection: &'a mut Selection,
+    /// A practice set continues its saved run.
+    pub(super) saved_runs: &'a [SavedRun],
+    pub(super) has_host_state: bool,
+}
 
-    /// Applies an action that means something else while a question's card exists. Returns `None`
-    /// for every other action.
-    pub(super) fn reduce_on_card(&mut self, action: &Action) -> Option<bool> {
+impl Predictor<'_> {
+    /// Applies an action that means something else while a question's card exists. Returns whether
+    /// it is such an action.
+    pub(super) fn take_on_card(&mut self, action: &Action) -> bool {
         if let Action::Study(study) = action {
-            return self.reduce_card_control(study);
+            return self.take_card_control(study);
         }
+        let run = &*self.player.run;
         let is_clicker = matches!(action, Action::Time(Time::Clicker(_)));
-        if self.run.has_left_question() {
-            return is_clicker.then(|| self.return_to_question());
-        }
-        if self.run.practice.is_some() && is_clicker && self.run.card.is_none() {
-            return Some(false);
-        }
-        let is_open = self.run.card.as_ref()?.reply.is_none();
-        let is_practice = self.run.practice.is_some();
-        Some(match action {
-            _ if is_clicker && self.view.panel.is_some() => return None,
+        let is_practice = run.practice.is_some();
+        let Some(card) = &run.card else {
+            return is_practice && is_clicker;
+        };
+        let (is_open, has_left) = (card.reply.is_none(), run.has_left_question());
+        match action {
+            _ if has_left && is_clicker => self.return_to_question(),
+            _ if has_left || is_clicker && self.player.panel.is_some() => return false,
             Action::Time(Time::Clicker(Direction::Next)) if !is_open => self.leave_question(),
-            Action::Time(Time::Clicker(Direction::Next)) if self.view.presentation.presenting => {
-                self.reply(Reply::Revealed)
+            Action::Time(Time::Clicker(Direction::Next)) if self.player.is_presenting => {
+                self.reply(Reply::Revealed);
             }
             Action::Time(Time::Step | Time::TogglePlay) if !is_open && !is_practice => {
-                self.leave_question()
+                self.leave_question();
             }
-            Action::Select(select) if is_open => return self.select_on_card(select),
-            _ if is_open && card::would_skip_question(action, is_practice) => {
-                self.notify(keys::PREDICT_ANSWER_FIRST, Vec::new())
-            }
-            _ => return None,
-        })
+            Action::Select(select) if is_open => return self.take_selection(select),
+            _ if is_open && card::would_skip_question(action, is_practice) => self.insist(),
+            _ => return false,
+        }
+        true
+    }
+
+    /// Says that the open question has to be answered first.
+    fn insist(&mut self) {
+        (self.player.notices).inform(keys::PREDICT_ANSWER_FIRST, Vec::new());
     }
 
     /// Returns the state to compare with after `action`, if Predict has to watch that action.
     pub(super) fn departure(&self, action: &Action) -> Option<Departure> {
-        let is_free_run = self.study.lesson.is_none() && self.run.practice.is_none();
-        if !self.study.predict.is_on || !is_free_run || self.run.has_left_question() {
+        let is_free_run = self.player.study.lesson.is_none() && self.player.run.practice.is_none();
+        if !self.player.study.predict.is_on || !is_free_run || self.player.run.has_left_question() {
             return None;
         }
-        let cursor = self.run.cursor();
+        let cursor = self.player.run.cursor();
         match action {
             Action::Time(
                 Time::Elapsed(_)
                 | Time::Step
                 | Time::Clicker(Direction::Next)
                 | Time::RunToStage { .. },
-            ) => Some(Departure::Playing(cursor, Box::new(self.playback.clone()))),
+            ) => Some(Departure::Playing(
+                cursor,
+                Box::new(self.player.playback.clone()),
+            )),
             Action::Command(_) | Action::Client(_) => Some(Departure::Acting(cursor)),
             _ => None,
         }
     }
 
     /// Closes a card that the run has left, and opens one if the action has passed a decision.
-    /// Returns whether it opened one.
-    pub(super) fn follow_run(&mut self, departure: Option<Departure>) -> bool {
-        let (cursor, depth) = (self.run.cursor(), self.screen().depth());
+    pub(super) fn follow_run(&mut self, departure: Option<Departure>) {
+        let (cursor, depth) = (self.player.run.cursor(), self.player.depth);
         let is_stale = |card: &mut QuestionCard| card.cursor != cursor && !card.is_kept;
-        self.run.card.take_if(is_stale);
+        self.player.run.card.take_if(is_stale);
         // The two views ask different questions.
         let has_other_view = |card: &mut QuestionCard| card.depth != depth && card.reply.is_none();
-        if let Some(card) = self.run.card.take_if(has_other_view) {
+        if let Some(card) = self.player.run.card.take_if(has_other_view) {
             self.ask_about_next_step(card.resumed);
-            return true;
+            return;
         }
         let (first, playback) = match departure {
             Some(Departure::Playing(from, playback)) if from.branch == cursor.branch => {
                 (from.position + 1, *playback)
             }
             Some(Departure::Acting(from)) if from != cursor => {
-                (cursor.position, self.playback.clone())
+                (cursor.position, self.player.playback.clone())
             }
-            _ => return false,
+            _ => return,
         };
-        self.ask_first_question(first..=cursor.position, Some(playback))
+        self.ask_first_question(first..=cursor.position, Some(playback));
     }
 
     /// Opens the card for the step after the current position, if that has a question.
-    pub(super) fn ask_about_next_step(&mut self, playback: Option<Playback>) -> bool {
-        let step = self.position() + 1;
-        step <= self.run.timeline.len() && self.ask_first_question(step..=step, playback)
+    pub(super) fn ask_about_next_step(&mut self, playback: Option<Playback>) {
+        let step = self.player.run.position() + 1;
+        if step <= self.player.run.timeline.len() {
+            self.ask_first_question(step..=step, playback);
+        }
     }
 
     /// Returns to the position before the first of the recorded `steps` that has a question, and
-    /// opens its card. Returns whether there is such a step.
+    /// opens its card.
     fn ask_first_question(
         &mut self,
         steps: std::ops::RangeInclusive<usize>,
         playback: Option<Playback>,
-    ) -> bool {
-        let depth = self.screen().depth();
-        let Some((step, questions)) = self.run.find_questions(steps, depth, &self.study.predict)
+    ) {
+        let depth = self.player.depth;
+        let Some((step, questions)) =
+            self.player
+                .run
+                .find_questions(steps, depth, &self.player.study.predict)
         else {
-            return false;
+            return;
         };
-        self.player().seek(step - 1);
+        self.player.seek(step - 1);
         self.open_card(questions, playback.filter(Playback::is_playing_on));
-        true
     }
 }
 

@@ -19,12 +19,12 @@ pub struct Presentation {
 }
 
 impl Presentation {
-    /// Zooms the timeline by one level and returns whether the level changed.
-    pub(super) fn zoom(&mut self, zoom: Zoom) -> bool {
+    /// Zooms the timeline by one level.
+    pub(super) fn zoom(&mut self, zoom: Zoom) {
         let level = match zoom {
             Zoom::In => self.timeline_zoom + 1,
             Zoom::Out => self.timeline_zoom - 1,
         };
-        super::replace(&mut self.timeline_zoom, level.clamp(0, MAX_ZOOM))
+        self.timeline_zoom = level.clamp(0, MAX_ZOOM);
     }
 }

@@ -29,24 +29,3 @@ pub(crate) fn example_options(query: &str) -> Options {
     let pairs = pairs.chain((!fragment.is_empty()).then_some(("link", fragment)));
     Options::parse(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())))
 }
-
-impl Store {
-    /// Replaces the run with an example from the etcd map. This can be undone.
-    pub(super) fn open_example(&mut self, query: &str) {
-        let options = example_options(query);
-        match &options.link {
-            Some(link) => self.open_link(link),
-            None => {
-                let RunState {
-                    setup, timeline, ..
-                } = RunState::open(&options);
-                self.replace_run(setup, timeline);
-            }
-        }
-        self.run.has_user_moved = true;
-        if let Some(start) = &options.start {
-            self.seek_to_start(start);
-        }
-        self.open_inspection(options.inspection);
-    }
-}

@@ -3,8 +3,7 @@ use super::fields::FieldSelection;
 use super::partition::PartitionDraft;
 use super::prefs::Tab;
 use super::source::SourceView;
-use super::{Store, replace};
-use crate::action::{Hover, Select};
+use crate::action::Hover;
 use crate::i18n::keys;
 use crate::store::inspection::Inspector;
 use crate::store::{RunState, StudyState};
@@ -30,67 +29,6 @@ pub struct Selection {
     pub source: SourceView,
     /// The sides assigned in the partition editor.
     pub partition: PartitionDraft,
-}
-
-impl Store {
-    pub(super) fn reduce_selection(&mut self, select: Select) -> bool {
-        match select {
-            Select::Node(Some(node)) if self.study.asks_for_node() => {
-                self.study
-                    .pick_node(&self.run, &mut self.view.notices, node);
-            }
-            Select::Node(node) => {
-                let existing = node.filter(|id| self.run.node(*id).is_some());
-                if existing.is_some() {
-                    self.view.notices.expire();
-                }
-                // The first click on the leader highlights it, even though the app had already
-                // selected it.
-                self.selection.is_user_selected = true;
-                self.selection.node = existing;
-            }
-            // Without a toolbar, a click shows the node's commands and a second click hides them.
-            Select::ClickNode(node) => {
-                let is_open = !self.screen().has_node_toolbar()
-                    && self.selection.is_user_selected
-                    && self.screen().highlighted_node() == Some(node);
-                let should_hide = is_open && !self.study.asks_for_node();
-                self.reduce_selection(Select::Node((!should_hide).then_some(node)));
-            }
-            // In presentation mode a digit always selects a node, because the clicker reveals the
-            // answers.
-            Select::Digit(number) => {
-                let notices = &mut self.view.notices;
-                let is_answer = !self.view.presentation.presenting
-                    && self.study.answer_by_digit(&self.run, notices, number);
-                if !is_answer {
-                    self.reduce_selection(Select::Node(Some(number)));
-                }
-            }
-            Select::Message(None) => self.selection.message = None,
-            Select::Message(Some(id)) => self.inspector().open_message(id),
-            Select::SentMessage { id, sent } => {
-                let messages = self.lab().messages();
-                if messages.iter().all(|message| message.id.0 != id) {
-                    self.player().seek(sent);
-                }
-                self.inspector().open_message(id);
-            }
-            Select::NextMessage => self.inspector().select_next_message(),
-            Select::Hover(hover) => return replace(&mut self.selection.hovered, hover),
-            Select::Expand(range) => self.selection.expanded = Some(range),
-            Select::Follower(follower) => self.selection.follower = follower,
-            Select::Inspect(node) => {
-                self.selection
-                    .inspect_node(&self.run, self.study.lesson.is_some(), node);
-            }
-            Select::Field(path) => self.selection.fields.reveal(path),
-            Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
-            Select::ToggleSide(node, side) => self.selection.partition.toggle(node, side),
-            Select::OneWay(is_one_way) => self.selection.partition.is_one_way = is_one_way,
-        }
-        true
-    }
 }
 
 impl StudyState {
@@ -143,7 +81,7 @@ impl Selection {
 impl Inspector<'_> {
     /// Selects the message in flight with the next higher ID, wrapping around. Shows a notice if no
     /// message is in flight.
-    fn select_next_message(&mut self) {
+    pub(super) fn select_next_message(&mut self) {
         let messages = self.player.run.lab().messages();
         let ids = messages.iter().map(|message| message.id.0);
         let after = self.selection.message.unwrap_or(0);
@@ -158,7 +96,7 @@ impl Inspector<'_> {
     }
 
     /// Selects a message and brings its fields into view.
-    fn open_message(&mut self, id: u64) {
+    pub(super) fn open_message(&mut self, id: u64) {
         self.selection.message = Some(id);
         self.player.run.why = None;
         *self.player.panel = None;
@@ -174,8 +112,8 @@ pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::action::{Time, View};
+    use crate::action::{Select, Time, View};
+    use crate::store::Store;
 
     /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
     fn click(store: &mut Store, node: u64) -> (Option<u64>, bool) {

@@ -82,9 +82,9 @@ impl Default for Sizes {
 }
 
 impl Sizes {
-    /// Stores a size, rounded down to whole pixels, and returns whether it changed. Ignores empty
-    /// sizes, so a hidden pane keeps its last size.
-    pub fn set(&mut self, pane: MeasuredPane, size: Size) -> bool {
+    /// Stores a size, rounded down to whole pixels. Ignores empty sizes, so a hidden pane keeps
+    /// its last size.
+    pub fn set(&mut self, pane: MeasuredPane, size: Size) {
         let slot = match pane {
             MeasuredPane::Page => &mut self.page,
             MeasuredPane::Logs => &mut self.logs,
@@ -92,7 +92,9 @@ impl Sizes {
             MeasuredPane::Timeline => &mut self.timeline,
         };
         let size = Size::new(size.width.floor(), size.height.floor());
-        size.width >= 1.0 && size.height >= 1.0 && super::replace(slot, size)
+        if size.width >= 1.0 && size.height >= 1.0 {
+            *slot = size;
+        }
     }
 }
 

@@ -1,6 +1,5 @@
 //! The state of the export of pictures for slides: the chosen part of the run, and the progress.
-use super::Store;
-use crate::action::Panel;
+use super::screen::Screen;
 use crate::i18n::{Key, args, keys};
 use std::ops::RangeInclusive;
 
@@ -54,34 +53,7 @@ impl SlidesState {
     }
 }
 
-impl Store {
-    pub(super) fn reduce_slides(&mut self, action: SlidesAction) -> bool {
-        let is_running = self.view.slides.is_running();
-        match action {
-            SlidesAction::From(text) => self.view.slides.from = text,
-            SlidesAction::To(text) => self.view.slides.to = text,
-            SlidesAction::Start if !is_running => {
-                self.view.slides.status = match self.chosen_slide_part() {
-                    Some(_) => Status::Running {
-                        count: 0,
-                        percent: 0,
-                    },
-                    None => Status::InvalidPart,
-                };
-            }
-            SlidesAction::Report(status) if is_running => {
-                self.view.slides.status = status;
-                let is_unseen =
-                    !self.view.slides.is_running() && self.view.panel != Some(Panel::Share);
-                if let Some((key, args)) = self.slides_message().filter(|_| is_unseen) {
-                    self.notify(key, args);
-                }
-            }
-            SlidesAction::Start | SlidesAction::Report(_) => return false,
-        }
-        true
-    }
-
+impl Screen<'_> {
     /// Returns the text that describes the status, and its arguments.
     pub(crate) fn slides_message(&self) -> Option<(Key, Vec<(&'static str, String)>)> {
         Some(match self.view.slides.status {
@@ -110,8 +82,8 @@ impl Store {
     pub(crate) fn default_slide_part(&self) -> RangeInclusive<usize> {
         let len = self.run.timeline.len();
         let end = match &self.study.lesson {
-            _ if self.run.shown_question().is_some() => self.position(),
-            Some(lesson) => self.position().max(lesson.anchor().position).min(len),
+            _ if self.run.shown_question().is_some() => self.run.position(),
+            Some(lesson) => self.run.position().max(lesson.anchor().position).min(len),
             None => len,
         };
         let start = self.run.setup.start_position;

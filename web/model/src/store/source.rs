@@ -1,9 +1,8 @@
 //! The source view: opening it, and moving its cursor from step to step.
 
-use super::Store;
 use super::inspection::Inspector;
 use super::prefs::{StopAt, Tab};
-use crate::action::{Code, Direction};
+use crate::action::Direction;
 use analysis::calls::{Cursor, Stride, Subject, call_name, is_stand_in};
 use analysis::origin::{CallRef, Item, completed_stage};
 use analysis::past::Past;
@@ -20,43 +19,6 @@ pub struct SourceView {
     pub shows_folds: bool,
     /// The text of the search field.
     pub query: String,
-}
-
-impl Store {
-    pub(super) fn reduce_code(&mut self, code: Code) -> bool {
-        match code {
-            Code::Open { position, subject } => self.inspector().open_source_at(position, subject),
-            Code::OpenStage { stage, direction } => self.inspector().open_stage(stage, direction),
-            Code::OpenOrigin => self.inspector().open_origin(),
-            Code::OpenField(field) => {
-                // Beside the source, the Node tab has room for only a few rows.
-                self.selection.source.is_open = false;
-                self.inspector().show_field(&field);
-            }
-            Code::OpenExample(query) => self.open_example(&query),
-            Code::Close => {
-                self.selection.source.is_open = false;
-                self.selection.hovered = None;
-                self.run.calls.chosen = None;
-                self.run.calls.search = None;
-            }
-            Code::Move(stride, direction) => self.inspector().move_cursor(stride, direction),
-            Code::ToggleFolds => self.selection.source.shows_folds ^= true,
-            Code::Search(query) => self.inspector().search(query),
-            Code::SelectResult { name, row } => {
-                if let Some(search) = &mut self.run.calls.search {
-                    (search.expanded, search.row) = (name, row);
-                }
-            }
-            Code::ContinueSearch => {
-                if let Some(search) = &mut self.run.calls.search {
-                    search.advance(&self.run.timeline);
-                }
-            }
-            Code::CloseSearch => return self.run.calls.search.take().is_some(),
-        }
-        true
-    }
 }
 
 impl Inspector<'_> {
@@ -82,12 +44,12 @@ impl Inspector<'_> {
     }
 
     /// Shows the source of something in another step, which can be after the recorded ones.
-    fn open_source_at(&mut self, position: usize, subject: Subject) {
+    pub(super) fn open_source_at(&mut self, position: usize, subject: Subject) {
         self.player.go_to(position);
         self.show_source(subject);
     }
 
-    fn open_origin(&mut self) {
+    pub(super) fn open_origin(&mut self) {
         let (run, step) = (&*self.player.run, self.player.run.step_calls());
         let events = run.timeline.events();
         let origin = step.before.as_ref().and_then(|before| {
@@ -105,7 +67,7 @@ impl Inspector<'_> {
 
     /// Moves to a stage of the current step's node, unless `direction` is `None`, and shows the
     /// function that performs it.
-    fn open_stage(&mut self, stage: HostStage, direction: Option<Direction>) {
+    pub(super) fn open_stage(&mut self, stage: HostStage, direction: Option<Direction>) {
         let timeline = &self.player.run.timeline;
         let Some((node, _)) = completed_stage(timeline.events()) else {
             return;
@@ -133,7 +95,7 @@ impl Inspector<'_> {
     }
 
     /// Moves the cursor. Past the outermost calls, it moves to the nearest step that has calls.
-    fn move_cursor(&mut self, stride: Stride, direction: Direction) {
+    pub(super) fn move_cursor(&mut self, stride: Stride, direction: Direction) {
         self.player.playback.pause();
         let step = self.player.run.step_calls();
         let calls = &step.calls;

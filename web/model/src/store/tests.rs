@@ -484,9 +484,12 @@ fn the_paper_view_does_not_open_on_the_calls_but_still_offers_them() {
     assert_eq!(tab(&store), Tab::Calls);
     store.reduce(View::Depth(Depth::Paper));
     assert_eq!(tab(&store), Tab::Message);
-    assert_eq!(store.inspection_query(), "");
+    assert_eq!(store.screen().inspection_query(&store.playback), "");
     store.reduce(View::OpenTab(Tab::Calls));
-    assert_eq!(store.inspection_query(), "&tab=calls");
+    assert_eq!(
+        store.screen().inspection_query(&store.playback),
+        "&tab=calls"
+    );
     store.reduce(View::Depth(Depth::Paper));
     assert_eq!(tab(&store), Tab::Calls);
 }

@@ -1,16 +1,22 @@
 //! Builds the URLs that lead back to the current step.
-use super::Store;
+use super::playback::Playback;
+use super::prefs::Tab;
+use super::screen::Screen;
 use crate::store::RunState;
 use activity::PracticeLink;
 use course::link::{Link, LinkError};
 use predict::Kinds;
+use std::fmt::Write as _;
 
-impl Store {
+impl Screen<'_> {
     /// Returns the query and fragment of a URL that opens the current step, view, tab and
     /// selection. A lesson's card is referenced by name, and chooses its own view. An author's own
     /// lesson, like any other run, is encoded in the fragment.
-    pub fn share_query(&self) -> Result<String, LinkError> {
-        let (locale, inspection) = (self.locale().tag(), self.inspection_query());
+    pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
+        let (locale, inspection) = (
+            self.view.prefs.locale.tag(),
+            self.inspection_query(playback),
+        );
         if let Some(lesson) = &self.study.lesson {
             let (id, card) = (&lesson.id, &lesson.anchor().name);
             return Ok(match lesson.bundle_link() {
@@ -28,10 +34,45 @@ impl Store {
             state if state.kinds == Kinds::ALL => "&predict".to_owned(),
             state => format!("&predict={}", state.kinds),
         };
-        let depth = self.screen().depth().as_str();
+        let depth = self.depth().as_str();
         Ok(format!(
             "?locale={locale}&depth={depth}{predict}{inspection}{fragment}"
         ))
+    }
+
+    /// Returns the URL parameters that restore the open tab and its selection, each with a leading
+    /// `&`. The default tab without a chosen call needs none.
+    pub(super) fn inspection_query(&self, playback: &Playback) -> String {
+        let mut query = String::new();
+        let lesson = self.study.lesson.as_ref();
+        // A link to a lesson opens the card's step, so it cannot select a call of another step.
+        if lesson.is_some_and(|it| !it.shows_tabs || it.anchor().position != self.run.position()) {
+            return query;
+        }
+        let call = playback
+            .call_selector(self.run)
+            .filter(|_| self.selection.source.is_open);
+        if let Some(call) = &call {
+            let _ = write!(query, "&call={call}");
+            if self.view.prefs.tab == Tab::Node {
+                query.push_str("&tab=node");
+            }
+        }
+        let mut implied = self.view.prefs;
+        implied.tab = Tab::Calls;
+        if call.is_none() && lesson.is_none() {
+            implied.avoid_calls_in_paper_view();
+        }
+        let _ = match self.view.prefs.tab {
+            tab if tab == implied.tab => Ok(()),
+            Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
+                (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
+                (Some(node), None) => write!(query, "&field=n{node}"),
+                (None, _) => write!(query, "&tab={}", Tab::Node.as_str()),
+            },
+            tab => write!(query, "&tab={}", tab.as_str()),
+        };
+        query
     }
 }
 

@@ -1,5 +1,6 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
+use super::Store;
 use super::embedding::EmbedOptions;
 use super::inspection::Inspection;
 use super::notice::{NoticeKind, Notices};
@@ -8,11 +9,9 @@ use super::prefs::{Depth, Prefs, Theme};
 use super::presentation::Presentation;
 use super::setup::ScriptDraft;
 use super::sizes::{PanelWidth, Sizes};
-use super::slides::SlidesState;
-use super::{Store, replace, toggle};
+use super::slides::{SlidesAction, SlidesState, Status};
 use crate::action::{Code, Panel, Table, View};
 use crate::i18n::keys;
-use crate::store::Why;
 use crate::store::effect::Effect;
 
 /// Below this width in CSS pixels, the app uses a single column.
@@ -175,12 +174,11 @@ impl ViewState {
     }
 
     /// Opens a panel. This ends presentation mode, which has no room for panels.
-    pub(crate) fn show_panel(&mut self, panel: Panel) -> bool {
-        if !self.embed.offers(panel) {
-            return false;
+    pub(crate) fn show_panel(&mut self, panel: Panel) {
+        if self.embed.offers(panel) {
+            self.presentation.presenting = false;
+            self.panel = Some(panel);
         }
-        self.presentation.presenting = false;
-        replace(&mut self.panel, Some(panel))
     }
 
     /// Returns the width of text relative to the normal type size.
@@ -203,61 +201,55 @@ impl ViewState {
 }
 
 impl Store {
-    pub(super) fn reduce_view(&mut self, view: View) -> bool {
+    pub(super) fn reduce_view(&mut self, view: View) {
         let state = &mut self.view;
         match view {
-            View::Theme(theme) => replace(&mut state.prefs.theme, theme),
-            View::Locale(locale) => replace(&mut state.prefs.locale, locale),
+            View::Theme(theme) => state.prefs.theme = theme,
+            View::Locale(locale) => state.prefs.locale = locale,
             View::Depth(depth) => {
-                let is_changed = replace(&mut state.prefs.depth, depth);
+                let is_changed = std::mem::replace(&mut state.prefs.depth, depth) != depth;
                 if is_changed && !self.selection.source.is_open {
                     state.prefs.avoid_calls_in_paper_view();
                 }
-                is_changed
             }
-            View::StepSize(stop) => replace(&mut state.prefs.stop, stop),
+            View::StepSize(stop) => state.prefs.stop = stop,
             // Panels are hidden in presentation mode. The only part of the presentation panel that
             // is needed then is the speaker window.
             View::Open(Panel::Present) if state.presentation.presenting => {
                 self.reduce_view(View::OpenSpeakerWindow)
             }
-            View::Open(panel) if state.presentation.presenting || !state.embed.offers(panel) => {
-                false
-            }
+            View::Open(panel) if state.presentation.presenting || !state.embed.offers(panel) => {}
             View::Open(panel) => self.toggle_panel(panel),
-            View::Close => replace(&mut state.panel, None),
-            View::OpenTab(tab) => replace(&mut state.prefs.tab, tab),
-            View::ToggleEmbeddedTabs => toggle(&mut state.shows_embedded_tabs),
+            View::Close => state.panel = None,
+            View::OpenTab(tab) => state.prefs.tab = tab,
+            View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
             View::ResizePanel(width) => {
                 let PanelWidth { min, max, .. } = state.panel_width();
-                replace(
-                    &mut state.prefs.panel_width,
-                    width.map(|width| width.clamp(min, max)),
-                )
+                state.prefs.panel_width = width.map(|width| width.clamp(min, max));
             }
             // A search that was typed before its names arrived starts again.
             View::LoadTexts(Table::Names) if self.run.calls.search.is_some() => {
                 self.reduce_code(Code::Search(None))
             }
             // The texts have been fetched by now, so they only need to be drawn.
-            View::LoadTexts(_) => true,
-            View::SearchLibrary(query) => replace(&mut state.library_query, query),
+            View::LoadTexts(_) => {}
+            View::SearchLibrary(query) => state.library_query = query,
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {
                 state.panel = None;
                 self.selection.is_user_selected = false;
-                toggle(&mut state.presentation.presenting)
+                state.presentation.presenting ^= true;
             }
-            View::ToggleBlackScreen => toggle(&mut state.presentation.black_screen),
-            View::ToggleCharacterKeys => toggle(&mut state.prefs.ignores_characters),
-            View::ToggleLargeText => toggle(&mut state.prefs.large_text),
-            View::ToggleTallTimeline => toggle(&mut state.presentation.tall_timeline),
+            View::ToggleBlackScreen => state.presentation.black_screen ^= true,
+            View::ToggleCharacterKeys => state.prefs.ignores_characters ^= true,
+            View::ToggleLargeText => state.prefs.large_text ^= true,
+            View::ToggleTallTimeline => state.presentation.tall_timeline ^= true,
             View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),
-            View::FocusProposal => self.queue_effect(Effect::FocusProposal),
+            View::FocusProposal => self.effects.push(Effect::FocusProposal),
             View::OpenSpeakerWindow => {
-                self.queue_effect(Effect::OpenSpeakerWindow);
-                replace(&mut self.view.panel, None)
+                self.effects.push(Effect::OpenSpeakerWindow);
+                self.view.panel = None;
             }
             View::Slides(action) => self.reduce_slides(action),
             View::Resized(pane, size) => state.sizes.set(pane, size),
@@ -265,21 +257,24 @@ impl Store {
                 if [keys::NOTICE_PACKAGED, keys::NOTICE_NOT_PACKAGED].contains(&key) {
                     state.notices.remove(keys::NOTICE_PACKAGING);
                 }
-                self.notify(key, Vec::new())
+                self.view.notices.inform(key, Vec::new())
             }
-            View::AssetFetchFailed => self.notify_error(
+            View::AssetFetchFailed => self.view.notices.report(
                 NoticeKind::AssetFetchFailed,
                 keys::NOTICE_NOT_FETCHED,
                 Vec::new(),
             ),
-            View::OnlyOpened(name) => self.notify(keys::NOTICE_ONLY_OPENED, vec![("name", name)]),
+            View::OnlyOpened(name) => self
+                .view
+                .notices
+                .inform(keys::NOTICE_ONLY_OPENED, vec![("name", name)]),
         }
     }
 
     /// Opens a panel and prepares its content, or closes it if it is already open.
-    fn toggle_panel(&mut self, panel: Panel) -> bool {
+    fn toggle_panel(&mut self, panel: Panel) {
         let same = self.view.panel == Some(panel);
-        let changed = replace(&mut self.view.panel, (!same).then_some(panel));
+        self.view.panel = (!same).then_some(panel);
         if panel == Panel::Network {
             self.selection.preselect_sides(&self.run);
         }
@@ -290,32 +285,76 @@ impl Store {
         self.refresh_comparison();
         if panel == Panel::Library {
             self.study.is_confirming_delete = false;
-            self.queue_effect(Effect::LoadSavedWork);
+            self.effects.push(Effect::LoadSavedWork);
         }
-        changed
     }
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the
     /// source, the tall timeline, presentation mode, the message, an embed's tabs, the newest
     /// notice, the node.
-    fn escape(&mut self) -> bool {
-        if std::mem::take(&mut self.view.presentation.black_screen)
-            || self.view.panel.take().is_some()
-        {
-            return true;
+    fn escape(&mut self) {
+        let view = &self.view;
+        if view.presentation.black_screen {
+            self.view.presentation.black_screen = false;
+        } else if view.panel.is_some() {
+            self.view.panel = None;
+        } else if self.screen().source_layout().is_some() {
+            self.reduce_code(Code::Close);
+        } else if self.screen().answer().is_some() {
+            self.run.why = None;
+        } else if view.presentation.tall_timeline {
+            self.view.presentation.tall_timeline = false;
+        } else if view.presentation.presenting {
+            self.view.presentation.presenting = false;
+        } else if self.selection.message.is_some() {
+            self.selection.message = None;
+        } else if view.shows_embedded_tabs {
+            self.view.shows_embedded_tabs = false;
+        } else if let Some(id) = view.notices.list().last().map(|notice| notice.id) {
+            self.view.notices.dismiss(id);
+        } else {
+            self.selection.node = None;
         }
-        if self.screen().source_layout().is_some() {
-            return self.reduce_code(Code::Close);
+    }
+
+    fn reduce_slides(&mut self, action: SlidesAction) {
+        let is_running = self.view.slides.is_running();
+        match action {
+            SlidesAction::From(text) => self.view.slides.from = text,
+            SlidesAction::To(text) => self.view.slides.to = text,
+            SlidesAction::Start if !is_running => {
+                self.view.slides.status = match self.screen().chosen_slide_part() {
+                    Some(_) => Status::Running {
+                        count: 0,
+                        percent: 0,
+                    },
+                    None => Status::InvalidPart,
+                };
+            }
+            SlidesAction::Report(status) if is_running => {
+                self.view.slides.status = status;
+                let is_unseen =
+                    !self.view.slides.is_running() && self.view.panel != Some(Panel::Share);
+                if let Some((key, args)) = self.screen().slides_message().filter(|_| is_unseen) {
+                    self.view.notices.inform(key, args);
+                }
+            }
+            SlidesAction::Start | SlidesAction::Report(_) => {}
         }
-        if self.screen().answer().is_some() {
-            return self.reduce_why(Why::Close);
+    }
+
+    /// Pauses and shows the current or latest backoff under each probe strategy.
+    pub(super) fn compare_strategies(&mut self) {
+        self.playback.pause();
+        self.view.show_panel(Panel::Compare);
+        self.refresh_comparison();
+    }
+
+    /// Compares the strategies again if the comparison panel is open.
+    pub(super) fn refresh_comparison(&mut self) {
+        if self.view.panel == Some(Panel::Compare) && self.lab().is_interactive() {
+            let depth = self.screen().depth();
+            self.run.replay_backoff(&self.selection, depth);
         }
-        let presentation = &mut self.view.presentation;
-        std::mem::take(&mut presentation.tall_timeline)
-            || std::mem::take(&mut presentation.presenting)
-            || self.selection.message.take().is_some()
-            || std::mem::take(&mut self.view.shows_embedded_tabs)
-            || self.view.notices.dismiss_last()
-            || self.selection.node.take().is_some()
     }
 }

@@ -3,47 +3,17 @@
 #[cfg(test)]
 mod tests;
 
-use super::Store;
 use super::inspection::Inspector;
 use super::run::RunState;
-use crate::action::{Direction, Why};
+use crate::action::Direction;
 use analysis::calls::Subject;
 use analysis::route::{Place, Route, Stop};
 use analysis::why::{Answer, Transition, Watch};
 use cluster::input::MessageId;
 use std::cell::RefCell;
 
-impl Store {
-    pub(super) fn reduce_why(&mut self, why: Why) -> bool {
-        let is_opening = matches!(why, Why::Row(_) | Why::Stop(_));
-        match why {
-            Why::Ask(watch) if self.screen().offers_why() => {
-                // A lesson's run is recorded to its end, and its questions are about what is ahead.
-                let asked = self.run.why.as_ref().and_then(|answer| answer.horizon);
-                let horizon = self
-                    .screen()
-                    .in_lesson()
-                    .then(|| asked.unwrap_or(self.position()));
-                self.inspector().ask(watch, horizon);
-            }
-            Why::Ask(_) => return false,
-            Why::Adjacent(direction) => self.inspector().ask_at_adjacent_change(direction),
-            Why::Row(row) => self.inspector().choose_row(row),
-            Why::Stop(stop) => self.inspector().open_stop(stop),
-            Why::More => self.run.why.iter_mut().for_each(Answer::show_more),
-            Why::Continue => self.run.why.iter_mut().for_each(Answer::advance),
-            Why::Close => return self.run.why.take().is_some(),
-        }
-        // A lesson and an embed show the source only together with their tabs.
-        if is_opening && self.selection.source.is_open {
-            self.reveal_tabs();
-        }
-        true
-    }
-}
-
 impl Inspector<'_> {
-    fn ask(&mut self, watch: Watch, horizon: Option<usize>) {
+    pub(super) fn ask(&mut self, watch: Watch, horizon: Option<usize>) {
         self.player.playback.pause();
         *self.player.panel = None;
         self.selection.source.is_open = false;
@@ -54,7 +24,7 @@ impl Inspector<'_> {
         run.why = Some(answer);
     }
 
-    fn ask_at_adjacent_change(&mut self, direction: Direction) {
+    pub(super) fn ask_at_adjacent_change(&mut self, direction: Direction) {
         let Some(answer) = &self.player.run.why else {
             return;
         };
@@ -70,7 +40,7 @@ impl Inspector<'_> {
     }
 
     /// Selects a row and seeks to its step, or opens its source if both are done already.
-    fn choose_row(&mut self, index: usize) {
+    pub(super) fn choose_row(&mut self, index: usize) {
         let answer = self.player.run.why.as_mut();
         let Some(answer) = answer.filter(|answer| index < answer.rows.len()) else {
             return;
@@ -88,7 +58,7 @@ impl Inspector<'_> {
     }
 
     /// Seeks to a stop of a route, and opens the call that handles the message there.
-    fn open_stop(&mut self, stop: Stop) {
+    pub(super) fn open_stop(&mut self, stop: Stop) {
         self.go_keeping_answer(stop.position);
         let calls = &self.player.run.step_calls().calls;
         let first = |name| calls.named(name).find(|at| calls[*at].node == stop.node);

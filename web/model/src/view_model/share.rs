@@ -63,7 +63,7 @@ pub struct QrCodeVm {
 /// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
 /// `None` if the run does not fit in a link.
 pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
-    let relative_url = store.share_query().ok()?;
+    let relative_url = store.screen().share_query(&store.playback).ok()?;
     let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
         Some(lesson) => lesson

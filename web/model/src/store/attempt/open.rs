@@ -30,7 +30,7 @@ impl OpenAttempt {
     }
 
     /// Records an answer, unless its question has one.
-    pub(super) fn record(&mut self, answer: GivenAnswer) {
+    pub(in crate::store) fn record(&mut self, answer: GivenAnswer) {
         if self.attempt.answer(&answer.lesson, &answer.card).is_none() {
             self.unsaved.get_or_insert_default().push(answer.clone());
             self.attempt.record(answer);
@@ -50,7 +50,7 @@ impl OpenAttempt {
 
     /// Stores the new answers and the position, and takes over the answers from other tabs. Returns
     /// whether that has changed the answers or the number of this attempt.
-    pub(super) fn reconcile(&mut self, progress: &mut LessonProgress) -> bool {
+    pub(in crate::store) fn reconcile(&mut self, progress: &mut LessonProgress) -> bool {
         let (shown, unsaved) = (&self.attempt, self.unsaved.take());
         let is_blank = shown.answers().is_empty() && !shown.is_complete;
         let mut next = match progress.attempt(&shown.subject) {
@@ -72,7 +72,7 @@ impl OpenAttempt {
 
     /// Replaces the stored attempt with the next one. Without an answer in either, there is nothing
     /// to start again, and the number stays.
-    pub(super) fn start_again(&mut self, progress: &mut LessonProgress) {
+    pub(in crate::store) fn start_again(&mut self, progress: &mut LessonProgress) {
         let subject = self.attempt.subject.clone();
         let stored = progress.attempt(&subject);
         let next_number =

@@ -2,7 +2,8 @@
 //! resume from.
 use crate::store::lesson::Lesson;
 use crate::store::predict::Practice;
-use crate::store::{Store, StudyState, catalogue, path};
+use crate::store::saved_run::Work;
+use crate::store::{StudyState, catalogue, path};
 use activity::{Attempt, ChallengeRun, Subject};
 
 /// How far the learner has come. It is cheap to compute, unlike the rest of the result.
@@ -103,7 +104,7 @@ fn practice_result(practice: &Practice) -> ActivityResult {
     }
 }
 
-impl Store {
+impl Work<'_> {
     /// Returns the result of the open activity, if there is one.
     pub fn activity_result(&self) -> Option<ActivityResult> {
         if let Some(practice) = &self.run.practice {
@@ -127,7 +128,7 @@ impl Store {
         let link = solved.and_then(|result| result.link.clone());
         let unsolved_state = || {
             let (script, is_shown) = (self.run.to_script(), lesson.solution_shown);
-            let state = ChallengeRun::link(&lesson.id, script, self.position(), is_shown);
+            let state = ChallengeRun::link(&lesson.id, script, self.run.position(), is_shown);
             state.encode().unwrap_or_default()
         };
         ActivityResult {

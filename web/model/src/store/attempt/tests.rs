@@ -91,7 +91,7 @@ fn score(store: &Store) -> (usize, usize, bool) {
         right,
         count,
         is_complete,
-    } = store.activity_result().unwrap().score;
+    } = store.work().activity_result().unwrap().score;
     (right, count, is_complete)
 }
 
@@ -132,7 +132,7 @@ fn a_host_state_resumes_an_exam_and_a_path_without_the_stored_progress() {
         let (_, count, _) = score(&store);
         work(&mut store, count - 1, true);
         assert_eq!(score(&store), (count - 1, count, false));
-        let state = store.activity_result().unwrap().state;
+        let state = store.work().activity_result().unwrap().state;
         let mut resumed = visit(&[activity, ("state", &state)], &stored(&other));
         assert_eq!(
             (place(&resumed), score(&resumed)),
@@ -148,7 +148,7 @@ fn a_host_state_resumes_an_exam_and_a_path_without_the_stored_progress() {
 fn a_state_that_is_invalid_or_from_another_activity_is_reported_and_ignored() {
     let mut path = visit(&[PATH], "");
     work(&mut path, 1, true);
-    let foreign = path.activity_result().unwrap().state;
+    let foreign = path.work().activity_result().unwrap().state;
     for activity in [EXAM, ("lesson", "01-two-leaders"), ("practice", "1")] {
         for state in ["{", "#r1.AAAA", "?practice=2&answers=deny", &foreign] {
             let store = visit(&[activity, ("state", state)], "");
@@ -211,7 +211,7 @@ fn a_result_link_opens_the_result_but_is_not_stored_as_the_readers_own() {
 fn a_challenge_resumes_its_run_and_remembers_show_me() {
     let options = [("lesson", "01-two-leaders"), ("state", "")];
     let resume = |store: &Store| {
-        let state = store.activity_result().unwrap().state;
+        let state = store.work().activity_result().unwrap().state;
         visit(&[options[0], ("state", &state)], "")
     };
     let mut store = visit(&options, "");
@@ -257,7 +257,7 @@ fn a_dropped_lesson_travels_in_its_link_its_package_and_its_result() {
             .any(|it| it.starts_with("en.md:5"))
     );
     act(&mut store, NEXT);
-    let query = store.share_query().unwrap();
+    let query = store.screen().share_query(&store.playback).unwrap();
     let link = &query[query.find('#').unwrap()..];
     assert!(query.contains("mark=many") && package(&store).unwrap().contains(link));
     let mut student = visit(&[("link", link)], "");
@@ -307,17 +307,17 @@ fn a_chosen_option_counts_only_once_confirmed_if_a_host_page_records_it() {
             act(&mut store, NEXT);
             act(&mut store, NEXT);
         }
-        let before = store.activity_result().unwrap().state;
+        let before = store.work().activity_result().unwrap().state;
         for (at, option) in question(&store).options.into_iter().enumerate() {
             act(&mut store, Study::Answer(option.value.clone()));
             let selected = question(&store).options.iter().position(|it| it.selected);
             assert_eq!(selected, Some(at), "{activity:?}");
             assert_eq!(question(&store).submit.unwrap().value, option.value);
-            assert_eq!(store.activity_result().unwrap().state, before);
+            assert_eq!(store.work().activity_result().unwrap().state, before);
         }
         let confirm = Study::Answer(question(&store).submit.unwrap().value);
         act(&mut store, confirm);
         assert!(question(&store).explanation.is_some(), "{activity:?}");
-        assert_ne!(store.activity_result().unwrap().state, before);
+        assert_ne!(store.work().activity_result().unwrap().state, before);
     }
 }

@@ -1,6 +1,7 @@
 //! Tests that options, shared links and lesson cards open the right tab, call and field.
 use super::*;
 use crate::action::{Action, Select, Study, View};
+use crate::store::Store;
 use crate::store::fixture::lesson_files;
 use crate::store::options::Options;
 
@@ -22,7 +23,10 @@ fn field(store: &Store) -> (Option<NodeId>, Option<&str>) {
 
 /// Opens the link that `store` would share.
 fn reopened(store: &Store) -> Store {
-    let url = store.share_query().expect("the run fits in a link");
+    let url = store
+        .screen()
+        .share_query(&store.playback)
+        .expect("the run fits in a link");
     let (query, fragment) = url.split_at(url.find('#').expect("the run is in the fragment"));
     let pairs = query[1..]
         .split('&')

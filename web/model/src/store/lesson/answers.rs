@@ -1,10 +1,8 @@
-//! Handles the learner's work on a card: answers, hints, the worked solution and the goal.
+//! Handles the learner's work on a card: answers, hints and the goal.
 use super::{GoalResult, Lesson};
 use crate::i18n::keys;
 use crate::store::notice::Notices;
-use crate::store::playback::MAX_CARD_ANIMATION_MS;
-use crate::store::setup::{Setup, Source};
-use crate::store::{RunState, Store, StudyState, notice};
+use crate::store::{RunState, StudyState, notice};
 use course::challenge::{self, count_actions};
 use course::lesson::Kind;
 use script::{AnswerKind, Question};
@@ -57,56 +55,58 @@ impl StudyState {
     /// Records an answer to the current question in the lesson and in the progress, and expires the
     /// notices. Ignores a blank answer and a second one. Shows a notice if the question expects a
     /// number and the answer is not one.
-    pub(in crate::store) fn submit_answer(&mut self, notices: &mut Notices, given: String) -> bool {
+    pub(in crate::store) fn submit_answer(&mut self, notices: &mut Notices, given: String) {
         let given = given.trim();
         let lesson = self.lesson.as_mut().filter(|it| it.has_open_question());
         let Some(lesson) = lesson.filter(|_| !given.is_empty()) else {
-            return false;
+            return;
         };
         let is_number =
             |question: &Question| matches!(question.kind, AnswerKind::Number | AnswerKind::Index);
         if lesson.question().is_some_and(is_number) && given.parse::<u64>().is_err() {
             let text = notice::excerpt(given);
             notices.inform(keys::SETTINGS_BAD_NUMBER, vec![("text", text)]);
-            return true;
+            return;
         }
         // A typed answer and a set of nodes were on the card before they were submitted.
         let is_confirmed = lesson.typed_answer.trim() == given
             || lesson.question().is_some_and(Question::takes_set);
         if lesson.confirms_answers && !is_confirmed {
             given.clone_into(&mut lesson.typed_answer);
-            return true;
+            return;
         }
         let name = lesson.anchor().name.clone();
-        let right = lesson.record_answer(&name, given);
-        if let Some(right) = right {
+        if let Some(right) = lesson.record_answer(&name, given) {
             notices.expire();
             self.lesson_progress.record_answer(&lesson.id, &name, right);
         }
-        right.is_some()
     }
 
-    pub(in crate::store) fn reveal_next_hint(&mut self) -> bool {
-        let Some(lesson) = &mut self.lesson else {
-            return false;
-        };
-        lesson.hints_shown += 1;
-        true
+    pub(in crate::store) fn reveal_next_hint(&mut self) {
+        if let Some(lesson) = &mut self.lesson {
+            lesson.hints_shown += 1;
+        }
+    }
+
+    pub(in crate::store) fn type_answer(&mut self, text: String) {
+        if let Some(lesson) = &mut self.lesson {
+            lesson.typed_answer = text;
+        }
     }
 
     /// Reveals the answer to the open question and records it as wrong in the progress. Returns
-    /// `Some(true)`, or `None` if no question is open.
-    fn reveal_answer(&mut self) -> Option<bool> {
-        let lesson = self.lesson.as_mut()?;
-        let right = lesson
-            .question()?
-            .right_answer()
-            .filter(|_| lesson.has_open_question())?;
+    /// whether a question was open.
+    pub(in crate::store) fn reveal_answer(&mut self) -> bool {
+        let lesson = self.lesson.as_mut().filter(|it| it.has_open_question());
+        let right = lesson.as_ref().and_then(|it| it.question()?.right_answer());
+        let Some((lesson, right)) = lesson.zip(right) else {
+            return false;
+        };
         let name = lesson.anchor().name.clone();
         self.lesson_progress.record_answer(&lesson.id, &name, false);
         lesson.given_answers.insert(name.clone(), right);
         lesson.revealed_answers.insert(name);
-        Some(true)
+        true
     }
 
     /// If the goal card is shown and its goal is reached at the current position, records the
@@ -158,60 +158,6 @@ impl StudyState {
         let seed = run.setup.seed;
         (self.lesson_progress).record_solution(&lesson.id, seed, &result);
         lesson.goal_result = Some(result);
-        true
-    }
-}
-
-impl Store {
-    /// Reopens the current question if its answer was revealed, so that the clicker can step back
-    /// to it. Returns whether it did.
-    pub(in crate::store) fn hide_revealed_answer(&mut self) -> bool {
-        let Some(lesson) = &mut self.study.lesson else {
-            return false;
-        };
-        let name = lesson.anchor().name.clone();
-        let was_revealed = lesson.revealed_answers.remove(&name);
-        if was_revealed {
-            lesson.given_answers.remove(&name);
-            let at = lesson.card_index;
-            self.show_card(at);
-        }
-        was_revealed
-    }
-
-    /// Reveals the answer if a question is open. Otherwise replaces the run with the worked
-    /// solution and plays it from the current card. Reaching the goal then no longer counts as the
-    /// learner's result.
-    pub(in crate::store) fn show_solution(&mut self) -> bool {
-        if let Some(shown) = self.study.reveal_answer() {
-            return shown;
-        }
-        let Some(lesson) = &self.study.lesson else {
-            return false;
-        };
-        let position = lesson.anchor().position;
-        let mut setup = Setup {
-            source: Source::Custom(lesson.solved_script.clone()),
-            ..self.run.setup.clone()
-        };
-        let Ok(timeline) = setup.start() else {
-            return false;
-        };
-        let (end, mut lesson_state) = (timeline.len(), self.study.lesson.clone());
-        if let Some(lesson) = &mut lesson_state {
-            lesson.solution_shown |= lesson.goal_result.is_none();
-        }
-        self.replace_run(setup, timeline);
-        self.study.lesson = lesson_state;
-        self.run.has_user_moved = true;
-        self.run.timeline.seek(position);
-        self.player().show_position();
-        if self.playback.has_reduced_motion() {
-            self.run.timeline.seek(end);
-            self.player().show_position();
-        } else {
-            self.player().play_until(end, MAX_CARD_ANIMATION_MS);
-        }
         true
     }
 }

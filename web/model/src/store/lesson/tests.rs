@@ -393,7 +393,7 @@ fn lesson_7_starts_with_three_nodes_and_uses_the_etcd_view_only_with_a_tab() {
         (11, "term-hint", 7, Depth::Etcd),
         (12, "goal", 7, Depth::Paper),
     ] {
-        store.show_card(number - 1);
+        store.lessons().show_card(number - 1);
         let lesson = store.study.lesson.as_ref().expect("the lesson is open");
         assert_eq!(lesson.anchor().name, name);
         assert!(store.run.node(nodes).is_some() && store.run.node(nodes + 1).is_none());

@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Direction, Time, View};
 use crate::i18n::keys;
+use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::lesson::LessonFiles;
 use course::lesson::Kind;

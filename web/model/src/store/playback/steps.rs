@@ -1,19 +1,21 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::keys;
+use crate::store::RunState;
 use crate::store::commands::rejection_notice;
 use crate::store::player::Player;
 use crate::store::prefs::{Depth, StopAt};
-use crate::store::{RunState, Store};
 use analysis::past::{Past, Step};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
-use timeline::{Direction, INPUT_LIMIT, Stop};
+use timeline::{INPUT_LIMIT, Stop};
 use trace::recording::Recording;
 
 /// The number of events that a step back describes at a time. Steps replay only forward.
 const EVENTS_PER_REPLAY: usize = 10;
+/// Maximum number of steps that are simulated to reach a requested start position.
+const MAX_START_STEPS: usize = 20_000;
 
 impl Player<'_> {
     /// Animates forward to the next new headline, or to the next stop during a tour. If an
@@ -184,7 +186,7 @@ impl Player<'_> {
     }
 
     /// Pauses and runs until a follower rejects a `MsgApp`. Shows a notice if none does.
-    pub(super) fn skip_to_rejection(&mut self) {
+    pub(in crate::store) fn skip_to_rejection(&mut self) {
         self.start_clock();
         self.seek(usize::MAX);
         let is_rejection =
@@ -255,6 +257,15 @@ impl Player<'_> {
             self.show_position();
         }
         self.playback.seek_target = Some(position);
+    }
+
+    /// Jumps to the position that a link or a path asks for. That may not be recorded yet: for
+    /// example, an etcd test script opens at position 0.
+    pub(in crate::store) fn start_at(&mut self, position: usize) {
+        let timeline = &mut self.run.timeline;
+        while timeline.len() < position.min(MAX_START_STEPS) && timeline.step() {}
+        timeline.seek(position);
+        self.show_position();
     }
 
     /// Jumps back to the position at which the run opened, or from there to position 0.
@@ -332,38 +343,5 @@ impl RunState {
         let is_at_end = timeline.position() == timeline.len();
         let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
         self.has_user_input && is_at_end && is_off
-    }
-}
-
-impl Store {
-    /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
-    /// path or steps. If a panel is open, it only closes the panel. If the user has moved away from
-    /// the current card, it only returns there.
-    pub(super) fn handle_clicker(&mut self, direction: Direction) -> bool {
-        // Close an open panel first, because it would hide the result.
-        if self.view.panel.take().is_some() {
-            return true;
-        }
-        if self.return_to_card() {
-            return true;
-        }
-        match (&self.study.lesson, direction) {
-            (Some(_), Direction::Next) => self.advance_lesson(),
-            (Some(_), Direction::Previous) => {
-                self.hide_revealed_answer() || self.turn_card(Direction::Previous)
-            }
-            (None, Direction::Next) => {
-                if !self.advance_path() {
-                    self.player().step_by_preference();
-                }
-                true
-            }
-            (None, Direction::Previous) => {
-                if !self.rewind_path() {
-                    self.player().back_by_preference();
-                }
-                true
-            }
-        }
     }
 }

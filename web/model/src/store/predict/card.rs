@@ -1,6 +1,6 @@
 //! The card of one question: opening it, and the ways that lead on from it.
+use super::Predictor;
 use crate::action::{Action, Direction, Panel, Run, Time, View};
-use crate::store::Store;
 use crate::store::history::Cursor;
 use crate::store::playback::{MAX_CARD_ANIMATION_MS, Playback};
 use crate::store::prefs::Depth;
@@ -94,24 +94,24 @@ pub(super) fn would_skip_question(action: &Action, is_practice: bool) -> bool {
     }
 }
 
-impl Store {
+impl Predictor<'_> {
     /// Shows the first of `questions`, which are about the step after the current position, and
     /// closes everything that would hide the card or give its answer away.
     pub(super) fn open_card(&mut self, mut questions: Vec<Question>, resumed: Option<Playback>) {
         let question = questions.remove(0);
-        self.selection.select_leader(&self.run);
+        self.selection.select_leader(self.player.run);
         self.selection.node = Some(question.node);
         self.selection.source.is_open = false;
-        self.view.panel = None;
-        self.run.card = Some(QuestionCard {
-            cursor: self.run.cursor(),
+        *self.player.panel = None;
+        self.player.run.card = Some(QuestionCard {
+            cursor: self.player.run.cursor(),
             question,
-            depth: self.screen().depth(),
+            depth: self.player.depth,
             reply: None,
             typed: String::new(),
             state: None,
             harm: None,
-            is_kept: self.run.practice.is_some(),
+            is_kept: self.player.run.practice.is_some(),
             later: questions,
             resumed,
         });
@@ -119,77 +119,72 @@ impl Store {
 
     /// Goes on from an answered question: to the next one of the practice set or of the step, or
     /// else plays the step and resumes the interrupted playback.
-    pub(super) fn leave_question(&mut self) -> bool {
-        self.view.notices.expire();
-        if let Some(practice) = &self.run.practice {
+    pub(super) fn leave_question(&mut self) {
+        self.player.notices.expire();
+        if let Some(practice) = &self.player.run.practice {
             return self.show_practice_item(practice.index + 1);
         }
-        let Some(mut card) = self.run.card.take() else {
-            return false;
+        let Some(mut card) = self.player.run.card.take() else {
+            return;
         };
-        card.later.retain(|it| self.study.predict.wants(it));
+        card.later.retain(|it| self.player.study.predict.wants(it));
         if card.later.is_empty() {
-            self.player().step_forward(Stop::Input);
-            self.playback.seek_target = None;
+            self.player.step_forward(Stop::Input);
+            self.player.playback.seek_target = None;
             if let Some(playback) = card.resumed {
-                self.player().resume(playback);
+                self.player.resume(playback);
             }
         } else {
             self.open_card(card.later, card.resumed);
         }
-        true
     }
 
     /// Returns to the position of the card that the run has left.
-    pub(super) fn return_to_question(&mut self) -> bool {
-        let Some(card) = &mut self.run.card else {
-            return false;
+    pub(super) fn return_to_question(&mut self) {
+        let Some(card) = &mut self.player.run.card else {
+            return;
         };
-        card.is_kept = self.run.practice.is_some();
+        card.is_kept = self.player.run.practice.is_some();
         let (cursor, node) = (card.cursor.clone(), card.question.node);
-        self.view.panel = None;
-        self.player().return_to(&cursor);
-        self.selection.select_leader(&self.run);
+        *self.player.panel = None;
+        self.player.return_to(&cursor);
+        self.selection.select_leader(self.player.run);
         self.selection.node = Some(node);
         self.selection.source.is_open = false;
-        true
     }
 
     /// Plays the branch on which the diagnosed misconception violates an invariant.
-    pub(super) fn show_harm(&mut self) -> bool {
-        let Some(mut card) = self.run.card.take_if(|card| card.harm.is_some()) else {
-            return false;
+    pub(in crate::store) fn show_harm(&mut self) {
+        let Some(mut card) = self.player.run.card.take_if(|card| card.harm.is_some()) else {
+            return;
         };
         let start = card.cursor.position;
         match &card.harm {
-            Some(Harm::Recorded(end)) => self.player().return_to(end),
+            Some(Harm::Recorded(end)) => self.player.return_to(end),
             Some(Harm::Unplayed(inputs)) => {
-                self.player().return_to(&card.cursor);
+                self.player.return_to(&card.cursor);
                 for input in inputs {
-                    let _ = self.run.timeline.push(input.clone());
+                    let _ = self.player.run.timeline.push(input.clone());
                 }
-                self.player().on_timeline_changed();
+                self.player.on_timeline_changed();
             }
             None => {}
         }
-        let end = self.run.cursor();
-        if !self.playback.has_reduced_motion() {
-            self.player().seek(start);
-            self.player()
-                .play_until(end.position, MAX_CARD_ANIMATION_MS);
+        let end = self.player.run.cursor();
+        if !self.player.playback.has_reduced_motion() {
+            self.player.seek(start);
+            self.player.play_until(end.position, MAX_CARD_ANIMATION_MS);
         }
         (card.harm, card.is_kept) = (Some(Harm::Recorded(end)), true);
-        self.run.card = Some(card);
-        true
+        self.player.run.card = Some(card);
     }
 
-    /// Plays the step, and compares the probe strategies on the backoff that it belongs to.
-    pub(super) fn compare_from_card(&mut self) -> bool {
-        let Some(card) = self.run.card.as_mut().filter(|it| it.reply.is_some()) else {
-            return false;
-        };
-        card.is_kept = true;
-        self.player().step_forward(Stop::Input);
-        self.compare_strategies()
+    /// Plays the step, and returns the action that compares the probe strategies on its backoff.
+    #[must_use]
+    pub(in crate::store) fn compare_from_card(&mut self) -> Option<Action> {
+        let card = self.player.run.card.as_mut();
+        card.filter(|it| it.reply.is_some())?.is_kept = true;
+        self.player.step_forward(Stop::Input);
+        Some(Run::CompareStrategies.into())
     }
 }

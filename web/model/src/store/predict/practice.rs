@@ -1,8 +1,8 @@
 //! Practice sets: one short run for each question, and a result at the end.
-use super::Reply;
+use super::{Predictor, Reply};
+use crate::store::RunState;
 use crate::store::attempt::OpenAttempt;
 use crate::store::setup::{Setup, Source};
-use crate::store::{RunState, Store};
 use activity::PracticeLink;
 use predict::PracticeSet;
 use std::rc::Rc;
@@ -20,67 +20,97 @@ pub struct Practice {
 }
 
 impl Practice {
+    /// Generates the set, at its first open question or else at its result.
+    pub(in crate::store) fn new(link: PracticeLink, attempt: OpenAttempt) -> Self {
+        Practice {
+            set: Rc::new(PracticeSet::new(link.seed, link.kinds)),
+            index: link.answers.len(),
+            attempt,
+            link,
+        }
+    }
+
+    /// Copies the answers into the attempt.
+    fn update_attempt(&mut self) {
+        let current = self.link.to_attempt();
+        for answer in current.answers() {
+            self.attempt.record(answer.clone());
+        }
+        self.attempt.attempt.is_complete = current.is_complete;
+    }
+
     pub fn is_finished(&self) -> bool {
         self.index == self.set.items.len()
     }
 }
 
-impl Store {
-    /// Replaces the run with a practice set, at its first open question or else at its result.
-    pub(in crate::store) fn open_practice(&mut self, link: PracticeLink) {
-        let practice = Practice {
-            set: Rc::new(PracticeSet::new(link.seed, link.kinds)),
-            index: link.answers.len(),
-            attempt: self.open_given_attempt(link.to_attempt()),
-            link,
+impl Predictor<'_> {
+    /// Copies the answers of the set into its attempt and, except in a lecture, into the progress.
+    /// Returns whether the stored attempt had other answers, which are now shown instead.
+    pub(in crate::store) fn update_attempt(&mut self) -> bool {
+        let Some(practice) = &mut self.player.run.practice else {
+            return false;
         };
-        if let Some(run) = self.run.for_practice(practice) {
-            self.switch_run(run);
-            self.show_practice_card();
+        practice.update_attempt();
+        let progress = &mut self.player.study.lesson_progress;
+        if self.player.is_presenting || !practice.attempt.reconcile(progress) {
+            return false;
+        }
+        practice.link.restore(&practice.attempt.attempt);
+        let index = practice.index.min(practice.link.answers.len());
+        self.show_practice_item(index);
+        true
+    }
+
+    /// Begins the next attempt at the set.
+    pub(in crate::store) fn start_again(&mut self) {
+        if let Some(practice) = &mut self.player.run.practice {
+            (practice.attempt).start_again(&mut self.player.study.lesson_progress);
+            practice.link.restore(&practice.attempt.attempt);
+            self.show_practice_item(0);
         }
     }
 
     /// Continues the stored attempt at the set that has just been opened, if there is one.
     pub(in crate::store) fn resume_practice(&mut self) {
-        if self.run.practice.is_none() {
-            return;
-        }
         let is_resumed = self.update_attempt();
-        let Some(practice) = &self.run.practice else {
+        let Some(practice) = &self.player.run.practice else {
             return;
         };
         let (answered, is_complete) = (practice.link.answers.len(), practice.link.is_complete());
-        if practice.attempt.is_stored(&self.study.lesson_progress) {
+        if practice
+            .attempt
+            .is_stored(&self.player.study.lesson_progress)
+        {
             self.continue_saved_practice();
         }
         if is_resumed && answered > 0 {
             self.show_practice_item(answered);
             if !is_complete {
-                self.offer_to_start_again(answered + 1);
+                self.player.notices.offer_to_start_again(answered + 1);
             }
         }
     }
 
     /// Shows the question with this index, or the result after the last one.
-    pub(in crate::store) fn show_practice_item(&mut self, index: usize) -> bool {
-        let practice = self.run.practice.clone();
-        let run = practice.and_then(|it| self.run.for_practice(Practice { index, ..it }));
+    pub(in crate::store) fn show_practice_item(&mut self, index: usize) {
+        let practice = self.player.run.practice.clone();
+        let run = practice.and_then(|it| self.player.run.for_practice(Practice { index, ..it }));
         let Some(mut run) = run else {
-            return false;
+            return;
         };
         // The whole set is one run for undo and among the saved runs.
-        run.save_state = self.run.save_state.clone();
-        self.run = run;
-        self.playback.pause();
-        self.player().show_position();
+        run.save_state = self.player.run.save_state.clone();
+        *self.player.run = run;
+        self.player.playback.pause();
+        self.player.show_position();
         self.show_practice_card();
-        true
     }
 
-    fn show_practice_card(&mut self) {
-        self.view.panel = None;
-        self.playback.seek_target = Some(self.position());
-        let Some(practice) = self.run.practice.clone() else {
+    pub(in crate::store) fn show_practice_card(&mut self) {
+        *self.player.panel = None;
+        self.player.playback.seek_target = Some(self.player.run.position());
+        let Some(practice) = self.player.run.practice.clone() else {
             return;
         };
         if let Some(item) = practice.set.items.get(practice.index) {
@@ -95,7 +125,7 @@ impl Store {
 impl RunState {
     /// Returns the run of a set's current question, before the deciding step. The result is shown
     /// beside the last question's run, after that step.
-    fn for_practice(&self, practice: Practice) -> Option<RunState> {
+    pub(in crate::store) fn for_practice(&self, practice: Practice) -> Option<RunState> {
         let items = &practice.set.items;
         let item = items.get(practice.index).or(items.last())?;
         let mut setup = Setup {

@@ -262,7 +262,7 @@ fn a_practice_set_ends_with_a_link_that_reopens_its_result() {
     for _ in 1..25 {
         store.solve();
     }
-    let link = store.activity_result().unwrap().link.unwrap();
+    let link = store.work().activity_result().unwrap().link.unwrap();
     let options = link[1..]
         .split('&')
         .map(|pair| pair.split_once('=').unwrap());
@@ -317,11 +317,17 @@ fn a_practice_set_survives_a_reload_and_leaving() {
     store.solve();
     store.reduce(Study::ShowSolution);
     let reloaded = reloaded(&store);
-    assert_eq!(reloaded.activity_result(), store.activity_result());
+    assert_eq!(
+        reloaded.work().activity_result(),
+        store.work().activity_result()
+    );
     assert_eq!(reloaded.question().reply, Some(Reply::Revealed));
     let effects = store.reduce(Study::Leave);
     assert!(matches!(effects[..], [Effect::SavePrevious(_)]));
     assert!(store.run.practice.is_none());
     store.reduce(Run::Undo);
-    assert_eq!(store.activity_result(), reloaded.activity_result());
+    assert_eq!(
+        store.work().activity_result(),
+        reloaded.work().activity_result()
+    );
 }

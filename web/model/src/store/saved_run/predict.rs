@@ -1,6 +1,6 @@
 //! Saves and restores the state of Predict: the toggle, the open question and the practice set.
 use super::{SavedText, Work};
-use crate::store::Store;
+use crate::store::predict::Predictor;
 use crate::store::storage::Digest;
 use activity::{PracticeLink, ResultLink};
 use std::fmt::Write;
@@ -30,11 +30,17 @@ impl SavedText<'_> {
     }
 }
 
-impl Store {
+impl Predictor<'_> {
     /// Makes the open practice set replace the saved run that it continues, so that the library
     /// lists an attempt once.
     pub(in crate::store) fn continue_saved_practice(&self) {
-        let Some(open) = self.run.practice.as_ref().map(|it| it.link.to_attempt()) else {
+        let Some(open) = self
+            .player
+            .run
+            .practice
+            .as_ref()
+            .map(|it| it.link.to_attempt())
+        else {
             return;
         };
         let is_continued = |text: &&str| {
@@ -42,16 +48,19 @@ impl Store {
             saved.is_some_and(|saved| open.continues(&saved.to_attempt()))
         };
         let mut texts = self.saved_runs.iter().map(|run| run.text.as_str());
-        (self.run.save_state.saved_as).set(texts.find(is_continued).map(Digest::new));
+        (self.player.run.save_state.saved_as).set(texts.find(is_continued).map(Digest::new));
     }
 
     /// Restores the toggle and the question of the run that has just been restored.
     pub(super) fn restore_question(&mut self, saved: &SavedText) {
         if let Some(kinds) = saved.number("predict") {
-            (self.study.predict.is_on, self.study.predict.kinds) = (true, kinds);
+            (
+                self.player.study.predict.is_on,
+                self.player.study.predict.kinds,
+            ) = (true, kinds);
         }
         let typed = saved.value("asking");
-        match (&self.run.practice, saved.number::<usize>("question")) {
+        match (&self.player.run.practice, saved.number::<usize>("question")) {
             (Some(practice), Some(index)) => {
                 self.show_practice_item(index.min(practice.index));
             }
@@ -60,7 +69,7 @@ impl Store {
             }
             _ => {}
         }
-        if let Some((card, typed)) = self.run.card.as_mut().zip(typed) {
+        if let Some((card, typed)) = self.player.run.card.as_mut().zip(typed) {
             typed.clone_into(&mut card.typed);
         }
     }

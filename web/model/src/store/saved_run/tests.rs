@@ -1,6 +1,9 @@
 //! Tests saving a run and restoring it after a reload.
 use super::*;
 use crate::action::{Client, Direction, Time, View};
+use crate::action::{Run, Study};
+use crate::store::Store;
+use crate::store::effect::Effect;
 use crate::store::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 

@@ -25,12 +25,20 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
 }
 
 fn score(store: &Store) -> Result<String, String> {
-    let score = store.activity_result().ok_or("no activity is open")?.score;
+    let score = store
+        .work()
+        .activity_result()
+        .ok_or("no activity is open")?
+        .score;
     Ok(format!("score {} of {}", score.right, score.count))
 }
 
 fn completion(store: &Store) -> Result<&'static str, String> {
-    let score = store.activity_result().ok_or("no activity is open")?.score;
+    let score = store
+        .work()
+        .activity_result()
+        .ok_or("no activity is open")?
+        .score;
     Ok(if score.is_complete {
         "finished"
     } else {
@@ -40,7 +48,10 @@ fn completion(store: &Store) -> Result<&'static str, String> {
 
 /// Reads the number from the result link, whose fields `docs/compatibility.md` keeps stable.
 fn attempt_number(store: &Store) -> Result<u32, String> {
-    let link = store.activity_result().and_then(|result| result.link);
+    let link = store
+        .work()
+        .activity_result()
+        .and_then(|result| result.link);
     let link = Link::parse(&link.ok_or("there is no result link")?);
     let view = link.map_err(|error| error.to_string())?.view;
     let attempt = view.split(';').find_map(|it| it.strip_prefix("attempt="));

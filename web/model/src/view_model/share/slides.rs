@@ -56,17 +56,17 @@ pub struct EventFieldVm {
 }
 
 pub(super) fn form(store: &Store) -> SlidesFormVm {
-    let (state, part) = (&store.view.slides, store.default_slide_part());
+    let (state, part) = (&store.view.slides, store.screen().default_slide_part());
     let field = |text: &String, position: &usize| EventFieldVm {
         text: text.clone(),
-        default: store.event_at(*position),
+        default: store.screen().event_at(*position),
     };
-    let message = store.slides_message();
+    let message = store.screen().slides_message();
     SlidesFormVm {
         help: store.fill(keys::SLIDES_HELP, args![limit = MAX_PICTURES]),
         from: field(&state.from, part.start()),
         to: field(&state.to, part.end()),
-        current_event: store.event_at(store.position()),
+        current_event: store.screen().event_at(store.position()),
         progress: match state.status {
             Status::Running { count, percent } => {
                 Some((percent, store.fill(keys::SLIDES_PROGRESS, args![count])))
@@ -116,7 +116,7 @@ pub struct Slides {
 impl Slides {
     /// Copies the run. Returns `None` if the form does not describe a part of it.
     pub fn new(store: &Store) -> Option<Self> {
-        let part = store.chosen_slide_part()?;
+        let part = store.screen().chosen_slide_part()?;
         let prefs = Prefs {
             depth: store.screen().depth(),
             locale: store.locale(),
@@ -125,7 +125,7 @@ impl Slides {
         };
         let mut timeline = store.run.timeline.clone();
         // The sequence diagram must not reveal the steps that a lesson or a question hides.
-        let visible_end = *store.default_slide_part().end();
+        let visible_end = *store.screen().default_slide_part().end();
         if visible_end < timeline.len() {
             timeline.seek(visible_end);
             timeline.branch_off();
@@ -159,7 +159,7 @@ impl Slides {
             if is_first || (headline.is_some() && headline != self.headline) {
                 let position = run.position();
                 if self.count == MAX_PICTURES {
-                    return self.finish(Some(self.copy.event_at(position)));
+                    return self.finish(Some(self.copy.screen().event_at(position)));
                 }
                 self.headline = headline;
                 self.count += 1;

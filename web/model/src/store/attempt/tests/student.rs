@@ -65,7 +65,7 @@ impl Tab {
 
     /// Returns the attempt that a grader would read from the tab's result.
     pub(super) fn handed_in(&self) -> Attempt {
-        let link = self.store.activity_result().unwrap().link.unwrap();
+        let link = self.store.work().activity_result().unwrap().link.unwrap();
         match ResultLink::parse(&link).unwrap() {
             ResultLink::Attempt(attempt, _) => attempt,
             ResultLink::Practice(link) => link.to_attempt(),
@@ -75,7 +75,7 @@ impl Tab {
 
     /// Returns the number of the attempt, and how many of its answers are right.
     pub(super) fn standing(&self) -> (u32, usize) {
-        let right = self.store.activity_result().unwrap().score.right;
+        let right = self.store.work().activity_result().unwrap().score.right;
         (self.handed_in().number, right)
     }
 }

@@ -27,13 +27,13 @@ fn each_sentence_of_the_chosen_part_gets_one_picture() {
     let mut store = at_backoff();
     store.reduce(View::StepSize(StopAt::Headline));
     let mut sentences = Vec::new();
-    let from = store.event_at(store.position()).to_string();
+    let from = store.screen().event_at(store.position()).to_string();
     for _ in 0..4 {
         sentences.push(narration::headline(store.scene()));
         store.reduce(Time::Step);
     }
     store.reduce(Time::Back);
-    let to = store.event_at(store.position()).to_string();
+    let to = store.screen().event_at(store.position()).to_string();
     choose(&mut store, &from, &to);
     let (pictures, _) = export(&store);
     let names = Vec::from_iter(pictures.iter().map(|picture| &picture.name));

@@ -1,0 +1,223 @@
+//! Opens a saved run, after a reload or from the library.
+
+use super::{LINE_END, SavedText};
+use crate::action::{Run, Study};
+use crate::i18n::keys;
+use crate::store::effect::Effect;
+use crate::store::lesson::{GoalResult, Lesson};
+use crate::store::notice::Offer;
+use crate::store::path::PathPosition;
+use crate::store::player::Player;
+use crate::store::setup::{ScriptDraft, Source};
+use crate::store::storage::Digest;
+use crate::store::{PendingStart, RunState, Store};
+use activity::{Attempt, ResultLink};
+use timeline::Timeline;
+
+impl Store {
+    /// Restores the state from before a reload, and drops the fetches that the options queued. A
+    /// lesson or a path's script is requested again and restored once it has loaded. If the user
+    /// had changed a run, a notice offers to restart it. Returns whether the text was valid.
+    pub(crate) fn resume(&mut self, text: &str) -> bool {
+        let Some(saved) = SavedText::parse(text) else {
+            return false;
+        };
+        // Drop the fetches that the options queued, because the saved state would replace their
+        // results. Keep the fetch of a custom lesson, whose author may have changed it.
+        let mut fetches = std::mem::take(&mut self.effects).into_iter();
+        let is_source = |effect: &Effect| {
+            matches!(effect, Effect::FetchSource(url)
+                if saved.value("lesson").is_some_and(|id| url.trim_end_matches('/').ends_with(id)))
+        };
+        let source = fetches.find(is_source);
+        let pending = std::mem::take(&mut self.pending);
+        if let Some(draft) = saved.value("draft") {
+            self.view.script = ScriptDraft::edited(draft.replace(LINE_END, "\n"));
+        }
+        self.view.presentation.presenting |= saved.value("presenting") == Some("true");
+        let path = saved.value("path").and_then(|value| value.split_once(' '));
+        self.study.path_position = path.and_then(|(at, path)| {
+            Some(PathPosition {
+                path: path.to_owned(),
+                step_index: at.parse().ok()?,
+                card: None,
+            })
+        });
+        if let Some(lesson) = saved.value("lesson") {
+            let pending = pending.unwrap_or_default();
+            let attempt = saved.value("attempt").and_then(Attempt::from_fields);
+            self.pending = Some(PendingStart {
+                saved_text: Some(text.to_owned()),
+                state: attempt.map(|attempt| ResultLink::Attempt(attempt, None)),
+                version: saved.version(),
+                ..pending
+            });
+            match (source, saved.files(lesson)) {
+                (Some(source), Some(_)) => self.effects.push(source),
+                (None, Some(files)) => self.apply(Study::Start(Box::new(files)).into()),
+                (_, None) => self.apply(Study::Open(lesson.to_owned()).into()),
+            }
+            return true;
+        }
+        let changed = saved.value("changed") == Some("true");
+        // Fetch the path's script again, because the saved script lacks its captions.
+        if let Some(position_on_path) = self.study.path_position.clone().filter(|_| !changed) {
+            let request = self.paths().return_to_step(
+                &position_on_path.path,
+                position_on_path.step_index,
+                saved.number("position").unwrap_or(0),
+            );
+            self.forward(request);
+            if let Some(pending) = &mut self.pending {
+                pending.version = saved.version();
+            }
+            return true;
+        }
+        if !self.restore(&saved) {
+            return false;
+        }
+        // Earlier releases stored the same text for the tab and in the saved runs.
+        let saved_as = saved.number("saved-as").map(Digest);
+        let is_listed = self.saved_runs.iter().any(|run| run.text == text);
+        let saved_as = saved_as.or(is_listed.then(|| Digest::new(text)));
+        self.run.save_state.saved_as.set(saved_as);
+        if changed {
+            let restart = match &self.run.setup.source {
+                Source::BuiltIn(id) => Run::LoadScenario(id.clone()),
+                Source::Custom(_) => Run::Reset,
+            };
+            let restart = Offer::new(keys::NOTICE_START_OVER, restart);
+            self.view
+                .notices
+                .show_offer(keys::NOTICE_RESTORED, Vec::new(), restart);
+        }
+        true
+    }
+
+    /// Pins a fetched script to the simulator version of the saved run that it continues.
+    pub(in crate::store) fn pin_to_saved_version(&self, script: String) -> String {
+        match &self.pending {
+            Some(pending) => script::pin_to_version(&script, pending.version),
+            None => script,
+        }
+    }
+
+    /// Opens the saved run with this name and closes the open panel. The next save replaces that
+    /// saved run. Shows a notice if it cannot be restored.
+    pub(in crate::store) fn reopen(&mut self, name: &str) {
+        let run = self.saved_runs.iter().find(|run| run.name == name).cloned();
+        let opened =
+            run.filter(|run| SavedText::parse(&run.text).is_some_and(|saved| self.restore(&saved)));
+        let Some(opened) = opened else {
+            return self.view.notices.inform(keys::NOTICE_NOT_KEPT, Vec::new());
+        };
+        let digest = Digest::new(&opened.text);
+        self.run.save_state.saved_as.set(Some(digest));
+        self.view.panel = None;
+    }
+
+    /// Replaces the current run with a saved one, and keeps the old run for undo. Returns whether
+    /// the saved text was valid.
+    fn restore(&mut self, saved: &SavedText) -> bool {
+        if let Some(practice) = saved.practice() {
+            self.open_practice(practice);
+            self.predictor().restore_question(saved);
+            return true;
+        }
+        let Some((mut setup, timeline)) = saved.setup().zip(saved.timeline()) else {
+            return false;
+        };
+        // Play the original scenario to recover its captions and commands.
+        let start = setup.start_position;
+        let _ = setup.start();
+        setup.start_position = start;
+        let mut run = RunState::new(setup, timeline);
+        run.update_notes_validity();
+        run.has_user_moved = saved.value("touched") != Some("false");
+        run.is_user_script = true;
+        run.has_user_input = saved.value("changed") != Some("false");
+        self.run.has_user_moved = true;
+        self.switch_run(run);
+        self.predictor().restore_question(saved);
+        true
+    }
+
+    /// Restores the card, the answers and the learner's inputs of the lesson that has just started.
+    pub(in crate::store) fn resume_lesson(&mut self, text: &str) {
+        let Some((saved, lesson)) = SavedText::parse(text).zip(self.study.lesson.as_mut()) else {
+            return;
+        };
+        let exists = |name: &str| lesson.anchors.iter().any(|anchor| anchor.name == name);
+        let answers = saved
+            .values("answer")
+            .filter_map(|line| line.split_once(' '));
+        let answers: Vec<_> = answers.filter(|(name, _)| exists(name)).collect();
+        let card = saved.value("card").and_then(|name| lesson.find_card(name));
+        for (name, given) in answers {
+            lesson.record_answer(name, given);
+        }
+        lesson
+            .revealed_answers
+            .extend(saved.values("shown").map(str::to_owned));
+        lesson.hints_shown = saved.number("hints").unwrap_or(0);
+        let solution_shown = saved.value("solution") == Some("shown");
+        lesson.solution_shown = solution_shown;
+        if let Some((inputs, link)) = saved.value("reached").and_then(|line| line.split_once(' ')) {
+            lesson.goal_result = inputs.parse().ok().map(|inputs| GoalResult {
+                inputs,
+                link: (!link.is_empty()).then(|| link.to_owned()),
+            });
+        }
+        let is_built_in = lesson.custom_files.is_none();
+        self.lessons().show_card(card.unwrap_or(0));
+        if let Some(lesson) = &mut self.study.lesson {
+            let picked = saved.values("picked").filter_map(|node| node.parse().ok());
+            lesson.picked_nodes = picked.collect();
+            lesson.typed_answer = saved.value("typed").unwrap_or_default().to_owned();
+        }
+        let Some(timeline) = saved.timeline() else {
+            return;
+        };
+        let has_user_input = saved.value("changed") != Some("false");
+        let has_cards = |lesson: &Lesson| lesson.has_cards_on(&timeline);
+        if !timeline.branches().is_empty()
+            && timeline.origin() == self.run.timeline.origin()
+            && self.study.lesson.as_ref().is_some_and(has_cards)
+        {
+            self.run.timeline = timeline;
+            self.run.has_user_input = has_user_input;
+            return self.player().on_timeline_changed();
+        }
+        // The solution's inputs are not part of the lesson's run either.
+        self.player()
+            .replay(&timeline, has_user_input || solution_shown);
+        // The lesson now starts from a different cluster, so the run is restored on its own.
+        if is_built_in && has_user_input && self.lab() != timeline.lab() {
+            self.restore(&saved);
+        }
+    }
+}
+
+impl Player<'_> {
+    /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
+    /// `other` from where the two runs diverge. Otherwise a position after that point means
+    /// nothing in this run, which then stays where it is.
+    pub(in crate::store) fn replay(&mut self, other: &Timeline, has_user_input: bool) {
+        let timeline = &mut self.run.timeline;
+        let inputs = other.inputs();
+        let shared = inputs.common_prefix(timeline.inputs());
+        if shared < inputs.len() && has_user_input {
+            timeline.seek(shared);
+            for input in (shared..inputs.len()).filter_map(|at| inputs.get(at)) {
+                if timeline.push(input).is_err() {
+                    break;
+                }
+            }
+            self.run.has_user_input = true;
+        } else if other.position() > shared && shared < timeline.len() {
+            return;
+        }
+        self.run.timeline.seek(other.position());
+        self.on_timeline_changed();
+    }
+}
