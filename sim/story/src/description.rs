@@ -102,7 +102,7 @@ impl StepDescription {
     /// Keeps the sentences of a draft whose claims hold. The draft's `preferred` draft is tried
     /// first. Returns `None` if the claims of no headline hold.
     ///
-    /// This is the only constructor, so every sentence of a description has been checked.
+    /// This is the only constructor, so every `told` sentence of a description has been checked.
     pub(crate) fn from_draft(
         step: &StepContext,
         draft: Draft,

@@ -38,7 +38,7 @@ pub enum RequestEdit {
     Value(String),
     /// The value that a compare-and-set expects. Empty means that the key must not exist.
     Expected(String),
-    /// The node that receives the request. `None` means [`Store::default_via`].
+    /// The node that receives the request. `None` means [`Selection::default_via`].
     Via(Option<u64>),
 }
 
@@ -50,7 +50,7 @@ pub struct RequestDraft {
     pub key: String,
     pub value: String,
     pub expected: String,
-    /// The node that receives the request. `None` means [`Store::default_via`].
+    /// The node that receives the request. `None` means [`Selection::default_via`].
     pub via: Option<u64>,
 }
 
@@ -133,7 +133,7 @@ impl ClientState {
         }
     }
 
-    /// Sends text such as `x=1` as a put request to `via`, or else to [`Store::default_via`]. Text
+    /// Sends text such as `x=1` as a put request to `via`, or else to [`Selection::default_via`]. Text
     /// without `=` is a key with an empty value. If the request is accepted, counts it and clears
     /// the draft. Otherwise shows a notice.
     pub(super) fn propose(&mut self, commands: &mut Commands, via: Option<u64>, text: String) {

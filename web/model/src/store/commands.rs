@@ -44,7 +44,7 @@ impl Commands<'_> {
     }
 
     /// Parses membership changes such as `v4 r3` and proposes them together through
-    /// [`Store::default_via`]. Shows a notice instead if the text is invalid, adds a node that does
+    /// [`Selection::default_via`]. Shows a notice instead if the text is invalid, adds a node that does
     /// not exist, or no node is running.
     pub(super) fn change_membership(&mut self, text: &str) {
         let Some(node) = self.selection.default_via(self.player.run) else {
