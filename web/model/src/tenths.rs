@@ -1,8 +1,8 @@
 //! Formats lengths for SVG.
 use std::fmt;
 
-/// Formats a length with one decimal digit. That is precise enough for a diagram and needs far less
-/// code than full float formatting.
+/// Formats a length with one decimal digit. That is precise enough for a diagram, and unlike
+/// `{:.1}`, it never writes `-0.0`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tenths(pub f64);
 

@@ -156,19 +156,12 @@ fn copy_diagram(window: &Window, diagram: &Element, frame: Frame) -> Option<Stri
         top += (frame.height - view.height * scale) / 2.0 - view.top * scale;
     }
     Some(format!(
-        "<g transform=\"translate({} {}) scale({})\" opacity=\"{}\">{}</g>\n",
+        "<g transform=\"translate({} {}) scale({scale:.3})\" opacity=\"{}\">{}</g>\n",
         Tenths(left),
         Tenths(top),
-        decimal(scale),
         computed_style(window, diagram, "opacity"),
         copy.inner_html(),
     ))
-}
-
-/// Formats a scale factor. Rust's own formatting of floats would enlarge the module.
-fn decimal(value: f64) -> String {
-    let text = js_sys::Number::from(value).to_fixed(3);
-    text.map(String::from).unwrap_or_default()
 }
 
 /// SVG source text and its size in CSS pixels.

@@ -1,5 +1,5 @@
 //! Combines the diagrams on the stage with their caption into a picture for a slide.
-use super::{Frame, SvgImage, computed_style, copy_diagram, decimal, find_all, find_diagrams};
+use super::{Frame, SvgImage, computed_style, copy_diagram, find_all, find_diagrams};
 use etcd_text::html::escape;
 use model::tenths::Tenths;
 use model::view_model::share::slides::{CAPTION_HEIGHT, SIDE_MARGIN, SLIDE, SlideVm};
@@ -66,9 +66,8 @@ fn logs(window: &Window, root: &Element, height: f64, line_color: &str) -> Optio
     }
     let scale = height / bottom;
     Some(format!(
-        "<g transform=\"translate({} 0) scale({})\">\n{content}</g>\n",
+        "<g transform=\"translate({} 0) scale({scale:.3})\">\n{content}</g>\n",
         Tenths(SLIDE.width * (1.0 - scale) / 2.0),
-        decimal(scale),
     ))
 }
 
