@@ -50,7 +50,7 @@ fn assignment(calls: &Calls, index: usize, watch: Watch, new: &Reading) -> Optio
         Variable::State(_) => (&["self.state"], "State"),
         Variable::Role | Variable::Entry(_) | Variable::LastApplied => return None,
     };
-    if is_progress && peer(calls, index) != watch.follower() {
+    if is_progress && progress_owner(calls, index) != watch.follower() {
         return None;
     }
     Change::all(&call.notes)
@@ -84,7 +84,7 @@ fn is(value: &Value, reading: &Reading) -> bool {
 }
 
 /// Returns the node whose `Progress` a call works on, which only its callers name.
-fn peer(calls: &Calls, index: usize) -> Option<NodeId> {
+fn progress_owner(calls: &Calls, index: usize) -> Option<NodeId> {
     calls
         .callers(index)
         .find_map(|at| match calls[at].arguments().next() {
