@@ -112,7 +112,7 @@ fn native_steps(cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
         report.step("format", |_| lints::check_format());
     }
     if tools.clippy.is_some() {
-        report.step("lints", |_| {
+        report.step("lints and released API", |_| {
             let wasm = tools.wasm_target.map(|()| lints::run_clippy_for_wasm());
             all(wasm.into_iter().chain([lints::run_clippy()]))
         });
@@ -155,7 +155,10 @@ fn ignored_test_command(tools: &Tools) -> Command {
 fn set_up(report: &mut Report) -> Tools {
     Tools {
         rustfmt: report.require("format", ensure_component("cargo-fmt", "rustfmt")),
-        clippy: report.require("lints", ensure_component("cargo-clippy", "clippy")),
+        clippy: report.require(
+            "lints and released API",
+            ensure_component("cargo-clippy", "clippy"),
+        ),
         npm: report.require("JavaScript lints", js_lints::ensure_npm()),
         wasm_target: report.require("page and its lints", page::ensure_target()),
         browser: report.require("browser tests", Browser::find_or_install()),

@@ -1,10 +1,15 @@
 //! Tests of source conventions that rustfmt and clippy cannot check.
 
-use std::fs;
+use std::{collections::BTreeSet, fs, path::Path};
 
+use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
 
-use crate::page::root;
+use crate::{
+    lints::RELEASED_API,
+    page::root,
+    process::{cargo, output},
+};
 
 /// rustfmt's `max_width`, which rustfmt itself does not apply to comments.
 const MAX_WIDTH: usize = 100;
@@ -40,6 +45,118 @@ fn sources() -> Vec<Source> {
     }
     assert!(!sources.is_empty(), "no Rust files were found");
     sources
+}
+
+/// A dependency of one package of the workspace on another.
+struct Dependency {
+    package: String,
+    /// The directory of `package`, relative to the repository root and separated by `/`.
+    from: String,
+    /// The directory of the package that it depends on, in the same form.
+    to: String,
+    is_for_tests: bool,
+}
+
+fn local_dependencies() -> Vec<Dependency> {
+    let metadata = output(cargo().args(["metadata", "--no-deps", "--format-version=1"]));
+    let metadata: Value = serde_json::from_str(&metadata.expect("cargo runs")).expect("valid JSON");
+    let relative = |path: &Value| {
+        let path = Path::new(path.as_str()?).strip_prefix(metadata["workspace_root"].as_str()?);
+        Some(path.ok()?.to_str()?.replace('\\', "/"))
+    };
+    let mut dependencies = Vec::new();
+    for package in metadata["packages"].as_array().expect("a list") {
+        let manifest = relative(&package["manifest_path"]).expect("a member is in the workspace");
+        for dependency in package["dependencies"].as_array().expect("a list") {
+            dependencies.extend(relative(&dependency["path"]).map(|to| Dependency {
+                package: package["name"].as_str().expect("a name").to_owned(),
+                from: manifest.trim_end_matches("/Cargo.toml").to_owned(),
+                to,
+                is_for_tests: dependency["kind"] == "dev",
+            }));
+        }
+    }
+    assert!(!dependencies.is_empty(), "no dependencies were found");
+    dependencies
+}
+
+#[test]
+fn top_level_directories_depend_on_each_other_one_way() {
+    let top = |dir: &str| dir.split('/').next().unwrap_or_default().to_owned();
+    let mut edges = BTreeSet::new();
+    for Dependency {
+        package,
+        from,
+        to,
+        is_for_tests,
+    } in local_dependencies()
+    {
+        assert!(
+            top(&to) != "xtask" || package == "xtask",
+            "{package} depends on {to}"
+        );
+        // Any test may use the shared helpers, although other crates in `tests/` use the libraries.
+        if top(&from) != top(&to) && !(is_for_tests && to == "tests/support") {
+            edges.insert((top(&from), top(&to)));
+        }
+    }
+    // Remove the edges to directories that depend on nothing, until only cycles remain.
+    while let Some(edge) = (edges
+        .iter()
+        .find(|(_, to)| edges.iter().all(|(from, _)| from != to)))
+    .cloned()
+    {
+        edges.remove(&edge);
+    }
+    assert!(edges.is_empty(), "these lead to a cycle: {edges:?}");
+}
+
+/// Once an exhaustive enum is released, it can never get another variant.
+#[test]
+fn new_public_enums_of_stable_crates_are_non_exhaustive() {
+    let listing = fs::read_to_string(root().join("tests/released/api.rs")).expect("it exists");
+    let mut stable = local_dependencies();
+    stable.retain(|dependency| dependency.package == RELEASED_API);
+    let (mut exhaustive, mut checked) = (Vec::new(), 0);
+    for Source { path, text } in sources() {
+        let Some(krate) = stable
+            .iter()
+            .find(|it| path.starts_with(&format!("{}/src/", it.to)))
+        else {
+            continue;
+        };
+        // The lint `unreachable_pub` ensures that only an exported enum is `pub`.
+        for (at, keyword) in text.match_indices("pub enum ") {
+            let name = text[at + keyword.len()..]
+                .split([' ', '<'])
+                .next()
+                .unwrap_or_default();
+            let attributes = text[..at].rsplit("\n\n").next().unwrap_or_default();
+            let prefix = krate
+                .to
+                .rsplit('/')
+                .next()
+                .unwrap_or_default()
+                .replace('-', "_")
+                + "::";
+            let is_its_arm = |line: &str| {
+                let pattern = line
+                    .trim_start()
+                    .split([' ', '('])
+                    .next()
+                    .unwrap_or_default();
+                pattern.starts_with(&prefix) && pattern.contains(&format!("::{name}::"))
+            };
+            // A macro's enums have no name here.
+            let is_released = name.starts_with('$') || listing.lines().any(is_its_arm);
+            if !is_released && !attributes.contains("#[non_exhaustive]") {
+                exhaustive.push(format!("{path}: {name}"));
+            }
+            checked += 1;
+        }
+    }
+    assert!(checked > 50, "only {checked} enums were found");
+    assert!(exhaustive.is_empty(), "{exhaustive:#?}");
 }
 
 #[test]
