@@ -1,5 +1,5 @@
-//! Generates the contents of the `keys` module from the English locale file: one `Key` constant per
-//! text, and the `Sentence` enum for the texts in the group `told`.
+//! Generates the contents of the `keys` module from the English locale file and the list of
+//! released keys: one `Key` constant per text, the module `released`, and the `Sentence` enum.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -8,10 +8,10 @@ use std::{env, fs};
 /// The file that defines which keys exist, relative to this crate.
 const ENGLISH_LOCALE: &str = "locales/en.json";
 
-/// The keys that a release had and that have no text any more, one per line.
-const REMOVED_KEYS: &str = include_str!("removed_keys.txt");
+/// The keys whose constants `story` exports, sorted, one per line. This list never changes.
+const RELEASED_KEYS: &str = include_str!("released_keys.txt");
 
-/// The prefix of the keys that become variants of `Sentence`.
+/// The prefix of the released keys that become variants of `Sentence`.
 const SENTENCE_PREFIX: &str = "told.";
 
 /// The English texts by key.
@@ -28,47 +28,55 @@ fn main() {
     fs::write(Path::new(&out_dir).join("keys.rs"), code).expect("OUT_DIR is writable");
 }
 
-/// Returns the source code of the list of keys, and of one constant per key. A removed key has a
-/// deprecated constant, so that programs that name it still compile.
+/// Returns the source code of the list of keys, of one constant per key, and of the module that
+/// exports the released ones. A released key without a text has a deprecated constant, so that
+/// programs that name it still compile.
 fn key_constants(texts: &Texts) -> String {
+    let removed = RELEASED_KEYS
+        .lines()
+        .filter(|key| !texts.contains_key(*key));
     let (mut code, mut list) = (String::new(), String::new());
-    let mut add = |key: &str, attributes: &str| {
+    for key in texts.keys().map(String::as_str).chain(removed) {
         let (name, start) = (constant_name(key), list.len());
+        let attributes = attributes(texts.get(key));
         code += &format!("{attributes}\npub const {name}: Key = Key {{ start: {start} }};\n");
         list += &format!("{key} ");
-        list.len()
-    };
-    let mut removed_start = 0;
-    for (key, text) in texts {
-        removed_start = add(key, &doc_attribute(text));
     }
-    for key in REMOVED_KEYS.lines() {
-        add(
-            key,
-            "#[doc(hidden)]\n#[deprecated(note = \"its text was removed\")]",
-        );
-    }
-    code + &format!("const LIST: &str = {list:?};\nconst REMOVED_START: usize = {removed_start};\n")
+    let released = Vec::from_iter(RELEASED_KEYS.lines().map(constant_name)).join(", ");
+    format!(
+        r#"{code}
+const LIST: &str = {list:?};
+
+/// The keys of the released texts. A constant's name is its key in upper case, with `_` for every
+/// character that is not a letter or a digit: `app.name` is `APP_NAME`.
+#[allow(deprecated)]
+pub mod released {{
+    #[doc(inline)]
+    pub use super::{{Key, Sentence, {released}}};
+}}
+"#
+    )
 }
 
 /// Returns the source code of the `Sentence` enum and its methods.
 fn sentence_enum(texts: &Texts) -> String {
     let (mut variants, mut all, mut arms) = (String::new(), String::new(), String::new());
-    for (key, text) in texts {
+    for key in RELEASED_KEYS.lines() {
         let Some(name) = key.strip_prefix(SENTENCE_PREFIX).map(variant_name) else {
             continue;
         };
-        variants += &format!("{}\n{name},\n", doc_attribute(text));
+        variants += &format!("{}\n{name},\n", attributes(texts.get(key)));
         all += &format!("Self::{name},\n");
         arms += &format!("Self::{name} => {},\n", constant_name(key));
     }
     format!(
         r#"
-/// A sentence or phrase of the narration: one variant per key in the group `told`.
+/// A sentence or phrase of the narration: one variant per released key in the group `told`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Sentence {{
 {variants}}}
 
+#[allow(deprecated)]
 impl Sentence {{
     /// All sentences, ordered by key.
     pub const ALL: &[Self] = &[{all}];
@@ -99,8 +107,11 @@ fn variant_name(key: &str) -> String {
     capitalized.collect()
 }
 
-/// Returns a `doc` attribute that quotes `text` in a code block, so that rustdoc ignores its
-/// markup.
-fn doc_attribute(text: &str) -> String {
-    format!("#[doc = {:?}]", format!("```text\n{text}\n```"))
+/// Returns the attributes of the item for a key. They quote its `text` in a code block, so that
+/// rustdoc ignores its markup, or they deprecate the item if the text was removed.
+fn attributes(text: Option<&String>) -> String {
+    match text {
+        Some(text) => format!("#[doc = {:?}]", format!("```text\n{text}\n```")),
+        None => "#[doc(hidden)]\n#[deprecated(note = \"its text was removed\")]".to_owned(),
+    }
 }

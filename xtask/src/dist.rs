@@ -2,7 +2,6 @@
 //! for offline use.
 
 use std::{
-    collections::BTreeMap,
     fs,
     path::{Path, PathBuf},
 };
@@ -74,9 +73,6 @@ fn minify(dir: &Path) -> Result<()> {
         let minify: fn(&str) -> Result<String> = match name.rsplit_once('.') {
             Some((_, "css")) => |css| Ok(minify_css(css)),
             Some((_, "js")) => |js| Ok(minify_js(js)),
-            Some((path, "json")) if path.starts_with(&format!("{APP}/locales/")) => {
-                texts_without_keys
-            }
             Some((_, "json")) => {
                 |json| Ok(serde_json::from_str::<serde_json::Value>(json)?.to_string())
             }
@@ -86,12 +82,6 @@ fn minify(dir: &Path) -> Result<()> {
         fs::write(&file, minify(&text).with_context(|| name)?)?;
     }
     Ok(())
-}
-
-/// Turns a locale file into an array of its texts, sorted by key. The module contains the keys.
-fn texts_without_keys(json: &str) -> Result<String> {
-    let texts: BTreeMap<String, String> = serde_json::from_str(json)?;
-    Ok(serde_json::to_string(&Vec::from_iter(texts.values()))?)
 }
 
 /// Writes the Content-Security-Policy into each page, because many hosts cannot set headers. Also

@@ -20,7 +20,7 @@ mod setting;
 mod step_context;
 
 #[doc(inline)]
-pub use ::i18n::{Key, Sentence, args, keys, locale as i18n, rich_text};
+pub use ::i18n::{Key, Sentence, args, keys::released as keys, locale as i18n, rich_text};
 #[doc(hidden)]
 pub use compat::modules::{prose, texts, words};
 #[allow(deprecated)]

@@ -31,11 +31,6 @@ impl fmt::Debug for Key {
     }
 }
 
-/// Iterates over all keys that have a text, in sorted order.
-pub(crate) fn all() -> impl Iterator<Item = &'static str> {
-    LIST[..REMOVED_START].split_terminator(' ')
-}
-
 include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 
 #[cfg(test)]
@@ -51,11 +46,8 @@ mod tests {
     }
 
     #[test]
-    fn every_text_in_the_group_told_is_a_sentence() {
-        let keys = Locale::EN.texts().keys();
-        let expected: Vec<_> = keys.filter(|key| key.starts_with("told.")).collect();
-        let sentences = Sentence::ALL.iter();
-        let generated: Vec<_> = sentences.map(|sentence| sentence.key().as_str()).collect();
-        assert_eq!(generated, expected);
+    #[allow(deprecated)]
+    fn a_released_key_without_a_text_shows_its_name() {
+        assert_eq!(Locale::EN.get(released::NETWORK_SIDE), "network.side");
     }
 }

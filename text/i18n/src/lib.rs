@@ -2,21 +2,12 @@
 //! and markup. The texts are in `locales/`, and `build.rs` generates a constant for each key.
 //!
 //! This crate is internal, and its paths can change. However, `story` re-exports [`locale`],
-//! [`keys`], [`rich_text`] and [`args!`], so their documented items must stay compatible.
+//! [`keys::released`], [`rich_text`], [`Depth`] and [`args!`], so their released items must stay
+//! compatible.
 //!
-//! # Removing a key
-//!
-//! The constant of a released key is a public item of `story`. When you remove the key from the
-//! locale files, define its constant in `keys.rs` as an alias of the key that replaces it:
-//!
-//! ```text
-//! /// The former name of [`APP_CLOSE`].
-//! #[deprecated(note = "use `APP_CLOSE`")]
-//! pub const APP_DISMISS: Key = APP_CLOSE;
-//! ```
-//!
-//! If no key replaces it, use `Key("app.dismiss")`, whose text is then the key itself. Do not
-//! remove a released key of the group `told`, because it is also a variant of [`Sentence`].
+//! `released_keys.txt` lists the keys that `story` exports, and it never changes. To add or remove
+//! a text, edit only the locale files. A new key is a constant in [`keys`] alone, and never a
+//! variant of [`Sentence`]. A released key whose text is removed becomes a deprecated constant.
 #![doc(hidden)]
 #![forbid(unsafe_code)]
 

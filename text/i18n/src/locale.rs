@@ -123,7 +123,7 @@ impl Locale {
     /// Parses `json`, the contents of the locale file, and keeps its texts unless some are loaded
     /// already. Returns `false` if the JSON is invalid.
     pub fn load(self, json: &str) -> bool {
-        parse_texts(json).is_some_and(|texts| {
+        serde_json::from_str(json).is_ok_and(|texts| {
             self.language().texts.get_or_init(|| texts);
             true
         })
@@ -172,19 +172,6 @@ impl Locale {
     }
 }
 
-/// Parses an object of texts by key, or an array of all texts in the order of their keys. The
-/// published site uses the array, because its module already contains the keys.
-fn parse_texts(json: &str) -> Option<Texts> {
-    let Ok(list) = serde_json::from_str::<Vec<String>>(json) else {
-        return serde_json::from_str(json).ok();
-    };
-    let (mut keys, mut texts) = (keys::all(), Texts::new());
-    for text in list {
-        texts.insert(keys.next()?.to_owned(), text);
-    }
-    keys.next().is_none().then_some(texts)
-}
-
 /// Builds the arguments for [`Locale::format`]:
 /// `args![node = 3, term]`. A bare name is short for `name = name`.
 #[macro_export]
@@ -208,17 +195,6 @@ mod tests {
         );
         assert_eq!(Locale::ZH.lookup("scenario.unknown"), None);
         assert_eq!(Locale::PSEUDO.lookup("scenario.unknown"), None);
-    }
-
-    #[test]
-    fn an_array_of_texts_needs_one_text_for_each_key() {
-        let parse = |texts: &[&String]| parse_texts(&serde_json::json!(texts).to_string());
-        for locale in Locale::all() {
-            let texts = Vec::from_iter(locale.texts().values());
-            assert_eq!(parse(&texts).as_ref(), Some(locale.texts()));
-            assert_eq!(parse(&texts[1..]), None);
-            assert_eq!(parse(&[&texts[..], &texts[..1]].concat()), None);
-        }
     }
 
     #[test]
