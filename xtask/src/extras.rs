@@ -52,7 +52,7 @@ pub(crate) fn steps(browser: Option<&Browser>, report: &mut Report) {
     });
     report.step("released sources", |_| released_sources::check());
     let Some(browser) = browser else {
-        let what = "the trunk build, other browsers, site generators and the download size";
+        let what = "the trunk build, other browsers and site generators";
         return report.record_skipped(format!("{what}: they run only with the browser tests"));
     };
     if is_installed("trunk") {

@@ -40,5 +40,6 @@ mod start_page;
 mod timeline;
 mod tour;
 mod traces;
+mod weight;
 mod whole_page;
 mod why;

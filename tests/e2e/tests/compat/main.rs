@@ -1,10 +1,9 @@
-//! Tests the built web app in other browsers and in sites made by generators, and checks its
-//! download size. `cargo xtask test --all` runs these tests.
+//! Tests the built web app in other browsers and in sites made by generators.
+//! `cargo xtask test --all` runs these tests.
 
 mod browsers;
 mod generators;
 mod package;
-mod weight;
 
 use std::io::Write;
 

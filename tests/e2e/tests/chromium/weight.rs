@@ -1,23 +1,27 @@
 //! The download size of a first visit.
 
-use std::process::Command;
+use std::{fs, io::Write};
 
 use e2e::{Page, Result, Site, Size, dist_dir};
-
-use crate::report_skipped;
+use flate2::{Compression, write::GzEncoder};
 
 /// The maximum size of a first visit with gzip, in bytes.
-const LIMIT: u64 = 1_300_000;
-
-/// A Node.js script that compresses files with gzip and prints their total size.
-const COMPRESS: &str = "
-  const { readFileSync } = require('node:fs');
-  const { gzipSync } = require('node:zlib');
-  console.log(process.argv.slice(1).reduce((sum, file) => sum + gzipSync(readFileSync(file)).length, 0));";
+const LIMIT: usize = 1_300_000;
 
 /// A script that returns the files that the page has requested so far.
 const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
   .map(({ name }) => new URL(name).pathname.slice(1) || 'index.html')";
+
+/// Returns the size of a file of the site, compressed with gzip at the default level.
+fn gzip_size(name: &str) -> usize {
+    let content = fs::read(dist_dir().join(name));
+    let content = content.unwrap_or_else(|error| panic!("cannot measure {name}: {error}"));
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder
+        .write_all(&content)
+        .expect("a Vec accepts all bytes");
+    encoder.finish().expect("a Vec accepts all bytes").len()
+}
 
 #[tokio::test]
 async fn first_visits_stay_below_their_size_limit() -> Result {
@@ -39,18 +43,7 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
             files.iter().any(|name| name.ends_with(".wasm")),
             "{query}: {files:?}"
         );
-        let paths = files.iter().map(|name| dist_dir().join(name));
-        let paths = paths.filter(|file| file.is_file());
-        let Ok(compressed) = Command::new("node")
-            .args(["-e", COMPRESS])
-            .args(paths)
-            .output()
-        else {
-            report_skipped("the download size: install Node.js");
-            return Ok(());
-        };
-        let compressed = String::from_utf8_lossy(&compressed.stdout);
-        let size: u64 = compressed.trim().parse().expect("node prints a number");
+        let size: usize = files.iter().map(|name| gzip_size(name)).sum();
         println!("{query:?}: {size} bytes");
         assert!(
             size <= LIMIT,
