@@ -1,127 +1,64 @@
-//! Rewrites a WebAssembly module so that it compresses better and behaves as before.
+//! Reorders the functions of a WebAssembly module, so that it compresses better and behaves as
+//! before.
 
-use std::{collections::HashMap, convert::Infallible};
+use std::convert::Infallible;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use wasm_encoder::{
-    CodeSection, FunctionSection, ImportSection, Module,
+    CodeSection, FunctionSection, Module,
     reencode::{self, Reencode},
 };
-use wasmparser::{
-    CodeSectionReader, FunctionBody, FunctionSectionReader, ImportSectionReader, Operator, Parser,
-    Payload, TypeRef,
-};
+use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, TypeRef};
 
 use crate::similar_order::{self, Features};
 
-/// Returns `module` without duplicate functions, with similar functions next to each other and with
-/// short import names. Also returns `script`, its JavaScript, with the new names.
-pub(crate) fn rewrite(module: &[u8], script: String) -> Result<(Vec<u8>, String)> {
-    let (imported, functions) = read_functions(module)?;
-    let originals = originals(imported, &functions);
-    let kept = Vec::from_iter((0..functions.len()).filter(|&at| originals[at] == at));
-    let features = Vec::from_iter(kept.iter().map(|&at| functions[at].features()));
-    let order = Vec::from_iter(similar_order::of(&features).iter().map(|&at| kept[at]));
-    let places: HashMap<_, _> = order.iter().copied().zip(imported..).collect();
-    let own_indexes = originals.iter().map(|original| places[original]);
-    let mut rewriter = Rewriter {
-        new_indexes: (0..imported).chain(own_indexes).collect(),
-        order,
-        script,
-    };
+/// Returns `module` with similar functions next to each other.
+pub(crate) fn rewrite(module: &[u8]) -> Result<Vec<u8>> {
+    let (imported, features) = read_functions(module)?;
+    let order = similar_order::of(&features);
+    let mut new_indexes = Vec::from_iter((0..).take(imported + order.len()));
+    for (new, old) in order.iter().enumerate() {
+        new_indexes[imported + old] = u32::try_from(imported + new)?;
+    }
     let mut rewritten = Module::new();
+    let mut rewriter = Rewriter { order, new_indexes };
     rewriter.parse_core_module(&mut rewritten, Parser::new(0), module)?;
-    Ok((rewritten.finish(), rewriter.script))
+    let rewritten = rewritten.finish();
+    wasmparser::validate(&rewritten).context("the reordered module is invalid")?;
+    Ok(rewritten)
 }
 
-/// A function that the module defines.
-struct Function {
-    type_index: u32,
-    /// The locals and instructions, without the operands of calls.
-    code: Vec<u8>,
-    callees: Vec<u32>,
-}
-
-impl Function {
-    fn read(module: &[u8], type_index: u32, body: &FunctionBody) -> Result<Self> {
-        let mut operators = body.get_operators_reader()?;
-        let mut code = module[body.range().start..operators.original_position()].to_vec();
-        let mut callees = Vec::new();
-        while !operators.eof() {
-            let (operator, start) = operators.read_with_offset()?;
-            if let Operator::Call { function_index } = operator {
-                callees.push(function_index);
-                code.push(module[start]);
-            } else {
-                code.extend(&module[start..operators.original_position()]);
-            }
-        }
-        Ok(Self {
-            type_index,
-            code,
-            callees,
-        })
-    }
-
-    /// Returns the callees and every eight consecutive bytes of the code.
-    fn features(&self) -> Features {
-        let pieces = self.code.windows(8).flat_map(<[u8; 8]>::try_from);
-        let callees = self.callees.iter().map(|&callee| u64::from(callee));
-        let mut features = Vec::from_iter(pieces.map(u64::from_le_bytes).chain(callees));
-        features.sort_unstable();
-        features.dedup();
-        features
-    }
-}
-
-/// Returns the number of imported functions, and the functions that follow them.
-fn read_functions(module: &[u8]) -> Result<(u32, Vec<Function>)> {
-    let (mut imported, mut types, mut functions) = (0, Vec::new(), Vec::new());
+/// Returns the number of imported functions, and the features of the functions that follow them.
+fn read_functions(module: &[u8]) -> Result<(usize, Vec<Features>)> {
+    let (mut imported, mut functions) = (0, Vec::new());
     for payload in Parser::new(0).parse_all(module) {
         match payload? {
             Payload::ImportSection(imports) => {
                 for import in imports.into_imports() {
-                    imported += u32::from(matches!(import?.ty, TypeRef::Func(_)));
+                    imported += usize::from(matches!(import?.ty, TypeRef::Func(_)));
                 }
             }
-            Payload::FunctionSection(all) => types = all.into_iter().collect::<Result<_, _>>()?,
-            Payload::CodeSectionEntry(body) => {
-                functions.push(Function::read(module, types[functions.len()], &body)?);
-            }
+            Payload::CodeSectionEntry(body) => functions.push(features(body.as_bytes())),
             _ => {}
         }
     }
     Ok((imported, functions))
 }
 
-/// Returns, for each function, the position of the first one with the same code and equal callees.
-/// It starts by treating all callees as equal, and tells them apart until nothing changes.
-fn originals(imported: u32, functions: &[Function]) -> Vec<usize> {
-    let mut originals = vec![0; functions.len()];
-    loop {
-        let identity = |&callee: &u32| match callee.checked_sub(imported) {
-            Some(own) => imported as usize + originals[own as usize],
-            None => callee as usize,
-        };
-        let mut firsts = HashMap::new();
-        let refined = Vec::from_iter(functions.iter().enumerate().map(|(at, function)| {
-            let callees = Vec::from_iter(function.callees.iter().map(identity));
-            let key = (function.type_index, &function.code, callees);
-            *firsts.entry(key).or_insert(at)
-        }));
-        if refined == originals {
-            return originals;
-        }
-        originals = refined;
-    }
+/// Returns every six consecutive bytes of `code`. That length gives the smallest module.
+fn features(code: &[u8]) -> Features {
+    let as_number = |&[a, b, c, d, e, f]: &[u8; 6]| u64::from_le_bytes([a, b, c, d, e, f, 0, 0]);
+    let mut features = Vec::from_iter(code.array_windows().map(as_number));
+    features.sort_unstable();
+    features.dedup();
+    features
 }
 
 struct Rewriter {
-    /// The old positions of the functions that remain, in their new order.
+    /// The old positions of the functions, in their new order.
     order: Vec<usize>,
     /// The new index of each function, by its old index.
     new_indexes: Vec<u32>,
-    script: String,
 }
 
 impl Reencode for Rewriter {
@@ -129,22 +66,6 @@ impl Reencode for Rewriter {
 
     fn function_index(&mut self, old: u32) -> Result<u32, reencode::Error> {
         Ok(self.new_indexes[old as usize])
-    }
-
-    /// Each original name has 16 random digits, which do not compress and appear in both files.
-    fn parse_import_section(
-        &mut self,
-        section: &mut ImportSection,
-        imports: ImportSectionReader,
-    ) -> Result<(), reencode::Error> {
-        for (number, import) in imports.into_imports().enumerate() {
-            let import = import?;
-            let short = format!("i{number}");
-            self.script = self.script.replace(import.name, &short);
-            self.script = self.script.replace(import.module, "i");
-            section.import("i", &short, self.entity_type(import.ty)?);
-        }
-        Ok(())
     }
 
     fn parse_function_section(
@@ -174,27 +95,50 @@ impl Reencode for Rewriter {
 
 #[cfg(test)]
 mod tests {
+    use wasm_encoder::{
+        EntityType, ExportKind, ExportSection, Function, ImportSection, TypeSection, ValType,
+    };
+
     use super::*;
 
-    #[test]
-    fn functions_are_duplicates_only_if_all_that_they_reach_is_equal() {
-        let function = |type_index, code: u8, callees: &[u32]| Function {
-            type_index,
-            code: vec![code],
-            callees: callees.to_vec(),
-        };
-        // Indexes 0 and 1 are imports, so the first function has index 2.
-        let functions = [
-            function(0, 1, &[0]),
-            function(0, 1, &[0]),
-            function(0, 1, &[1]),
-            function(1, 1, &[0]),
-            function(0, 2, &[2]),
-            function(0, 2, &[3]),
-            function(0, 2, &[4]),
-            function(0, 3, &[6]),
-            function(0, 3, &[8]),
+    /// Returns a module with one import, in which `main` calls `twin`, `twin` calls `other`, and
+    /// `other` calls the import. Only `main` and `twin` resemble each other.
+    fn module_with_indexes(main: u32, twin: u32, other: u32) -> Vec<u8> {
+        let mut types = TypeSection::new();
+        types.ty().function([], []);
+        types.ty().function([], [ValType::I64]);
+        let mut imports = ImportSection::new();
+        imports.import("host", "log", EntityType::Function(0));
+        let mut definitions = [
+            (main, 1, twin, i64::MAX),
+            (twin, 1, other, i64::MAX),
+            (other, 0, 0, 7),
         ];
-        assert_eq!(originals(2, &functions), [0, 0, 2, 3, 4, 4, 6, 7, 8]);
+        definitions.sort_unstable();
+        let (mut functions, mut code) = (FunctionSection::new(), CodeSection::new());
+        for (_, ty, callee, constant) in definitions {
+            let mut body = Function::new([]);
+            let mut instructions = body.instructions();
+            instructions
+                .i64_const(constant)
+                .call(callee)
+                .return_()
+                .end();
+            functions.function(ty);
+            code.function(&body);
+        }
+        let mut exports = ExportSection::new();
+        exports.export("main", ExportKind::Func, main);
+        let mut module = Module::new();
+        module.section(&types).section(&imports).section(&functions);
+        module.section(&exports).section(&code);
+        module.finish()
+    }
+
+    #[test]
+    fn similar_functions_become_neighbours_and_references_follow_them() -> Result<()> {
+        let rewritten = rewrite(&module_with_indexes(1, 3, 2))?;
+        assert_eq!(rewritten, module_with_indexes(1, 2, 3));
+        Ok(())
     }
 }

@@ -167,12 +167,10 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
         dir.join(format!("{name}.js")),
         dir.join(format!("{name}_bg.wasm")),
     );
-    let mut text = fs::read_to_string(&script)?;
+    let text = fs::read_to_string(&script)?;
     // Rewriting an unoptimized module takes seconds, and its size does not matter.
     if profile == Profile::Page {
-        let rewritten;
-        (rewritten, text) = compressible::rewrite(&fs::read(&module)?, text)?;
-        fs::write(&module, rewritten)?;
+        fs::write(&module, compressible::rewrite(&fs::read(&module)?)?)?;
     }
     // The progress bar needs the length, which a compressed response does not contain.
     let length = fs::metadata(module)?.len();

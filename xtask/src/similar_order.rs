@@ -9,50 +9,43 @@ pub(crate) type Features = Vec<u64>;
 /// A feature that more items than this have says little about which of them are similar.
 const MAX_SHARING_ITEMS: usize = 300;
 
-/// How much the resemblance to an item still counts once another item has followed it.
-const DECAY: f32 = 0.7;
+/// After this many other features, a feature counts half as much. gzip looks back 32 kB.
+const HALF_LIFE: f64 = 16_000.0;
 
-/// A score below this is forgotten, so that each step looks at few candidates.
-const NEGLIGIBLE: f32 = 0.002;
+/// Is added to each item's size, because a tiny item gains little even if all of it matches.
+const SIZE_BIAS: f64 = 100.0;
 
-/// Returns the indexes of `items`. Each next item is the one that shares the most features with the
-/// latest items, relative to their sizes.
+/// Returns the indexes of `items`. Each next item is the one with the largest share of features
+/// that have appeared recently. Rare features count more.
 pub(crate) fn of(items: &[Features]) -> Vec<usize> {
     let groups = sharing_items(items);
     let mut groups_of = vec![Vec::new(); items.len()];
-    for group in &groups {
+    for (number, group) in groups.iter().enumerate() {
         for &item in group {
-            groups_of[item].push(group);
+            groups_of[item].push(number);
         }
     }
 
     let mut order = Vec::new();
-    let mut is_placed = vec![false; items.len()];
-    let mut scores = vec![0.0_f32; items.len()];
-    let mut candidates: Vec<usize> = Vec::new();
-    let mut in_original_order = 0..items.len();
-    loop {
-        let best = (candidates.iter().copied()).max_by(|&a, &b| scores[a].total_cmp(&scores[b]));
-        let Some(next) = best.or_else(|| in_original_order.find(|&item| !is_placed[item])) else {
-            return order;
-        };
+    let mut unplaced = Vec::from_iter((0..items.len()).rev());
+    let mut scores = vec![0.0_f64; items.len()];
+    // Instead of old features fading, new ones weigh more and more.
+    let (mut weight, mut latest_weights) = (1.0, vec![0.0; groups.len()]);
+    while let Some(best) =
+        (0..unplaced.len()).max_by(|&a, &b| scores[unplaced[a]].total_cmp(&scores[unplaced[b]]))
+    {
+        let next = unplaced.remove(best);
         order.push(next);
-        is_placed[next] = true;
-        candidates.retain(|&item| {
-            let stays = !is_placed[item] && scores[item] >= NEGLIGIBLE;
-            scores[item] *= if stays { DECAY } else { 0.0 };
-            stays
-        });
-        for &item in groups_of[next].iter().copied().flatten() {
-            if is_placed[item] {
-                continue;
+        weight *= (items[next].len() as f64 / HALF_LIFE).exp2();
+        for &group in &groups_of[next] {
+            let gain = (weight - latest_weights[group]) / (groups[group].len() as f64).sqrt();
+            latest_weights[group] = weight;
+            for &item in &groups[group] {
+                scores[item] += gain / (items[item].len() as f64 + SIZE_BIAS);
             }
-            if scores[item] == 0.0 {
-                candidates.push(item);
-            }
-            scores[item] += 1.0 / (items[item].len() + items[next].len()) as f32;
         }
     }
+    order
 }
 
 /// Returns the items that have each distinctive feature. The order depends only on the input, so
