@@ -7,6 +7,7 @@ use std::{
     path::{MAIN_SEPARATOR, Path, PathBuf},
     process::Command,
     sync::LazyLock,
+    time::SystemTime,
 };
 
 use anyhow::{Context, Result, bail, ensure};
@@ -267,7 +268,6 @@ pub(crate) fn add_pages(dir: &Path, reload_script: &str) -> Result<()> {
 /// Returns a directory with the output of [`bind`] for `module`. Reuses the output while neither
 /// the module nor xtask has changed, so that editing a style sheet rebuilds the site at once.
 fn bind_if_changed(profile: Profile, module: &Path) -> Result<PathBuf> {
-    let modified = |file: &Path| fs::metadata(file).and_then(|data| data.modified()).ok();
     let (dir, stamp) = (
         module.with_extension("bound"),
         module.with_extension("stamp"),
@@ -278,6 +278,11 @@ fn bind_if_changed(profile: Profile, module: &Path) -> Result<PathBuf> {
         fs::write(stamp, inputs)?;
     }
     Ok(dir)
+}
+
+/// Returns when a file or directory was last modified, or `None` if it does not exist.
+pub(crate) fn modified(path: &Path) -> Option<SystemTime> {
+    fs::metadata(path).and_then(|data| data.modified()).ok()
 }
 
 /// Copies a directory of the repository, mapping each relative file name with `rename`. Inserts an

@@ -11,8 +11,9 @@ use std::{
 
 use anyhow::{Result, anyhow};
 use tiny_http::{Request, Response, Server};
+use walkdir::{DirEntry, WalkDir};
 
-use crate::page::{self, Profile, files_in, root, target_dir};
+use crate::page::{self, Profile, modified, root, target_dir};
 
 /// The default for `--port`.
 pub(crate) const PORT: u16 = 8080;
@@ -41,8 +42,28 @@ struct Builds {
     rebuilt: Condvar,
 }
 
-/// The number of source files and their latest modification time.
-type Fingerprint = (usize, Option<SystemTime>);
+/// The time between two looks at the sources. Each look takes a few milliseconds.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Files and directories with their modification times. Adding or removing a file changes the time
+/// of its directory, so noticing a change needs no walk.
+struct Sources(Vec<(PathBuf, Option<SystemTime>)>);
+
+impl Sources {
+    /// Lists `paths` and everything below them, except tests, which are not part of the site.
+    fn scan(dir: &Path, paths: &[&str]) -> Self {
+        let walks = paths.iter().flat_map(|path| {
+            let walk = WalkDir::new(dir.join(path)).follow_links(true).into_iter();
+            walk.filter_entry(|entry| entry.file_name() != "tests")
+        });
+        let with_time = |entry: DirEntry| (entry.path().to_owned(), modified(entry.path()));
+        Self(walks.flatten().map(with_time).collect())
+    }
+
+    fn have_changed(&self) -> bool {
+        self.0.iter().any(|(path, time)| modified(path) != *time)
+    }
+}
 
 /// Builds the web app, serves it, and watches its sources.
 pub(crate) fn serve(port: u16) -> Result<()> {
@@ -53,7 +74,7 @@ pub(crate) fn serve(port: u16) -> Result<()> {
     println!("Building the web app. The first build takes a few minutes; later ones are faster.");
     let dir = target_dir().join("served");
     page::ensure_target()?;
-    let seen = source_fingerprint();
+    let seen = Sources::scan(&root(), site_sources::PATHS);
     page::add_module(Profile::Dev, page::MODULE, &dir)?;
     page::add_pages(&dir, RELOAD_ELEMENT)?;
     fs::write(dir.join("reload.js"), RELOAD)?;
@@ -91,14 +112,13 @@ fn is_deferred(name: &str) -> bool {
 }
 
 /// Polls the sources forever, and rebuilds the site in `dir` whenever they differ from `seen`.
-fn watch(dir: &Path, builds: &Builds, mut seen: Fingerprint) {
+fn watch(dir: &Path, builds: &Builds, mut seen: Sources) {
     loop {
-        thread::sleep(Duration::from_millis(300));
-        let now = source_fingerprint();
-        if now == seen {
+        thread::sleep(POLL_INTERVAL);
+        if !seen.have_changed() {
             continue;
         }
-        seen = now;
+        seen = Sources::scan(&root(), site_sources::PATHS);
         match page::build_unpublished(Profile::Dev, dir, RELOAD_ELEMENT) {
             Ok(()) => {
                 println!("The web app was rebuilt.");
@@ -108,19 +128,6 @@ fn watch(dir: &Path, builds: &Builds, mut seen: Fingerprint) {
             Err(error) => eprintln!("{error:#}\nWaiting for the next change."),
         }
     }
-}
-
-/// Returns a value that changes whenever a source file is added, removed or edited.
-fn source_fingerprint() -> Fingerprint {
-    let mut files: Vec<PathBuf> = Vec::new();
-    for source in site_sources::PATHS.iter().map(|source| root().join(source)) {
-        match files_in(&source) {
-            Ok(names) => files.extend(names.iter().map(|name| source.join(name))),
-            Err(_) => files.push(source),
-        }
-    }
-    let changed = |file: &PathBuf| fs::metadata(file).and_then(|data| data.modified()).ok();
-    (files.len(), files.iter().filter_map(changed).max())
 }
 
 /// Responds with a file from `dir`. A request for `changed` blocks until the next build, and a
@@ -143,7 +150,29 @@ fn respond(request: Request, dir: &Path, builds: &Builds) -> std::io::Result<()>
 
 #[cfg(test)]
 mod tests {
-    use super::is_deferred;
+    use super::*;
+
+    #[test]
+    #[cfg(unix)]
+    fn editing_adding_or_removing_a_source_is_a_change() -> Result<()> {
+        let dir = std::env::temp_dir().join(format!("raftglass-watch-{}", std::process::id()));
+        fs::create_dir_all(dir.join("web/tests"))?;
+        fs::write(dir.join("web/old.rs"), "")?;
+        let is_change = |change: &dyn Fn() -> std::io::Result<()>| -> Result<bool> {
+            // Two changes in quick succession can get the same time.
+            for (path, _) in Sources::scan(&dir, &["web"]).0 {
+                fs::File::open(path)?.set_modified(SystemTime::UNIX_EPOCH)?;
+            }
+            let seen = Sources::scan(&dir, &["web"]);
+            change()?;
+            Ok(seen.have_changed())
+        };
+        assert!(!is_change(&|| fs::write(dir.join("web/tests/new.rs"), ""))?);
+        assert!(is_change(&|| fs::write(dir.join("web/old.rs"), "edited"))?);
+        assert!(is_change(&|| fs::write(dir.join("web/new.rs"), ""))?);
+        assert!(is_change(&|| fs::remove_file(dir.join("web/old.rs")))?);
+        Ok(fs::remove_dir_all(dir)?)
+    }
 
     #[test]
     fn only_the_logs_page_and_the_puzzle_page_wait_for_their_modules() {
