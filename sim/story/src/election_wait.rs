@@ -14,7 +14,7 @@ pub fn ms_until_election(lab: &Lab) -> Option<u64> {
             MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResp
         )
     };
-    let nodes = lab.nodes();
+    let nodes = lab.node_summaries();
     let is_busy = |node: &NodeView| {
         let campaigns = matches!(node.role, StateType::Candidate | StateType::PreCandidate);
         let writes = node.host.stages.contains(&HostStage::WalSync) && !node.host.disk_stalled;

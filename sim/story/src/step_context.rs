@@ -89,10 +89,10 @@ pub(crate) struct StepContext<'a> {
 
 impl<'a> StepContext<'a> {
     pub(crate) fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
-        // No sentence needs the keys and values, which are all that the summary of a trace omits.
-        let nodes = match lab {
-            Lab::Recording(_) => lab.node_summaries(),
-            _ => lab.nodes(),
+        // No sentence needs the keys and values, and copying them at every step is quadratic.
+        let nodes = match lab.cluster() {
+            Some(cluster) => cluster.node_summaries_with_messages(),
+            None => lab.node_summaries(),
         };
         StepContext {
             lab,

@@ -14,6 +14,12 @@ impl Cluster {
         self.node_views(Detail::Summary)
     }
 
+    /// Works like [`node_summaries`](Self::node_summaries), but includes the outbox and the inbox.
+    #[doc(hidden)]
+    pub fn node_summaries_with_messages(&self) -> Vec<NodeView> {
+        self.node_views(Detail::Messages)
+    }
+
     pub(super) fn node_views(&self, detail: Detail) -> Vec<NodeView> {
         let view = |host: &Host| {
             let mut view = host.view(self.config.clock, detail);

@@ -16,6 +16,8 @@ use std::ops::RangeInclusive;
 pub(crate) enum Detail {
     /// Everything but the lists that can grow with the run.
     Summary,
+    /// The summary, with the outbox and the inbox.
+    Messages,
     Full,
 }
 
@@ -134,12 +136,14 @@ impl Host {
             crash_after: self.crash_after,
             panic: self.panic.clone().filter(|_| !self.is_up()),
         };
-        if detail == Detail::Full {
+        if detail != Detail::Summary {
             let waiting = process.into_iter().flat_map(|process| process.outbox());
             view.outbox = waiting
                 .map(|m| message_view(MessageId(0), m, 0, 0))
                 .collect();
             view.inbox = self.inbox.iter().map(|(_, view)| view.clone()).collect();
+        }
+        if detail == Detail::Full {
             view.wal_records = self.wal.recent_records();
         }
         view
@@ -159,7 +163,7 @@ impl Host {
                 stage: self.next_stage(actor),
                 stages: queue.front().map_or(Vec::new(), |job| job.stages.clone()),
                 queue: match detail {
-                    Detail::Summary => Vec::new(),
+                    Detail::Summary | Detail::Messages => Vec::new(),
                     Detail::Full => queue.iter().map(Job::index_range).collect(),
                 },
             }

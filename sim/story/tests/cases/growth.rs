@@ -19,10 +19,18 @@ fn trace(keys: u64) -> String {
     text
 }
 
-/// Plays a trace to its end and explains every step.
-fn narrate(trace: &str) -> Timeline {
-    let mut timeline = script::open(trace, &Default::default()).expect("the trace is valid");
-    while timeline.step() {
+/// Plays a script or a trace from its start to its end, and explains every step.
+fn narrate(text: &str) -> Timeline {
+    let mut timeline = script::open(text, &Default::default()).expect("the text is valid");
+    // A script has already run and could go on forever, but a trace ends by itself.
+    let is_script = timeline.lab().is_interactive();
+    let end = if is_script {
+        timeline.len()
+    } else {
+        usize::MAX
+    };
+    timeline.seek(0);
+    while timeline.position() < end && timeline.step() {
         story::explain_step(&timeline, Depth::Paper);
     }
     timeline
@@ -32,6 +40,18 @@ fn narrate(trace: &str) -> Timeline {
 fn narrating_a_trace_with_many_keys_costs_linearly() {
     assert_linear(100, |keys| {
         let timeline = narrate(&trace(keys));
+        assert_eq!(timeline.lab().nodes()[0].kv.len() as u64, keys);
+    });
+}
+
+#[test]
+fn narrating_a_script_with_many_keys_costs_linearly() {
+    assert_linear(30, |keys| {
+        let put = |key| format!("put leader k{key}=v\nrun until answered({key})\n");
+        let puts: String = (1..=keys).map(put).collect();
+        let timeline = narrate(&format!(
+            "cluster nodes=3\ncampaign 1\nrun until quiet\n{puts}"
+        ));
         assert_eq!(timeline.lab().nodes()[0].kv.len() as u64, keys);
     });
 }

@@ -26,6 +26,8 @@ pub(crate) enum Input {
     Script(fn(usize) -> String),
     /// Like `Script`, for commands that are past a limit.
     RejectedScript(fn(usize) -> String),
+    /// Like `Script`, and the steps are narrated.
+    NarratedScript(fn(usize) -> String),
     /// A trace, whose steps are narrated.
     Trace(fn(usize) -> String),
     Logs(fn(usize) -> Vec<File>),
@@ -34,7 +36,9 @@ pub(crate) enum Input {
 impl Case {
     pub(crate) fn files(&self, size: usize) -> Vec<File> {
         match self.input {
-            Input::Script(commands) | Input::RejectedScript(commands) => {
+            Input::Script(commands)
+            | Input::RejectedScript(commands)
+            | Input::NarratedScript(commands) => {
                 let setup = "cluster nodes=3 seed=7\ncampaign 1\nrun until quiet";
                 let text = format!("{setup}\n{}\n", commands(size));
                 vec![("input.raft".into(), text.into_bytes())]
@@ -65,12 +69,18 @@ pub(crate) const CASES: &[Case] = &[
     script("concurrent puts of one key", 1_000, |n| {
         format!("repeat {n} put leader x=v{{n}}\nrun 10s")
     }),
-    script("concurrent puts of different keys", 1_000, |n| {
-        format!("repeat {n} put leader k{{n}}=v\nrun until quiet")
-    }),
-    script("consecutive puts", 1_000, |n| {
-        lines(n, |n| format!("put leader k{n}=v\nrun until answered({n})"))
-    }),
+    script("concurrent puts of different keys", 1_000, concurrent_puts),
+    script("consecutive puts", 1_000, consecutive_puts),
+    case(
+        "narrated concurrent puts of different keys",
+        300,
+        Input::NarratedScript(concurrent_puts),
+    ),
+    case(
+        "narrated consecutive puts of different keys",
+        300,
+        Input::NarratedScript(consecutive_puts),
+    ),
     script("concurrent gets", 1_000, |n| {
         format!("repeat {n} get leader x\nrun 1s")
     }),
@@ -126,6 +136,16 @@ pub(crate) const CASES: &[Case] = &[
         vec![("logs.tar".into(), builders::tar(TarFormat::Gnu, &files))]
     }),
 ];
+
+fn concurrent_puts(keys: usize) -> String {
+    format!("repeat {keys} put leader k{{n}}=v\nrun until quiet")
+}
+
+fn consecutive_puts(keys: usize) -> String {
+    lines(keys, |n| {
+        format!("put leader k{n}=v\nrun until answered({n})")
+    })
+}
 
 fn lines(count: usize, line: fn(usize) -> String) -> String {
     (1..=count).map(line).collect::<Vec<_>>().join("\n")

@@ -133,7 +133,7 @@ fn measure_here(case: &Case, directory: &Path) {
     match case.input {
         Input::Script(_) => drop(black_box(play().expect("the script runs"))),
         Input::RejectedScript(_) => assert!(play().is_err(), "the script is past a limit"),
-        Input::Trace(_) => narrate(play().expect("the trace is valid")),
+        Input::NarratedScript(_) | Input::Trace(_) => narrate(play().expect("the input is valid")),
         Input::Logs(_) => read_logs(&paths),
     }
     let nanoseconds = processor_ns() - start;
@@ -143,7 +143,15 @@ fn measure_here(case: &Case, directory: &Path) {
 
 /// Does the work of `raftglass tell`, without printing.
 fn narrate(mut timeline: Timeline) {
-    while timeline.step() {
+    // A script has already run and could go on forever, but a trace ends by itself.
+    let is_script = timeline.lab().is_interactive();
+    let end = if is_script {
+        timeline.len()
+    } else {
+        usize::MAX
+    };
+    timeline.seek(0);
+    while timeline.position() < end && timeline.step() {
         let step = story::describe_step(timeline.lab(), timeline.events(), Depth::Paper);
         if step.notable_headline().is_some() {
             for report in story::explain_step(&timeline, Depth::Paper).reports() {
