@@ -20,6 +20,7 @@ mod host;
 #[cfg(test)]
 mod tests;
 
-pub use effects::packager::set_packager;
+#[allow(deprecated)]
+pub use effects::packager::{set_packager, set_packagers};
 pub use effects::solver::set_solver;
 pub use host::mount::{Handle, learn, mount, needs};

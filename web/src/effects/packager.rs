@@ -22,12 +22,19 @@ thread_local! {
 /// Sets the functions that build archives. `download` and `measure` take an activity as JSON, and
 /// resolve once the download has started and to the size in bytes. `archive` resolves to a blob.
 #[wasm_bindgen(js_name = setPackager)]
-pub fn set_packager(download: Function, measure: Function, archive: Function) {
+pub fn set_packagers(download: Function, measure: Function, archive: Function) {
     PACKAGER.set(Some(Packager {
         download,
         measure,
         archive,
     }));
+}
+
+/// Sets only the `download` function of [`set_packagers`]. Calls of the other two then fail.
+#[deprecated(note = "use `set_packagers`")]
+pub fn set_packager(packager: Function) {
+    let missing = || JsValue::UNDEFINED.unchecked_into();
+    set_packagers(packager, missing(), missing());
 }
 
 pub(crate) fn is_available() -> bool {
