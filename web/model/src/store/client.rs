@@ -133,9 +133,9 @@ impl ClientState {
         }
     }
 
-    /// Sends text such as `x=1` as a put request to `via`, or else to [`Selection::default_via`]. Text
-    /// without `=` is a key with an empty value. If the request is accepted, counts it and clears
-    /// the draft. Otherwise shows a notice.
+    /// Sends text such as `x=1` as a put request to `via`, or else to [`Selection::default_via`].
+    /// Text without `=` is a key with an empty value. If the request is accepted, counts it and
+    /// clears the draft. Otherwise shows a notice.
     pub(super) fn propose(&mut self, commands: &mut Commands, via: Option<u64>, text: String) {
         let Some(node) = via.or_else(|| commands.selection.default_via(commands.player.run)) else {
             return commands.decline(keys::NOTICE_NOBODY_UP, Vec::new());

@@ -44,8 +44,8 @@ impl Commands<'_> {
     }
 
     /// Parses membership changes such as `v4 r3` and proposes them together through
-    /// [`Selection::default_via`]. Shows a notice instead if the text is invalid, adds a node that does
-    /// not exist, or no node is running.
+    /// [`Selection::default_via`]. Shows a notice instead if the text is invalid, adds a node that
+    /// does not exist, or no node is running.
     pub(super) fn change_membership(&mut self, text: &str) {
         let Some(node) = self.selection.default_via(self.player.run) else {
             return self.decline(keys::NOTICE_NOBODY_UP, Vec::new());
