@@ -4,6 +4,9 @@
 //! bounds the duration of a seek. The copies share their logs, but not their backlog of waiting
 //! messages and requests. So a checkpoint is at least one step per item of its backlog away from a
 //! neighbour, and all checkpoints together grow no faster than the run.
+//!
+//! A seek backward also leaves a few temporary checkpoints before its target, because the next
+//! replay usually ends nearby: at the step before, or at the target of another step back.
 use crate::lab::Lab;
 use cluster::event::Event;
 use std::sync::Arc;
@@ -17,12 +20,16 @@ const MANY_EVENTS: usize = 1_000;
 /// The maximum number of checkpoints. When it is exceeded, every other checkpoint is dropped and
 /// the gap doubles.
 const MAX_CHECKPOINTS: usize = 512;
+/// The maximum number of temporary checkpoints.
+const MAX_TEMPORARY: usize = 16;
 
 /// The checkpoints of a run. There is always a checkpoint at position 0.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
     /// The checkpoints, in ascending order of position.
     by_position: Vec<Checkpoint>,
+    /// The positions and states that recent seeks have left, in ascending order of position.
+    temporary: Vec<(usize, Arc<Lab>)>,
     /// The number of steps between new checkpoints.
     gap: usize,
 }
@@ -58,6 +65,7 @@ impl Checkpoints {
     pub(crate) fn new(origin: Lab) -> Self {
         Self {
             by_position: vec![Checkpoint::new(0, origin)],
+            temporary: Vec::new(),
             gap: INITIAL_GAP,
         }
     }
@@ -70,7 +78,19 @@ impl Checkpoints {
     /// Returns the position and the state of the latest checkpoint at or before `position`.
     pub(crate) fn nearest(&self, position: usize) -> (usize, &Lab) {
         let nearest = &self.by_position[self.count_up_to(position) - 1];
-        (nearest.position, &nearest.lab)
+        match self.temporary.iter().rfind(|(at, _)| *at <= position) {
+            Some((at, lab)) if *at > nearest.position => (*at, lab),
+            _ => (nearest.position, &nearest.lab),
+        }
+    }
+
+    /// Saves `lab` as a temporary checkpoint at `position`, and drops the later ones.
+    pub(crate) fn save_temporarily(&mut self, position: usize, lab: &Lab) {
+        self.temporary.retain(|(at, _)| *at < position);
+        if self.temporary.len() == MAX_TEMPORARY {
+            self.temporary.remove(0);
+        }
+        self.temporary.push((position, Arc::new(lab.clone())));
     }
 
     /// Saves `lab` as the checkpoint at `position` if the last checkpoint is at least `gap` steps
@@ -102,6 +122,7 @@ impl Checkpoints {
     /// Removes the checkpoints after `position`.
     pub(crate) fn truncate(&mut self, position: usize) {
         self.by_position.truncate(self.count_up_to(position));
+        self.temporary.retain(|(at, _)| *at <= position);
     }
 
     /// Returns the number of checkpoints at or before `position`.

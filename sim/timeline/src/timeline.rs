@@ -245,11 +245,16 @@ impl Timeline {
         // The last input is replayed to get its events, so the checkpoint must be before the
         // target.
         let (at, lab) = self.checkpoints.nearest(target.saturating_sub(1));
-        if self.position >= target || self.position < at {
+        let is_backward = target < self.position;
+        if is_backward || self.position < at {
             (self.lab, self.position) = (lab.clone(), at);
             self.events.clear();
         }
         while self.position < target {
+            // Doubling distances keep the copies few, and a replay about as short as the next move.
+            if is_backward && (target - self.position).is_power_of_two() {
+                self.checkpoints.save_temporarily(self.position, &self.lab);
+            }
             self.replay_one();
         }
     }

@@ -233,6 +233,40 @@ fn an_input_at_an_earlier_position_keeps_the_old_branch() {
 }
 
 #[test]
+fn after_a_seek_backward_nearby_steps_need_only_a_short_replay() {
+    let (mut timeline, _) = idle_timeline();
+    timeline.set_checkpoint_gap(usize::MAX);
+    run_steps(&mut timeline, 300);
+    let (original, target) = (timeline.clone(), timeline.position() - 1);
+    timeline.seek(target);
+    for distance in 1..100 {
+        let position = target - distance;
+        let (at, lab) = timeline.checkpoint(position);
+        assert!(position - at < distance, "{distance} steps back");
+        let mut expected = original.clone();
+        expected.seek(at);
+        assert_eq!(lab, expected.lab());
+    }
+}
+
+#[test]
+fn a_new_branch_does_not_replay_from_a_state_of_the_old_one() {
+    let (mut timeline, leader) = idle_timeline();
+    let fork = timeline.position();
+    run_steps(&mut timeline, 50);
+    timeline.seek(fork + 40);
+    // This replays nothing, so the checkpoints that the previous seek left are still there.
+    timeline.seek(0);
+    timeline.seek(fork);
+    push_input(&mut timeline, Input::Node(leader, NodeInput::Crash));
+    for _ in 0..50 {
+        let before = timeline.lab().clone();
+        assert!(timeline.step());
+        assert_eq!(timeline.previous_lab(), Some(before));
+    }
+}
+
+#[test]
 fn nested_branches_survive_an_earlier_fork() {
     let (mut timeline, leader) = idle_timeline();
     let start = timeline.position();
