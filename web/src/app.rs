@@ -94,6 +94,8 @@ pub(crate) struct App {
     store: Store,
     redraw_throttle: RedrawThrottle,
     staged_redraw: StagedRedraw,
+    /// How the result of the latest message is drawn, unless playback has prepared the page.
+    redraw: Redraw,
     clock: Clock,
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
@@ -143,6 +145,7 @@ impl Component for App {
         let mut app = App {
             redraw_throttle: RedrawThrottle::new(store.revision),
             staged_redraw: StagedRedraw::default(),
+            redraw: Redraw::AtOnce,
             clock: Clock::default(),
             dispatch: ctx.link().callback(Msg::Dispatch),
             frame_turn: FrameTurn::default(),
@@ -167,6 +170,13 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
+        self.redraw = match message {
+            // A step forward is animated, so only a step back has to draw another step right away.
+            Msg::Dispatch(Action::Time(Time::Back)) | Msg::Key(Action::Time(Time::Back)) => {
+                self.unless_speaker_is_open(Redraw::TextFirst)
+            }
+            _ => Redraw::AtOnce,
+        };
         match message {
             Msg::Dispatch(action) => self.apply(ctx, action),
             Msg::Fetched { request, action } => {
@@ -208,8 +218,7 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let prepared = self.staged_redraw.take_page();
-        let page =
-            prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), Redraw::AtOnce));
+        let page = prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), self.redraw));
         html! {
             <>
                 { page }
@@ -255,6 +264,14 @@ impl App {
     /// Lays out the logs pane for the current step.
     fn logs(&self) -> LogsVm {
         logs(&self.store, self.store.view.sizes.logs)
+    }
+
+    /// The speaker window copies the diagram right after a redraw, so it has to be complete.
+    fn unless_speaker_is_open(&self, redraw: Redraw) -> Redraw {
+        match &self.speaker {
+            Some(window) if window.is_open => Redraw::AtOnce,
+            _ => redraw,
+        }
     }
 
     /// Renders the app around `logs`.
@@ -338,11 +355,7 @@ impl App {
     /// continues, a redraw is spread over several frames.
     fn on_animation_frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
         let elapsed = self.clock.record_frame(at_ms);
-        // The speaker window copies the diagram right after a redraw, so it has to be complete.
-        let redraw = match &self.speaker {
-            Some(window) if window.is_open => Redraw::AtOnce,
-            _ => Redraw::InParts,
-        };
+        let redraw = self.unless_speaker_is_open(Redraw::InParts);
         let is_ready = (self.staged_redraw).advance(|logs| self.render(ctx, logs, redraw));
         let snapshot = |store: &Store| (store.revision, store.playback.display_ms);
         let before = snapshot(&self.store);

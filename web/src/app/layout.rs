@@ -396,7 +396,7 @@ impl Layout<'_> {
         let preview = view_model::partition::preview(screen, draft, &self.logs);
         html! {
             <Measured pane={MeasuredPane::Logs} class={if preview.is_some() { "logs-pane has-preview" } else { "logs-pane" }} scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
-                { memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| logs::pane(props, *redraw)) }
+                { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| logs::pane(props, *redraw))) }
                 if let Some(vm) = &preview { { partition_preview::preview(vm) } }
                 if self.logs.scrolls && self.store.view.is_narrow() { <RevealLane node={self.narration.subject} height={self.store.view.sizes.logs.height} /> }
             </Measured>

@@ -1,22 +1,30 @@
-//! Lets a part of the page follow the logs by a few animation frames during playback, so that no
-//! single frame has to update, lay out and paint the whole page.
+//! Lets a part of the page follow the others by a few animation frames, so that no single frame has
+//! to update, lay out and paint the whole page.
 use crate::clock::Clock;
 use yew::prelude::*;
 
 /// How a redraw reaches the DOM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Redraw {
-    /// All parts change in the same frame, as they do after a user's action and on a pause.
+    /// All parts change in the same frame, as they do after most actions and on a pause.
     AtOnce,
-    /// Each [`Part`] changes in its own frame.
+    /// Each [`Part`] changes in its own frame, as it does during playback.
     InParts,
+    /// The narration and the timeline are painted before [`Part::State`], which costs far more.
+    TextFirst,
 }
 
-/// A part of the page, with the number of frames by which it follows the logs.
+/// The frames to wait so that the page is painted once. Outside playback a redraw starts between
+/// two frames, so the first callback still precedes the paint.
+const AFTER_NEXT_PAINT: u8 = 2;
+
+/// A part of the page, with the number of frames by which it follows the logs during playback.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Part {
+    /// The logs or the content of the open tab. Playback does not delay them beyond their parent.
+    State,
     /// The heads of the lanes, whose election timers change in every redraw.
-    Heads = 1,
+    Heads,
     /// The messages in flight and their connectors.
     Messages,
     /// The narration and the tabs. They come after the diagram, so that it already shows what they
@@ -32,9 +40,10 @@ pub(crate) enum Part {
 impl Redraw {
     /// Renders `content` in the frame that belongs to `part`. Its first rendering is never delayed.
     pub(crate) fn part(self, part: Part, content: Html) -> Html {
-        let frames = match self {
-            Redraw::AtOnce => 0,
-            Redraw::InParts => part as u8,
+        let frames = match (self, part) {
+            (Redraw::InParts, _) | (Redraw::TextFirst, Part::Table) => part as u8,
+            (Redraw::TextFirst, Part::State | Part::Legend) => AFTER_NEXT_PAINT,
+            (Redraw::TextFirst | Redraw::AtOnce, _) => 0,
         };
         html! { <Deferred {frames} {content} /> }
     }

@@ -102,6 +102,37 @@ async fn an_entry_is_animated_to_its_index_but_not_when_stepping_back() -> Resul
 }
 
 #[tokio::test]
+async fn a_step_back_paints_its_headline_first_and_then_the_logs() -> Result {
+    const PAGE: &str = "['[data-name=headline]', '.logs__lanes', '[data-name=diagram-text]', '.legend'].map((css) => document.querySelector(css).textContent)";
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
+    let page = &app.page;
+    app.keys("p").await?;
+    let start = page.js(&format!("return {PAGE}")).await?;
+    app.keys("p").await?;
+    page.until(&format!("{PAGE}[2] !== {}", start[2])).await?;
+    // Record the page at the end of each frame, which is when resize observers run.
+    page.js(&format!(
+        "window.shown = [];
+         const record = () => new ResizeObserver((_, observer) => {{
+           observer.disconnect();
+           shown.push({PAGE});
+           requestAnimationFrame(record);
+         }}).observe(document.body);
+         record()"
+    ))
+    .await?;
+    app.keys("ArrowLeft").await?;
+    page.until(&format!(
+        "JSON.stringify(shown.at(-1)) === JSON.stringify({start})"
+    ))
+    .await?;
+    let frames: Vec<Vec<String>> = page.read("return shown").await?;
+    let first_frame = |part: usize| frames.iter().position(|it| start[part] == it[part]);
+    assert!(first_frame(0) < first_frame(1), "{frames:?}");
+    app.finish().await
+}
+
+#[tokio::test]
 async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
     let app = App::open(Size::DESKTOP, "?speed=0.25").await?;
     let page = &app.page;

@@ -1,6 +1,7 @@
 //! The side panel: the narration or the lesson card on top, and the tabs or an open panel below.
 
 use super::Layout;
+use crate::components::deferred::Part;
 use crate::components::focus::{Reveal, Subject};
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
@@ -142,7 +143,7 @@ impl Layout<'_> {
                 if !is_presenting_source { { memo(self.props(list), tabs::tab_list) } }
                 <div key={open.as_str()} class={classes!("tab-panel", "scrolls", (open == Tab::Calls).then_some("has-calls"))} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
                     { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
-                    { self.tab_content(open) }
+                    { self.redraw.part(Part::State, self.tab_content(open)) }
                 </div>
             </div>
         }
