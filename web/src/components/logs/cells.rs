@@ -175,7 +175,7 @@ pub(crate) fn fold(fold: &FoldVm, geometry: &Geometry) -> Html {
         }
     };
     html! {
-        <g key={fold.x} class="fold">
+        <g class="fold">
             <title>{ &fold.title }</title>
             <rect class="fold__box" x={px(fold.x + CELL_GAP / 2)} y={px(geometry.cell_top + FOLD_INSET)} width={px((fold.width - CELL_GAP).max(MIN_FOLD_WIDTH))}
                 height={px(geometry.cell_height - 2 * FOLD_INSET)} rx="4" />

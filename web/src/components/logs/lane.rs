@@ -215,7 +215,7 @@ fn quorum_dots(dots: &QuorumDotsVm, width: i32, geometry: &Geometry) -> Html {
         .min(step * DOT_RADIUS_RATIO)
         .min(f64::from(y - geometry.bands.bars.top) - 1.0);
     html! {
-        <g class="dots" key={dots.x}>
+        <g class="dots">
             <title>{ &dots.title }</title>
             for at in 0..needed {
                 <circle class={classes!("dot", (at < have).then_some("is-full"))} cx={px(Tenths(start + step * at as f64))} cy={px(y)} r={px(Tenths(radius))} />
