@@ -1,6 +1,6 @@
-//! Measures the time from a key or a click to the next paint, on a processor that is four times
-//! slower. `cargo xtask bench` runs it. Given the directory of another built site, it measures
-//! stepping and seeking there too.
+//! Measures the time from a key or a click to the paints that follow, on a processor that is four
+//! times slower. `cargo xtask bench` runs it. Given the directory of another built site, it
+//! measures stepping and seeking there too, alternating between the two sites.
 
 #![forbid(unsafe_code)]
 
@@ -15,66 +15,98 @@ const BUSY: &str = include_str!("busy.raft");
 /// The minimum number of steps in the long run.
 const LONG_STEPS: usize = 100_000;
 
-/// Defines `measure(act, isDone)`. It returns the longest time in ms for which `act` keeps the page
-/// from painting until `isDone` holds, and the time until then.
+/// Defines `measure(act, isDone)`. It returns three times in ms: until the first paint of a change
+/// that `act` causes, until the last one, and the longest time without a frame until `isDone`.
 const HELPERS: &str = "
   const find = (css) => document.querySelector(css);
-  const painted = () => new Promise((done) => requestAnimationFrame(() => {
-    const channel = new MessageChannel();
-    channel.port1.onmessage = done;
-    channel.port2.postMessage(0);
-  }));
-  const measure = async (act, isDone = () => true) => {
-    do await painted(); while (!find('[data-name=play][aria-label=Play]'));
-    // Transitions of the previous redraw would count as this interaction's work.
+  // A resize observer runs after all animation callbacks of its frame, and the task after the
+  // paint has to overtake the timer with which Yew continues.
+  const painted = () => new Promise((done) => new ResizeObserver((_, observer) => {
+    observer.disconnect();
+    scheduler.postTask(() => done(performance.now()), { priority: 'user-blocking' });
+  }).observe(document.body));
+  const isPaused = () => find('[data-name=play][aria-label=Play]');
+  const settle = async () => {
+    do await painted(); while (!isPaused());
+    // Transitions belong to the interaction that started them.
     await new Promise((done) => setTimeout(done, 400));
     await painted();
+  };
+  const measure = async (act, isDone = () => true) => {
+    // Yew yields after 16 ms of work, so the next frame does not always show a change.
+    const paints = [];
+    const isVisible = ({ target }) => !(target.closest ? target : target.parentElement)?.closest('.hidden');
+    const observer = new MutationObserver((changes) => changes.some(isVisible) && paints.push(painted()));
+    observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
     const start = performance.now();
-    let [last, longest] = [start, 0];
+    let [last, longest, isMeasuring] = [start, 0, true];
     act();
-    do {
-      await painted();
-      longest = Math.max(longest, performance.now() - last);
-      last = performance.now();
-    } while (!isDone());
-    return [longest, last - start];
+    const pauses = (async () => {
+      while (isMeasuring) {
+        const now = await painted();
+        [last, longest] = [now, Math.max(longest, now - last)];
+      }
+    })();
+    do await painted(); while (!isDone());
+    await settle();
+    observer.disconnect();
+    isMeasuring = false;
+    await pauses;
+    return [(await paints[0] ?? start) - start, (await paints.at(-1) ?? start) - start, longest];
   };
   const send = (target, Type, type, init) => target.dispatchEvent(new Type(type, { bubbles: true, ...init }));
   const press = (key) => send(find('.raftglass'), KeyboardEvent, 'keydown', { key });
+  // The overview under the lanes spans the whole run, so a round always seeks to the same step.
   const seek = (round) => {
     const fraction = (round * 0.37 + 0.2) % 1;
     const timeline = find('.timeline'), box = timeline.getBoundingClientRect();
-    const place = { clientX: box.left + 40 + (box.width - 60) * fraction, clientY: box.top + 9 };
+    const place = { clientX: box.left + 50 + (box.width - 70) * fraction, clientY: box.bottom - 2 };
     send(timeline, PointerEvent, 'pointerdown', { ...place, pointerId: 1, buttons: 1 });
   };";
 
-/// Something that a user does, as the body of a function of `round` that returns a measurement.
+/// Something that a user does. Both scripts are bodies of functions of `round`.
 struct Interaction {
     name: &'static str,
     rounds: usize,
+    /// Prepares the page, and is not measured.
+    setup: &'static str,
+    /// Returns the result of `measure`.
     script: &'static str,
 }
 
-/// The interactions that every release has. They start from the same positions on every site.
-const MOVES: [Interaction; 4] = [
-    Interaction {
-        name: "step back",
-        rounds: 15,
-        script: "seek(round); return measure(() => press('ArrowLeft'))",
-    },
-    Interaction {
-        name: "step forward",
-        rounds: 15,
-        script: "seek(round); return measure(() => press('ArrowRight'))",
-    },
+/// What one try of an interaction took, in ms.
+struct Times {
+    first_paint: f64,
+    last_paint: f64,
+    longest_pause: f64,
+    style_and_layout: f64,
+}
+
+const BACK: Interaction = Interaction {
+    name: "step back",
+    rounds: 15,
+    setup: "seek(round)",
+    script: "return measure(() => press('ArrowLeft'))",
+};
+
+const FORWARD: Interaction = Interaction {
+    name: "step forward",
+    script: "return measure(() => press('ArrowRight'))",
+    ..BACK
+};
+
+/// The other interactions that every release has.
+const MOVES: [Interaction; 2] = [
     Interaction {
         name: "step past the end",
         rounds: 3,
-        script: "press('End'); return measure(() => press('ArrowRight'))",
+        setup: "press('End')",
+        ..FORWARD
     },
     Interaction {
         name: "seek",
         rounds: 11,
+        setup: "",
         script: "return measure(() => seek(round))",
     },
 ];
@@ -83,6 +115,7 @@ const QUESTIONS: [Interaction; 2] = [
     Interaction {
         name: "why",
         rounds: 11,
+        setup: "",
         script: "const values = document.querySelectorAll('[data-why]');
           const ask = () => send(values[(round * 7) % values.length], MouseEvent, 'click');
           return measure(ask, () => find('[data-name=why]') && !find('[data-name=why-progress]'))",
@@ -90,8 +123,8 @@ const QUESTIONS: [Interaction; 2] = [
     Interaction {
         name: "search",
         rounds: 3,
-        script: "await measure(() => press('/'));
-          const field = find('[data-name=search]');
+        setup: "press('/')",
+        script: "const field = find('[data-name=search]');
           field.value = ['maybeAppend', 'send n3 MsgApp', 'readyc'][round];
           const end = performance.now() + 2_000;
           const isDone = () => performance.now() > end || !find('[data-name=search-results]').textContent.includes('+');
@@ -101,22 +134,29 @@ const QUESTIONS: [Interaction; 2] = [
 
 #[tokio::main]
 async fn main() -> Result {
-    let baseline = match env::args_os().nth(1) {
-        Some(directory) => Some(Site::built(Path::new(&directory), "/").await?),
-        None => None,
-    };
-    let current = Site::dist("/").await?;
-    println!("from key or click to paint, processor 1/4, ms: median, worst; worst until complete");
+    let mut sites = vec![("current", Site::dist("/").await?)];
+    if let Some(directory) = env::args_os().nth(1) {
+        sites.push(("baseline", Site::built(Path::new(&directory), "/").await?));
+    }
+    println!("after a key or a click, processor 1/4, median ms:");
+    println!("first paint, last paint, longest time without a frame; style and layout");
     for (run, script, steps) in [("busy", BUSY, 0), ("long", &long_script(), LONG_STEPS)] {
-        if let Some(baseline) = &baseline {
-            let page = open(baseline, script, steps).await?;
-            report(&page, &format!("{run} run, baseline"), &MOVES).await?;
+        println!("  {run} run");
+        let mut pages = Vec::new();
+        for (name, site) in &sites {
+            pages.push((*name, open(site, script, steps).await?));
+        }
+        let first_paints = report(&pages, &[BACK, FORWARD]).await?;
+        let (back, forward) = first_paints.split_at(pages.len());
+        for (((name, _), back), forward) in pages.iter().zip(back).zip(forward) {
+            let ratio = back / forward;
+            println!("    first paint back / forward, {name}: {ratio:.2}");
+        }
+        report(&pages, &MOVES).await?;
+        report(&pages[..1], &QUESTIONS).await?;
+        for (_, page) in pages {
             page.close().await?;
         }
-        let page = open(&current, script, steps).await?;
-        report(&page, &format!("{run} run"), &MOVES).await?;
-        report(&page, &format!("{run} run"), &QUESTIONS).await?;
-        page.close().await?;
     }
     Ok(())
 }
@@ -128,7 +168,7 @@ fn long_script() -> String {
     format!("{start}{}", String::from_iter(proposals))
 }
 
-/// Opens a script that has at least `steps` steps at its end, and slows down the processor.
+/// Opens a script that has at least `steps` steps at its end.
 async fn open(site: &Site, script: &str, steps: usize) -> Result<Page> {
     let page = Page::open(Size::DESKTOP).await?;
     page.add_init_script("localStorage.clear()").await?;
@@ -147,28 +187,69 @@ async fn open(site: &Site, script: &str, steps: usize) -> Result<Page> {
         "document.querySelector('.timeline').ariaValueNow > {steps}"
     ))
     .await?;
-    page.emulate("setCPUThrottlingRate", json!({ "rate": 4 }))
-        .await?;
+    page.cdp("Performance.enable", json!({})).await?;
     Ok(page)
 }
 
-async fn report(page: &Page, title: &str, interactions: &[Interaction]) -> Result {
-    for Interaction {
-        name,
-        rounds,
-        script,
-    } in interactions
-    {
-        let (mut pauses, mut complete) = (Vec::new(), 0.0_f64);
-        for round in 0..*rounds {
-            let body = format!("{HELPERS} const round = {round}; {script}");
-            let (pause, total): (f64, f64) = page.read(&body).await?;
-            pauses.push(pause);
-            complete = complete.max(total);
-        }
-        pauses.sort_by(f64::total_cmp);
-        let (median, worst) = (pauses[rounds / 2], pauses[rounds - 1]);
-        println!("  {title}, {name}: {median:.0}, {worst:.0}; {complete:.0}");
+/// Tries each interaction on each page in turn, so that a change in the load of the machine affects
+/// all alike. Prints a line for each of these pairs, and returns their times to the first paint.
+async fn report(pages: &[(&str, Page)], interactions: &[Interaction]) -> Result<Vec<f64>> {
+    let mut series = Vec::new();
+    for interaction in interactions {
+        series.extend(pages.iter().map(|page| (interaction, page, Vec::new())));
     }
-    Ok(())
+    let rounds = interactions.iter().map(|it| it.rounds).max();
+    for round in 0..rounds.unwrap_or(0) {
+        for (interaction, (_, page), tries) in &mut series {
+            if round < interaction.rounds {
+                tries.push(measure(page, interaction, round).await?);
+            }
+        }
+    }
+    let mut first_paints = Vec::new();
+    for (interaction, (site, _), tries) in series {
+        let median = |figure: fn(&Times) -> f64| {
+            let mut values = Vec::from_iter(tries.iter().map(figure));
+            values.sort_by(f64::total_cmp);
+            values[values.len() / 2]
+        };
+        let first_paint = median(|it| it.first_paint);
+        println!(
+            "    {}, {site}: {first_paint:.0}, {:.0}, {:.0}; {:.0}",
+            interaction.name,
+            median(|it| it.last_paint),
+            median(|it| it.longest_pause),
+            median(|it| it.style_and_layout),
+        );
+        first_paints.push(first_paint);
+    }
+    Ok(first_paints)
+}
+
+/// Slows down the processor only during the try, because a slowed page uses a core even when idle.
+async fn measure(page: &Page, interaction: &Interaction, round: usize) -> Result<Times> {
+    let Interaction { setup, script, .. } = interaction;
+    let start = format!("{HELPERS} const round = {round};");
+    page.js(&format!("{start} {setup}; await settle()")).await?;
+    let slow_down = |rate: u32| page.emulate("setCPUThrottlingRate", json!({ "rate": rate }));
+    let before = style_and_layout_ms(page).await?;
+    slow_down(4).await?;
+    let (first_paint, last_paint, longest_pause) = page.read(&format!("{start} {script}")).await?;
+    slow_down(1).await?;
+    Ok(Times {
+        first_paint,
+        last_paint,
+        longest_pause,
+        style_and_layout: style_and_layout_ms(page).await? - before,
+    })
+}
+
+/// Returns how long the page has spent on style and layout so far.
+async fn style_and_layout_ms(page: &Page) -> Result<f64> {
+    let reply = page.cdp("Performance.getMetrics", json!({})).await?;
+    let metrics = reply["metrics"].as_array().into_iter().flatten();
+    let seconds = metrics
+        .filter(|it| it["name"] == "RecalcStyleDuration" || it["name"] == "LayoutDuration")
+        .filter_map(|it| it["value"].as_f64());
+    Ok(seconds.sum::<f64>() * 1_000.0)
 }
