@@ -45,13 +45,17 @@ pub(crate) const APP: &str = "app";
 const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.js';\n";
 
 /// Compiler options that make a module compress better. The first three turn off optimizations that
-/// keep values in extra locals, which the browser's compiler redoes anyway. The last one inlines
-/// no function that has a stack frame, so that the same short offsets recur.
-const SIZE_OPTIONS: [&str; 4] = [
+/// keep values in extra locals, which the browser's compiler redoes anyway. The fourth inlines no
+/// function that has a stack frame, so that the same short offsets recur. The others copy or fill a
+/// small struct with one instruction, instead of a load and a store for every eight bytes.
+const SIZE_OPTIONS: [&str; 7] = [
     "-Cllvm-args=--disable-machine-licm",
     "-Cllvm-args=--disable-machine-cse",
     "-Cllvm-args=--disable-lsr",
     "-Cllvm-args=--inline-max-stacksize=1",
+    "-Cllvm-args=--max-store-memcpy=1",
+    "-Cllvm-args=--max-store-memmove=1",
+    "-Cllvm-args=--max-store-memset=2",
 ];
 
 /// A cargo profile.
