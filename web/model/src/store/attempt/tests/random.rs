@@ -124,6 +124,7 @@ impl Visit<'_> {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn no_link_claims_a_better_first_attempt_and_no_result_disappears_unasked() {
     for activity in ACTIVITIES {
         let mut coverage = Coverage::default();
