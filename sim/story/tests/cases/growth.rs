@@ -22,7 +22,7 @@ fn trace(keys: u64) -> String {
 /// Plays a script or a trace from its start to its end, and explains every step.
 fn narrate(text: &str) -> Timeline {
     let mut timeline = script::open(text, &Default::default()).expect("the text is valid");
-    // A script has already run and could go on forever, but a trace ends by itself.
+    // A simulated cluster never runs out of steps, so stop at the end of its script.
     let is_script = timeline.lab().is_interactive();
     let end = if is_script {
         timeline.len()

@@ -143,7 +143,7 @@ fn measure_here(case: &Case, directory: &Path) {
 
 /// Does the work of `raftglass tell`, without printing.
 fn narrate(mut timeline: Timeline) {
-    // A script has already run and could go on forever, but a trace ends by itself.
+    // A simulated cluster never runs out of steps, so stop at the end of its script.
     let is_script = timeline.lab().is_interactive();
     let end = if is_script {
         timeline.len()
