@@ -258,9 +258,9 @@ impl Store {
     /// Applies an action, and leaves its effects in the queue. Afterwards, updates what follows
     /// from the new state.
     pub(super) fn apply(&mut self, action: Action) {
-        let before = is_reading(&action).then(|| self.drawn_readings());
+        let before = is_status_update(&action).then(|| self.drawn_status());
         self.route(action);
-        if before != Some(self.drawn_readings()) {
+        if before != Some(self.drawn_status()) {
             self.revision += 1;
             if self.study.lesson.is_none() && self.run.card.is_none() {
                 self.selection.follow_newer_leader(&self.run);
@@ -275,9 +275,9 @@ impl Store {
         }
     }
 
-    /// Returns what is drawn of everything that a [reading](is_reading) can change. Between two
-    /// steps, the browser animates the messages by itself.
-    fn drawn_readings(&self) -> (usize, bool, Option<Hover>, Sizes) {
+    /// Returns the visible state that a [status update](is_status_update) can change. It omits the
+    /// displayed time, because the browser animates the messages between two steps.
+    fn drawn_status(&self) -> (usize, bool, Option<Hover>, Sizes) {
         let (playing, hovered) = (self.playback.playing, self.selection.hovered);
         (self.position(), playing, hovered, self.view.sizes)
     }
@@ -295,8 +295,8 @@ impl Store {
 }
 
 /// Returns whether an action only reports the time, the pointer, a size or the stored progress.
-/// These arrive many times a second and mostly change nothing, whereas any other action redraws.
-fn is_reading(action: &Action) -> bool {
+/// Such an action redraws only if it changes something visible. Every other action always redraws.
+fn is_status_update(action: &Action) -> bool {
     matches!(
         action,
         Action::Time(Time::Elapsed(_))

@@ -118,14 +118,14 @@ impl Predictor<'_> {
                 self.leave_question();
             }
             Action::Select(select) if is_open => return self.take_selection(select),
-            _ if is_open && card::would_skip_question(action, is_practice) => self.insist(),
+            _ if is_open && card::would_skip_question(action, is_practice) => self.ask_for_answer(),
             _ => return false,
         }
         true
     }
 
     /// Says that the open question has to be answered first.
-    fn insist(&mut self) {
+    fn ask_for_answer(&mut self) {
         (self.player.notices).inform(keys::PREDICT_ANSWER_FIRST, Vec::new());
     }
 

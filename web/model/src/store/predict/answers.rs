@@ -41,7 +41,7 @@ impl Predictor<'_> {
                 self.submit(choice.name());
             }
             Select::Message(Some(_)) | Select::SentMessage { .. } | Select::NextMessage => {
-                self.insist();
+                self.ask_for_answer();
             }
             _ => return false,
         }
@@ -69,7 +69,7 @@ impl Predictor<'_> {
         };
         let Some(mut answer) = text.parse().ok().filter(is_offered) else {
             return match text {
-                "" => self.insist(),
+                "" => self.ask_for_answer(),
                 _ => {
                     let args = vec![("text", notice::excerpt(text))];
                     self.player.notices.inform(keys::SETTINGS_BAD_NUMBER, args)
