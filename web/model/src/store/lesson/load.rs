@@ -158,10 +158,9 @@ impl Lesson {
             languages,
             ..
         } = catalogue::locate(&self.id)?;
-        let file = format!("{directory}/{id}/{tag}.txt");
-        (!is_requested && languages.contains(&tag)).then_some(Effect::FetchTranslation {
+        (!is_requested && languages.contains(&tag)).then(|| Effect::FetchTranslation {
             id,
-            file,
+            file: format!("{directory}/{id}/{tag}.txt"),
             tag,
         })
     }
