@@ -193,6 +193,20 @@ fn a_paused_store_ignores_elapsed_time() {
 }
 
 #[test]
+fn a_hover_or_a_size_redraws_only_if_it_has_changed() {
+    let mut store = Store::fresh();
+    let size = sizes::Size::new(500.0, 400.0);
+    for action in [
+        Action::from(Select::Hover(Some(Hover::Node(2)))),
+        View::Resized(sizes::MeasuredPane::Logs, size).into(),
+    ] {
+        let revision = store.revision;
+        store.repeat(3, action.clone());
+        assert_eq!(store.revision, revision + 1, "{action:?}");
+    }
+}
+
+#[test]
 fn speeds_are_clamped_and_have_labels() {
     let mut store = Store::fresh();
     store.repeat(20, Time::Slower);
