@@ -2,7 +2,8 @@
 //! Content-Security-Policy as a header.
 
 use std::{
-    env, fs,
+    collections::BTreeSet,
+    env, fs, io,
     path::{Path, PathBuf},
     process::Command,
     sync::{Arc, Mutex},
@@ -127,9 +128,7 @@ impl Site {
     /// Starts a server on a free port. `path` becomes part of the base URL, so `router` must
     /// already serve its files there.
     async fn serve(router: Router, path: &str) -> Result<Self> {
-        let listener = TcpListener::bind("127.0.0.1:0")
-            .await
-            .map_err(Error::io("127.0.0.1:0"))?;
+        let listener = bind_new_port().await.map_err(Error::io("127.0.0.1:0"))?;
         let address = listener.local_addr().map_err(Error::io("127.0.0.1:0"))?;
         let task =
             tokio::spawn(async move { axum::serve(listener, router).await.unwrap_or_default() });
@@ -145,6 +144,20 @@ impl Site {
     /// Returns the URL of `rest` below the prefix. `rest` is a file name, a query, or empty.
     pub fn url(&self, rest: &str) -> String {
         format!("{}{rest}", self.base)
+    }
+}
+
+/// Listens on a port that no earlier site of this process has used. The system reuses ports, and a
+/// browser from the pool would then still have the storage of the earlier site.
+async fn bind_new_port() -> io::Result<TcpListener> {
+    static USED_PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    loop {
+        let listener = TcpListener::bind("127.0.0.1:0").await?;
+        let port = listener.local_addr()?.port();
+        let mut used = USED_PORTS.lock().expect("the lock is not poisoned");
+        if used.insert(port) {
+            return Ok(listener);
+        }
     }
 }
 
