@@ -4,7 +4,6 @@
 //! values in the sentence in every language.
 
 mod checker;
-mod table;
 
 pub(crate) use checker::ClaimChecker;
 
@@ -15,7 +14,7 @@ type NodeArg = &'static str;
 
 /// A statement about the cluster after a step. "The entries" are all those in the placeholder
 /// `%{value}`, each identified by its index and term.
-enum Claim {
+pub(crate) enum Claim {
     /// The entries are committed.
     Committed,
     /// None of the entries is committed.
@@ -52,6 +51,8 @@ enum Claim {
     /// Some voter can reach a quorum.
     CanElect,
     SomeLinkIsCut,
+    /// The number in the first placeholder is less than the number in the second.
+    Less(&'static str, &'static str),
     /// The rule is enabled.
     RuleEnabled(Rule),
     /// Raft's guarantees hold: see `StepContext::guarantees_hold`.
@@ -60,42 +61,18 @@ enum Claim {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::Claim::{self, *};
-    use super::NodeArg;
-    use super::table::claims;
-    use crate::i18n::Locale;
-    use crate::keys::Sentence;
-
-    /// Returns the names of the node placeholders that a claim refers to.
-    fn node_args(claim: &Claim) -> Vec<NodeArg> {
-        match *claim {
+impl Claim {
+    /// Returns the names of the placeholders that the claim names.
+    pub(crate) fn placeholders(&self) -> Vec<&'static str> {
+        use Claim::*;
+        match *self {
             InLog(name) | OnlyInMemory(name) | Written(name) | OnDisk(name) | OnQuorum(name)
             | FromTermOf(name) | InheritedBy(name) | IsRunning(name) | IsLeader(name)
             | HeardByAll(name) | ReachesQuorum(name) => vec![name],
-            CanReceive { to, from } => vec![to, from],
-            Not(claim) => node_args(claim),
+            CanReceive { to: a, from: b } | Less(a, b) => vec![a, b],
+            Not(claim) => claim.placeholders(),
             Committed | Uncommitted | Gone | CanElect | SomeLinkIsCut | RuleEnabled(_)
             | GuaranteesHold => Vec::new(),
-        }
-    }
-
-    /// The compiler cannot check placeholder names. A claim about a misspelled one never holds, so
-    /// its sentence would silently disappear from the narration.
-    #[test]
-    fn claims_refer_to_placeholders_of_the_narration() {
-        let texts = Sentence::ALL
-            .iter()
-            .map(|sentence| Locale::EN.get(sentence.key()));
-        let narration: String = texts.collect();
-        for sentence in Sentence::ALL {
-            for name in claims(*sentence).iter().flat_map(node_args) {
-                let placeholder = format!("%{{{name}}}");
-                assert!(
-                    narration.contains(&placeholder),
-                    "{sentence:?} refers to {placeholder}, which no sentence has"
-                );
-            }
         }
     }
 }

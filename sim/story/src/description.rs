@@ -7,55 +7,9 @@ use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::keys::{self, Key, Sentence};
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
+use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
 use raft_core::NodeId;
-
-/// The headlines for stages of replication that are too small to stop at.
-const MINOR_HEADLINES: [Key; 4] = [
-    keys::TOLD_READY,
-    keys::TOLD_WRITTEN,
-    keys::TOLD_CONFIRMED,
-    keys::TOLD_APPLIES,
-];
-
-/// The headlines that follow every proposal, heartbeat or election, once per node.
-const ROUTINE_HEADLINES: [Key; 16] = [
-    keys::TOLD_VOTES,
-    keys::TOLD_WOULD_VOTE,
-    keys::TOLD_COUNTS,
-    keys::TOLD_PRE_COUNTS,
-    keys::TOLD_SENDS,
-    keys::TOLD_IN_MEMORY,
-    keys::TOLD_ON_DISK,
-    keys::TOLD_ON_DISK_FOLLOWER,
-    keys::TOLD_KNOWS,
-    keys::TOLD_LEARNS,
-    keys::TOLD_REPLICATES,
-    keys::TOLD_LOST,
-    keys::REPORT_RESUMES,
-    keys::REPORT_HEARTBEAT_PROMPTS,
-    keys::REPORT_PROBE_PAUSES,
-    keys::REPORT_OLD_APPEND,
-];
-
-/// The sentences that compare a count of voters with the quorum. In a joint configuration, the
-/// total does not show which half is short, so [`Sentence::JointShort`] follows them.
-const COUNTS_AGAINST_QUORUM: [Sentence; 14] = [
-    Sentence::CannotWin,
-    Sentence::ConfirmedWhy,
-    Sentence::CountDisks,
-    Sentence::Counts,
-    Sentence::DisksStalledWhy,
-    Sentence::IsolatedNoQuorum,
-    Sentence::PendingRound,
-    Sentence::PreCounts,
-    Sentence::ReadAskedAlone,
-    Sentence::Stuck,
-    Sentence::TakesAloneWhy,
-    Sentence::TakesStalled,
-    Sentence::TooFew,
-    Sentence::UnderWayWhy,
-];
 
 /// What a headline is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -82,12 +36,10 @@ pub struct StepDescription {
     pub is_violation: bool,
     /// Whether the headline is about an event. Otherwise it describes the state of the cluster.
     pub is_event: bool,
-    /// See [`Draft::wording`].
-    wording: Option<Key>,
-    /// See [`Draft::preface`].
-    preface: Option<Key>,
-    /// See [`Draft::notes`].
-    notes: Vec<Key>,
+    /// The key of the headline, which might have no variant of [`Sentence`].
+    headline_key: Key,
+    /// The keys of all reasons.
+    reason_keys: Vec<Key>,
     also: Vec<StepDescription>,
     /// The number of reports in `also` that happened before this one.
     earlier: usize,
@@ -102,7 +54,7 @@ impl StepDescription {
     /// Keeps the sentences of a draft whose claims hold. The draft's `preferred` draft is tried
     /// first. Returns `None` if the claims of no headline hold.
     ///
-    /// This is the only constructor, so every `told` sentence of a description has been checked.
+    /// This is the only constructor, so every sentence of a description has been checked.
     pub(crate) fn from_draft(
         step: &StepContext,
         draft: Draft,
@@ -114,16 +66,16 @@ impl StepDescription {
             return Some(description);
         }
         let args = &draft.args;
-        let holds = |sentence: &Sentence| ClaimChecker { step, args }.all_claims_hold(*sentence);
+        let holds = |sentence: &Key| ClaimChecker { step, args }.all_claims_hold(*sentence);
         let headline = Some(draft.headline).filter(holds)?;
         let chosen = draft.reasons.into_iter();
         let chosen = chosen.filter_map(|alternatives| alternatives.into_iter().find(holds));
         let mut reasons: Vec<_> = chosen.collect();
-        let mut sentences = std::iter::once(&headline).chain(&reasons);
+        let mut told = std::iter::once(&headline).chain(&reasons);
         if args.iter().any(|(name, _)| *name == "short")
-            && let Some(at) = sentences.position(|it| COUNTS_AGAINST_QUORUM.contains(it))
+            && let Some(at) = told.position(|it| Row::of(*it).counts_voters)
         {
-            reasons.insert(at, Sentence::JointShort);
+            reasons.insert(at, keys::TOLD_JOINT_SHORT);
         }
         // In a trace or an etcd test script, the user can only move in time. That is also all that
         // the suggestion after a violation proposes.
@@ -136,15 +88,14 @@ impl StepDescription {
             covered.push(at);
         }
         Some(Self {
-            headline,
-            reasons,
-            suggestion: suggestion.map(|suggestion| suggestion.sentence),
+            headline: sentences::released(headline).unwrap_or(Sentence::Plain),
+            reasons: released_among(&reasons),
+            suggestion: suggestion.and_then(|it| sentences::released(it.sentence)),
             suggests_step: suggestion.is_some_and(|suggestion| suggestion.steps_forward),
             is_violation: draft.is_violation,
             is_event: subject != HeadlineSubject::ClusterState,
-            wording: draft.wording,
-            preface: draft.preface,
-            notes: draft.notes,
+            headline_key: headline,
+            reason_keys: reasons,
             also: Vec::new(),
             earlier: 0,
             covered,
@@ -174,10 +125,19 @@ impl StepDescription {
         self.covered.extend(&repetition.covered);
     }
 
-    /// Appends a reason from the group `report`, with the arguments that only it uses.
-    pub(crate) fn add_note(&mut self, sentence: Key, args: &[(&'static str, Arg)]) {
-        self.notes.push(sentence);
-        self.args.extend_from_slice(args);
+    /// Appends a reason if its claims hold, with the arguments that only it uses.
+    pub(crate) fn add_reason(
+        &mut self,
+        step: &StepContext,
+        sentence: Key,
+        own_args: &[(&'static str, Arg)],
+    ) {
+        let args = &[&self.args, own_args].concat();
+        if (ClaimChecker { step, args }).all_claims_hold(sentence) {
+            self.reason_keys.push(sentence);
+            self.reasons = released_among(&self.reason_keys);
+            self.args.extend_from_slice(own_args);
+        }
     }
 
     /// Returns the step's other reports, in the order of their events. Their own lists are empty.
@@ -206,14 +166,20 @@ impl StepDescription {
     /// Iterates over the keys of the headline and of all reasons, in reading order.
     #[doc(hidden)]
     pub fn keys(&self) -> impl Iterator<Item = Key> {
-        let reasons = self.reasons.iter().map(|sentence| self.key_of(*sentence));
-        let opening = std::iter::once(self.key_of(self.headline)).chain(self.preface);
-        opening.chain(reasons).chain(self.notes.iter().copied())
+        // A program can edit the public list.
+        let reasons = if self.reasons == released_among(&self.reason_keys) {
+            self.reason_keys.clone()
+        } else {
+            self.reasons.iter().map(|reason| reason.key()).collect()
+        };
+        std::iter::once(self.key_of(self.headline)).chain(reasons)
     }
 
     fn key_of(&self, sentence: Sentence) -> Key {
-        let wording = self.wording.filter(|_| sentence == Sentence::Plain);
-        wording.unwrap_or(sentence.key())
+        match sentence {
+            Sentence::Plain => self.headline_key,
+            _ => sentence.key(),
+        }
     }
 
     /// Returns the positions, among the step's events, of those that this report accounts for.
@@ -310,16 +276,21 @@ impl StepDescription {
 
     fn own_notable_headline(&self) -> Option<NotableHeadline> {
         let headline = self.key_of(self.headline);
-        let is_routine = ROUTINE_HEADLINES.contains(&headline);
+        let importance = Row::of(headline).importance;
         // Every node applies a membership change, but only a change at a different index is news.
         let is_compared =
             |(name, _): &&(&str, Arg)| headline != keys::TOLD_CHANGE_APPLIED || *name == "index";
         let args = || self.args.iter().filter(is_compared).cloned().collect();
-        (self.is_event && !MINOR_HEADLINES.contains(&headline)).then(|| NotableHeadline {
+        (self.is_event && importance != Importance::Minor).then(|| NotableHeadline {
             headline,
-            args: (!is_routine).then(args),
+            args: (importance == Importance::Notable).then(args),
         })
     }
+}
+
+fn released_among(keys: &[Key]) -> Vec<Sentence> {
+    let sentences = keys.iter().copied().filter_map(sentences::released);
+    sentences.collect()
 }
 
 /// A headline that playback stops at, for comparison with the previous stop.

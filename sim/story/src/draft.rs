@@ -2,24 +2,15 @@
 
 use crate::arg::{Arg, IntoArg, typed_args};
 use crate::format::Depth;
-use crate::keys::{Key, Sentence};
+use crate::keys::Key;
 use crate::step_context::{Half, StepContext, VoterCount};
 use cluster::event::Event;
 
 /// A headline with its candidate reasons and suggestions.
-///
-/// [`Sentence`] is a released enum that cannot grow, so newer sentences are the keys of the group
-/// `report`. They have no claims: the rule that uses one has checked it.
 pub(crate) struct Draft {
-    pub headline: Sentence,
-    /// The text of a [`Sentence::Plain`] headline, if it is from the group `report`.
-    pub wording: Option<Key>,
-    /// A reason from the group `report` that precedes `reasons`, because it happened first.
-    pub preface: Option<Key>,
+    pub headline: Key,
     /// One list of alternatives per reason. The first alternative whose claims hold is used.
-    pub reasons: Vec<Vec<Sentence>>,
-    /// Further reasons, from the group `report`. They follow `reasons`.
-    pub notes: Vec<Key>,
+    pub reasons: Vec<Vec<Key>>,
     /// Alternatives for what the user could try next. The first applicable one is used.
     pub suggestions: Vec<Suggestion>,
     /// The placeholder values, which all sentences of the draft share.
@@ -32,36 +23,26 @@ pub(crate) struct Draft {
     pub preferred: Option<Box<Draft>>,
 }
 
-/// A sentence that proposes something for the user to do.
+/// A sentence that proposes something for the user to do. Callers render it by its variant of
+/// [`Sentence`](crate::Sentence), so it must be a released one.
 #[derive(Clone, Copy)]
 pub(crate) struct Suggestion {
-    pub sentence: Sentence,
+    pub sentence: Key,
     /// Whether it only proposes to step forward, which also works in a trace or an etcd test
     /// script.
     pub steps_forward: bool,
 }
 
 impl Draft {
-    pub(crate) fn new(headline: Sentence, args: &[(&'static str, Arg)]) -> Self {
+    pub(crate) fn new(headline: Key, args: &[(&'static str, Arg)]) -> Self {
         Draft {
             headline,
-            wording: None,
-            preface: None,
             args: args.to_vec(),
             reasons: Vec::new(),
-            notes: Vec::new(),
             suggestions: Vec::new(),
             is_violation: false,
             covered: Vec::new(),
             preferred: None,
-        }
-    }
-
-    /// Starts a draft whose headline is from the group `report`.
-    pub(crate) fn worded(headline: Key, args: &[(&'static str, Arg)]) -> Self {
-        Draft {
-            wording: Some(headline),
-            ..Draft::new(Sentence::Plain, args)
         }
     }
 
@@ -76,7 +57,7 @@ impl Draft {
 
     /// Starts a fallback draft with the same arguments and covered events, which is used if the
     /// claims of the current headline do not hold. Later calls change only the fallback.
-    pub(crate) fn fall_back_to(self, headline: Sentence) -> Self {
+    pub(crate) fn fall_back_to(self, headline: Key) -> Self {
         let mut fallback = Draft::new(headline, &self.args);
         fallback.covered.clone_from(&self.covered);
         fallback.preferred = Some(Box::new(self));
@@ -84,23 +65,23 @@ impl Draft {
     }
 
     /// Replaces the headline and keeps everything else.
-    pub(crate) fn with_headline(self, headline: Sentence) -> Self {
+    pub(crate) fn with_headline(self, headline: Key) -> Self {
         Draft { headline, ..self }
     }
 
     /// Adds a reason, which is used if its claims hold.
-    pub(crate) fn reason(self, sentence: Sentence) -> Self {
+    pub(crate) fn reason(self, sentence: Key) -> Self {
         self.first_true_reason(&[sentence])
     }
 
     /// Adds one reason: the first of `alternatives` whose claims hold.
-    pub(crate) fn first_true_reason(mut self, alternatives: &[Sentence]) -> Self {
+    pub(crate) fn first_true_reason(mut self, alternatives: &[Key]) -> Self {
         self.reasons.push(alternatives.to_vec());
         self
     }
 
     /// Adds a reason only if `condition` is true.
-    pub(crate) fn reason_if(self, condition: bool, sentence: Sentence) -> Self {
+    pub(crate) fn reason_if(self, condition: bool, sentence: Key) -> Self {
         if condition {
             self.reason(sentence)
         } else {
@@ -108,24 +89,19 @@ impl Draft {
         }
     }
 
-    /// Adds a reason from the group `report`.
-    pub(crate) fn note(mut self, sentence: Key) -> Self {
-        self.notes.push(sentence);
+    /// Adds a reason only in the etcd view.
+    pub(crate) fn etcd_reason(self, step: &StepContext, sentence: Key) -> Self {
+        self.reason_if(step.depth == Depth::Etcd, sentence)
+    }
+
+    /// Puts a reason before the others, because it happened first.
+    pub(crate) fn first_reason(mut self, sentence: Key) -> Self {
+        self.reasons.insert(0, vec![sentence]);
         self
     }
 
-    /// Adds a reason from the group `report` only if `condition` is true.
-    pub(crate) fn note_if(self, condition: bool, sentence: Key) -> Self {
-        if condition { self.note(sentence) } else { self }
-    }
-
-    /// Adds a reason from the group `report` only in the etcd view.
-    pub(crate) fn etcd_note(self, step: &StepContext, sentence: Key) -> Self {
-        self.note_if(step.depth == Depth::Etcd, sentence)
-    }
-
     /// Adds a suggestion for something that the user could do.
-    pub(crate) fn suggest(mut self, sentence: Sentence) -> Self {
+    pub(crate) fn suggest(mut self, sentence: Key) -> Self {
         self.suggestions.push(Suggestion {
             sentence,
             steps_forward: false,
@@ -134,7 +110,7 @@ impl Draft {
     }
 
     /// Adds a suggestion to step forward.
-    pub(crate) fn suggest_step(mut self, sentence: Sentence) -> Self {
+    pub(crate) fn suggest_step(mut self, sentence: Key) -> Self {
         self.suggestions.push(Suggestion {
             sentence,
             steps_forward: true,
@@ -150,7 +126,7 @@ impl Draft {
 
     /// Adds the arguments `have` (the counted voters), `all` (all voters) and `needed` (the quorum
     /// size). If a half of a joint configuration is short, also adds those of
-    /// [`Sentence::JointShort`].
+    /// `told.joint_short`.
     pub(crate) fn with_count(self, count: VoterCount) -> Self {
         let needed = Arg::QuorumSize {
             incoming: count.needed,

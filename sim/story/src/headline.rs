@@ -27,9 +27,9 @@ use crate::arg::{IntoArg, typed_args};
 use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
 use crate::draft::Draft;
 use crate::format::Depth;
-use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent};
+use i18n::keys::{Sentence, TOLD_TRACE_RUN};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -150,7 +150,7 @@ fn describe(step: &StepContext) -> StepDescription {
 fn next_run_started(step: &StepContext, event: &Event) -> Option<Draft> {
     let boundary = step.lab.recording()?.run_boundary()?;
     std::ptr::eq(event, step.events.first()?).then(|| {
-        let mut draft = Draft::new(Sentence::TraceRun, typed_args![run = boundary.run]);
+        let mut draft = Draft::new(TOLD_TRACE_RUN, typed_args![run = boundary.run]);
         draft
             .covered
             .extend(0..boundary.reset_events.min(step.events.len()));

@@ -16,6 +16,7 @@ pub mod format;
 mod headline;
 mod labels;
 pub mod narration;
+mod sentences;
 mod setting;
 mod step_context;
 

@@ -63,10 +63,10 @@ mod tests {
         ]
         .map(|dir| sources(&web.join(dir)))
         .concat();
-        // The table of claims names a sentence whether or not a headline uses it.
+        // The table of sentences names a sentence whether or not a headline uses it.
         let files = files
             .iter()
-            .filter(|(path, _)| !path.ends_with("claims/table.rs"));
+            .filter(|(path, _)| !path.ends_with("sentences/table.rs"));
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_';
         let identifiers: BTreeSet<&str> = files
             .flat_map(|(_, code)| code.split(is_separator))

@@ -2,9 +2,9 @@
 
 use super::Claim::{self, *};
 use super::NodeArg;
-use super::table::claims;
 use crate::arg::Arg;
-use crate::keys::Sentence;
+use crate::keys::Key;
+use crate::sentences::Row;
 use crate::step_context::StepContext;
 use cluster::view::{Durability, EntryView, NodeView};
 use raft_core::StateType;
@@ -17,8 +17,8 @@ pub(crate) struct ClaimChecker<'a> {
 
 impl ClaimChecker<'_> {
     /// Returns whether all claims of a sentence hold.
-    pub(crate) fn all_claims_hold(&self, sentence: Sentence) -> bool {
-        let mut claims = claims(sentence).iter();
+    pub(crate) fn all_claims_hold(&self, sentence: Key) -> bool {
+        let mut claims = Row::of(sentence).claims.iter();
         claims.all(|claim| self.holds(claim) == Some(true))
     }
 
@@ -76,6 +76,7 @@ impl ClaimChecker<'_> {
                 voters.any(|node| step.reachable_voters(node).is_quorum)
             }
             SomeLinkIsCut => !step.cuts.is_empty(),
+            Less(smaller, larger) => self.number(smaller)? < self.number(larger)?,
             RuleEnabled(rule) => step.lab.rules().holds(rule),
             GuaranteesHold => step.guarantees_hold(),
             Not(claim) => !self.holds(claim)?,
@@ -85,6 +86,13 @@ impl ClaimChecker<'_> {
     fn arg(&self, name: &str) -> Option<&Arg> {
         let found = self.args.iter().find(|(key, _)| *key == name);
         found.map(|(_, arg)| arg)
+    }
+
+    fn number(&self, name: &str) -> Option<u64> {
+        match self.arg(name)? {
+            Arg::Text(text) => text.parse().ok(),
+            _ => None,
+        }
     }
 
     /// Returns the nodes in a placeholder, or `None` unless it names at least one and all exist.

@@ -7,13 +7,13 @@ use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::waits_for_disk;
-use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, RetryReason, UnknownReason};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
 use cluster::view::{EntryView, RequestWait};
+use i18n::keys::*;
 use raft_core::{Index, Message, MessageType, Term};
 
 /// Describes an attempt. A write that reaches raft is left to [`proposals`](super::proposals), and
@@ -37,27 +37,25 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let value = Arg::Request(text.to_string());
     let args = typed_args![node = Node(*node), value];
     let draft = match retry {
-        None => Draft::new(Sentence::ReadAsked, args),
-        Some(reason) => Draft::new(Sentence::Retry, args)
+        None => Draft::new(TOLD_READ_ASKED, args),
+        Some(reason) => Draft::new(TOLD_RETRY, args)
             .reason(match reason {
-                RetryReason::Dropped => Sentence::RetryRefused,
-                RetryReason::TimedOut => Sentence::RetryLate,
-                RetryReason::Crashed => Sentence::RetryCrashed,
+                RetryReason::Dropped => TOLD_RETRY_REFUSED,
+                RetryReason::TimedOut => TOLD_RETRY_LATE,
+                RetryReason::Crashed => TOLD_RETRY_CRASHED,
             })
             .reason_if(
                 reason != RetryReason::Dropped && !is_read(&request),
-                Sentence::RetryOnce,
+                TOLD_RETRY_ONCE,
             ),
     };
     Some(match step.lab.cluster()?.request_wait(*id) {
-        _ if view.paused => draft.reason(Sentence::RequestPaused),
-        _ if !view.up => draft.reason(Sentence::RequestDown),
+        _ if view.paused => draft.reason(TOLD_REQUEST_PAUSED),
+        _ if !view.up => draft.reason(TOLD_REQUEST_DOWN),
         _ if !is_read(&request) || is_local_read(&request) => return retry.map(|_| draft),
         // The host drops a read that raft could not serve now.
-        Some(RequestWait::Retry(_)) | None if view.lead == 0 => {
-            draft.reason(Sentence::ReadLeaderless)
-        }
-        Some(RequestWait::Retry(_)) | None => draft.reason(Sentence::ReadTooEarly),
+        Some(RequestWait::Retry(_)) | None if view.lead == 0 => draft.reason(TOLD_READ_LEADERLESS),
+        Some(RequestWait::Retry(_)) | None => draft.reason(TOLD_READ_TOO_EARLY),
         Some(_) => reads::with_branch(step, draft, view),
     })
 }
@@ -88,30 +86,28 @@ pub(super) fn request_ended(step: &StepContext, event: &Event) -> Option<Draft> 
     };
     let request = find_request(step, *id)?;
     let value = Arg::Request(text.to_string());
-    let draft = Draft::new(Sentence::GaveUp, typed_args![node = Node(*node), value])
+    let draft = Draft::new(TOLD_GAVE_UP, typed_args![node = Node(*node), value])
         .covering(step, &|other| {
             matches!(other, Event::Client(ClientEvent::RequestSent { request, .. }) if request == id)
         });
     match ending {
         ClientEvent::RequestUnknown { reason, .. } => {
             let draft = draft.reason(match reason {
-                UnknownReason::Crashed => Sentence::RequestDown,
-                UnknownReason::TimedOut => Sentence::GaveUpLate,
+                UnknownReason::Crashed => TOLD_REQUEST_DOWN,
+                UnknownReason::TimedOut => TOLD_GAVE_UP_LATE,
             });
             let view = step.node(*node)?;
             let draft = draft
-                .reason_if(view.paused, Sentence::RequestPaused)
-                .reason_if(waits_for_disk(view), Sentence::WaitsDisk);
+                .reason_if(view.paused, TOLD_REQUEST_PAUSED)
+                .reason_if(waits_for_disk(view), TOLD_WAITS_DISK);
             if is_read(&request) {
                 return Some(draft);
             }
             Some(with_fate_of_write(step, step.lab.cluster()?, draft, *id))
         }
-        ClientEvent::RequestFailed { .. } => Some(
-            draft
-                .with_headline(Sentence::Failed)
-                .reason(Sentence::FailedWhy),
-        ),
+        ClientEvent::RequestFailed { .. } => {
+            Some(draft.with_headline(TOLD_FAILED).reason(TOLD_FAILED_WHY))
+        }
         _ => response(step, draft, ending, &request),
     }
 }
@@ -159,31 +155,27 @@ fn response(
         (_, Some(stale)) => {
             let newest = Arg::Reply(Reply::Value(stale.newest.clone()));
             let draft = draft
-                .with_headline(Sentence::Stale)
+                .with_headline(TOLD_STALE)
                 .with_args(typed_args![newest, committed = stale.committed])
-                .reason_if(*index < stale.committed, Sentence::StaleWhy);
+                .reason_if(*index < stale.committed, TOLD_STALE_WHY);
             if !is_local {
                 return Some(draft);
             }
-            draft
-                .reason(Sentence::ReadLocal)
-                .suggest(Sentence::StaleNext)
+            draft.reason(TOLD_READ_LOCAL).suggest(TOLD_STALE_NEXT)
         }
         (Reply::Value(_), _) => draft
-            .with_headline(Sentence::Read)
-            .reason(Sentence::ReadWhy)
-            .reason_if(is_local, Sentence::ReadLocal),
+            .with_headline(TOLD_READ)
+            .reason(TOLD_READ_WHY)
+            .reason_if(is_local, TOLD_READ_LOCAL),
         (Reply::Swapped { swapped: false }, _) => draft
-            .with_headline(Sentence::NotSwapped)
-            .reason(Sentence::NotSwappedWhy),
+            .with_headline(TOLD_NOT_SWAPPED)
+            .reason(TOLD_NOT_SWAPPED_WHY),
         _ => {
-            let draft = draft
-                .with_headline(Sentence::Done)
-                .reason(Sentence::DoneWhy);
+            let draft = draft.with_headline(TOLD_DONE).reason(TOLD_DONE_WHY);
             match step.leaders().first() {
                 Some(leader) => draft
                     .with_args(typed_args![leader = Node(leader.id)])
-                    .suggest(Sentence::DoneNext),
+                    .suggest(TOLD_DONE_NEXT),
                 None => draft,
             }
         }
@@ -207,7 +199,7 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     if let Some(index) = committed {
         return draft
             .with_args(typed_args![index])
-            .reason(Sentence::GaveUpCommitted);
+            .reason(TOLD_GAVE_UP_COMMITTED);
     }
     // Each attempt can leave its own entry. One that can still be committed matters most.
     let viable = copies
@@ -218,24 +210,24 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
             .with_args(typed_args![
                 append = message_name(step, MessageType::MsgApp)
             ])
-            .reason(Sentence::GaveUpAbsent)
-            .note_if(is_being_replicated(step, id), keys::REPORT_WRITE_IN_APPEND),
+            .reason(TOLD_GAVE_UP_ABSENT)
+            .reason_if(is_being_replicated(step, id), REPORT_WRITE_IN_APPEND),
         Some(entry) => {
             let holders =
                 step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term));
             let (holders, index, old) = (Nodes(holders), entry.index, entry.term);
             let draft = draft.with_args(typed_args![holders, index, old]);
             match superseded_by(step, entry) {
-                None => draft.reason(Sentence::GaveUpHeld),
+                None => draft.reason(TOLD_GAVE_UP_HELD),
                 Some((committed, term)) => draft
                     .with_args(typed_args![committed, term])
-                    .reason(Sentence::GaveUpReplaced),
+                    .reason(TOLD_GAVE_UP_REPLACED),
             }
         }
     };
     draft
-        .reason_if(is_being_forwarded(step, id), Sentence::GaveUpInFlight)
-        .reason(Sentence::GaveUpUnknown)
+        .reason_if(is_being_forwarded(step, id), TOLD_GAVE_UP_IN_FLIGHT)
+        .reason(TOLD_GAVE_UP_UNKNOWN)
 }
 
 /// Returns the index and term of a committed entry that keeps `entry` from ever being committed.
@@ -287,19 +279,19 @@ pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
         value = Arg::Request(open.request.to_string()),
         applied = node.log.machine
     ];
-    let draft = Draft::new(Sentence::Pending, args).suggest_step(Sentence::Forward);
+    let draft = Draft::new(TOLD_PENDING, args).suggest_step(TOLD_FORWARD);
     Some(match cluster.request_wait(open.id)? {
-        RequestWait::Retry(_) => draft.with_headline(Sentence::PendingRetry),
-        _ if node.paused => draft.reason(Sentence::RequestPaused),
+        RequestWait::Retry(_) => draft.with_headline(TOLD_PENDING_RETRY),
+        _ if node.paused => draft.reason(TOLD_REQUEST_PAUSED),
         RequestWait::Entry => match cluster.request_commit_index(open.id) {
             Some(index) => draft
                 .with_args(typed_args![index])
-                .reason_if(node.log.machine < index, Sentence::PendingApply),
-            None => draft.reason_if(is_being_forwarded(step, open.id), Sentence::GaveUpInFlight),
+                .reason_if(node.log.machine < index, TOLD_PENDING_APPLY),
+            None => draft.reason_if(is_being_forwarded(step, open.id), TOLD_GAVE_UP_IN_FLIGHT),
         },
         RequestWait::Applied(index) => draft
             .with_args(typed_args![index])
-            .reason(Sentence::PendingApply),
+            .reason(TOLD_PENDING_APPLY),
         RequestWait::ReadState if is_read(&open.request) => reads::with_round(step, draft, node),
         _ => draft,
     })

@@ -6,9 +6,9 @@ use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::{first_to_time_out, ticks_wait_for_disk, waits_for_disk};
-use crate::keys::Sentence;
 use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
 use cluster::view::NodeView;
+use i18n::keys::*;
 use raft_core::{NodeId, StateType};
 use timeline::lab::Lab;
 
@@ -34,11 +34,11 @@ pub(super) fn working_voters(step: &StepContext, leader: &NodeView) -> VoterCoun
 fn blocked(node: &NodeView) -> Option<Draft> {
     let args = typed_args![node = Node(node.id)];
     if node.paused {
-        return Some(Draft::new(Sentence::WaitsPaused, args).reason(Sentence::PausedWhy));
+        return Some(Draft::new(TOLD_WAITS_PAUSED, args).reason(TOLD_PAUSED_WHY));
     }
     waits_for_disk(node).then(|| {
-        let draft = Draft::new(Sentence::WaitsDisk, args).reason(Sentence::StalledWhy);
-        with_stopped_ticks(draft, node).suggest(Sentence::DisksStalledNext)
+        let draft = Draft::new(TOLD_WAITS_DISK, args).reason(TOLD_STALLED_WHY);
+        with_stopped_ticks(draft, node).suggest(TOLD_DISKS_STALLED_NEXT)
     })
 }
 
@@ -49,8 +49,8 @@ pub(super) fn with_stopped_ticks(draft: Draft, node: &NodeView) -> Draft {
     }
     draft
         .with_args(typed_args![blocked = Node(node.id)])
-        .reason(Sentence::TicksStopped)
-        .reason_if(node.role == StateType::Leader, Sentence::TicksStoppedLeads)
+        .reason(TOLD_TICKS_STOPPED)
+        .reason_if(node.role == StateType::Leader, TOLD_TICKS_STOPPED_LEADS)
 }
 
 /// Adds the election timer that expires first among the voters that hear no leader, if any.
@@ -63,7 +63,7 @@ fn with_election_timer(step: &StepContext, draft: Draft) -> Draft {
         elapsed = node.timers.election_elapsed,
         timeout = node.timers.randomized_election_timeout
     ];
-    draft.with_args(args).reason(Sentence::WaitsTimer)
+    draft.with_args(args).reason(TOLD_WAITS_TIMER)
 }
 
 /// Describes an etcd test script or a trace, which the user can only play.
@@ -71,12 +71,10 @@ pub(super) fn script_or_trace(step: &StepContext) -> Option<Draft> {
     match step.lab {
         Lab::Cluster(_) => None,
         Lab::Interaction(_) if step.nodes.is_empty() => {
-            Some(Draft::new(Sentence::Script, &[]).suggest_step(Sentence::ScriptNext))
+            Some(Draft::new(TOLD_SCRIPT, &[]).suggest_step(TOLD_SCRIPT_NEXT))
         }
         Lab::Interaction(_) => election_in_progress(step).or_else(|| Some(script_leader(step))),
-        Lab::Recording(_) => {
-            Some(Draft::new(Sentence::Trace, &[]).suggest_step(Sentence::TraceNext))
-        }
+        Lab::Recording(_) => Some(Draft::new(TOLD_TRACE, &[]).suggest_step(TOLD_TRACE_NEXT)),
     }
 }
 
@@ -87,11 +85,11 @@ fn script_leader(step: &StepContext) -> Draft {
         Some(leader) => {
             let (term, committed) = (leader.term, leader.log.committed);
             let args = typed_args![leader = Node(leader.id), term, committed];
-            Draft::new(Sentence::ScriptLeader, args)
+            Draft::new(TOLD_SCRIPT_LEADER, args)
         }
-        None => Draft::new(Sentence::Nobody, &[]),
+        None => Draft::new(TOLD_NOBODY, &[]),
     };
-    draft.suggest_step(Sentence::Forward)
+    draft.suggest_step(TOLD_FORWARD)
 }
 
 /// Describes stalled disks that leave too few voters for a quorum.
@@ -103,10 +101,10 @@ pub(super) fn stalled_disks(step: &StepContext) -> Option<Draft> {
         &step.node_ids_where(&|node| !stalls(node)),
     );
     (!stalled.is_empty() && !working.is_quorum).then(|| {
-        Draft::new(Sentence::DisksStalled, typed_args![nodes = Nodes(stalled)])
+        Draft::new(TOLD_DISKS_STALLED, typed_args![nodes = Nodes(stalled)])
             .with_count(working)
-            .reason(Sentence::DisksStalledWhy)
-            .suggest(Sentence::DisksStalledNext)
+            .reason(TOLD_DISKS_STALLED_WHY)
+            .suggest(TOLD_DISKS_STALLED_NEXT)
     })
 }
 
@@ -118,7 +116,7 @@ pub(super) fn election_in_progress(step: &StepContext) -> Option<Draft> {
     let is_newest = leaders.iter().all(|leader| leader.term < candidate.term);
     (is_newest && step.reachable_voters(candidate).is_quorum).then(|| {
         blocked(candidate).unwrap_or_else(|| {
-            elections::vote_count_draft(step, candidate).suggest_step(Sentence::VotesNext)
+            elections::vote_count_draft(step, candidate).suggest_step(TOLD_VOTES_NEXT)
         })
     })
 }
@@ -130,12 +128,12 @@ pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::entry_at(step, leader.id, leader.log.last);
     let args = typed_args![leader = Node(leader.id), value];
-    let draft = Draft::new(Sentence::Stuck, args)
+    let draft = Draft::new(TOLD_STUCK, args)
         .with_count(step.reachable_voters(leader))
-        .reason_if(step.is_heard_by_quorum(leader), Sentence::ResponsesBlocked)
-        .reason_if(leader.log.committed < leader.log.last, Sentence::StuckWhy)
-        .suggest(Sentence::StuckNext)
-        .suggest(Sentence::PlayNext);
+        .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
+        .reason_if(leader.log.committed < leader.log.last, TOLD_STUCK_WHY)
+        .suggest(TOLD_STUCK_NEXT)
+        .suggest(TOLD_PLAY_NEXT);
     (!leader.paused).then(|| with_election_timer(step, with_stopped_ticks(draft, leader)))
 }
 
@@ -157,12 +155,9 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let args = typed_args![leader = Node(leader.id), term = leader.term];
     if let ([], [violation, ..]) = (&behind[..], step.lab.violations()) {
         let rule = Arg::invariant(violation.invariant);
-        let draft = Draft::new(Sentence::QuietBroken, typed_args![rule])
-            .reason_if(
-                super::violations::has_initial_logs(step),
-                Sentence::BrokenStart,
-            )
-            .suggest(Sentence::QuietBrokenNext);
+        let draft = Draft::new(TOLD_QUIET_BROKEN, typed_args![rule])
+            .reason_if(super::violations::has_initial_logs(step), TOLD_BROKEN_START)
+            .suggest(TOLD_QUIET_BROKEN_NEXT);
         return Some(Draft {
             is_violation: true,
             ..draft
@@ -173,18 +168,18 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let awaited = running.min_by_key(|node| !works(node) || node.isolated);
     Some(match (step.entry_at(leader.id, log.last), awaited) {
         _ if behind.is_empty() => {
-            let draft = Draft::new(Sentence::Quiet, args)
-                .reason_if(leader.progress.len() > 1, Sentence::QuietWhy)
-                .suggest(Sentence::QuietNext);
+            let draft = Draft::new(TOLD_QUIET, args)
+                .reason_if(leader.progress.len() > 1, TOLD_QUIET_WHY)
+                .suggest(TOLD_QUIET_NEXT);
             with_election_timer(step, draft)
         }
-        (Some(entry), _) if log.last > log.committed => Draft::new(Sentence::UnderWay, args)
+        (Some(entry), _) if log.last > log.committed => Draft::new(TOLD_UNDER_WAY, args)
             .with_args(typed_args![value = Arg::entry(&entry)])
             .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
-            .first_true_reason(&[Sentence::UnderWayWhy, Sentence::UnderWayAcks])
-            .suggest_step(Sentence::Forward),
+            .first_true_reason(&[TOLD_UNDER_WAY_WHY, TOLD_UNDER_WAY_ACKS])
+            .suggest_step(TOLD_FORWARD),
         (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),
-        (_, None) => Draft::new(Sentence::QuietRunning, args).suggest(Sentence::RestartAnyNext),
+        (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).suggest(TOLD_RESTART_ANY_NEXT),
     })
 }
 
@@ -198,18 +193,18 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
         last
     ];
     if !are_connected(step, leader.id, node.id) {
-        let draft = Draft::new(Sentence::WaitsLink, args).suggest(Sentence::HealNext);
+        let draft = Draft::new(TOLD_WAITS_LINK, args).suggest(TOLD_HEAL_NEXT);
         return with_election_timer(step, draft);
     }
     let mut rows = leader.progress.iter();
     let headline = match () {
-        () if node.term > leader.term => Sentence::Leads,
-        () if rows.any(|row| row.follower == node.id && row.matched < last) => Sentence::WaitsAck,
-        () if node.log.committed < last => Sentence::WaitsCommit,
-        () if node.log.machine < last => Sentence::WaitsApply,
-        () => Sentence::Leads,
+        () if node.term > leader.term => TOLD_LEADS,
+        () if rows.any(|row| row.follower == node.id && row.matched < last) => TOLD_WAITS_ACK,
+        () if node.log.committed < last => TOLD_WAITS_COMMIT,
+        () if node.log.machine < last => TOLD_WAITS_APPLY,
+        () => TOLD_LEADS,
     };
-    Draft::new(headline, args).suggest_step(Sentence::Forward)
+    Draft::new(headline, args).suggest_step(TOLD_FORWARD)
 }
 
 /// Describes a cluster in which too few voters are running to elect a leader.
@@ -220,17 +215,17 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
     );
     let down = step.nodes.iter().find(|node| !node.up)?;
     (!running.is_quorum).then(|| {
-        Draft::new(Sentence::TooFew, typed_args![node = Node(down.id)])
+        Draft::new(TOLD_TOO_FEW, typed_args![node = Node(down.id)])
             .with_count(running)
-            .reason(Sentence::TooFewWhy)
-            .suggest(Sentence::RestartNext)
+            .reason(TOLD_TOO_FEW_WHY)
+            .suggest(TOLD_RESTART_NEXT)
     })
 }
 
 /// Describes a cluster without a leader.
 pub(super) fn leaderless(step: &StepContext) -> Option<Draft> {
-    let draft = Draft::new(Sentence::Nobody, &[])
-        .suggest(Sentence::PlayNext)
-        .suggest(Sentence::StuckNext);
+    let draft = Draft::new(TOLD_NOBODY, &[])
+        .suggest(TOLD_PLAY_NEXT)
+        .suggest(TOLD_STUCK_NEXT);
     Some(with_election_timer(step, draft))
 }

@@ -5,10 +5,10 @@ use super::{replication, vocabulary};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{EntryView, HostStage, NodeView};
+use i18n::keys::*;
 use raft_core::{MessageType, StateType};
 
 /// Describes the fsync that makes entries durable on a quorum, before the leader knows it.
@@ -43,11 +43,11 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     entries.retain(|it| it.index == last || it.term >= term && is_new(it));
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
     let args = typed_args![value, entry_count, leader = Node(leader.id), old, term];
-    let mut draft = Draft::new(Sentence::Committed, args).with_count(count.clone());
+    let mut draft = Draft::new(TOLD_COMMITTED, args).with_count(count.clone());
     // In a joint configuration, a quorum can be half of all voters or fewer.
     if let Some([incoming, outgoing]) = &count.halves {
         draft = draft
-            .with_headline(Sentence::CommittedJoint)
+            .with_headline(TOLD_COMMITTED_JOINT)
             .with_args(typed_args![
                 have_new = incoming.have,
                 all_new = incoming.voters.len(),
@@ -57,14 +57,14 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     }
     let draft = with_joint_reason(draft, leader);
     if old >= term {
-        let draft = draft.reason(Sentence::CommittedWhy);
-        return Some(draft.suggest_step(Sentence::CommittedNext));
+        let draft = draft.reason(TOLD_COMMITTED_WHY);
+        return Some(draft.suggest_step(TOLD_COMMITTED_NEXT));
     }
     // Whether a membership change is committed depends on the configuration its own leader used.
     (!entry.conf_change).then(|| {
         draft
-            .fall_back_to(Sentence::Older)
-            .first_true_reason(&[Sentence::OlderWhy, Sentence::OlderUncheckedWhy])
+            .fall_back_to(TOLD_OLDER)
+            .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
 }
 
@@ -78,7 +78,7 @@ pub(super) fn with_joint_reason(draft: Draft, leader: &NodeView) -> Draft {
         voters = Nodes(config.voters.to_vec()),
         old_voters = Nodes(config.voters_outgoing.to_vec())
     ];
-    draft.with_args(args).reason(Sentence::JointQuorum)
+    draft.with_args(args).reason(TOLD_JOINT_QUORUM)
 }
 
 /// Describes a leader's commit that includes a value from an earlier term.
@@ -99,9 +99,8 @@ pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Op
         let cluster = step.lab.cluster();
         cluster.is_some_and(|cluster| cluster.replay(node.id).is_some())
     };
-    let is_owed_to_fsync = step.guarantees_hold() && step.nodes.iter().any(has_crashed);
-    let draft = Draft::new(Sentence::Survived, args).reason(Sentence::SurvivedWhy);
-    Some(draft.note_if(is_owed_to_fsync, keys::REPORT_SURVIVES_CRASHES))
+    let draft = Draft::new(TOLD_SURVIVED, args).reason(TOLD_SURVIVED_WHY);
+    Some(draft.reason_if(step.nodes.iter().any(has_crashed), REPORT_SURVIVES_CRASHES))
 }
 
 /// Describes a leader or follower whose commit index advances.
@@ -113,7 +112,7 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let Some(entry) = step.entry_at(*node, *to) else {
         // A crash in the same step can lose the entry. Otherwise a snapshot covers it.
         let args = typed_args![node = Node(*node), last = to];
-        return (!view.up).then(|| Draft::new(Sentence::CommitIndex, args));
+        return (!view.up).then(|| Draft::new(TOLD_COMMIT_INDEX, args));
     };
     let action = Action::containing(step, event);
     let (leader, first) = (Node(*node), from + 1);
@@ -131,32 +130,32 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let draft = |headline| vocabulary::draft(step, headline, args);
     let is_from_leader = |kind| matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat);
     let draft = match action.message_to(*node) {
-        Some(message) if is_from_leader(message.kind) => draft(Sentence::Learns)
+        Some(message) if is_from_leader(message.kind) => draft(TOLD_LEARNS)
             .with_args(typed_args![
                 leader = Node(message.from),
                 message = vocabulary::message_name(step, message.kind),
                 commit = message.commit
             ])
-            .reason_if(message.commit >= *to, Sentence::LearnsWhy),
-        _ if view.role != StateType::Leader => draft(Sentence::Learns),
+            .reason_if(message.commit >= *to, TOLD_LEARNS_WHY),
+        _ if view.role != StateType::Leader => draft(TOLD_LEARNS),
         _ if step
             .term_at(*node, first)
             .is_some_and(|old| old < entry.term) =>
         {
             // The reason is about the last entry alone.
-            draft(Sentence::KnowsAll)
+            draft(TOLD_KNOWS_ALL)
                 .with_args(typed_args![value = Arg::entry(&entry)])
-                .reason(Sentence::KnowsAllWhy)
+                .reason(TOLD_KNOWS_ALL_WHY)
         }
         _ => {
             let mut holders = replication::acknowledgers(view, *to);
             let count = step.count_voters(view, &holders);
             let is_quorum = count.is_quorum;
             holders.retain(|id| voters(view).contains(id));
-            let draft = draft(Sentence::Knows)
+            let draft = draft(TOLD_KNOWS)
                 .with_args(typed_args![holders = Nodes(holders)])
                 .with_count(count)
-                .reason(Sentence::KnowsWhy);
+                .reason(TOLD_KNOWS_WHY);
             if is_quorum {
                 with_joint_reason(draft, view)
             } else {
@@ -165,7 +164,7 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
         }
     };
     // Without Raft's guarantees, a node can be wrong about what is committed.
-    Some(draft.fall_back_to(Sentence::CommitIndex))
+    Some(draft.fall_back_to(TOLD_COMMIT_INDEX))
 }
 
 /// Describes a node that applies entries with data to its state machine.
@@ -188,7 +187,7 @@ pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> 
         Some(last) if last > *index => Arg::Indexes(*index, last),
         _ => text.into_arg(),
     };
-    let draft = Draft::new(Sentence::Applies, typed_args![node = Node(*node), value]);
+    let draft = Draft::new(TOLD_APPLIES, typed_args![node = Node(*node), value]);
     let draft = draft.covering(step, &|event| applied_index(event).is_some());
-    Some(draft.reason(Sentence::AppliesWhy))
+    Some(draft.reason(TOLD_APPLIES_WHY))
 }

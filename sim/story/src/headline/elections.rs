@@ -5,11 +5,10 @@ use super::vocabulary::{self, ballot, message_name};
 use crate::arg::Arg::{Localized, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
 use crate::step_context::{Half, StepContext, VoterCount, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
-use cluster::rule::Rule;
 use cluster::view::NodeView;
+use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
 /// Describes a node that starts an election or a pre-vote, and why.
@@ -32,22 +31,20 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
     let is_transfer = action.has_logged(|it| matches!(it, RaftEvent::TimeoutNowReceived { .. }));
     let is_retry = matches!(action.role_change(), Some((StateType::Candidate, _)));
     let (headline, request) = match () {
-        () if is_pre_vote => (Sentence::PreStands, MessageType::MsgPreVote),
-        () if is_transfer => (Sentence::StandsHanded, MessageType::MsgVote),
-        () if is_retry => (Sentence::Again, MessageType::MsgVote),
-        () => (Sentence::Stands, MessageType::MsgVote),
+        () if is_pre_vote => (TOLD_PRE_STANDS, MessageType::MsgPreVote),
+        () if is_transfer => (TOLD_STANDS_HANDED, MessageType::MsgVote),
+        () if is_retry => (TOLD_AGAIN, MessageType::MsgVote),
+        () => (TOLD_STANDS, MessageType::MsgVote),
     };
     let others = Vec::from_iter(voters(view).into_iter().filter(|id| *id != node));
     let consequence = match () {
-        () if is_pre_vote => Sentence::PreStandsWhy,
-        () if others.is_empty() => Sentence::StandsAlone,
-        () => Sentence::StandsAsks,
+        () if is_pre_vote => TOLD_PRE_STANDS_WHY,
+        () if others.is_empty() => TOLD_STANDS_ALONE,
+        () => TOLD_STANDS_ASKS,
     };
     // With asynchronous writes, only the candidate's own vote waits for the disk.
-    let requests_wait = consequence == Sentence::StandsAsks
-        && view.host.disk_stalled
-        && view.host.threads.is_empty()
-        && step.lab.rules().holds(Rule::PersistBeforeSend);
+    let requests_wait =
+        consequence == TOLD_STANDS_ASKS && view.host.disk_stalled && view.host.threads.is_empty();
     let args = typed_args![
         node = Node(node),
         term,
@@ -61,14 +58,14 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
     let draft = match action.tally() {
         Some((granted, _)) => draft
             .with_count(count_of(step, view, granted))
-            .reason(Sentence::StandsPre)
+            .reason(TOLD_STANDS_PRE)
             .reason(consequence),
         None => {
             let cause = match () {
-                () if is_transfer => Sentence::StandsHandedWhy,
-                () if !action.is_tick_of(node) => Sentence::StandsTold,
-                () if is_retry => Sentence::AgainWhy,
-                () => Sentence::StandsWhy,
+                () if is_transfer => TOLD_STANDS_HANDED_WHY,
+                () if !action.is_tick_of(node) => TOLD_STANDS_TOLD,
+                () if is_retry => TOLD_AGAIN_WHY,
+                () => TOLD_STANDS_WHY,
             };
             let draft = draft.with_count(step.reachable_voters(view));
             // A trace does not record why an election starts or which nodes are the first voters.
@@ -79,7 +76,7 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
             } else {
                 draft
                     .reason(cause)
-                    .first_true_reason(&[Sentence::CannotWin, consequence])
+                    .first_true_reason(&[TOLD_CANNOT_WIN, consequence])
             }
         }
     };
@@ -93,31 +90,31 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
     });
     Some(
         draft
-            .note_if(requests_wait, keys::REPORT_REQUESTS_WAIT)
-            .suggest_step(Sentence::VotesNext)
-            .suggest(Sentence::StuckNext)
-            .suggest(Sentence::PlayNext),
+            .reason_if(requests_wait, REPORT_REQUESTS_WAIT)
+            .suggest_step(TOLD_VOTES_NEXT)
+            .suggest(TOLD_STUCK_NEXT)
+            .suggest(TOLD_PLAY_NEXT),
     )
 }
 
 /// Describes a node that does not start an election, although it was asked to or timed out.
 pub(super) fn campaign_declined(step: &StepContext, event: &Event) -> Option<Draft> {
     let (node, reason) = match *logged(event)? {
-        RaftEvent::IgnoredHup { id } => (id, Sentence::AlreadyLeader),
-        RaftEvent::CannotCampaign { id, .. } => (id, Sentence::DeclinesChange),
-        RaftEvent::TimeoutNowIgnored { id, .. } => (id, Sentence::DeclinesCampaigning),
+        RaftEvent::IgnoredHup { id } => (id, TOLD_ALREADY_LEADER),
+        RaftEvent::CannotCampaign { id, .. } => (id, TOLD_DECLINES_CHANGE),
+        RaftEvent::TimeoutNowIgnored { id, .. } => (id, TOLD_DECLINES_CAMPAIGNING),
         // These are the two conditions of `promotable`.
         RaftEvent::Unpromotable { id } if voters(step.node(id)?).contains(&id) => {
-            (id, Sentence::DeclinesSnapshot)
+            (id, TOLD_DECLINES_SNAPSHOT)
         }
-        RaftEvent::Unpromotable { id } => (id, Sentence::DeclinesNotVoter),
+        RaftEvent::Unpromotable { id } => (id, TOLD_DECLINES_NOT_VOTER),
         _ => return None,
     };
     let (headline, from) = match Action::containing(step, event).message_to(node) {
         Some(message) if message.kind == MessageType::MsgTimeoutNow => {
-            (Sentence::DeclinesTransfer, message.from)
+            (TOLD_DECLINES_TRANSFER, message.from)
         }
-        _ => (Sentence::Declines, 0),
+        _ => (TOLD_DECLINES, 0),
     };
     let args = typed_args![node = Node(node), from = Node(from)];
     Some(vocabulary::draft(step, headline, args).reason(reason))
@@ -138,8 +135,8 @@ pub(super) fn count_of(step: &StepContext, node: &NodeView, have: usize) -> Vote
 pub(super) fn vote_count_draft(step: &StepContext, node: &NodeView) -> Draft {
     let votes = step.node_ids_where(&|voter| node.votes.contains(&(voter.id, true)));
     let headline = match node.role {
-        StateType::PreCandidate => Sentence::PreCounts,
-        _ => Sentence::Counts,
+        StateType::PreCandidate => TOLD_PRE_COUNTS,
+        _ => TOLD_COUNTS,
     };
     Draft::new(headline, typed_args![node = Node(node.id)])
         .with_count(step.count_voters(node, &votes))
@@ -151,8 +148,8 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     };
     let headline = match message.kind {
-        MessageType::MsgVoteResp => Sentence::Counts,
-        MessageType::MsgPreVoteResp => Sentence::PreCounts,
+        MessageType::MsgVoteResp => TOLD_COUNTS,
+        MessageType::MsgPreVoteResp => TOLD_PRE_COUNTS,
         _ => return None,
     };
     let (view, action) = (step.node(message.to)?, Action::containing(step, event));
@@ -165,9 +162,9 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
         denied
     ];
     let draft = match action.role_change() {
-        None => Draft::new(headline, args).reason_if(message.reject, Sentence::CountsDenied),
+        None => Draft::new(headline, args).reason_if(message.reject, TOLD_COUNTS_DENIED),
         Some((_, StateType::Follower)) => {
-            let draft = Draft::new(Sentence::LosesElection, args);
+            let draft = Draft::new(TOLD_LOSES_ELECTION, args);
             let draft = with_lost_half(step, draft, view, message.from, denied);
             action.cover(draft, |event| {
                 matches!(event, Event::Node(NodeEvent::RoleChanged { .. }))
@@ -200,7 +197,7 @@ fn with_lost_half(
                 deniers = Nodes(deniers),
                 half = Localized(short)
             ])
-            .note(keys::REPORT_JOINT_ELECTION_LOST),
+            .reason(REPORT_JOINT_ELECTION_LOST),
         _ => draft,
     }
 }

@@ -4,10 +4,10 @@ use super::cluster_state;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LabEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect};
 use cluster::view::NodeView;
+use i18n::keys::*;
 use raft_core::{NodeId, RaftEvent, StateType};
 
 /// Describes a partition, an isolated node, or links that are cut or restored.
@@ -18,23 +18,23 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
     Some(match event {
         NetworkEvent::Partitioned { groups } => match &groups[..] {
             [_] if step.cuts.is_empty() => heal_draft(step),
-            [side] => Draft::worded(
-                keys::REPORT_GROUP_CONNECTED,
+            [side] => Draft::new(
+                REPORT_GROUP_CONNECTED,
                 typed_args![side = Nodes(side.clone())],
             ),
             _ => partition_draft(step, groups)?,
         },
         NetworkEvent::Isolated { node } => isolation_draft(step, step.node(*node)?),
         NetworkEvent::LinkCut { from, to } => Draft::new(
-            Sentence::LinkCut,
+            TOLD_LINK_CUT,
             typed_args![from = Node(*from), to = Node(*to)],
         )
-        .first_true_reason(&[Sentence::LinkCutWhy, Sentence::LinkCutBoth]),
+        .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH]),
         NetworkEvent::LinkRestored { from, to } => {
             let headline = if step.cuts.iter().any(|(a, b)| a == from || b == from) {
-                Sentence::LinkWhole
+                TOLD_LINK_WHOLE
             } else {
-                Sentence::Reconnected
+                TOLD_RECONNECTED
             };
             Draft::new(headline, typed_args![from = Node(*from), to = Node(*to)])
         }
@@ -48,19 +48,19 @@ pub(super) fn setting_changed(_: &StepContext, event: &Event) -> Option<Draft> {
     match event {
         Event::Lab(LabEvent::SettingChanged { setting, effect }) => {
             let when = match effect {
-                SettingEffect::Now => keys::MACHINE_EFFECT_NOW,
-                SettingEffect::NextTerm => keys::MACHINE_EFFECT_NEXT_TERM,
-                SettingEffect::NextStart => keys::MACHINE_EFFECT_NEXT_START,
+                SettingEffect::Now => MACHINE_EFFECT_NOW,
+                SettingEffect::NextTerm => MACHINE_EFFECT_NEXT_TERM,
+                SettingEffect::NextStart => MACHINE_EFFECT_NEXT_START,
             };
             let setting = Arg::Setting(Box::new(setting.clone()));
             Some(Draft::new(
-                Sentence::Set,
+                TOLD_SET,
                 typed_args![setting, when = Arg::Localized(when)],
             ))
         }
         Event::Lab(LabEvent::RuleSet { rule, on: false }) => {
             let args = typed_args![rule, forbids = Arg::rule(*rule)];
-            Some(Draft::new(Sentence::RuleOff, args).reason(Sentence::RuleOffWhy))
+            Some(Draft::new(TOLD_RULE_OFF, args).reason(TOLD_RULE_OFF_WHY))
         }
         _ => None,
     }
@@ -86,21 +86,20 @@ pub(super) fn self_explanatory_input(step: &StepContext, event: &Event) -> Optio
         ) | Event::Node(NodeEvent::ForgetAsked { .. })
     );
     let text = is_plain.then(|| Arg::Event(Box::new(event.clone())))?;
-    let draft = Draft::new(Sentence::Plain, typed_args![text]);
+    let draft = Draft::new(TOLD_PLAIN, typed_args![text]);
     Some(match event {
         Event::Network(NetworkEvent::LinkHeld { .. }) => draft.covering(step, &is_release),
         Event::Machine(MachineEvent::CrashArmed { node, on: true, .. }) => {
             let before = step.node_before(*node);
             let was_armed = before.is_some_and(|view| view.host.crash_after.is_some());
-            draft.note_if(was_armed, keys::REPORT_CRASH_REPLACED)
+            draft.reason_if(was_armed, REPORT_CRASH_REPLACED)
         }
         Event::Node(NodeEvent::ForgetAsked { node }) => match step.raft_events().next() {
-            Some(RaftEvent::ForgetLeaderRefused) => draft.note(keys::REPORT_FORGET_LEASE),
+            Some(RaftEvent::ForgetLeaderRefused) => draft.reason(REPORT_FORGET_LEASE),
             Some(_) => draft,
-            None if step.node(*node)?.role == StateType::Leader => {
-                draft.note(keys::REPORT_FORGET_LEADER)
-            }
-            None => draft.note(keys::REPORT_FORGET_NOTHING),
+            None => draft
+                .with_args(typed_args![node = Node(*node)])
+                .first_true_reason(&[REPORT_FORGET_LEADER, REPORT_FORGET_NOTHING]),
         },
         _ => draft,
     })
@@ -119,7 +118,7 @@ fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> 
         step.count_voters(informed, &step.node_ids_where(&is_working))
     };
     let draft = Draft::new(
-        Sentence::Split,
+        TOLD_SPLIT,
         typed_args![groups = Arg::Groups(groups.to_vec())],
     );
     // A voter that is in no group keeps its links, so it can be part of a quorum with any group.
@@ -134,31 +133,31 @@ fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> 
                 leader = Node(informed.id)
             ])
             .with_count(count(side))
-            .reason(Sentence::SplitWhy)
-            .reason_if(!side.contains(&informed.id), Sentence::SplitLeader),
+            .reason(TOLD_SPLIT_WHY)
+            .reason_if(!side.contains(&informed.id), TOLD_SPLIT_LEADER),
         None => draft
             .with_count(count(&[]))
-            .reason(Sentence::SplitNone)
-            .suggest(Sentence::HealNext),
+            .reason(TOLD_SPLIT_NONE)
+            .suggest(TOLD_HEAL_NEXT),
     })
 }
 
 /// Describes a node that is cut off from all others, and whether the leader still has a quorum.
 fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
     let args = typed_args![node = Node(node.id), term = node.term];
-    let draft = Draft::new(Sentence::LeaderCut, args)
-        .reason(Sentence::LeaderCutWhy)
-        .suggest(Sentence::LeaderCutNext)
-        .fall_back_to(Sentence::Isolated)
-        .suggest(Sentence::HealNext);
+    let draft = Draft::new(TOLD_LEADER_CUT, args)
+        .reason(TOLD_LEADER_CUT_WHY)
+        .suggest(TOLD_LEADER_CUT_NEXT)
+        .fall_back_to(TOLD_ISOLATED)
+        .suggest(TOLD_HEAL_NEXT);
     let Some(&leader) = step.leaders().first() else {
         return draft;
     };
     let working = cluster_state::working_voters(step, leader);
     let reason = if working.is_quorum {
-        Sentence::IsolatedWhy
+        TOLD_ISOLATED_WHY
     } else {
-        Sentence::IsolatedNoQuorum
+        TOLD_ISOLATED_NO_QUORUM
     };
     draft
         .with_args(typed_args![leader = Node(leader.id)])
@@ -174,8 +173,8 @@ fn heal_draft(step: &StepContext) -> Draft {
     let (old, draft) = match (&leaders[..], highest) {
         ([new, .., old], _) if old.term < new.term => {
             let args = typed_args![new = Node(new.id), term = old.term];
-            let draft = Draft::new(Sentence::Healed, args);
-            (old.id, draft.reason(Sentence::HealedTwo))
+            let draft = Draft::new(TOLD_HEALED, args);
+            (old.id, draft.reason(TOLD_HEALED_TWO))
         }
         ([leader], Some(highest)) if highest.term > leader.term => {
             let args = typed_args![
@@ -183,10 +182,10 @@ fn heal_draft(step: &StepContext) -> Draft {
                 node = Node(highest.id),
                 term = highest.term
             ];
-            let draft = Draft::new(Sentence::Healed, args);
-            (leader.id, draft.reason(Sentence::HealedTerm))
+            let draft = Draft::new(TOLD_HEALED, args);
+            (leader.id, draft.reason(TOLD_HEALED_TERM))
         }
-        _ => return Draft::new(Sentence::Healed, &[]),
+        _ => return Draft::new(TOLD_HEALED, &[]),
     };
     let steps_down = step.forecast(&mut |_, event| {
         matches!(event, Event::Node(NodeEvent::RoleChanged { node, from: StateType::Leader, .. })
@@ -194,6 +193,6 @@ fn heal_draft(step: &StepContext) -> Draft {
     });
     draft
         .with_args(typed_args![old = Node(old)])
-        .reason_if(steps_down == Some(true), Sentence::HealedStepsDown)
-        .suggest_step(Sentence::HealedNext)
+        .reason_if(steps_down == Some(true), TOLD_HEALED_STEPS_DOWN)
+        .suggest_step(TOLD_HEALED_NEXT)
 }

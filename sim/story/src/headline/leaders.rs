@@ -6,9 +6,9 @@ use super::{cluster_state, commits, elections, vocabulary, votes};
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
 /// Describes a node that wins an election.
@@ -26,7 +26,7 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
     let args = typed_args![node = Node(node), term];
     let Some((granted, _)) = action.tally() else {
         // A trace does not record how many votes the node counted.
-        return Some(Draft::new(Sentence::ElectedUncounted, args));
+        return Some(Draft::new(TOLD_ELECTED_UNCOUNTED, args));
     };
     let noop_index = action.events.iter().find_map(|event| match event {
         Event::Log(LogEvent::Appended { first, .. }) => Some(*first),
@@ -34,23 +34,23 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
     });
     let before_noop = noop_index.and_then(|index| step.entry_at(node, index - 1));
     let value = Arg::Entries(Vec::from_iter(before_noop.filter(Arg::has_client_data)));
-    let draft = Draft::new(Sentence::Elected, args)
+    let draft = Draft::new(TOLD_ELECTED, args)
         .with_args(typed_args![value])
         .with_count(elections::count_of(step, view, granted));
     let mut draft = commits::with_joint_reason(draft, view);
     // With `no-op=false`, a new leader appends nothing.
     if noop_index.is_some() {
         draft = draft
-            .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
-            .suggest_step(Sentence::ElectedNext);
+            .first_true_reason(&[TOLD_ELECTED_WITH, TOLD_ELECTED_WHY])
+            .suggest_step(TOLD_ELECTED_NEXT);
         if voters(view).len() + view.config.learners.len() > 1 {
-            draft = draft.etcd_note(step, keys::REPORT_STARTS_PROBING);
+            draft = draft.etcd_reason(step, REPORT_STARTS_PROBING);
         }
     }
     let config = step.lab.config();
     let has_quota = config.is_some_and(|config| config.max_uncommitted_entries_size > 0);
     let inherits = noop_index.map_or(view.log.last, |index| index - 1) > view.log.committed;
-    let draft = draft.note_if(has_quota && inherits, keys::REPORT_QUOTA_RESTARTS);
+    let draft = draft.reason_if(has_quota && inherits, REPORT_QUOTA_RESTARTS);
     Some(action.cover(draft, |event| {
         matches!(event, Event::Log(LogEvent::Appended { .. }))
     }))
@@ -72,12 +72,12 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
         term = new.term,
         old_term = old.term
     ];
-    let draft = Draft::new(Sentence::TwoLead, args).reason(Sentence::TwoLeadWhy);
+    let draft = Draft::new(TOLD_TWO_LEAD, args).reason(TOLD_TWO_LEAD_WHY);
     let draft = cluster_state::with_stopped_ticks(draft, old);
     let draft = draft.suggest(if old.log.last > old.log.committed {
-        Sentence::HealNext
+        TOLD_HEAL_NEXT
     } else {
-        Sentence::TwoLeadNext
+        TOLD_TWO_LEAD_NEXT
     });
     Some(draft)
 }
@@ -96,22 +96,22 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
     let action = Action::containing(step, event);
     let args = typed_args![node = Node(node)];
     if action.has_logged(|it| matches!(it, RaftEvent::SteppedDown { .. })) {
-        let draft = Draft::new(Sentence::NoQuorum, args).reason(Sentence::NoQuorumWhy);
+        let draft = Draft::new(TOLD_NO_QUORUM, args).reason(TOLD_NO_QUORUM_WHY);
         return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
     }
     let Some(message) = action.message_to(node).filter(|it| it.term >= term) else {
         let is_removed = action.has_logged(|it| matches!(it, RaftEvent::SwitchedConfig { .. }));
-        let draft = Draft::new(Sentence::StopsLeading, args);
-        return Some(draft.reason_if(is_removed, Sentence::DeclinesNotVoter));
+        let draft = Draft::new(TOLD_STOPS_LEADING, args);
+        return Some(draft.reason_if(is_removed, TOLD_DECLINES_NOT_VOTER));
     };
     let headline = match message.kind {
-        MessageType::MsgVote => Sentence::DeposedVote,
-        kind if votes::is_from_leader(kind) => Sentence::Deposed,
-        _ => Sentence::DeposedAnswer,
+        MessageType::MsgVote => TOLD_DEPOSED_VOTE,
+        kind if votes::is_from_leader(kind) => TOLD_DEPOSED,
+        _ => TOLD_DEPOSED_ANSWER,
     };
     let args = typed_args![old = Node(node), from = Node(message.from), term];
-    let draft = Draft::new(headline, args)
-        .reason_if(headline != Sentence::Deposed, Sentence::DeposedVoteWhy);
+    let draft =
+        Draft::new(headline, args).reason_if(headline != TOLD_DEPOSED, TOLD_DEPOSED_VOTE_WHY);
     Some(action.cover(draft, is_term_change))
 }
 
@@ -129,16 +129,16 @@ pub(super) fn transfer_advanced(step: &StepContext, event: &Event) -> Option<Dra
         return None;
     };
     let (headline, reason) = if Action::containing(step, event).has_logged(is_sent) {
-        (Sentence::HandsOver, Sentence::HandsOverWhy)
+        (TOLD_HANDS_OVER, TOLD_HANDS_OVER_WHY)
     } else {
-        (Sentence::Prepares, Sentence::PreparesWhy)
+        (TOLD_PREPARES, TOLD_PREPARES_WHY)
     };
     let args = typed_args![leader = Node(id), peer = Node(to)];
     Some(
         vocabulary::draft(step, headline, args)
             .reason(reason)
-            .reason(Sentence::TransferDrops)
-            .suggest_step(Sentence::Forward),
+            .reason(TOLD_TRANSFER_DROPS)
+            .suggest_step(TOLD_FORWARD),
     )
 }
 
@@ -161,21 +161,21 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
         peer = Node(peer),
         leader = Node(leader.unwrap_or(0))
     ];
-    let ignored = Draft::new(Sentence::TransferIgnored, args);
+    let ignored = Draft::new(TOLD_TRANSFER_IGNORED, args);
     let decision = action.events.iter().filter_map(logged).next_back();
     Some(match decision {
-        Some(RaftEvent::TransferToLearner { .. }) => ignored.reason(Sentence::TransferLearner),
-        Some(RaftEvent::TransferToSelf { .. }) => ignored.reason(Sentence::AlreadyLeader),
-        Some(RaftEvent::TransferInProgress { .. }) => ignored.reason(Sentence::TransferRepeated),
-        Some(RaftEvent::NoProgress { .. }) => ignored.reason(Sentence::TransferNotMember),
-        Some(RaftEvent::NoLeaderForTransfer { .. }) => ignored.reason(Sentence::TransferNoLeader),
-        Some(RaftEvent::LowerTermIgnored { .. }) => ignored.reason(Sentence::TransferStale),
+        Some(RaftEvent::TransferToLearner { .. }) => ignored.reason(TOLD_TRANSFER_LEARNER),
+        Some(RaftEvent::TransferToSelf { .. }) => ignored.reason(TOLD_ALREADY_LEADER),
+        Some(RaftEvent::TransferInProgress { .. }) => ignored.reason(TOLD_TRANSFER_REPEATED),
+        Some(RaftEvent::NoProgress { .. }) => ignored.reason(TOLD_TRANSFER_NOT_MEMBER),
+        Some(RaftEvent::NoLeaderForTransfer { .. }) => ignored.reason(TOLD_TRANSFER_NO_LEADER),
+        Some(RaftEvent::LowerTermIgnored { .. }) => ignored.reason(TOLD_TRANSFER_STALE),
         Some(_) => return None,
         // A trace has no log lines, so their absence proves nothing.
         None if step.lab.recording().is_some() => return None,
-        None if leader.is_some() => Draft::new(Sentence::TransferForwarded, args),
+        None if leader.is_some() => Draft::new(TOLD_TRANSFER_FORWARDED, args),
         // A candidate ignores the request without logging it.
-        None if action.later.is_empty() => ignored.reason(Sentence::TransferNoLeader),
+        None if action.later.is_empty() => ignored.reason(TOLD_TRANSFER_NO_LEADER),
         None => return None,
     })
 }
@@ -184,13 +184,13 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
 pub(super) fn transfer_aborted(step: &StepContext, event: &Event) -> Option<Draft> {
     let target = |leader: NodeId| step.lab.cluster()?.aborted_transferee(leader);
     let (leader, peer, reason) = match *event {
-        Event::Node(NodeEvent::Ticked { node }) => (node, target(node)?, Sentence::TransferLate),
+        Event::Node(NodeEvent::Ticked { node }) => (node, target(node)?, TOLD_TRANSFER_LATE),
         _ => match *logged(event)? {
-            RaftEvent::TransferAborted { id, to, .. } => (id, to, Sentence::TransferReplaced),
-            RaftEvent::SwitchedConfig { id, .. } => (id, target(id)?, Sentence::TransferRemoved),
+            RaftEvent::TransferAborted { id, to, .. } => (id, to, TOLD_TRANSFER_REPLACED),
+            RaftEvent::SwitchedConfig { id, .. } => (id, target(id)?, TOLD_TRANSFER_REMOVED),
             _ => return None,
         },
     };
     let args = typed_args![leader = Node(leader), peer = Node(peer)];
-    Some(Draft::new(Sentence::TransferAborted, args).reason(reason))
+    Some(Draft::new(TOLD_TRANSFER_ABORTED, args).reason(reason))
 }

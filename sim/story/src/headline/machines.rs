@@ -7,12 +7,11 @@ use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::description::StepDescription;
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::event::{StateAtCrash, TruncateReason};
-use cluster::rule::Rule;
 use cluster::view::NodeView;
+use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, StateType};
 
 /// Describes a node that crashes, panics, restarts, pauses or resumes, or whose disk fails.
@@ -36,12 +35,12 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             was: before_crash,
             ..
         } => crash_draft(step, step.node(*node)?, before_crash)
-            .reason(Sentence::CrashBlocksElection)
-            .suggest(Sentence::RestartNext),
-        MachineEvent::DiskLost { node } => node_draft(node, Sentence::DiskLost)
+            .reason(TOLD_CRASH_BLOCKS_ELECTION)
+            .suggest(TOLD_RESTART_NEXT),
+        MachineEvent::DiskLost { node } => node_draft(node, TOLD_DISK_LOST)
             .covering(step, &is_recovery)
-            .reason(Sentence::DiskLostWhy)
-            .suggest(Sentence::DiskLostNext),
+            .reason(TOLD_DISK_LOST_WHY)
+            .suggest(TOLD_DISK_LOST_NEXT),
         MachineEvent::Restarted { node, commit, .. } => {
             restart_draft(step, step.node(*node)?, *commit).covering(step, &is_recovery)
         }
@@ -49,21 +48,17 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             let is_synchronous = step
                 .node(*node)
                 .is_some_and(|view| view.up && view.host.threads.is_empty());
-            let sends_first = !step.lab.rules().holds(Rule::PersistBeforeSend);
-            node_draft(node, Sentence::Stalled)
-                .reason(Sentence::StalledWhy)
-                .reason_if(is_synchronous, Sentence::StalledBlocks)
-                .note_if(
-                    is_synchronous && sends_first,
-                    keys::REPORT_STALLED_SENDS_FIRST,
-                )
+            node_draft(node, TOLD_STALLED)
+                .reason(TOLD_STALLED_WHY)
+                .reason_if(is_synchronous, TOLD_STALLED_BLOCKS)
+                .reason_if(is_synchronous, REPORT_STALLED_SENDS_FIRST)
         }
-        MachineEvent::ProcessPaused { node } => node_draft(node, Sentence::Paused)
-            .reason(Sentence::PausedWhy)
-            .reason(Sentence::PausedLeads),
-        MachineEvent::ProcessResumed { node, waiting } => node_draft(node, Sentence::Resumed)
+        MachineEvent::ProcessPaused { node } => node_draft(node, TOLD_PAUSED)
+            .reason(TOLD_PAUSED_WHY)
+            .reason(TOLD_PAUSED_LEADS),
+        MachineEvent::ProcessResumed { node, waiting } => node_draft(node, TOLD_RESUMED)
             .with_args(typed_args![count = waiting])
-            .reason_if(*waiting > 0, Sentence::ResumedWhy),
+            .reason_if(*waiting > 0, TOLD_RESUMED_WHY),
         _ => return None,
     })
 }
@@ -75,12 +70,11 @@ pub(super) fn note_crashed_senders(step: &StepContext, reports: &mut [(Rank, Ste
         // In a trace, a node that is not running might not have recorded its start yet.
         if let Event::Network(NetworkEvent::Delivered { message }) = event
             && step.lab.recording().is_none()
-            && step.node(message.from).is_some_and(|sender| !sender.up)
         {
             let about_it = reports.iter_mut().filter(|((start, ..), _)| *start == at);
             if let Some((_, report)) = about_it.min_by_key(|(rank, _)| *rank) {
                 let args = typed_args![sender = Node(message.from)];
-                report.add_note(keys::REPORT_SENT_BEFORE_CRASH, args);
+                report.add_reason(step, REPORT_SENT_BEFORE_CRASH, args);
             }
         }
     }
@@ -97,21 +91,16 @@ fn is_recovery(event: &Event) -> bool {
 
 /// Describes a panic. A heartbeat causes one only if it commits an entry that the node has lost.
 fn panic_draft(step: &StepContext, action: Action, node: NodeId, reason: &str) -> Draft {
-    let draft = vocabulary::draft(
-        step,
-        Sentence::Panicked,
-        typed_args![node = Node(node), reason],
-    )
-    .reason(Sentence::PanickedWhy)
-    .suggest(Sentence::RestartNext);
-    let limits_commit = step.is_rule_enabled(raft_core::Rule::HeartbeatCommitLimit);
+    let draft = vocabulary::draft(step, TOLD_PANICKED, typed_args![node = Node(node), reason])
+        .reason(TOLD_PANICKED_WHY)
+        .suggest(TOLD_RESTART_NEXT);
     match action.message_to(node) {
-        Some(message) if message.kind == MessageType::MsgHeartbeat && limits_commit => draft
+        Some(message) if message.kind == MessageType::MsgHeartbeat => draft
             .with_args(typed_args![
                 leader = Node(message.from),
                 commit = message.commit
             ])
-            .note(keys::REPORT_COMMIT_BEYOND_LOG),
+            .reason(REPORT_COMMIT_BEYOND_LOG),
         _ => draft,
     }
 }
@@ -147,26 +136,26 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     let with_damage = |draft: Draft| {
         draft
             .with_args(typed_args![snapshot = snapshot.unwrap_or(0)])
-            .reason_if(snapshot.is_some(), Sentence::CrashSnapshot)
-            .note_if(node.host.wal_torn, keys::REPORT_CRASH_TEARS)
+            .reason_if(snapshot.is_some(), TOLD_CRASH_SNAPSHOT)
+            .reason_if(node.host.wal_torn, REPORT_CRASH_TEARS)
     };
     let was_leader = before_crash.role == StateType::Leader;
     let Some(lost) = lost else {
         // A trace records no fsyncs, so only the restart shows what the disk has.
         let is_trace = step.lab.recording().is_some();
         let draft = with_damage(if is_trace || node.host.wal_torn {
-            Draft::worded(keys::REPORT_CRASHES, args)
+            Draft::new(REPORT_CRASHES, args)
         } else {
-            draft(Sentence::CrashSafe)
+            draft(TOLD_CRASH_SAFE)
         });
         return match before_crash.role {
-            StateType::Leader if step.nodes.len() == 1 => draft.reason(Sentence::CrashLedAlone),
-            StateType::Leader => with_succession(step, node.id, draft.reason(Sentence::CrashLed)),
+            StateType::Leader if step.nodes.len() == 1 => draft.reason(TOLD_CRASH_LED_ALONE),
+            StateType::Leader => with_succession(step, node.id, draft.reason(TOLD_CRASH_LED)),
             _ if is_trace => draft,
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
-                draft.reason(Sentence::CrashKept)
+                draft.reason(TOLD_CRASH_KEPT)
             }
-            _ => draft.reason(Sentence::CrashForgot),
+            _ => draft.reason(TOLD_CRASH_FORGOT),
         };
     };
     let has_all = |other: &NodeView| {
@@ -174,16 +163,16 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             .all(|entry| step.durability_on(other, entry).is_some())
     };
     let others = Nodes(step.node_ids_where(&has_all));
-    let only_copy = draft(Sentence::CrashLoses)
+    let only_copy = draft(TOLD_CRASH_LOSES)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
-        .reason(Sentence::CrashLosesWhy);
+        .reason(TOLD_CRASH_LOSES_WHY);
     let one_copy = with_damage(only_copy)
-        .reason_if(was_leader, Sentence::CrashLedAlone)
-        .reason(Sentence::CrashBlocksElection)
-        .suggest(Sentence::RestartNext)
-        .fall_back_to(Sentence::CrashCopy)
-        .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly]);
-    with_damage(one_copy).reason_if(was_leader, Sentence::CrashLedAlone)
+        .reason_if(was_leader, TOLD_CRASH_LED_ALONE)
+        .reason(TOLD_CRASH_BLOCKS_ELECTION)
+        .suggest(TOLD_RESTART_NEXT)
+        .fall_back_to(TOLD_CRASH_COPY)
+        .first_true_reason(&[TOLD_CRASH_COPY_WHY, TOLD_CRASH_PARTLY]);
+    with_damage(one_copy).reason_if(was_leader, TOLD_CRASH_LED_ALONE)
 }
 
 /// Adds what follows the crash of the leader `crashed`: another node is the leader already, or a
@@ -191,7 +180,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
 fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
     if let Some(leader) = step.leaders().first() {
         let args = typed_args![leader = Node(leader.id), next_term = leader.term];
-        return draft.with_args(args).reason(Sentence::CrashOtherLeader);
+        return draft.with_args(args).reason(TOLD_CRASH_OTHER_LEADER);
     }
     let mut campaigns = false;
     let is_elected = step.forecast(&mut |_, event| {
@@ -202,9 +191,9 @@ fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
         campaigns |= followed && to != StateType::Follower;
         to == StateType::Leader
     });
-    let draft = draft.reason_if(campaigns, Sentence::CrashElection);
+    let draft = draft.reason_if(campaigns, TOLD_CRASH_ELECTION);
     match is_elected {
-        Some(true) => draft.suggest(Sentence::CrashLedNext),
+        Some(true) => draft.suggest(TOLD_CRASH_LED_NEXT),
         _ => draft,
     }
 }
@@ -216,12 +205,12 @@ fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
     let value = Arg::entry_at(step, node.id, known);
     let args = typed_args![node = Node(node.id), last, value, commit];
     if step.any_event(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }))) {
-        return Draft::new(Sentence::Torn, args).reason(Sentence::TornWhy);
+        return Draft::new(TOLD_TORN, args).reason(TOLD_TORN_WHY);
     }
-    let draft = Draft::new(Sentence::Restarted, args).first_true_reason(match (last, node.term) {
-        (0, 0) => &[Sentence::RestartedEmpty],
-        _ if known > node.log.committed => &[Sentence::RestartedForgot, Sentence::RestartedWhy],
-        _ => &[Sentence::RestartedWhy],
+    let draft = Draft::new(TOLD_RESTARTED, args).first_true_reason(match (last, node.term) {
+        (0, 0) => &[TOLD_RESTARTED_EMPTY],
+        _ if known > node.log.committed => &[TOLD_RESTARTED_FORGOT, TOLD_RESTARTED_WHY],
+        _ => &[TOLD_RESTARTED_WHY],
     });
     // The simulator reports such a loss at the crash, but a trace shows it only now.
     let before = step.lab.recording().and_then(|_| step.node_before(node.id));
@@ -232,8 +221,8 @@ fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
                 term = node.term,
                 candidate = Node(before.vote)
             ])
-            .note(keys::REPORT_TERM_LOST)
-            .note_if(before.vote != 0, keys::REPORT_VOTE_LOST),
+            .reason(REPORT_TERM_LOST)
+            .reason_if(before.vote != 0, REPORT_VOTE_LOST),
         _ => draft,
     }
 }

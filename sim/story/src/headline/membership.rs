@@ -4,9 +4,9 @@ use super::progress;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NodeEvent};
+use i18n::keys::*;
 use raft_core::{ConfState, Index, NodeId, RaftEvent, Rule, StateType};
 
 /// Describes an applied membership change, or a leader's own proposal to leave a joint
@@ -45,7 +45,7 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
             event: RaftEvent::AutoLeave { .. },
         }) => {
             let args = typed_args![node = Node(*node), index = step.node(*node)?.log.last];
-            let draft = Draft::new(Sentence::AutoLeave, args).reason(Sentence::AutoLeaveWhy);
+            let draft = Draft::new(TOLD_AUTO_LEAVE, args).reason(TOLD_AUTO_LEAVE_WHY);
             Some(draft.covering(step, &|other| {
                 matches!(other, Event::Log(LogEvent::Appended { .. }))
             }))
@@ -59,8 +59,8 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
                 _ => None,
             });
             let args = typed_args![node = Node(*node), peer = Node(peer.unwrap_or(0))];
-            let draft = Draft::new(Sentence::AutoLeaveFailed, args);
-            Some(draft.reason_if(peer.is_some(), Sentence::AutoLeaveTransfer))
+            let draft = Draft::new(TOLD_AUTO_LEAVE_FAILED, args);
+            Some(draft.reason_if(peer.is_some(), TOLD_AUTO_LEAVE_TRANSFER))
         }
         _ => None,
     }
@@ -84,31 +84,28 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
         .cluster()
         .and_then(|cluster| cluster.entry(node, index));
     let draft = match entry.and_then(|entry| entry.conf_change().ok()?) {
-        Some(change) => Draft::new(Sentence::ChangeApplied, args)
+        Some(change) => Draft::new(TOLD_CHANGE_APPLIED, args)
             .with_args(typed_args![value = Arg::Change(Box::new(change))]),
-        None => Draft::new(Sentence::ChangeAppliedAt, args),
+        None => Draft::new(TOLD_CHANGE_APPLIED_AT, args),
     };
     let is_joint = !outgoing.is_empty() && step.is_rule_enabled(Rule::JointQuorum);
     let is_leader = step
         .node(node)
         .is_some_and(|view| view.role == StateType::Leader);
     let is_voter = voters.contains(&node) || outgoing.contains(&node);
-    // A leader sends to its members at once, and no event shows a new member's `Progress`.
-    let rows = step.node(node).into_iter().flat_map(|view| &view.progress);
-    progress::with_paused_followers(step, draft, node, rows)
-        .reason(if is_joint {
-            Sentence::Joint
-        } else {
-            Sentence::Voters
-        })
+    let draft = draft
+        .reason(if is_joint { TOLD_JOINT } else { TOLD_VOTERS })
         .reason_if(
             is_leader,
             if is_joint {
-                Sentence::JointWhy
+                TOLD_JOINT_WHY
             } else {
-                Sentence::VotersWhy
+                TOLD_VOTERS_WHY
             },
         )
-        .reason_if(!config.learners.is_empty(), Sentence::Learners)
-        .reason_if(is_leader && !is_voter, Sentence::ChangeKeepsLeader)
+        .reason_if(!config.learners.is_empty(), TOLD_LEARNERS)
+        .reason_if(is_leader && !is_voter, TOLD_CHANGE_KEEPS_LEADER);
+    // A leader sends to its members at once, and no event shows a new member's `Progress`.
+    let rows = step.node(node).into_iter().flat_map(|view| &view.progress);
+    progress::with_paused_followers(step, draft, node, rows)
 }

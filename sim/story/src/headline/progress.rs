@@ -7,10 +7,10 @@ use crate::arg::Arg::{Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::format::Depth;
-use crate::keys::{self, Key, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{NodeView, ProgressView};
+use i18n::keys::*;
 use raft_core::ProgressState::{Probe, Replicate, Snapshot};
 use raft_core::{MessageType, NodeId};
 
@@ -122,13 +122,12 @@ pub(super) fn with_reaction_to_rejection(
     follower: NodeId,
 ) -> Draft {
     let rows = Action::containing(step, event).progress(event, leader, follower);
-    let preface = match rows.map(|(before, _)| (before.state, before.paused)) {
-        _ if step.depth == Depth::Paper => None,
-        Some((Replicate, _)) => Some(keys::REPORT_FIRST_ENTERS_PROBE),
-        Some((Probe, true)) => Some(keys::REPORT_FIRST_RESUMES),
-        _ => None,
-    };
-    Draft { preface, ..draft }
+    match rows.map(|(before, _)| (before.state, before.paused)) {
+        _ if step.depth == Depth::Paper => draft,
+        Some((Replicate, _)) => draft.first_reason(REPORT_FIRST_ENTERS_PROBE),
+        Some((Probe, true)) => draft.first_reason(REPORT_FIRST_RESUMES),
+        _ => draft,
+    }
 }
 
 fn with_values(draft: Draft, leader: NodeId, progress: &ProgressView) -> Draft {
@@ -153,13 +152,13 @@ fn prompted_before_stepping_down(
 ) -> Draft {
     let message = message_name(step, MessageType::MsgHeartbeatResp);
     let args = typed_args![leader = Node(leader), node = Node(follower), message];
-    let draft = Draft::worded(keys::REPORT_HEARTBEAT_PROMPTS, args);
+    let draft = Draft::new(REPORT_HEARTBEAT_PROMPTS, args);
     let view = step.node_before(leader);
     let mut rows = view.iter().flat_map(|view| &view.progress);
     let Some(row) = rows.find(|row| row.follower == follower) else {
         return draft;
     };
-    let draft = with_values(draft, leader, row).note_if(row.paused, keys::REPORT_RESUMES);
+    let draft = with_values(draft, leader, row).reason_if(row.paused, REPORT_RESUMES);
     with_pause(with_prompted_append(action, draft, leader, row, row), row)
 }
 
@@ -176,26 +175,26 @@ fn reaction(
         News::HeartbeatResponse => MessageType::MsgHeartbeatResp,
         _ => MessageType::MsgAppResp,
     };
-    let worded = |key| Draft::worded(key, typed_args![message = message_name(step, kind)]);
+    let draft = |key| Draft::new(key, typed_args![message = message_name(step, kind)]);
     let has_new_state = before.state != after.state;
     Some(match (news, before.state) {
         (News::Acceptance, Probe) if has_new_state => {
-            Draft::new(Sentence::Replicates, &[]).reason(Sentence::ReplicatesWhy)
+            Draft::new(TOLD_REPLICATES, &[]).reason(TOLD_REPLICATES_WHY)
         }
-        (News::Acceptance, Snapshot) if has_new_state => worded(keys::REPORT_SNAPSHOT_ACKNOWLEDGED),
-        (News::Rejection, Replicate) => worded(keys::REPORT_ENTERS_PROBE),
+        (News::Acceptance, Snapshot) if has_new_state => draft(REPORT_SNAPSHOT_ACKNOWLEDGED),
+        (News::Rejection, Replicate) => draft(REPORT_ENTERS_PROBE),
         (News::Unreachable, Replicate) => {
-            Draft::new(Sentence::Unreachable, &[]).reason(Sentence::UnreachableWhy)
+            Draft::new(TOLD_UNREACHABLE, &[]).reason(TOLD_UNREACHABLE_WHY)
         }
         (News::SnapshotArrived, Snapshot) => {
-            worded(keys::REPORT_SNAPSHOT_ARRIVED).note(keys::REPORT_SNAPSHOT_ARRIVED_WHY)
+            draft(REPORT_SNAPSHOT_ARRIVED).reason(REPORT_SNAPSHOT_ARRIVED_WHY)
         }
         (_, Snapshot) => return None,
         (News::Acceptance, _) if after.matched == before.matched => return None,
         (News::Acceptance | News::Rejection | News::HeartbeatResponse, _) if before.paused => {
-            worded(keys::REPORT_RESUMES)
+            draft(REPORT_RESUMES)
         }
-        (News::HeartbeatResponse, _) if is_prompted => worded(keys::REPORT_HEARTBEAT_PROMPTS),
+        (News::HeartbeatResponse, _) if is_prompted => draft(REPORT_HEARTBEAT_PROMPTS),
         _ => return None,
     })
 }
@@ -215,12 +214,12 @@ fn with_prompted_append(
             first = before.next,
             index = before.next - 1
         ])
-        .note_if(before.matched < last, keys::REPORT_MATCH_BEHIND);
+        .reason(REPORT_MATCH_BEHIND);
     match after.state {
         Snapshot => draft,
-        Probe if after.paused => draft.note(keys::REPORT_SENDS_FROM),
-        Replicate if after.next > before.next => draft.note(keys::REPORT_SENDS_FROM),
-        Probe | Replicate => draft.note(keys::REPORT_SENDS_EMPTY),
+        Probe if after.paused => draft.reason(REPORT_SENDS_FROM),
+        Replicate if after.next > before.next => draft.reason(REPORT_SENDS_FROM),
+        Probe | Replicate => draft.reason(REPORT_SENDS_EMPTY),
     }
 }
 
@@ -229,17 +228,17 @@ fn pause_key(progress: &ProgressView) -> Key {
     let inflights = &progress.inflights;
     let has_free_slot = (inflights.slots.len() as u64) < inflights.limit;
     match progress.state {
-        Probe => keys::REPORT_PROBE_PAUSES,
-        _ if has_free_slot && inflights.bytes > 0 => keys::REPORT_WINDOW_BYTES,
-        _ => keys::TOLD_WINDOW,
+        Probe => REPORT_PROBE_PAUSES,
+        _ if has_free_slot && inflights.bytes > 0 => REPORT_WINDOW_BYTES,
+        _ => TOLD_WINDOW,
     }
 }
 
 /// Adds that sending has paused the `Progress`, if it has.
 fn with_pause(draft: Draft, progress: &ProgressView) -> Draft {
     match progress.state {
-        Probe => draft.note_if(progress.paused, keys::REPORT_PROBE_PAUSES_AGAIN),
-        Replicate => draft.note_if(progress.paused, pause_key(progress)),
+        Probe => draft.reason_if(progress.paused, REPORT_PROBE_PAUSES_AGAIN),
+        Replicate => draft.reason_if(progress.paused, pause_key(progress)),
         Snapshot => draft,
     }
 }
@@ -250,11 +249,9 @@ fn pause_draft(progress: &ProgressView) -> Option<Draft> {
         return None;
     }
     Some(match pause_key(progress) {
-        keys::TOLD_WINDOW => Draft::new(Sentence::Window, &[]).reason(Sentence::WindowWhy),
-        key if progress.state == Probe => {
-            Draft::worded(key, &[]).note(keys::REPORT_HEARTBEAT_KEEPS_PAUSE)
-        }
-        key => Draft::worded(key, &[]).note(keys::REPORT_WINDOW_BYTES_WHY),
+        TOLD_WINDOW => Draft::new(TOLD_WINDOW, &[]).reason(TOLD_WINDOW_WHY),
+        key if progress.state == Probe => Draft::new(key, &[]).reason(REPORT_HEARTBEAT_KEEPS_PAUSE),
+        key => Draft::new(key, &[]).reason(REPORT_WINDOW_BYTES_WHY),
     })
 }
 
@@ -267,16 +264,16 @@ pub(super) fn with_paused_followers<'a>(
     rows: impl Iterator<Item = &'a ProgressView> + Clone,
 ) -> Draft {
     for (state, placeholder, key) in [
-        (Probe, "probed", keys::REPORT_PAUSED_PROBING),
-        (Replicate, "full", keys::REPORT_PAUSED_FULL),
-        (Snapshot, "restoring", keys::REPORT_PAUSED_SNAPSHOT),
+        (Probe, "probed", REPORT_PAUSED_PROBING),
+        (Replicate, "full", REPORT_PAUSED_FULL),
+        (Snapshot, "restoring", REPORT_PAUSED_SNAPSHOT),
     ] {
         let paused = rows.clone().filter(|row| row.paused && row.state == state);
         let followers: Vec<_> = paused.map(|row| row.follower).collect();
         if !followers.is_empty() {
             draft = draft
                 .with_args(&[(placeholder, Nodes(followers))])
-                .etcd_note(step, key);
+                .etcd_reason(step, key);
         }
     }
     let waiting = rows.filter(|row| row.paused && has_queued_append(step, leader, row.follower));
@@ -286,7 +283,7 @@ pub(super) fn with_paused_followers<'a>(
     }
     draft
         .with_args(typed_args![queued = Nodes(queued)])
-        .etcd_note(step, keys::REPORT_ALREADY_QUEUED)
+        .etcd_reason(step, REPORT_ALREADY_QUEUED)
 }
 
 /// Returns whether a `MsgApp` for `follower` waits for the leader's next `Ready` or in its outbox.

@@ -6,12 +6,12 @@ use super::progress;
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::{self, Sentence};
 use crate::step_context::{StepContext, voters};
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
 use cluster::observe::payload_text;
 use cluster::view::NodeView;
+use i18n::keys::*;
 use raft_core::{
     ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, NodeId, RaftEvent, StateType,
 };
@@ -25,7 +25,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let (node, value, if_dropped) = match event {
         Event::Node(
             NodeEvent::Proposed { node, data } | NodeEvent::ProposalDropped { node, data },
-        ) => (*node, data.into_arg(), Sentence::RefusedTold),
+        ) => (*node, data.into_arg(), TOLD_REFUSED_TOLD),
         Event::Log(
             LogEvent::ConfChangeProposed {
                 node,
@@ -35,7 +35,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
                 node,
                 change: proposed,
             },
-        ) => (*node, change(proposed), Sentence::RefusedTold),
+        ) => (*node, change(proposed), TOLD_REFUSED_TOLD),
         Event::Network(NetworkEvent::Delivered { message })
             if message.kind == MessageType::MsgProp =>
         {
@@ -44,7 +44,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
                 Some(proposed) => change(&proposed),
                 None => payload_text(&entry.data).into_arg(),
             };
-            (message.to, value, Sentence::RefusedUntold)
+            (message.to, value, TOLD_REFUSED_UNTOLD)
         }
         _ => return None,
     };
@@ -52,7 +52,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let is_change = matches!(value, Arg::Change(_));
     let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
     let action = Action::containing(step, event);
-    let draft = action.cover(Draft::new(Sentence::Forwards, args), |other| {
+    let draft = action.cover(Draft::new(TOLD_FORWARDS, args), |other| {
         matches!(
             other,
             Event::Client(ClientEvent::RequestSent { .. }) | Event::Log(LogEvent::Appended { .. })
@@ -71,11 +71,11 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let mut lines = action.events.iter().filter_map(logged);
     let dropped = lines.find_map(|line| match line {
         RaftEvent::ProposalDuringTransfer { transferee, .. } => {
-            Some((Sentence::RefusedTransfer, *transferee))
+            Some((TOLD_REFUSED_TRANSFER, *transferee))
         }
-        RaftEvent::UncommittedLimit { .. } => Some((Sentence::RefusedQuota, 0)),
-        RaftEvent::NoLeaderForProposal { .. } => Some((Sentence::RefusedLeaderless, 0)),
-        RaftEvent::NotForwarding { .. } => Some((Sentence::RefusedNotLeading, 0)),
+        RaftEvent::UncommittedLimit { .. } => Some((TOLD_REFUSED_QUOTA, 0)),
+        RaftEvent::NoLeaderForProposal { .. } => Some((TOLD_REFUSED_LEADERLESS, 0)),
+        RaftEvent::NotForwarding { .. } => Some((TOLD_REFUSED_NOT_LEADING, 0)),
         _ => None,
     });
     // A trace records neither log lines nor queued messages, so the remaining branches are unknown.
@@ -87,7 +87,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     // A leader that was removed is the only node that drops a proposal without logging it.
     let is_removed =
         view.role == StateType::Leader && view.progress.iter().all(|row| row.follower != node);
-    match dropped.or(is_removed.then_some((Sentence::Refused, 0))) {
+    match dropped.or(is_removed.then_some((TOLD_REFUSED, 0))) {
         Some((headline, peer)) => Some(
             draft
                 .with_headline(headline)
@@ -97,9 +97,9 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
         None if !step.lab.outgoing(node).iter().any(is_forwarded) => None,
         None => Some(
             draft
-                .reason(Sentence::ForwardsWhy)
-                .first_true_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost])
-                .suggest_step(Sentence::ForwardsNext),
+                .reason(TOLD_FORWARDS_WHY)
+                .first_true_reason(&[TOLD_FORWARDS_DEPOSED, TOLD_FORWARDS_LOST])
+                .suggest_step(TOLD_FORWARDS_NEXT),
         ),
     }
 }
@@ -129,13 +129,13 @@ fn value_appended(
     });
     let value = replaced.map_or_else(|| Arg::entry_at(step, leader.id, index), Arg::entry);
     let draft = draft
-        .with_headline(Sentence::Takes)
+        .with_headline(TOLD_TAKES)
         .with_args(typed_args![value]);
-    let draft = with_outlook(step, draft, leader, Sentence::TakesWhy);
+    let draft = with_outlook(step, draft, leader, TOLD_TAKES_WHY);
     match earlier_copy(step, leader, index) {
         Some(earlier) => draft
             .with_args(typed_args![earlier])
-            .reason(Sentence::TakesDuplicate),
+            .reason(TOLD_TAKES_DUPLICATE),
         None => draft,
     }
 }
@@ -153,7 +153,7 @@ fn earlier_copy(step: &StepContext, leader: &NodeView, index: Index) -> Option<I
 }
 
 /// Adds any lack of voters that could persist a new entry, or else the `usual` reason.
-fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Sentence) -> Draft {
+fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key) -> Draft {
     let is_reachable = |node: &NodeView| {
         !node.paused && step.can_receive(node, leader.id) && step.can_receive(leader, node.id)
     };
@@ -163,15 +163,15 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Sent
     if !reachable.is_quorum {
         // A membership change keeps its own headline.
         let headline = match draft.headline {
-            Sentence::Takes => Sentence::TakesAlone,
+            TOLD_TAKES => TOLD_TAKES_ALONE,
             other => other,
         };
         draft
             .with_headline(headline)
             .with_count(reachable)
-            .reason(Sentence::TakesAloneWhy)
-            .reason_if(step.is_heard_by_quorum(leader), Sentence::ResponsesBlocked)
-            .suggest(Sentence::TakesAloneNext)
+            .reason(TOLD_TAKES_ALONE_WHY)
+            .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
+            .suggest(TOLD_TAKES_ALONE_NEXT)
     } else if !working.is_quorum {
         let nodes = Nodes(step.node_ids_where(&|node| node.up && node.host.disk_stalled));
         let is_absent = |id: &NodeId| !step.node(*id).is_some_and(is_reachable);
@@ -180,12 +180,12 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Sent
         draft
             .with_args(typed_args![nodes, absent = Nodes(absent), absent_count])
             .with_count(working)
-            .reason(Sentence::TakesStalled)
-            .note_if(absent_count > 0, keys::REPORT_ALSO_ABSENT)
+            .reason(TOLD_TAKES_STALLED)
+            .reason_if(absent_count > 0, REPORT_ALSO_ABSENT)
     } else {
         let draft = draft.reason(usual);
         match draft.headline {
-            Sentence::Takes => draft.suggest_step(Sentence::TakesNext),
+            TOLD_TAKES => draft.suggest_step(TOLD_TAKES_NEXT),
             _ => draft,
         }
     }
@@ -202,22 +202,22 @@ fn change_appended(step: &StepContext, action: Action, draft: Draft, leader: &No
             _ => None,
         });
     let Some(refusal) = refusal else {
-        let draft = draft.with_headline(Sentence::Change);
-        return with_outlook(step, draft, leader, Sentence::ChangeWhy);
+        let draft = draft.with_headline(TOLD_CHANGE);
+        return with_outlook(step, draft, leader, TOLD_CHANGE_WHY);
     };
-    let draft = draft.with_headline(Sentence::ChangeRefused);
+    let draft = draft.with_headline(TOLD_CHANGE_REFUSED);
     let draft = match refusal {
         ConfChangeRefusal::PossiblyUnapplied { pending, applied } => {
             let draft = draft.with_args(typed_args![pending, applied]);
             draft.reason(if leader.log.machine >= pending {
-                Sentence::ChangeNotAdvanced
+                TOLD_CHANGE_NOT_ADVANCED
             } else {
-                Sentence::ChangePending
+                TOLD_CHANGE_PENDING
             })
         }
-        ConfChangeRefusal::MustLeaveJointFirst => draft.reason(Sentence::StillJoint),
-        ConfChangeRefusal::NotInJoint => draft.reason(Sentence::NoJoint),
+        ConfChangeRefusal::MustLeaveJointFirst => draft.reason(TOLD_STILL_JOINT),
+        ConfChangeRefusal::NotInJoint => draft.reason(TOLD_NO_JOINT),
         _ => draft,
     };
-    draft.reason(Sentence::ChangeUntold)
+    draft.reason(TOLD_CHANGE_UNTOLD)
 }

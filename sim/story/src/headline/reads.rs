@@ -5,10 +5,10 @@ use super::action::Action;
 use crate::arg::Arg::{Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::{Internals, MessageView, NodeView};
+use i18n::keys::*;
 use raft_core::{Message, MessageType, NodeId, RaftEvent, ReadOnlyOption, Rule, StateType};
 
 /// Describes the arrival of a forwarded read, of the heartbeat response that confirms a read, or of
@@ -26,11 +26,11 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
     };
     match message.kind {
         MessageType::MsgReadIndex => {
-            let draft = draft(Sentence::ReadArrives);
+            let draft = draft(TOLD_READ_ARRIVES);
             let action = Action::containing(step, event);
             Some(
                 if action.has_logged(|line| matches!(line, RaftEvent::NoLeaderForRead { .. })) {
-                    draft.reason(Sentence::ReadLeaderless)
+                    draft.reason(TOLD_READ_LEADERLESS)
                 } else if action.later.is_empty() {
                     with_branch(step, draft, node)
                 } else {
@@ -39,16 +39,16 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
             )
         }
         MessageType::MsgReadIndexResp => Some(
-            draft(Sentence::ReadIndexArrives)
+            draft(TOLD_READ_INDEX_ARRIVES)
                 .with_args(typed_args![
                     index = message.index,
                     applied = node.log.machine
                 ])
-                .reason_if(node.log.machine < message.index, Sentence::PendingApply),
+                .reason_if(node.log.machine < message.index, TOLD_PENDING_APPLY),
         ),
         MessageType::MsgHeartbeatResp => {
             let holders = confirming_quorum(step, node, message)?;
-            let draft = draft(Sentence::ReadConfirmed).reason(Sentence::ReadConfirmedWhy);
+            let draft = draft(TOLD_READ_CONFIRMED).reason(TOLD_READ_CONFIRMED_WHY);
             Some(draft.with_args(typed_args![holders = Nodes(holders)]))
         }
         _ => None,
@@ -72,8 +72,8 @@ fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action
     if let Some(sent) = step.lab.outgoing(node.id).iter().find(|it| is_same(it)) {
         let draft = draft.with_args(typed_args![leader = Node(sent.to), index = sent.index]);
         return draft.reason(match sent.msg_type {
-            MessageType::MsgReadIndex => Sentence::ReadForwarded,
-            _ => Sentence::ReadReturned,
+            MessageType::MsgReadIndex => TOLD_READ_FORWARDED,
+            _ => TOLD_READ_RETURNED,
         });
     }
     let mut deferred = internals.pending_read_index_messages.iter();
@@ -86,13 +86,13 @@ fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action
     match former_role.unwrap_or(node.role) {
         // raft's `reset` clears the reads that await a heartbeat round, but not the deferred ones.
         StateType::Leader if former_role.is_some() => draft
-            .reason(Sentence::ReadInterrupted)
-            .reason_if(!is_deferred, Sentence::ReadDiscarded),
-        StateType::Leader if is_deferred => draft.reason(Sentence::ReadDeferred),
+            .reason(TOLD_READ_INTERRUPTED)
+            .reason_if(!is_deferred, TOLD_READ_DISCARDED),
+        StateType::Leader if is_deferred => draft.reason(TOLD_READ_DEFERRED),
         StateType::Leader => {
             let mut unconfirmed = internals.read_only.unconfirmed.iter();
             let is_waiting = unconfirmed.any(|(from, _)| *from == read.from);
-            draft.reason_if(is_waiting, Sentence::ReadAwaitsRound)
+            draft.reason_if(is_waiting, TOLD_READ_AWAITS_ROUND)
         }
         _ => draft,
     }
@@ -152,33 +152,30 @@ pub(super) fn with_branch(step: &StepContext, draft: Draft, node: &NodeView) -> 
     let is_deferred = !internals.pending_read_index_messages.is_empty()
         && step.is_rule_enabled(Rule::ReadAfterOwnCommit);
     match node.role {
-        StateType::Leader if internals.tracker.is_singleton() => {
-            draft.reason(Sentence::ReadSoleVoter).reason_if(
-                !node.config.voters.contains(&node.id),
-                Sentence::ReadNotVoter,
-            )
-        }
-        StateType::Leader if is_deferred => draft.reason(Sentence::ReadDeferred),
+        StateType::Leader if internals.tracker.is_singleton() => draft
+            .reason(TOLD_READ_SOLE_VOTER)
+            .reason_if(!node.config.voters.contains(&node.id), TOLD_READ_NOT_VOTER),
+        StateType::Leader if is_deferred => draft.reason(TOLD_READ_DEFERRED),
         StateType::Leader if internals.read_only.option == ReadOnlyOption::LeaseBased => {
-            draft.reason(Sentence::ReadLease)
+            draft.reason(TOLD_READ_LEASE)
         }
         StateType::Leader if !step.is_rule_enabled(Rule::ReadQuorumRound) => {
-            draft.reason(Sentence::ReadUnchecked)
+            draft.reason(TOLD_READ_UNCHECKED)
         }
         StateType::Leader => draft
             .with_count(step.reachable_voters(node))
-            .reason(Sentence::ReadAskedWhy)
-            .reason(Sentence::ReadAskedAlone),
-        _ if node.lead == 0 => draft.reason(Sentence::ReadLeaderless),
+            .reason(TOLD_READ_ASKED_WHY)
+            .reason(TOLD_READ_ASKED_ALONE),
+        _ if node.lead == 0 => draft.reason(TOLD_READ_LEADERLESS),
         _ => draft
-            .reason(Sentence::ReadForwarded)
-            .first_true_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost]),
+            .reason(TOLD_READ_FORWARDED)
+            .first_true_reason(&[TOLD_FORWARDS_DEPOSED, TOLD_FORWARDS_LOST]),
     }
 }
 
 /// Adds why `node` has no read index yet: the state of its leader's heartbeat round.
 pub(super) fn with_round(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
-    let draft = draft.reason(Sentence::PendingReadIndex);
+    let draft = draft.reason(TOLD_PENDING_READ_INDEX);
     let Some((leader, internals)) = step.node(node.lead).zip(step.lab.internals(node.lead)) else {
         return draft;
     };
@@ -188,14 +185,11 @@ pub(super) fn with_round(step: &StepContext, draft: Draft, node: &NodeView) -> D
     let mut unconfirmed = internals.read_only.unconfirmed.iter();
     let Some(position) = unconfirmed.position(|(from, _)| is_own(*from)) else {
         let mut deferred = internals.pending_read_index_messages.iter();
-        return draft.reason_if(
-            deferred.any(|read| is_own(read.from)),
-            Sentence::ReadDeferred,
-        );
+        return draft.reason_if(deferred.any(|read| is_own(read.from)), TOLD_READ_DEFERRED);
     };
     let read = internals.read_only.confirmed + position as u64 + 1;
     let holders = acknowledged(step, leader, &internals, read);
     draft
         .with_count(step.count_voters(leader, &holders))
-        .reason(Sentence::PendingRound)
+        .reason(TOLD_PENDING_ROUND)
 }

@@ -12,10 +12,10 @@ use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::responses_wait_for_disk;
 use crate::format::Depth;
-use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
 use cluster::view::MessageView;
+use i18n::keys::*;
 use raft_core::{MessageType, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
@@ -35,9 +35,9 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
         return None;
     };
     let (value, uncommitted_reason) = match removed.len() {
-        0 => (Arg::Indexes(*index, *index), Sentence::DropsWhy),
-        1 => (Arg::Entries(removed.clone()), Sentence::DropsWhy),
-        _ => (Arg::Entries(removed.clone()), Sentence::DropsAllWhy),
+        0 => (Arg::Indexes(*index, *index), TOLD_DROPS_WHY),
+        1 => (Arg::Entries(removed.clone()), TOLD_DROPS_WHY),
+        _ => (Arg::Entries(removed.clone()), TOLD_DROPS_ALL_WHY),
     };
     let args = typed_args![
         node = Node(*node),
@@ -47,7 +47,7 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
         own = old_term,
         theirs = new_term
     ];
-    let reason = [uncommitted_reason, Sentence::DropsCommittedWhy];
+    let reason = [uncommitted_reason, TOLD_DROPS_COMMITTED_WHY];
     let is_first_try = step.lab.is_interactive()
         && step.progress(*leader, *node).is_some_and(|progress| {
             progress.state == ProgressState::Probe && progress.rejections == 0
@@ -55,14 +55,14 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
     // With the rule against it disabled, a follower also truncates entries that match.
     let is_conflict = old_term != new_term;
     let headline = if is_conflict {
-        Sentence::Drops
+        TOLD_DROPS
     } else {
-        Sentence::DropsUnchecked
+        TOLD_DROPS_UNCHECKED
     };
     Some(
         draft(step, headline, args)
             .first_true_reason(&reason)
-            .reason_if(is_conflict && is_first_try, Sentence::DropsWithoutBackoff),
+            .reason_if(is_conflict && is_first_try, TOLD_DROPS_WITHOUT_BACKOFF),
     )
 }
 
@@ -86,10 +86,10 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         next
     ];
     Some(
-        draft(step, Sentence::ProbeSent, args)
-            .reason_if(is_at_next, Sentence::ProbeBeforeNext)
-            .reason(Sentence::ProbeWhy)
-            .suggest_step(Sentence::Forward),
+        draft(step, TOLD_PROBE_SENT, args)
+            .reason_if(is_at_next, TOLD_PROBE_BEFORE_NEXT)
+            .reason(TOLD_PROBE_WHY)
+            .suggest_step(TOLD_FORWARD),
     )
 }
 
@@ -156,19 +156,19 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
         hint_term
     ];
     let (headline, reason) = match follower_term {
-        Some(_) => (Sentence::RefusesAppend, Sentence::RefusesAppendWhy),
-        None => (Sentence::TooShort, Sentence::TooShortWhy),
+        Some(_) => (TOLD_REFUSES_APPEND, TOLD_REFUSES_APPEND_WHY),
+        None => (TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY),
     };
     let is_held_back = step.node(*follower).is_some_and(responses_wait_for_disk);
     let hints_last_index = *hint_term == 0 && *hint > 0 && *hint == last;
     Some(
         draft(step, headline, args)
             .reason(reason)
-            .reason_if(*hint_term > 0, Sentence::Hint)
-            .reason_if(hints_last_index, Sentence::HintLast)
-            .reason_if(is_held_back, Sentence::RejectionWaits)
-            .note_if(is_empty, keys::REPORT_REJECTED_EMPTY)
-            .suggest_step(Sentence::Forward),
+            .reason_if(*hint_term > 0, TOLD_HINT)
+            .reason_if(hints_last_index, TOLD_HINT_LAST)
+            .reason_if(is_held_back, TOLD_REJECTION_WAITS)
+            .reason_if(is_empty, REPORT_REJECTED_EMPTY)
+            .suggest_step(TOLD_FORWARD),
     )
 }
 
@@ -186,10 +186,10 @@ pub(super) fn old_append_answered(step: &StepContext, event: &Event) -> Option<D
     let committed = action.committed_before(message.to)?;
     let is_handled = message.term >= action.term_before(message.to)?
         && step.node(message.to)?.role != StateType::Leader;
-    (is_handled && message.index < committed).then(|| {
+    is_handled.then(|| {
         let (node, leader) = (Node(message.to), Node(message.from));
         let args = typed_args![node, leader, index = message.index, committed];
-        Draft::worded(keys::REPORT_OLD_APPEND, args).note(keys::REPORT_OLD_APPEND_WHY)
+        Draft::new(REPORT_OLD_APPEND, args).reason(REPORT_OLD_APPEND_WHY)
     })
 }
 
@@ -208,20 +208,20 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
         hint_term = message.log_term
     ];
     let headline = match step.depth {
-        Depth::Etcd => Sentence::RejectionSent,
-        Depth::Paper => Sentence::RejectionSentPaper,
+        Depth::Etcd => TOLD_REJECTION_SENT,
+        Depth::Paper => TOLD_REJECTION_SENT_PAPER,
     };
     let reason = match (message.reject_hint, message.log_term) {
-        (0, 0) if step.lab.probe() == ProbeStrategy::Decrement => Sentence::RejectionNoHint,
-        (_, 0) => Sentence::RejectionHintIndex,
-        _ => Sentence::RejectionHint,
+        (0, 0) if step.lab.probe() == ProbeStrategy::Decrement => TOLD_REJECTION_NO_HINT,
+        (_, 0) => TOLD_REJECTION_HINT_INDEX,
+        _ => TOLD_REJECTION_HINT,
     };
     // A trace can come from an implementation whose hints mean something else.
     let has_etcd_hints = step.lab.recording().is_none();
     Some(
         draft(step, headline, args)
             .reason_if(has_etcd_hints, reason)
-            .suggest_step(Sentence::RefusesNext),
+            .suggest_step(TOLD_REFUSES_NEXT),
     )
 }
 
@@ -260,25 +260,25 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     let is_replicating = *state == ProgressState::Replicate;
     if *stale {
         let reason = if is_replicating {
-            Sentence::BackStaleMatched
+            TOLD_BACK_STALE_MATCHED
         } else {
-            Sentence::BackStaleWhy
+            TOLD_BACK_STALE_WHY
         };
-        return Some(draft(Sentence::BackStale).reason(reason));
+        return Some(draft(TOLD_BACK_STALE).reason(reason));
     }
     let headline = match next_before.saturating_sub(*next_after) {
-        0 => Sentence::BackNone,
-        _ if is_replicating => Sentence::BackSure,
-        1 => Sentence::BackOne,
-        _ => Sentence::Back,
+        0 => TOLD_BACK_NONE,
+        _ if is_replicating => TOLD_BACK_SURE,
+        1 => TOLD_BACK_ONE,
+        _ => TOLD_BACK,
     };
     let reason = match () {
-        () if is_replicating => Sentence::BackSureWhy,
-        () if *next_after > (*rejected).min(search + 1) => Sentence::BackLimited,
-        () if *strategy == ProbeStrategy::Decrement => Sentence::BackOnePaper,
-        () if search + 1 >= *rejected => Sentence::BackOneWhy,
-        () if search < hint => Sentence::BackSearched,
-        () => Sentence::BackHint,
+        () if is_replicating => TOLD_BACK_SURE_WHY,
+        () if *next_after > (*rejected).min(search + 1) => TOLD_BACK_LIMITED,
+        () if *strategy == ProbeStrategy::Decrement => TOLD_BACK_ONE_PAPER,
+        () if search + 1 >= *rejected => TOLD_BACK_ONE_WHY,
+        () if search < hint => TOLD_BACK_SEARCHED,
+        () => TOLD_BACK_HINT,
     };
     // A snapshot moves `Next` again in the same call, so the diagram never shows `next_after`.
     let is_snapshot = |line: &RaftEvent| matches!(line, RaftEvent::SentSnapshot { .. });
@@ -288,24 +288,24 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         ..
     }) = Action::containing(step, event).find_logged(is_snapshot)
     {
-        let draft = draft(Sentence::BackSnapshot)
+        let draft = draft(TOLD_BACK_SNAPSHOT)
             .with_args(typed_args![
                 first = first_index,
                 stored = snapshot.index,
                 after = snapshot.index + 1
             ])
-            .reason_if(next_after < first_index, Sentence::BackSnapshotWhy)
-            .reason(Sentence::NeedsSnapshotMoves);
+            .reason_if(next_after < first_index, TOLD_BACK_SNAPSHOT_WHY)
+            .reason(TOLD_NEEDS_SNAPSHOT_MOVES);
         let draft = progress::with_reaction_to_rejection(step, event, draft, *leader, *follower);
-        return Some(draft.etcd_note(step, keys::REPORT_ENTERS_SNAPSHOT));
+        return Some(draft.etcd_reason(step, REPORT_ENTERS_SNAPSHOT));
     }
     // Unless it loses data, a follower never rejects an index that it has acknowledged.
     let rows = Action::containing(step, event).progress(event, *leader, *follower);
-    let is_late = step.guarantees_hold() && rows.is_some_and(|(row, _)| *rejected <= row.matched);
+    let is_late = rows.is_some_and(|(row, _)| *rejected <= row.matched);
     Some(
         draft(headline)
             .reason(reason)
-            .note_if(is_late, keys::REPORT_LATE_REJECTION)
-            .suggest_step(Sentence::BackNext),
+            .reason_if(is_late, REPORT_LATE_REJECTION)
+            .suggest_step(TOLD_BACK_NEXT),
     )
 }

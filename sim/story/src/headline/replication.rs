@@ -8,11 +8,11 @@ use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::format::Depth;
-use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::rule::Rule;
-use cluster::view::{Durability, HostStage, MessageView, NodeView};
+use cluster::view::{HostStage, MessageView, NodeView};
+use i18n::keys::*;
 use raft_core::{Index, Message, MessageType, NodeId, RaftEvent, StateType};
 use std::collections::BTreeSet;
 
@@ -26,31 +26,31 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
     let args = typed_args![node = Node(*node), value, count = work.messages];
     let messages_wait = work.messages > 0 && view.host.threads.is_empty();
     Some(match stage {
-        HostStage::TakeReady => Draft::new(Sentence::Ready, args)
-            .reason_if(messages_wait, Sentence::ReadyWhy)
-            .suggest_step(Sentence::Forward),
-        HostStage::WalSave => Draft::new(Sentence::Written, args)
-            .reason(Sentence::WrittenWhy)
-            .suggest(Sentence::WrittenNext),
+        HostStage::TakeReady => Draft::new(TOLD_READY, args)
+            .reason_if(messages_wait, TOLD_READY_WHY)
+            .suggest_step(TOLD_FORWARD),
+        HostStage::WalSave => Draft::new(TOLD_WRITTEN, args)
+            .reason(TOLD_WRITTEN_WHY)
+            .suggest(TOLD_WRITTEN_NEXT),
         HostStage::WalSync => {
             let entry = step.entry_at(*node, range.1)?;
             let holders = step.durable_holders(&entry);
             let is_leader = view.role == StateType::Leader;
             let headline = if !is_leader && holds_acknowledgement(step, *node) {
-                Sentence::OnDiskFollower
+                TOLD_ON_DISK_FOLLOWER
             } else {
-                Sentence::OnDisk
+                TOLD_ON_DISK
             };
             let draft = Draft::new(headline, args)
                 .with_count(step.count_voters(step.best_informed_node()?, &holders))
-                .suggest_step(Sentence::Forward);
+                .suggest_step(TOLD_FORWARD);
             // The current configuration might not be the one that committed the entry.
             if step.is_committed(&entry) {
-                draft.note(keys::REPORT_ALREADY_COMMITTED)
+                draft.reason(REPORT_ALREADY_COMMITTED)
             } else if is_leader {
-                draft.first_true_reason(&[Sentence::OnDiskLeader, Sentence::CountDisks])
+                draft.first_true_reason(&[TOLD_ON_DISK_LEADER, TOLD_COUNT_DISKS])
             } else {
-                draft.reason(Sentence::CountDisks)
+                draft.reason(TOLD_COUNT_DISKS)
             }
         }
         _ => return None,
@@ -86,9 +86,9 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
             .filter(|it| it.0 == from)
     };
     let headline = if appends().all(|it| it.2 == range) {
-        Sentence::Sends
+        TOLD_SENDS
     } else {
-        Sentence::SendsSeveral
+        TOLD_SENDS_SEVERAL
     };
     // A membership change can add a node that does not exist, so the receivers are not looked up.
     let others: BTreeSet<_> = appends().map(|it| it.1).collect();
@@ -102,7 +102,7 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let args = typed_args![leader = Node(from), value, others];
     let is_sibling = |event: &Event| append(event).is_some_and(|it| it.0 == from);
     let draft = Draft::new(headline, args).covering(step, &is_sibling);
-    Some(draft.suggest_step(Sentence::Forward))
+    Some(draft.suggest_step(TOLD_FORWARD))
 }
 
 /// Describes a node that appends entries to its log in memory.
@@ -111,14 +111,14 @@ pub(super) fn entries_appended(step: &StepContext, event: &Event) -> Option<Draf
         return None;
     };
     let value = Arg::entry_range(step, *node, (*first, *last));
-    let draft = Draft::new(Sentence::InMemory, typed_args![node = Node(*node), value]);
+    let draft = Draft::new(TOLD_IN_MEMORY, typed_args![node = Node(*node), value]);
     Some(
         draft
             .reason_if(
                 step.node(*node)?.role != StateType::Leader,
-                Sentence::InMemoryWhy,
+                TOLD_IN_MEMORY_WHY,
             )
-            .suggest_step(Sentence::Forward),
+            .suggest_step(TOLD_FORWARD),
     )
 }
 
@@ -140,9 +140,8 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
     let acknowledged = acknowledgers(view, after.matched);
     let value = Arg::entry_at(step, *leader, after.matched);
     let args = typed_args![leader = Node(*leader), node = Node(*follower), value];
-    let draft =
-        Draft::new(Sentence::Confirmed, args).with_count(step.count_voters(view, &acknowledged));
-    Some(draft.reason_if(view.log.committed < after.matched, Sentence::ConfirmedWhy))
+    let draft = Draft::new(TOLD_CONFIRMED, args).with_count(step.count_voters(view, &acknowledged));
+    Some(draft.reason_if(view.log.committed < after.matched, TOLD_CONFIRMED_WHY))
 }
 
 /// Returns the members whose `Match` has reached `index` in the view of `leader`.
@@ -157,13 +156,13 @@ pub(super) fn early_acknowledgement(step: &StepContext, event: &Event) -> Option
         return None;
     };
     let is_acknowledgement = message.kind == MessageType::MsgAppResp && !message.reject;
-    if !is_acknowledgement || step.lab.rules().holds(Rule::PersistBeforeSend) {
+    if !is_acknowledgement {
         return None;
     }
     let entry = step.entry_at(message.from, message.index)?;
-    (entry.durability != Durability::Stored && entry.term <= message.term).then(|| {
+    (entry.term <= message.term).then(|| {
         let args = typed_args![node = Node(message.from), value = Arg::entry(&entry)];
-        Draft::worded(keys::REPORT_EARLY_ACKNOWLEDGEMENT, args)
+        Draft::new(REPORT_EARLY_ACKNOWLEDGEMENT, args)
     })
 }
 
@@ -176,7 +175,7 @@ pub(super) fn old_write_ignored(step: &StepContext, event: &Event) -> Option<Dra
         return None;
     };
     let args = typed_args![node = Node(id), term, old = msg_term];
-    let draft = Draft::worded(keys::REPORT_OLD_WRITE, args).note(keys::REPORT_OLD_WRITE_WHY);
+    let draft = Draft::new(REPORT_OLD_WRITE, args).reason(REPORT_OLD_WRITE_WHY);
     (step.depth == Depth::Etcd).then_some(draft)
 }
 
@@ -195,18 +194,18 @@ pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
         to = Node(message.to),
         message = message_name(step, message.kind)
     ];
-    let draft = Draft::new(Sentence::Lost, args);
+    let draft = Draft::new(TOLD_LOST, args);
     if reason == LossReason::Cut && receivers.len() > 1 {
         let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
         let args = typed_args![to = Nodes(receivers)];
-        return Some(draft.with_args(args).reason(Sentence::LostCuts));
+        return Some(draft.with_args(args).reason(TOLD_LOST_CUTS));
     }
-    let reason: &[Sentence] = match reason {
-        LossReason::Cut => &[Sentence::LostCut],
-        LossReason::Down => &[Sentence::LostDown],
-        LossReason::QueueFull => &[Sentence::LostQueue],
-        LossReason::Dropped => &[Sentence::LostDropped],
-        LossReason::Chance => &[Sentence::LostNetwork],
+    let reason: &[Key] = match reason {
+        LossReason::Cut => &[TOLD_LOST_CUT],
+        LossReason::Down => &[TOLD_LOST_DOWN],
+        LossReason::QueueFull => &[TOLD_LOST_QUEUE],
+        LossReason::Dropped => &[TOLD_LOST_DROPPED],
+        LossReason::Chance => &[TOLD_LOST_NETWORK],
         LossReason::Unrecorded => &[],
     };
     Some(draft.first_true_reason(reason))

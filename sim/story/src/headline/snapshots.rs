@@ -6,9 +6,9 @@ use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::format::Depth;
-use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, ProgressState, RaftEvent};
 
 /// Describes a snapshot that is taken, sent, lost or installed, and a log that is compacted.
@@ -37,24 +37,24 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             let (leader, node) = (Node(message.from), Node(message.to));
             let args = typed_args![leader, node, index, next];
             let keeps_next = is_fresh && (1..=index).contains(&next);
-            Draft::new(Sentence::SnapshotSent, args)
-                .note_if(is_fresh, keys::REPORT_SNAPSHOT_REFRESHED)
-                .note_if(
+            Draft::new(TOLD_SNAPSHOT_SENT, args)
+                .reason_if(is_fresh, REPORT_SNAPSHOT_REFRESHED)
+                .reason_if(
                     keeps_next && step.depth == Depth::Etcd,
-                    keys::REPORT_SNAPSHOT_KEEPS_NEXT,
+                    REPORT_SNAPSHOT_KEEPS_NEXT,
                 )
-                .suggest_step(Sentence::Forward)
+                .suggest_step(TOLD_FORWARD)
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
             let args = typed_args![node = Node(*node), index];
-            Draft::new(Sentence::Installed, args).reason(Sentence::InstalledWhy)
+            Draft::new(TOLD_INSTALLED, args).reason(TOLD_INSTALLED_WHY)
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
-            Draft::new(Sentence::Snapshot, typed_args![node = Node(*node), index])
+            Draft::new(TOLD_SNAPSHOT, typed_args![node = Node(*node), index])
         }
         Event::Log(LogEvent::Compacted { node, first, last }) => {
             let args = typed_args![node = Node(*node), entries = Arg::Indexes(*first, *last)];
-            Draft::new(Sentence::Compacted, args)
+            Draft::new(TOLD_COMPACTED, args)
         }
         Event::Node(NodeEvent::SnapshotReported {
             node,
@@ -65,8 +65,7 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
                 .raft_events()
                 .any(|line| matches!(line, RaftEvent::SnapshotReported { to, .. } if to == peer));
             let args = typed_args![leader = Node(*node), node = Node(*peer)];
-            Draft::new(Sentence::SnapshotLost, args)
-                .reason_if(is_handled, Sentence::SnapshotLostWhy)
+            Draft::new(TOLD_SNAPSHOT_LOST, args).reason_if(is_handled, TOLD_SNAPSHOT_LOST_WHY)
         }
         _ => return None,
     })
@@ -81,10 +80,10 @@ fn follows_rejection(step: &StepContext, event: &Event) -> bool {
 /// Describes a node that replaces its log with the snapshot at `index`, and what that discards.
 fn restored(action: Action, node: NodeId, index: Index) -> Draft {
     let draft = Draft::new(
-        Sentence::SnapshotRestored,
+        TOLD_SNAPSHOT_RESTORED,
         typed_args![node = Node(node), index],
     )
-    .reason(Sentence::SnapshotRestoredWhy);
+    .reason(TOLD_SNAPSHOT_RESTORED_WHY);
     let discarded = action.events.iter().find_map(|event| match event {
         Event::Log(LogEvent::Truncated {
             removed,
@@ -99,8 +98,8 @@ fn restored(action: Action, node: NodeId, index: Index) -> Draft {
     let tail = Arg::Indexes(first.max(index + 1), last);
     draft
         .with_args(typed_args![discarded = Arg::Indexes(first, last), tail])
-        .note(keys::REPORT_SNAPSHOT_DISCARDS)
-        .note_if(last > index, keys::REPORT_SNAPSHOT_DISCARDS_TAIL)
+        .reason(REPORT_SNAPSHOT_DISCARDS)
+        .reason_if(last > index, REPORT_SNAPSHOT_DISCARDS_TAIL)
 }
 
 /// Describes what raft on `node` decided about sending or ignoring a snapshot.
@@ -121,10 +120,10 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 stored = snapshot.index,
                 after = snapshot.index + 1
             ];
-            vocabulary::draft(step, Sentence::NeedsSnapshot, args)
-                .reason_if(progress.next < *first_index, Sentence::NeedsSnapshotWhy)
-                .reason(Sentence::NeedsSnapshotMoves)
-                .etcd_note(step, keys::REPORT_ENTERS_SNAPSHOT)
+            vocabulary::draft(step, TOLD_NEEDS_SNAPSHOT, args)
+                .reason_if(progress.next < *first_index, TOLD_NEEDS_SNAPSHOT_WHY)
+                .reason(TOLD_NEEDS_SNAPSHOT_MOVES)
+                .etcd_reason(step, REPORT_ENTERS_SNAPSHOT)
         }
         RaftEvent::SnapshotToInactive { to } => {
             let args = typed_args![leader = Node(node), node = Node(*to)];
@@ -132,8 +131,8 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
             let leader = step.node(node)?;
             let mut rows = leader.progress.iter();
             let is_compacted = rows.any(|row| row.follower == *to && row.next < leader.log.first);
-            Draft::new(Sentence::SnapshotWithheld, args)
-                .reason_if(is_compacted, Sentence::SnapshotWithheldWhy)
+            Draft::new(TOLD_SNAPSHOT_WITHHELD, args)
+                .reason_if(is_compacted, TOLD_SNAPSHOT_WITHHELD_WHY)
         }
         RaftEvent::IgnoredSnapshot {
             commit, snapshot, ..
@@ -143,16 +142,16 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 .raft_events()
                 .take_while(|other| !std::ptr::eq(*other, line));
             let reason = match earlier.last() {
-                Some(RaftEvent::FastForwarded { .. }) => Sentence::SnapshotMatches,
-                Some(RaftEvent::NotInConfState { .. }) => Sentence::SnapshotForeign,
-                _ => Sentence::SnapshotOutdated,
+                Some(RaftEvent::FastForwarded { .. }) => TOLD_SNAPSHOT_MATCHES,
+                Some(RaftEvent::NotInConfState { .. }) => TOLD_SNAPSHOT_FOREIGN,
+                _ => TOLD_SNAPSHOT_OUTDATED,
             };
             let args = typed_args![
                 node = Node(node),
                 index = snapshot.index,
                 committed = commit
             ];
-            Draft::new(Sentence::SnapshotIgnored, args).reason(reason)
+            Draft::new(TOLD_SNAPSHOT_IGNORED, args).reason(reason)
         }
         _ => return None,
     })

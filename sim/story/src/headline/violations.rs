@@ -4,12 +4,12 @@ use super::vocabulary;
 use crate::arg::Arg::{self, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
 use cluster::input::{Input, NodeInput, Setting};
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView, RequestOutcome};
+use i18n::keys::*;
 use raft_core::{Index, NodeId};
 
 /// Describes a violated invariant, with details for the invariants that have their own sentence.
@@ -28,9 +28,9 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
         _ => None,
     };
     let rule = Arg::invariant(violation.invariant);
-    let mut draft = draft.unwrap_or_else(|| Draft::new(Sentence::Broken, typed_args![rule]));
+    let mut draft = draft.unwrap_or_else(|| Draft::new(TOLD_BROKEN, typed_args![rule]));
     draft.is_violation = true;
-    Some(with_cause(step, violation.invariant, draft).suggest(Sentence::BrokenNext))
+    Some(with_cause(step, violation.invariant, draft).suggest(TOLD_BROKEN_NEXT))
 }
 
 /// Adds the cause of a violation: a rule that was switched off or a disk that was lost, if a replay
@@ -44,16 +44,16 @@ fn with_cause(step: &StepContext, invariant: &str, draft: Draft) -> Draft {
         let switch = |on| Input::Set(Setting::Rule { rule, on });
         if step.was_ever_off(rule) && is_prevented(Some(switch(true)), &|it| *it == switch(false)) {
             let args = typed_args![cause = rule.name()];
-            return draft.with_args(args).reason(Sentence::BrokenCause);
+            return draft.with_args(args).reason(TOLD_BROKEN_CAUSE);
         }
     }
     for node in step.lab.nodes_without_disk() {
         if is_prevented(None, &|it| *it == Input::Node(node, NodeInput::LoseDisk)) {
             let args = typed_args![cause = Node(node)];
-            return draft.with_args(args).reason(Sentence::BrokenDisk);
+            return draft.with_args(args).reason(TOLD_BROKEN_DISK);
         }
     }
-    draft.reason_if(has_initial_logs(step), Sentence::BrokenStart)
+    draft.reason_if(has_initial_logs(step), TOLD_BROKEN_START)
 }
 
 /// Returns whether the script set a node's initial state, which Raft might be unable to reach.
@@ -98,7 +98,7 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
     ];
     // The loss itself was reported when the node committed the other entry.
     if is_only_applied {
-        return Some(Draft::new(Sentence::LostApplied, args));
+        return Some(Draft::new(TOLD_LOST_APPLIED, args));
     }
     let was_answered = step
         .lab
@@ -111,9 +111,9 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
                 && request.request.to_string() == *text
         });
     Some(if was_answered {
-        Draft::new(Sentence::LostPromise, args)
+        Draft::new(TOLD_LOST_PROMISE, args)
     } else {
-        Draft::new(Sentence::LostCommit, args)
+        Draft::new(TOLD_LOST_COMMIT, args)
     })
 }
 
@@ -128,7 +128,7 @@ fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
         b = Node(pair[1].id),
         term = pair[0].term
     ];
-    Some(Draft::new(Sentence::SameTerm, args).reason(Sentence::SameTermWhy))
+    Some(Draft::new(TOLD_SAME_TERM, args).reason(TOLD_SAME_TERM_WHY))
 }
 
 /// Describes the newest committed entry if it is durable on no more than half of the voters.
@@ -145,8 +145,8 @@ fn commit_not_durable(step: &StepContext) -> Option<Draft> {
     };
     let disks = step.count_voters(step.best_informed_node()?, &step.durable_holders(&entry));
     (2 * disks.have <= disks.all).then(|| {
-        let draft = Draft::new(Sentence::TooFewDisks, typed_args![value]).with_count(disks);
-        draft.reason(Sentence::TooFewDisksWhy)
+        let draft = Draft::new(TOLD_TOO_FEW_DISKS, typed_args![value]).with_count(disks);
+        draft.reason(TOLD_TOO_FEW_DISKS_WHY)
     })
 }
 
@@ -162,7 +162,7 @@ fn incomplete_leader(step: &StepContext) -> Option<Draft> {
     let (_, text) = step.lab.committed_entry(index)?;
     let value = value_or_index(&text, index);
     let args = typed_args![node = Node(leader.id), term = leader.term, value];
-    Some(Draft::new(Sentence::LeadsWithout, args).reason(Sentence::LeadsWithoutWhy))
+    Some(Draft::new(TOLD_LEADS_WITHOUT, args).reason(TOLD_LEADS_WITHOUT_WHY))
 }
 
 /// Describes two logs that have the same term at an index but differ at or just before it.
@@ -181,7 +181,7 @@ fn log_mismatch(step: &StepContext) -> Option<Draft> {
     let (other, index) =
         others.find_map(|other| (first..=last).find_map(|index| mismatch(other.id, index)))?;
     let args = typed_args![a = Node(node), b = Node(other), index];
-    Some(Draft::new(Sentence::SamePlace, args).reason(Sentence::SamePlaceWhy))
+    Some(Draft::new(TOLD_SAME_PLACE, args).reason(TOLD_SAME_PLACE_WHY))
 }
 
 /// Describes a leader whose `Match` for a follower names an entry that the follower lacks.
@@ -201,7 +201,7 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
         node = Node(row.follower),
         matched = row.matched
     ];
-    Some(vocabulary::draft(step, Sentence::Believes, args).reason(Sentence::BelievesWhy))
+    Some(vocabulary::draft(step, TOLD_BELIEVES, args).reason(TOLD_BELIEVES_WHY))
 }
 
 /// Describes a stale read. The report about the response says why the node served it.
@@ -219,5 +219,5 @@ fn stale_read(step: &StepContext) -> Option<Draft> {
     let reply = Arg::Reply(reply.clone());
     let value = Arg::Request(text.to_string());
     let args = typed_args![node = Node(node), value, reply];
-    Some(Draft::new(Sentence::ReadOld, args))
+    Some(Draft::new(TOLD_READ_OLD, args))
 }

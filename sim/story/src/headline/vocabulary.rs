@@ -3,8 +3,8 @@
 use crate::arg::{Arg, IntoArg};
 use crate::draft::Draft;
 use crate::format::{self, Depth};
-use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
+use i18n::keys::*;
 use raft_core::MessageType;
 
 /// The placeholders for names, each with etcd's name and the paper's.
@@ -19,7 +19,7 @@ const NAMES: [(&str, &str, &str); 7] = [
 ];
 
 /// Starts a draft whose sentences can use the placeholders of [`NAMES`] and `hint_name`.
-pub(super) fn draft(step: &StepContext, headline: Sentence, args: &[(&'static str, Arg)]) -> Draft {
+pub(super) fn draft(step: &StepContext, headline: Key, args: &[(&'static str, Arg)]) -> Draft {
     let is_etcd = step.depth == Depth::Etcd;
     let mut draft = Draft::new(headline, args);
     for (placeholder, etcd, paper) in NAMES {
@@ -29,7 +29,7 @@ pub(super) fn draft(step: &StepContext, headline: Sentence, args: &[(&'static st
     // Figure 2 has no hint, so the Paper view uses the plain word.
     let hint = match step.depth {
         Depth::Etcd => "RejectHint".into_arg(),
-        Depth::Paper => Arg::Localized(keys::WORD_HINT),
+        Depth::Paper => Arg::Localized(WORD_HINT),
     };
     draft.args.push(("hint_name", hint));
     draft
@@ -45,11 +45,11 @@ pub(super) fn message_name(step: &StepContext, kind: MessageType) -> Arg {
         }
         MessageType::MsgPreVote => "PreVote".into_arg(),
         MessageType::MsgTimeoutNow => "TimeoutNow".into_arg(),
-        MessageType::MsgProp => Arg::Localized(keys::TOLD_MESSAGE_VALUE),
-        MessageType::MsgHeartbeat => Arg::Localized(keys::TOLD_MESSAGE_HEARTBEAT),
-        MessageType::MsgReadIndex => Arg::Localized(keys::TOLD_MESSAGE_READ),
-        kind if kind.is_response() => Arg::Localized(keys::TOLD_MESSAGE_ANSWER),
-        _ => Arg::Localized(keys::TOLD_MESSAGE_ORDER),
+        MessageType::MsgProp => Arg::Localized(TOLD_MESSAGE_VALUE),
+        MessageType::MsgHeartbeat => Arg::Localized(TOLD_MESSAGE_HEARTBEAT),
+        MessageType::MsgReadIndex => Arg::Localized(TOLD_MESSAGE_READ),
+        kind if kind.is_response() => Arg::Localized(TOLD_MESSAGE_ANSWER),
+        _ => Arg::Localized(TOLD_MESSAGE_ORDER),
     }
 }
 
@@ -57,7 +57,7 @@ pub(super) fn message_name(step: &StepContext, kind: MessageType) -> Arg {
 /// pre-vote.
 pub(super) fn ballot(kind: MessageType) -> Arg {
     Arg::Localized(match kind {
-        MessageType::MsgPreVote | MessageType::MsgPreVoteResp => keys::WORD_PRE_VOTE,
-        _ => keys::WORD_VOTE,
+        MessageType::MsgPreVote | MessageType::MsgPreVoteResp => WORD_PRE_VOTE,
+        _ => WORD_VOTE,
     })
 }

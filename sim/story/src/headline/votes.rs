@@ -6,9 +6,9 @@ use super::vocabulary::{ballot, message_name};
 use crate::arg::Arg::Node;
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
+use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, Rule, StateType, Term, VoteRequest};
 
 /// Describes how a node decides on a vote or pre-vote request, and why.
@@ -21,7 +21,7 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
     {
         // A trace records the vote, but not the decision.
         let args = typed_args![node = Node(node), from = Node(candidate), term];
-        return (node != candidate).then(|| Draft::new(Sentence::Votes, args));
+        return (node != candidate).then(|| Draft::new(TOLD_VOTES, args));
     }
     let decision = logged(event)?;
     let (RaftEvent::CastVote(request)
@@ -40,12 +40,12 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
         }),
         RaftEvent::LeaseNotExpired { remaining, .. } => {
             let headline = match leader {
-                Some(leader) if leader == request.id => Sentence::IgnoresLeads,
-                Some(_) => Sentence::Ignores,
-                None => Sentence::Refuses,
+                Some(leader) if leader == request.id => TOLD_IGNORES_LEADS,
+                Some(_) => TOLD_IGNORES,
+                None => TOLD_REFUSES,
             };
             let args = typed_args![leader = Node(leader.unwrap_or(0)), remaining];
-            Draft::new(headline, args).reason(Sentence::IgnoresWhy)
+            Draft::new(headline, args).reason(TOLD_IGNORES_WHY)
         }
         _ => denied(step, request, term, leader.is_some()),
     };
@@ -78,21 +78,21 @@ fn has_voted(request: &VoteRequest, term: Term) -> bool {
 fn granted(action: Action, request: &VoteRequest, term: Term) -> Draft {
     let is_pre_vote = request.msg_type == MessageType::MsgPreVote;
     let headline = match () {
-        () if is_pre_vote => Sentence::WouldVote,
-        () if request.vote == request.from => Sentence::VotesAgain,
-        () => Sentence::Votes,
+        () if is_pre_vote => TOLD_WOULD_VOTE,
+        () if request.vote == request.from => TOLD_VOTES_AGAIN,
+        () => TOLD_VOTES,
     };
     let comparison = if is_behind(request) {
-        Sentence::VotesUncheckedWhy
+        TOLD_VOTES_UNCHECKED_WHY
     } else {
-        Sentence::VotesWhy
+        TOLD_VOTES_WHY
     };
     Draft::new(headline, &[])
-        .reason_if(was_campaigning(action), Sentence::FollowsWhy)
+        .reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY)
         .reason(comparison)
-        .reason_if(has_voted(request, term), Sentence::VotesTwiceWhy)
-        .reason_if(is_pre_vote, Sentence::WouldVoteWhy)
-        .reason_if(headline == Sentence::Votes, Sentence::VotesPersisted)
+        .reason_if(has_voted(request, term), TOLD_VOTES_TWICE_WHY)
+        .reason_if(is_pre_vote, TOLD_WOULD_VOTE_WHY)
+        .reason_if(headline == TOLD_VOTES, TOLD_VOTES_PERSISTED)
 }
 
 /// Names the first condition that fails, in the order in which etcd's `Step` tests them: the term,
@@ -102,22 +102,22 @@ fn denied(step: &StepContext, request: &VoteRequest, term: Term, has_leader: boo
     let follows = votes_once && request.term == term && request.vote == 0 && has_leader;
     let draft = |headline| Draft::new(headline, &[]);
     if term < request.term {
-        draft(Sentence::OldTerm)
+        draft(TOLD_OLD_TERM)
     } else if votes_once && has_voted(request, term) {
         let headline = if request.vote == request.id {
-            Sentence::RefusesSelf
+            TOLD_REFUSES_SELF
         } else {
-            Sentence::RefusesVoted
+            TOLD_REFUSES_VOTED
         };
-        draft(headline).reason(Sentence::RefusesVotedWhy)
+        draft(headline).reason(TOLD_REFUSES_VOTED_WHY)
     } else if follows || !is_behind(request) || !step.is_rule_enabled(Rule::UpToDateVote) {
-        draft(Sentence::RefusesLeader)
+        draft(TOLD_REFUSES_LEADER)
     } else if request.candidate_last.index == 0 {
-        draft(Sentence::RefusesEmpty).reason(Sentence::RefusesWhy)
+        draft(TOLD_REFUSES_EMPTY).reason(TOLD_REFUSES_WHY)
     } else if request.last.term == request.candidate_last.term {
-        draft(Sentence::RefusesShort).reason(Sentence::RefusesWhy)
+        draft(TOLD_REFUSES_SHORT).reason(TOLD_REFUSES_WHY)
     } else {
-        draft(Sentence::RefusesTerm).reason(Sentence::RefusesWhy)
+        draft(TOLD_REFUSES_TERM).reason(TOLD_REFUSES_WHY)
     }
 }
 
@@ -145,7 +145,7 @@ pub(super) fn stale_request_ignored(step: &StepContext, event: &Event) -> Option
         current
     ];
     let is_silent = action.has_logged(|it| matches!(it, RaftEvent::LowerTermIgnored { .. }));
-    Some(Draft::new(Sentence::StaleTerm, args).reason_if(!is_silent, Sentence::StaleTermResponds))
+    Some(Draft::new(TOLD_STALE_TERM, args).reason_if(!is_silent, TOLD_STALE_TERM_RESPONDS))
 }
 
 /// Describes a node that starts to follow a leader, or learns of a later term from a message.
@@ -163,13 +163,11 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
     let action = Action::containing(step, event);
     let old = action.term_before(*node)?;
     let (headline, from, kind) = match action.message_to(*node) {
-        Some(message) if is_from_leader(message.kind) => {
-            (Sentence::Follows, message.from, message.kind)
-        }
-        Some(message) if old < *term => (Sentence::NewTerm, message.from, message.kind),
+        Some(message) if is_from_leader(message.kind) => (TOLD_FOLLOWS, message.from, message.kind),
+        Some(message) if old < *term => (TOLD_NEW_TERM, message.from, message.kind),
         // A trace records the change separately from the message that caused it.
         _ => (
-            Sentence::Follows,
+            TOLD_FOLLOWS,
             action.known_leader(*node).filter(|leader| leader != node)?,
             MessageType::MsgApp,
         ),
@@ -182,7 +180,7 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
         old,
         term
     ];
-    let draft = Draft::new(headline, args).reason_if(was_campaigning(action), Sentence::FollowsWhy);
+    let draft = Draft::new(headline, args).reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY);
     Some(action.cover(draft, is_term_or_role_change))
 }
 
@@ -204,7 +202,7 @@ pub(super) fn leader_relearned(step: &StepContext, event: &Event) -> Option<Draf
         term = message.term
     ];
     (!events.any(is_term_or_role_change))
-        .then(|| Draft::new(Sentence::Follows, args).reason(Sentence::FollowsAfterForgetting))
+        .then(|| Draft::new(TOLD_FOLLOWS, args).reason(TOLD_FOLLOWS_AFTER_FORGETTING))
 }
 
 fn was_campaigning(action: Action) -> bool {

@@ -7,75 +7,74 @@ use crate::audit::Report;
 use crate::oracle::{Oracle, request_name, voters};
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NetworkEvent};
 use cluster::event::{NodeEvent, TruncateReason};
+use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
-use story::Sentence::{self, *};
-use story::{Key, keys};
 
 /// The headlines for a dropped proposal. Each of them includes the reason.
-const PROPOSAL_DROPPED: &[Sentence] = &[
-    Refused,
-    RefusedLeaderless,
-    RefusedNotLeading,
-    RefusedQuota,
-    RefusedTransfer,
+const PROPOSAL_DROPPED: &[Key] = &[
+    TOLD_REFUSED,
+    TOLD_REFUSED_LEADERLESS,
+    TOLD_REFUSED_NOT_LEADING,
+    TOLD_REFUSED_QUOTA,
+    TOLD_REFUSED_TRANSFER,
 ];
 
 /// The headlines for a denied vote. Each of them includes the reason.
-const VOTE_DENIED: &[Sentence] = &[
-    OldTerm,
-    RefusesEmpty,
-    RefusesLeader,
-    RefusesSelf,
-    RefusesShort,
-    RefusesTerm,
-    RefusesVoted,
+const VOTE_DENIED: &[Key] = &[
+    TOLD_OLD_TERM,
+    TOLD_REFUSES_EMPTY,
+    TOLD_REFUSES_LEADER,
+    TOLD_REFUSES_SELF,
+    TOLD_REFUSES_SHORT,
+    TOLD_REFUSES_TERM,
+    TOLD_REFUSES_VOTED,
 ];
 
-const TERM_UPDATED: &[Sentence] = &[
-    Again,
-    Deposed,
-    DeposedAnswer,
-    DeposedVote,
-    Follows,
-    NewTerm,
-    Stands,
-    StandsHanded,
-    Votes,
+const TERM_UPDATED: &[Key] = &[
+    TOLD_AGAIN,
+    TOLD_DEPOSED,
+    TOLD_DEPOSED_ANSWER,
+    TOLD_DEPOSED_VOTE,
+    TOLD_FOLLOWS,
+    TOLD_NEW_TERM,
+    TOLD_STANDS,
+    TOLD_STANDS_HANDED,
+    TOLD_VOTES,
 ];
 
-const VIOLATIONS: &[Sentence] = &[
-    Believes,
-    Broken,
-    LeadsWithout,
-    LostApplied,
-    LostCommit,
-    LostPromise,
-    ReadOld,
-    SamePlace,
-    SameTerm,
-    TooFewDisks,
+const VIOLATIONS: &[Key] = &[
+    TOLD_BELIEVES,
+    TOLD_BROKEN,
+    TOLD_LEADS_WITHOUT,
+    TOLD_LOST_APPLIED,
+    TOLD_LOST_COMMIT,
+    TOLD_LOST_PROMISE,
+    TOLD_READ_OLD,
+    TOLD_SAME_PLACE,
+    TOLD_SAME_TERM,
+    TOLD_TOO_FEW_DISKS,
 ];
 
 /// A report that a step must have.
 pub(crate) struct Duty {
     /// The report contains one of these sentences.
-    any_of: Vec<Key>,
+    any_of: &'static [Key],
     /// The report also contains one of these reasons, unless the list is empty.
-    reasons: Vec<Key>,
+    reasons: &'static [Key],
     /// Each of these texts is the value of some placeholder.
     mentions: Vec<String>,
 }
 
 impl Duty {
-    fn new(any_of: &'static [Sentence]) -> Self {
+    fn new(any_of: &'static [Key]) -> Self {
         Duty {
-            any_of: any_of.iter().map(|it| it.key()).collect(),
-            reasons: Vec::new(),
+            any_of,
+            reasons: &[],
             mentions: Vec::new(),
         }
     }
 
-    fn about(node: NodeId, any_of: &'static [Sentence]) -> Self {
+    fn about(node: NodeId, any_of: &'static [Key]) -> Self {
         Duty::new(any_of).and_node(node)
     }
 
@@ -88,15 +87,8 @@ impl Duty {
         self
     }
 
-    fn because(self, reasons: &'static [Sentence]) -> Self {
-        let reasons = reasons.iter().map(|it| it.key()).collect();
+    fn because(self, reasons: &'static [Key]) -> Self {
         Duty { reasons, ..self }
-    }
-
-    /// Also accepts a sentence from the group `report`.
-    fn or(mut self, sentence: Key) -> Self {
-        self.any_of.push(sentence);
-        self
     }
 
     /// Returns what is missing if none of `reports` fulfils the duty.
@@ -104,8 +96,8 @@ impl Duty {
         let has_any =
             |report: &Report, list: &[Key]| report.sentences.iter().any(|s| list.contains(s));
         let is_fulfilled = reports.iter().any(|report| {
-            has_any(report, &self.any_of)
-                && (self.reasons.is_empty() || has_any(report, &self.reasons))
+            has_any(report, self.any_of)
+                && (self.reasons.is_empty() || has_any(report, self.reasons))
                 && self
                     .mentions
                     .iter()
@@ -167,12 +159,17 @@ fn silent_change_duties(oracle: &Oracle) -> Vec<Duty> {
             continue;
         };
         if ![0, leader.lead_transferee].contains(&before.lead_transferee) {
-            let duty = Duty::about(leader.id, &[TransferAborted]).and_node(before.lead_transferee);
-            duties.push(duty.because(&[TransferLate, TransferRemoved, TransferReplaced]));
+            let duty =
+                Duty::about(leader.id, &[TOLD_TRANSFER_ABORTED]).and_node(before.lead_transferee);
+            duties.push(duty.because(&[
+                TOLD_TRANSFER_LATE,
+                TOLD_TRANSFER_REMOVED,
+                TOLD_TRANSFER_REPLACED,
+            ]));
         }
         let votes_in = |config| !voters(config, |id| id == leader.id).is_empty();
         if votes_in(&before.config) && !votes_in(&leader.config) {
-            duties.push(Duty::about(leader.id, &[ChangeKeepsLeader]));
+            duties.push(Duty::about(leader.id, &[TOLD_CHANGE_KEEPS_LEADER]));
         }
     }
     duties
@@ -181,71 +178,100 @@ fn silent_change_duties(oracle: &Oracle) -> Vec<Duty> {
 fn decision_duty(node: NodeId, line: &RaftEvent) -> Option<Duty> {
     let duty = |any_of| Duty::about(node, any_of);
     Some(match line {
-        RaftEvent::BecamePreCandidate { .. } => duty(&[PreStands]),
+        RaftEvent::BecamePreCandidate { .. } => duty(&[TOLD_PRE_STANDS]),
         RaftEvent::CastVote(request) => {
-            duty(&[Votes, VotesAgain, WouldVote]).and_node(request.from)
+            duty(&[TOLD_VOTES, TOLD_VOTES_AGAIN, TOLD_WOULD_VOTE]).and_node(request.from)
         }
         RaftEvent::RejectedVote(request) => duty(VOTE_DENIED).and_node(request.from),
-        RaftEvent::LeaseNotExpired { request, .. } => duty(&[IgnoresWhy]).and_node(request.from),
+        RaftEvent::LeaseNotExpired { request, .. } => {
+            duty(&[TOLD_IGNORES_WHY]).and_node(request.from)
+        }
         RaftEvent::LowerTermIgnored {
             msg_type: MessageType::MsgVote | MessageType::MsgApp,
             from,
             ..
-        } => duty(&[StaleTerm]).and_node(*from),
-        RaftEvent::Unpromotable { .. } => duty(&[DeclinesNotVoter, DeclinesSnapshot]),
-        RaftEvent::CannotCampaign { .. } => duty(&[DeclinesChange]),
-        RaftEvent::IgnoredHup { .. } => duty(&[AlreadyLeader]),
-        RaftEvent::TimeoutNowIgnored { .. } => duty(&[DeclinesTransfer]),
-        RaftEvent::TransferStarted { to, .. } => duty(&[HandsOver, Prepares]).and_node(*to),
-        RaftEvent::TimeoutNowAfterAppend { to, .. } => duty(&[HandsOver]).and_node(*to),
-        RaftEvent::SteppedDown { .. } => duty(&[NoQuorum]),
-        RaftEvent::ProposalDuringTransfer { .. } => duty(&[RefusedTransfer, AutoLeaveTransfer]),
-        RaftEvent::UncommittedLimit { .. } => duty(&[RefusedQuota]),
-        RaftEvent::NoLeaderForProposal { .. } => duty(&[RefusedLeaderless]),
-        RaftEvent::NotForwarding { .. } => duty(&[RefusedNotLeading]),
-        RaftEvent::NoLeaderForRead { .. } => duty(&[ReadLeaderless]),
-        RaftEvent::NoLeaderForTransfer { .. } => duty(&[TransferNoLeader]),
-        RaftEvent::IgnoringConfChange(_) => {
-            duty(&[ChangeRefused]).because(&[ChangeNotAdvanced, ChangePending, NoJoint, StillJoint])
+        } => duty(&[TOLD_STALE_TERM]).and_node(*from),
+        RaftEvent::Unpromotable { .. } => duty(&[TOLD_DECLINES_NOT_VOTER, TOLD_DECLINES_SNAPSHOT]),
+        RaftEvent::CannotCampaign { .. } => duty(&[TOLD_DECLINES_CHANGE]),
+        RaftEvent::IgnoredHup { .. } => duty(&[TOLD_ALREADY_LEADER]),
+        RaftEvent::TimeoutNowIgnored { .. } => duty(&[TOLD_DECLINES_TRANSFER]),
+        RaftEvent::TransferStarted { to, .. } => {
+            duty(&[TOLD_HANDS_OVER, TOLD_PREPARES]).and_node(*to)
         }
-        RaftEvent::AutoLeave { .. } => duty(&[AutoLeave]),
-        RaftEvent::AutoLeaveFailed { .. } => duty(&[AutoLeaveFailed]),
-        RaftEvent::SentSnapshot { to, .. } => duty(&[BackSnapshot, NeedsSnapshot]).and_node(*to),
-        RaftEvent::RestoredSnapshot { .. } => duty(&[SnapshotRestored]),
-        RaftEvent::IgnoredSnapshot { .. } => {
-            duty(&[SnapshotForeign, SnapshotMatches, SnapshotOutdated])
+        RaftEvent::TimeoutNowAfterAppend { to, .. } => duty(&[TOLD_HANDS_OVER]).and_node(*to),
+        RaftEvent::SteppedDown { .. } => duty(&[TOLD_NO_QUORUM]),
+        RaftEvent::ProposalDuringTransfer { .. } => {
+            duty(&[TOLD_REFUSED_TRANSFER, TOLD_AUTO_LEAVE_TRANSFER])
         }
+        RaftEvent::UncommittedLimit { .. } => duty(&[TOLD_REFUSED_QUOTA]),
+        RaftEvent::NoLeaderForProposal { .. } => duty(&[TOLD_REFUSED_LEADERLESS]),
+        RaftEvent::NotForwarding { .. } => duty(&[TOLD_REFUSED_NOT_LEADING]),
+        RaftEvent::NoLeaderForRead { .. } => duty(&[TOLD_READ_LEADERLESS]),
+        RaftEvent::NoLeaderForTransfer { .. } => duty(&[TOLD_TRANSFER_NO_LEADER]),
+        RaftEvent::IgnoringConfChange(_) => duty(&[TOLD_CHANGE_REFUSED]).because(&[
+            TOLD_CHANGE_NOT_ADVANCED,
+            TOLD_CHANGE_PENDING,
+            TOLD_NO_JOINT,
+            TOLD_STILL_JOINT,
+        ]),
+        RaftEvent::AutoLeave { .. } => duty(&[TOLD_AUTO_LEAVE]),
+        RaftEvent::AutoLeaveFailed { .. } => duty(&[TOLD_AUTO_LEAVE_FAILED]),
+        RaftEvent::SentSnapshot { to, .. } => {
+            duty(&[TOLD_BACK_SNAPSHOT, TOLD_NEEDS_SNAPSHOT]).and_node(*to)
+        }
+        RaftEvent::RestoredSnapshot { .. } => duty(&[TOLD_SNAPSHOT_RESTORED]),
+        RaftEvent::IgnoredSnapshot { .. } => duty(&[
+            TOLD_SNAPSHOT_FOREIGN,
+            TOLD_SNAPSHOT_MATCHES,
+            TOLD_SNAPSHOT_OUTDATED,
+        ]),
         _ => return None,
     })
 }
 
 fn node_duty(event: &NodeEvent) -> Option<Duty> {
     Some(match *event {
-        NodeEvent::Proposed { node, .. } => Duty::about(node, &[Forwards, Takes, TakesAlone]),
+        NodeEvent::Proposed { node, .. } => {
+            Duty::about(node, &[TOLD_FORWARDS, TOLD_TAKES, TOLD_TAKES_ALONE])
+        }
         NodeEvent::ProposalDropped { node, .. } => Duty::about(node, PROPOSAL_DROPPED),
         NodeEvent::RoleChanged { node, from, to, .. } => Duty::about(
             node,
             match (from, to) {
-                (_, StateType::Leader) => &[Elected],
-                (_, StateType::Candidate) => &[Again, Stands, StandsHanded],
-                (_, StateType::PreCandidate) => &[PreStands],
-                (StateType::Leader, _) => {
-                    &[Deposed, DeposedAnswer, DeposedVote, NoQuorum, StopsLeading]
-                }
-                _ => &[Follows, FollowsWhy, LosesElection, NewTerm],
+                (_, StateType::Leader) => &[TOLD_ELECTED],
+                (_, StateType::Candidate) => &[TOLD_AGAIN, TOLD_STANDS, TOLD_STANDS_HANDED],
+                (_, StateType::PreCandidate) => &[TOLD_PRE_STANDS],
+                (StateType::Leader, _) => &[
+                    TOLD_DEPOSED,
+                    TOLD_DEPOSED_ANSWER,
+                    TOLD_DEPOSED_VOTE,
+                    TOLD_NO_QUORUM,
+                    TOLD_STOPS_LEADING,
+                ],
+                _ => &[
+                    TOLD_FOLLOWS,
+                    TOLD_FOLLOWS_WHY,
+                    TOLD_LOSES_ELECTION,
+                    TOLD_NEW_TERM,
+                ],
             },
         ),
         NodeEvent::TermChanged { node, to, .. } => Duty::about(node, TERM_UPDATED).and(to),
         NodeEvent::TransferAsked { node, .. } => Duty::about(
             node,
-            &[HandsOver, Prepares, TransferForwarded, TransferIgnored],
+            &[
+                TOLD_HANDS_OVER,
+                TOLD_PREPARES,
+                TOLD_TRANSFER_FORWARDED,
+                TOLD_TRANSFER_IGNORED,
+            ],
         ),
         NodeEvent::SnapshotReported {
             node,
             peer,
             arrived: false,
-        } => Duty::about(node, &[SnapshotLost]).and_node(peer),
-        NodeEvent::ForgetAsked { .. } => Duty::new(&[Plain]),
+        } => Duty::about(node, &[TOLD_SNAPSHOT_LOST]).and_node(peer),
+        NodeEvent::ForgetAsked { .. } => Duty::new(&[TOLD_PLAIN]),
         NodeEvent::Raft { .. }
         | NodeEvent::SnapshotReported { .. }
         | NodeEvent::StageDone { .. }
@@ -261,45 +287,56 @@ fn log_duty(event: &LogEvent) -> Option<Duty> {
             node,
             match reason {
                 TruncateReason::Conflict { .. } | TruncateReason::Unrecorded => {
-                    &[Drops, DropsUnchecked]
+                    &[TOLD_DROPS, TOLD_DROPS_UNCHECKED]
                 }
-                TruncateReason::Crash => &[CrashCopy, CrashLoses],
-                TruncateReason::Snapshot { .. } => &[SnapshotRestored],
-                TruncateReason::DiskLost => &[DiskLost],
+                TruncateReason::Crash => &[TOLD_CRASH_COPY, TOLD_CRASH_LOSES],
+                TruncateReason::Snapshot { .. } => &[TOLD_SNAPSHOT_RESTORED],
+                TruncateReason::DiskLost => &[TOLD_DISK_LOST],
             },
         ),
         LogEvent::AppRejected {
             follower, index, ..
-        } => Duty::about(follower, &[RefusesAppendWhy, TooShortWhy]).and(index),
+        } => Duty::about(follower, &[TOLD_REFUSES_APPEND_WHY, TOLD_TOO_SHORT_WHY]).and(index),
         LogEvent::RejectHandled {
             follower, rejected, ..
         } => Duty::about(
             follower,
-            &[Back, BackNone, BackOne, BackSnapshot, BackStale, BackSure],
+            &[
+                TOLD_BACK,
+                TOLD_BACK_NONE,
+                TOLD_BACK_ONE,
+                TOLD_BACK_SNAPSHOT,
+                TOLD_BACK_STALE,
+                TOLD_BACK_SURE,
+            ],
         )
         .and(rejected),
         LogEvent::Committed { node, .. } => Duty::about(
             node,
             &[
-                CommitIndex,
-                Knows,
-                KnowsAll,
-                Learns,
-                SnapshotMatches,
-                SnapshotRestored,
-                Survived,
+                TOLD_COMMIT_INDEX,
+                TOLD_KNOWS,
+                TOLD_KNOWS_ALL,
+                TOLD_LEARNS,
+                TOLD_SNAPSHOT_MATCHES,
+                TOLD_SNAPSHOT_RESTORED,
+                TOLD_SURVIVED,
             ],
         ),
         LogEvent::ConfChangeProposed { node, .. } => {
-            Duty::about(node, &[Change, ChangeRefused, Forwards])
+            Duty::about(node, &[TOLD_CHANGE, TOLD_CHANGE_REFUSED, TOLD_FORWARDS])
         }
         LogEvent::ConfChangeDropped { node, .. } => Duty::about(node, PROPOSAL_DROPPED),
-        LogEvent::ConfChanged { node, index, .. } => Duty::about(node, &[Joint, Voters]).and(index),
-        LogEvent::SnapshotTaken { node, index, .. } => Duty::about(node, &[Snapshot]).and(index),
-        LogEvent::SnapshotInstalled { node, index, .. } => {
-            Duty::about(node, &[Installed]).and(index)
+        LogEvent::ConfChanged { node, index, .. } => {
+            Duty::about(node, &[TOLD_JOINT, TOLD_VOTERS]).and(index)
         }
-        LogEvent::Compacted { node, .. } => Duty::about(node, &[Compacted]),
+        LogEvent::SnapshotTaken { node, index, .. } => {
+            Duty::about(node, &[TOLD_SNAPSHOT]).and(index)
+        }
+        LogEvent::SnapshotInstalled { node, index, .. } => {
+            Duty::about(node, &[TOLD_INSTALLED]).and(index)
+        }
+        LogEvent::Compacted { node, .. } => Duty::about(node, &[TOLD_COMPACTED]),
         LogEvent::Appended { .. }
         | LogEvent::Applied { .. }
         | LogEvent::ProgressChanged { .. }
@@ -309,17 +346,25 @@ fn log_duty(event: &LogEvent) -> Option<Duty> {
 
 fn machine_duty(event: &MachineEvent) -> Option<Duty> {
     Some(match *event {
-        MachineEvent::Panicked { node, .. } => Duty::about(node, &[Panicked]),
-        MachineEvent::Crashed { node, .. } => {
-            Duty::about(node, &[CrashCopy, CrashLoses, CrashSafe]).or(keys::REPORT_CRASHES)
+        MachineEvent::Panicked { node, .. } => Duty::about(node, &[TOLD_PANICKED]),
+        MachineEvent::Crashed { node, .. } => Duty::about(
+            node,
+            &[
+                TOLD_CRASH_COPY,
+                TOLD_CRASH_LOSES,
+                TOLD_CRASH_SAFE,
+                REPORT_CRASHES,
+            ],
+        ),
+        MachineEvent::Restarted { node, .. } => Duty::about(node, &[TOLD_RESTARTED, TOLD_TORN]),
+        MachineEvent::TornTailCut { node } => Duty::about(node, &[TOLD_TORN]),
+        MachineEvent::ProcessPaused { node } => Duty::about(node, &[TOLD_PAUSED]),
+        MachineEvent::ProcessResumed { node, .. } => Duty::about(node, &[TOLD_RESUMED]),
+        MachineEvent::DiskLost { node } => Duty::about(node, &[TOLD_DISK_LOST]),
+        MachineEvent::DiskStalled { node, on: true } => Duty::about(node, &[TOLD_STALLED]),
+        MachineEvent::DiskStalled { .. } | MachineEvent::NodeAdded { .. } => {
+            Duty::new(&[TOLD_PLAIN])
         }
-        MachineEvent::Restarted { node, .. } => Duty::about(node, &[Restarted, Torn]),
-        MachineEvent::TornTailCut { node } => Duty::about(node, &[Torn]),
-        MachineEvent::ProcessPaused { node } => Duty::about(node, &[Paused]),
-        MachineEvent::ProcessResumed { node, .. } => Duty::about(node, &[Resumed]),
-        MachineEvent::DiskLost { node } => Duty::about(node, &[DiskLost]),
-        MachineEvent::DiskStalled { node, on: true } => Duty::about(node, &[Stalled]),
-        MachineEvent::DiskStalled { .. } | MachineEvent::NodeAdded { .. } => Duty::new(&[Plain]),
         MachineEvent::CrashArmed { .. } => return None,
     })
 }
@@ -330,28 +375,33 @@ fn network_duty(event: &NetworkEvent) -> Option<Duty> {
             message.to,
             match message.kind {
                 MessageType::MsgProp => &[
-                    Change,
-                    ChangeRefused,
-                    Forwards,
-                    RefusedUntold,
-                    Takes,
-                    TakesAlone,
+                    TOLD_CHANGE,
+                    TOLD_CHANGE_REFUSED,
+                    TOLD_FORWARDS,
+                    TOLD_REFUSED_UNTOLD,
+                    TOLD_TAKES,
+                    TOLD_TAKES_ALONE,
                 ],
-                MessageType::MsgReadIndex => &[ReadArrives],
-                MessageType::MsgTimeoutNow => {
-                    &[DeclinesTransfer, StaleTerm, StandsHanded, PreStands]
-                }
+                MessageType::MsgReadIndex => &[TOLD_READ_ARRIVES],
+                MessageType::MsgTimeoutNow => &[
+                    TOLD_DECLINES_TRANSFER,
+                    TOLD_STALE_TERM,
+                    TOLD_STANDS_HANDED,
+                    TOLD_PRE_STANDS,
+                ],
                 _ => return None,
             },
         ),
         NetworkEvent::Partitioned { .. } => {
-            Duty::new(&[Split, Healed]).or(keys::REPORT_GROUP_CONNECTED)
+            Duty::new(&[TOLD_SPLIT, TOLD_HEALED, REPORT_GROUP_CONNECTED])
         }
-        NetworkEvent::Isolated { node } => Duty::about(*node, &[Isolated, LeaderCut]),
-        NetworkEvent::LinkCut { from, to } => Duty::about(*from, &[LinkCut]).and_node(*to),
-        NetworkEvent::LinkRestored { from, .. } => Duty::about(*from, &[LinkWhole, Reconnected]),
-        NetworkEvent::Healed => Duty::new(&[Healed]),
-        NetworkEvent::LinkHeld { .. } | NetworkEvent::LinkSet { .. } => Duty::new(&[Plain]),
+        NetworkEvent::Isolated { node } => Duty::about(*node, &[TOLD_ISOLATED, TOLD_LEADER_CUT]),
+        NetworkEvent::LinkCut { from, to } => Duty::about(*from, &[TOLD_LINK_CUT]).and_node(*to),
+        NetworkEvent::LinkRestored { from, .. } => {
+            Duty::about(*from, &[TOLD_LINK_WHOLE, TOLD_RECONNECTED])
+        }
+        NetworkEvent::Healed => Duty::new(&[TOLD_HEALED]),
+        NetworkEvent::LinkHeld { .. } | NetworkEvent::LinkSet { .. } => Duty::new(&[TOLD_PLAIN]),
         _ => return None,
     })
 }
@@ -362,33 +412,40 @@ fn client_duty(event: &ClientEvent) -> Duty {
         ClientEvent::RequestSent { node, .. } => Duty::about(
             *node,
             &[
-                Forwards,
-                Read,
-                ReadAsked,
-                RefusedTold,
-                Stale,
-                Takes,
-                TakesAlone,
+                TOLD_FORWARDS,
+                TOLD_READ,
+                TOLD_READ_ASKED,
+                TOLD_REFUSED_TOLD,
+                TOLD_STALE,
+                TOLD_TAKES,
+                TOLD_TAKES_ALONE,
             ],
         ),
-        ClientEvent::RequestRetried { node, text, .. } => {
-            Duty::about(*node, &[RetryCrashed, RetryLate, RetryRefused]).and(request_name(text))
-        }
+        ClientEvent::RequestRetried { node, text, .. } => Duty::about(
+            *node,
+            &[TOLD_RETRY_CRASHED, TOLD_RETRY_LATE, TOLD_RETRY_REFUSED],
+        )
+        .and(request_name(text)),
         ClientEvent::RequestAnswered { node, text, .. } => {
-            Duty::about(*node, &[Done, NotSwapped, Read, Stale]).and(request_name(text))
+            Duty::about(*node, &[TOLD_DONE, TOLD_NOT_SWAPPED, TOLD_READ, TOLD_STALE])
+                .and(request_name(text))
         }
-        ClientEvent::RequestFailed { text, .. } => Duty::new(&[Failed]).and(request_name(text)),
-        ClientEvent::RequestUnknown { text, .. } => Duty::new(&[GaveUp]).and(request_name(text)),
+        ClientEvent::RequestFailed { text, .. } => {
+            Duty::new(&[TOLD_FAILED]).and(request_name(text))
+        }
+        ClientEvent::RequestUnknown { text, .. } => {
+            Duty::new(&[TOLD_GAVE_UP]).and(request_name(text))
+        }
     }
 }
 
 fn lab_duty(event: &LabEvent) -> Option<Duty> {
     Some(Duty::new(match event {
         LabEvent::Violated { .. } => VIOLATIONS,
-        LabEvent::RuleSet { on: false, .. } => &[RuleOff],
-        LabEvent::SettingChanged { .. } => &[Set],
+        LabEvent::RuleSet { on: false, .. } => &[TOLD_RULE_OFF],
+        LabEvent::SettingChanged { .. } => &[TOLD_SET],
         LabEvent::ClientSet { .. } | LabEvent::ProbeSet { .. } | LabEvent::RuleSet { .. } => {
-            &[Plain]
+            &[TOLD_PLAIN]
         }
         LabEvent::ClockSet { .. }
         | LabEvent::ScriptCommand { .. }

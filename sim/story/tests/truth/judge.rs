@@ -48,7 +48,7 @@ use raft_core::{ConfState, MessageType, NodeId, StateType};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
-use story::{Key, Sentence};
+use story::Key;
 
 /// How far the oracle runs ahead to judge a prediction, in virtual ms. It is longer than any
 /// forecast of the narration.
@@ -61,16 +61,13 @@ const BLOCKED_HORIZON_MS: u64 = 500;
 type Check = fn(&Judge) -> bool;
 
 /// The checks of one topic, each with the sentences that it judges.
-type Checks = &'static [(&'static [Sentence], Check)];
-
-/// Like [`Checks`], for the sentences of the group `report`.
-type KeyChecks = &'static [(&'static [Key], Check)];
+type Checks = &'static [(&'static [Key], Check)];
 
 /// The check for a sentence that asserts nothing about the run: a general statement about Raft, an
 /// instruction that can always be followed, or a phrase inside another sentence.
 const ASSERTS_NOTHING: Check = |_| true;
 
-const TOPICS: [Checks; 14] = [
+const TOPICS: [Checks; 16] = [
     clients::CHECKS,
     cluster_state::CHECKS,
     commits::CHECKS,
@@ -78,10 +75,12 @@ const TOPICS: [Checks; 14] = [
     faults::CHECKS,
     leaders::CHECKS,
     membership::CHECKS,
+    progress::CHECKS,
     proposals::CHECKS,
     reads::CHECKS,
     repair::CHECKS,
     replication::CHECKS,
+    reports::CHECKS,
     snapshots::CHECKS,
     violations::CHECKS,
     votes::CHECKS,
@@ -92,12 +91,7 @@ static CHECKS: LazyLock<BTreeMap<Key, Vec<Check>>> = LazyLock::new(|| {
     let mut checks = BTreeMap::<_, Vec<_>>::new();
     for (sentences, check) in TOPICS.into_iter().flatten() {
         for sentence in *sentences {
-            checks.entry(sentence.key()).or_default().push(*check);
-        }
-    }
-    for (keys, check) in progress::CHECKS.iter().chain(reports::CHECKS) {
-        for key in *keys {
-            checks.entry(*key).or_default().push(*check);
+            checks.entry(*sentence).or_default().push(*check);
         }
     }
     checks

@@ -6,7 +6,7 @@ use cluster::event::{ClientEvent, RetryReason, UnknownReason};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
 use cluster::view::{RequestOutcome, RequestView};
-use story::Sentence as S;
+use i18n::keys::*;
 
 impl Judge<'_> {
     /// Returns whether a request with the text in `value` satisfies `test`. Only requests that are
@@ -96,38 +96,46 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::ReadAsked], |j| {
+    (&[TOLD_READ_ASKED], |j| {
         j.request(|view| view.attempts == 1 && view.asked_ms == j.oracle.lab.now_ms())
     }),
-    (&[S::Retry], |j| j.request(|view| view.attempts > 1)),
-    (&[S::RetryRefused], |j| j.was_retried(RetryReason::Dropped)),
-    (&[S::RetryLate], |j| j.was_retried(RetryReason::TimedOut)),
-    (&[S::RetryCrashed], |j| j.was_retried(RetryReason::Crashed)),
-    (&[S::RetryOnce], |j| {
+    (&[TOLD_RETRY], |j| j.request(|view| view.attempts > 1)),
+    (&[TOLD_RETRY_REFUSED], |j| {
+        j.was_retried(RetryReason::Dropped)
+    }),
+    (&[TOLD_RETRY_LATE], |j| j.was_retried(RetryReason::TimedOut)),
+    (&[TOLD_RETRY_CRASHED], |j| {
+        j.was_retried(RetryReason::Crashed)
+    }),
+    (&[TOLD_RETRY_ONCE], |j| {
         j.request(|view| view.request.command().is_some())
     }),
-    (&[S::RequestPaused], |j| j.node("node").paused),
-    (&[S::RequestDown], |j| !j.node("node").up),
-    (&[S::Pending], |j| j.request(|view| view.ending.is_none())),
-    (&[S::PendingRetry], |j| {
+    (&[TOLD_REQUEST_PAUSED], |j| j.node("node").paused),
+    (&[TOLD_REQUEST_DOWN], |j| !j.node("node").up),
+    (&[TOLD_PENDING], |j| j.request(|view| view.ending.is_none())),
+    (&[TOLD_PENDING_RETRY], |j| {
         let (_, retries) = j.require(j.oracle.lab.retry_policy(), (0, 0));
         j.request(|view| view.ending.is_none() && view.attempts <= retries)
     }),
-    (&[S::PendingApply], |j| {
+    (&[TOLD_PENDING_APPLY], |j| {
         j.node("node").log.machine == j.number("applied") && j.number("applied") < j.number("index")
     }),
-    (&[S::Done], |j| {
+    (&[TOLD_DONE], |j| {
         j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Answered { .. }))
     }),
-    (&[S::DoneWhy, S::NotSwappedWhy, S::GaveUpCommitted], |j| {
-        // With a rule off, a node can apply an entry that another node has committed differently.
-        j.is_committed_write() || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
-    }),
-    (&[S::DoneWhy], |j| {
+    (
+        &[TOLD_DONE_WHY, TOLD_NOT_SWAPPED_WHY, TOLD_GAVE_UP_COMMITTED],
+        |j| {
+            // With a rule off, a node can apply an entry that another node has committed differently.
+            j.is_committed_write()
+                || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
+        },
+    ),
+    (&[TOLD_DONE_WHY], |j| {
         j.node("node").log.machine >= j.number("index") || !j.node("node").up
     }),
-    (&[S::DoneNext], |j| is_leader(j.node("leader"))),
-    (&[S::NotSwapped], |j| {
+    (&[TOLD_DONE_NEXT], |j| is_leader(j.node("leader"))),
+    (&[TOLD_NOT_SWAPPED], |j| {
         j.outcome(|_, outcome| {
             matches!(
                 outcome,
@@ -138,19 +146,21 @@ pub(super) const CHECKS: Checks = &[
             )
         })
     }),
-    (&[S::Read, S::Stale, S::ReadOld], |j| j.serves_reply()),
-    (&[S::Stale], |j| j.text("reply") != j.text("newest")),
-    (&[S::Stale, S::ReadOld], |j| {
+    (&[TOLD_READ, TOLD_STALE, TOLD_READ_OLD], |j| {
+        j.serves_reply()
+    }),
+    (&[TOLD_STALE], |j| j.text("reply") != j.text("newest")),
+    (&[TOLD_STALE, TOLD_READ_OLD], |j| {
         j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Answered { stale: Some(_), .. }))
     }),
-    (&[S::ReadWhy, S::StaleWhy], |j| {
+    (&[TOLD_READ_WHY, TOLD_STALE_WHY], |j| {
         j.node("node").log.machine == j.number("index")
     }),
-    (&[S::StaleWhy], |j| {
+    (&[TOLD_STALE_WHY], |j| {
         j.number("index") < j.number("committed")
             && j.oracle.lab.committed() >= Some(j.number("committed"))
     }),
-    (&[S::ReadLocal, S::StaleNext], |j| {
+    (&[TOLD_READ_LOCAL, TOLD_STALE_NEXT], |j| {
         j.request(|view| {
             matches!(
                 view.request,
@@ -161,18 +171,18 @@ pub(super) const CHECKS: Checks = &[
             )
         })
     }),
-    (&[S::Failed], |j| {
+    (&[TOLD_FAILED], |j| {
         j.outcome(|_, outcome| *outcome == RequestOutcome::Failed)
     }),
-    (&[S::FailedWhy], |j| {
+    (&[TOLD_FAILED_WHY], |j| {
         j.outcome(|id, _| {
             j.oracle.requests.for_request(id).is_empty() && j.predict(Prediction::NeverApplied(id))
         })
     }),
-    (&[S::GaveUp], |j| {
+    (&[TOLD_GAVE_UP], |j| {
         j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Unknown { .. }))
     }),
-    (&[S::GaveUpLate], |j| {
+    (&[TOLD_GAVE_UP_LATE], |j| {
         j.outcome(|_, outcome| {
             *outcome
                 == RequestOutcome::Unknown {
@@ -180,11 +190,13 @@ pub(super) const CHECKS: Checks = &[
                 }
         })
     }),
-    (&[S::GaveUpUnknown], |j| {
+    (&[TOLD_GAVE_UP_UNKNOWN], |j| {
         j.request(|view| view.request.command().is_some())
     }),
-    (&[S::GaveUpHeld, S::GaveUpReplaced], |j| j.is_held_write()),
-    (&[S::GaveUpReplaced], |j| {
+    (&[TOLD_GAVE_UP_HELD, TOLD_GAVE_UP_REPLACED], |j| {
+        j.is_held_write()
+    }),
+    (&[TOLD_GAVE_UP_REPLACED], |j| {
         j.oracle
             .is_committed((j.number("committed"), j.number("term")))
             && j.predict(Prediction::NeverCommitted(vec![(
@@ -192,7 +204,7 @@ pub(super) const CHECKS: Checks = &[
                 j.number("old"),
             )]))
     }),
-    (&[S::GaveUpAbsent], |j| {
+    (&[TOLD_GAVE_UP_ABSENT], |j| {
         // With two leaders in a term, a different entry can have the same index and term.
         let is_held = |entry: &EntryId| {
             let mut copies = j
@@ -205,11 +217,11 @@ pub(super) const CHECKS: Checks = &[
         };
         j.write_entries(|entries| !entries.iter().any(is_held))
     }),
-    (&[S::GaveUpInFlight], |j| {
+    (&[TOLD_GAVE_UP_IN_FLIGHT], |j| {
         j.request(|view| j.is_being_forwarded(view.id))
     }),
     (
-        &[S::TheChange, S::TheChangeAt, S::ChangeText],
+        &[TOLD_THE_CHANGE, TOLD_THE_CHANGE_AT, TOLD_CHANGE_TEXT],
         ASSERTS_NOTHING,
     ),
 ];

@@ -4,7 +4,7 @@ use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::voters;
 use cluster::event::{Event, NodeEvent};
 use cluster::view::{HostStage, NodeView};
-use story::Sentence as S;
+use i18n::keys::*;
 
 impl Judge<'_> {
     /// Returns whether the log of every member that satisfies `test` ends like that of `leader`.
@@ -31,55 +31,57 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Script], |j| j.oracle.lab.is_script()),
-    (&[S::ScriptLeader], |j| {
+    (&[TOLD_SCRIPT], |j| j.oracle.lab.is_script()),
+    (&[TOLD_SCRIPT_LEADER], |j| {
         let leader = j.node("leader");
         (leader.term, leader.log.committed) == (j.number("term"), j.number("committed"))
     }),
-    (&[S::Trace], |j| j.oracle.lab.recording().is_some()),
-    (&[S::TraceRun], |j| {
+    (&[TOLD_TRACE], |j| j.oracle.lab.recording().is_some()),
+    (&[TOLD_TRACE_RUN], |j| {
         let recording = j.oracle.lab.recording();
         recording.is_some_and(|it| it.run_boundary().is_some())
     }),
-    (&[S::Nobody, S::TooFew], |j| j.oracle.leader().is_none()),
-    (&[S::TooFew], |j| {
+    (&[TOLD_NOBODY, TOLD_TOO_FEW], |j| {
+        j.oracle.leader().is_none()
+    }),
+    (&[TOLD_TOO_FEW], |j| {
         let is_up = |id| j.oracle.node(id).is_some_and(|node| node.up);
         j.counts(j.oracle.config(), is_up) && !j.oracle.is_quorum(j.oracle.config(), is_up)
     }),
-    (&[S::Leads], |j| {
+    (&[TOLD_LEADS], |j| {
         is_leader(j.node("leader")) && j.node("leader").term == j.number("term")
     }),
-    (&[S::Quiet], |j| j.members_are_current(|_| true)),
-    (&[S::QuietRunning], |j| {
+    (&[TOLD_QUIET], |j| j.members_are_current(|_| true)),
+    (&[TOLD_QUIET_RUNNING], |j| {
         j.members_are_current(|node| node.up)
     }),
-    (&[S::QuietWhy], |j| {
+    (&[TOLD_QUIET_WHY], |j| {
         let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
         !leader.paused && voters(&leader.config, |id| cuts.contains(&(leader.id, id))).is_empty()
     }),
-    (&[S::RestartAnyNext], |j| {
+    (&[TOLD_RESTART_ANY_NEXT], |j| {
         j.oracle.nodes.iter().any(|node| !node.up)
     }),
-    (&[S::UnderWay], |j| {
+    (&[TOLD_UNDER_WAY], |j| {
         j.entry(|entry| {
             j.counts(&j.node("leader").config, |id| {
                 j.oracle.has_persisted(id, entry)
             })
         })
     }),
-    (&[S::UnderWayWhy], |j| !j.last_entry_is_on_quorum()),
-    (&[S::UnderWayAcks], |j| {
+    (&[TOLD_UNDER_WAY_WHY], |j| !j.last_entry_is_on_quorum()),
+    (&[TOLD_UNDER_WAY_ACKS], |j| {
         j.last_entry_is_on_quorum() && j.node("leader").log.committed < j.node("leader").log.last
     }),
-    (&[S::Stuck], |j| {
+    (&[TOLD_STUCK], |j| {
         j.counts_reachable(j.node("leader")) && !j.oracle.reaches_quorum(j.node("leader"))
     }),
-    (&[S::StuckWhy], |j| {
+    (&[TOLD_STUCK_WHY], |j| {
         j.entry(|entry| {
             j.oracle.has_entry(j.id("leader"), entry) && entry.0 > j.node("leader").log.committed
         })
     }),
-    (&[S::DisksStalled], |j| {
+    (&[TOLD_DISKS_STALLED], |j| {
         let stalled = j
             .oracle
             .nodes
@@ -87,26 +89,28 @@ pub(super) const CHECKS: Checks = &[
             .filter(|node| node.up && node.host.disk_stalled);
         stalled.map(|node| node.id).eq(j.ids("nodes"))
     }),
-    (&[S::DisksStalledWhy], |j| {
+    (&[TOLD_DISKS_STALLED_WHY], |j| {
         j.counts(j.oracle.config(), |id| {
             j.oracle.node(id).is_some() && !j.ids("nodes").contains(&id)
         })
     }),
-    (&[S::WaitsPaused], |j| j.node("node").paused),
-    (&[S::WaitsDisk], |j| {
+    (&[TOLD_WAITS_PAUSED], |j| j.node("node").paused),
+    (&[TOLD_WAITS_DISK], |j| {
         let host = &j.node("node").host;
         let stages = host.threads.iter().filter_map(|thread| thread.stage);
         host.disk_stalled && stages.chain(host.stage).any(HostStage::uses_disk)
     }),
-    (&[S::TicksStopped, S::TicksStoppedLeads], |j| {
+    (&[TOLD_TICKS_STOPPED, TOLD_TICKS_STOPPED_LEADS], |j| {
         let NodeView { id, up, host, .. } = j.node("blocked");
         *up && host.disk_stalled
             && !j.happens_soon(
                 |event| matches!(event, Event::Node(NodeEvent::Ticked { node }) if node == id),
             )
     }),
-    (&[S::TicksStoppedLeads], |j| is_leader(j.node("blocked"))),
-    (&[S::WaitsTimer], |j| {
+    (&[TOLD_TICKS_STOPPED_LEADS], |j| {
+        is_leader(j.node("blocked"))
+    }),
+    (&[TOLD_WAITS_TIMER], |j| {
         let NodeView {
             timers, up, paused, ..
         } = j.node("waiting");
@@ -115,7 +119,7 @@ pub(super) const CHECKS: Checks = &[
             && (timers.election_elapsed, timers.randomized_election_timeout)
                 == (j.number("elapsed"), j.number("timeout"))
     }),
-    (&[S::WaitsLink], |j| {
+    (&[TOLD_WAITS_LINK], |j| {
         let state = |name| {
             (
                 j.node(name).log.last,
@@ -126,29 +130,29 @@ pub(super) const CHECKS: Checks = &[
         !j.are_connected(j.id("leader"), j.id("node"))
             && (state("node") != state("leader") || j.node("node").log.machine < j.number("last"))
     }),
-    (&[S::WaitsAck], |j| {
+    (&[TOLD_WAITS_ACK], |j| {
         j.progress(|row| row.matched < j.number("last"))
     }),
-    (&[S::WaitsCommit], |j| {
+    (&[TOLD_WAITS_COMMIT], |j| {
         j.node("node").log.committed < j.number("last")
             && j.node("leader").log.committed >= j.number("last")
     }),
-    (&[S::WaitsApply], |j| {
+    (&[TOLD_WAITS_APPLY], |j| {
         j.node("node").log.machine < j.number("last")
     }),
     (
         &[
-            S::DisksStalledNext,
-            S::Forward,
-            S::FromStartNext,
-            S::NeededOfBoth,
-            S::OnNext,
-            S::PlayNext,
-            S::QuietNext,
-            S::ScriptNext,
-            S::StuckNext,
-            S::TooFewWhy,
-            S::TraceNext,
+            TOLD_DISKS_STALLED_NEXT,
+            TOLD_FORWARD,
+            TOLD_FROM_START_NEXT,
+            TOLD_NEEDED_OF_BOTH,
+            TOLD_ON_NEXT,
+            TOLD_PLAY_NEXT,
+            TOLD_QUIET_NEXT,
+            TOLD_SCRIPT_NEXT,
+            TOLD_STUCK_NEXT,
+            TOLD_TOO_FEW_WHY,
+            TOLD_TRACE_NEXT,
         ],
         ASSERTS_NOTHING,
     ),

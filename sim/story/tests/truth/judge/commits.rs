@@ -3,8 +3,8 @@
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader, progress};
 use crate::oracle::voters;
 use cluster::event::LogEvent;
+use i18n::keys::*;
 use raft_core::{Index, Rule};
-use story::Sentence as S;
 
 impl Judge<'_> {
     /// Returns whether the node in the argument `name` advances its commit index to `last`.
@@ -24,7 +24,7 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Committed, S::CommittedJoint, S::Older], |j| {
+    (&[TOLD_COMMITTED, TOLD_COMMITTED_JOINT, TOLD_OLDER], |j| {
         j.entry(|entry| {
             j.counts(&j.node("leader").config, |id| {
                 j.oracle.has_persisted(id, entry)
@@ -33,25 +33,30 @@ pub(super) const CHECKS: Checks = &[
     }),
     (
         &[
-            S::Committed,
-            S::CommittedJoint,
-            S::Knows,
-            S::KnowsAll,
-            S::Learns,
-            S::Survived,
+            TOLD_COMMITTED,
+            TOLD_COMMITTED_JOINT,
+            TOLD_KNOWS,
+            TOLD_KNOWS_ALL,
+            TOLD_LEARNS,
+            TOLD_SURVIVED,
         ],
         |j| {
             j.entry(|entry| j.oracle.is_committed(entry))
                 && j.predict(Prediction::StaysCommitted(j.entries()))
         },
     ),
-    (&[S::CommittedJoint], |j| {
+    (&[TOLD_COMMITTED_JOINT], |j| {
         let config = &j.node("leader").config;
         j.number("all_new") == config.voters.len() as u64
             && j.number("all_old") == config.voters_outgoing.len() as u64
     }),
     (
-        &[S::Committed, S::CommittedJoint, S::Knows, S::Learns],
+        &[
+            TOLD_COMMITTED,
+            TOLD_COMMITTED_JOINT,
+            TOLD_KNOWS,
+            TOLD_LEARNS,
+        ],
         |j| {
             let is_range = j.text("value").starts_with("entries ");
             match j.ids("value")[..] {
@@ -60,12 +65,12 @@ pub(super) const CHECKS: Checks = &[
             }
         },
     ),
-    (&[S::Knows, S::Learns], |j| {
+    (&[TOLD_KNOWS, TOLD_LEARNS], |j| {
         let first = j.number("first").max(j.node("node").log.first);
         j.number("entry_count") == j.number("last") + 1 - first
     }),
     // `Judge::counts` checks the halves and their counts with the sentence that this one follows.
-    (&[S::JointShort], |j| {
+    (&[TOLD_JOINT_SHORT], |j| {
         let is_short = |have, half| j.number(have) < j.quorum_size(&j.ids(half));
         let short = match (
             is_short("have_new", "new_half"),
@@ -78,11 +83,11 @@ pub(super) const CHECKS: Checks = &[
         };
         j.rule_holds(Rule::JointQuorum) && j.text("short") == short
     }),
-    (&[S::CommittedWhy], |j| {
+    (&[TOLD_COMMITTED_WHY], |j| {
         j.entry(|entry| j.node("leader").log.committed < entry.0)
             && j.predict(Prediction::InLaterLeaders(j.entries()))
     }),
-    (&[S::JointQuorum], |j| {
+    (&[TOLD_JOINT_QUORUM], |j| {
         let config = &j
             .node(if j.optional_text("leader").is_some() {
                 "leader"
@@ -92,51 +97,52 @@ pub(super) const CHECKS: Checks = &[
             .config;
         config.voters[..] == j.ids("voters") && config.voters_outgoing[..] == j.ids("old_voters")
     }),
-    (&[S::OlderWhy, S::OlderUncheckedWhy, S::SurvivedWhy], |j| {
-        j.entry(|entry| entry.1 == j.number("old")) && j.number("old") < j.node("leader").term
-    }),
-    (&[S::OlderWhy], |j| {
+    (
+        &[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY, TOLD_SURVIVED_WHY],
+        |j| j.entry(|entry| entry.1 == j.number("old")) && j.number("old") < j.node("leader").term,
+    ),
+    (&[TOLD_OLDER_WHY], |j| {
         j.rule_holds(Rule::OwnTermCommit) && j.node("leader").term == j.number("term")
     }),
-    (&[S::OlderUncheckedWhy], |j| {
+    (&[TOLD_OLDER_UNCHECKED_WHY], |j| {
         !j.rule_holds(Rule::OwnTermCommit)
     }),
-    (&[S::Knows, S::KnowsAll, S::SurvivedWhy], |j| {
+    (&[TOLD_KNOWS, TOLD_KNOWS_ALL, TOLD_SURVIVED_WHY], |j| {
         j.commits("leader") && is_leader(j.node("leader"))
     }),
-    (&[S::Learns, S::CommitIndex], |j| j.commits("node")),
-    (&[S::KnowsAll], |j| {
+    (&[TOLD_LEARNS, TOLD_COMMIT_INDEX], |j| j.commits("node")),
+    (&[TOLD_KNOWS_ALL], |j| {
         j.state_confirms(j.before("leader").log.committed + 1 == j.number("first"))
     }),
-    (&[S::KnowsAllWhy], |j| {
+    (&[TOLD_KNOWS_ALL_WHY], |j| {
         j.oracle
             .entry(j.id("leader"), (j.number("last"), j.node("leader").term))
             .is_some()
     }),
-    (&[S::KnowsWhy], |j| {
+    (&[TOLD_KNOWS_WHY], |j| {
         let (leader, last) = (j.node("leader"), j.number("last"));
         let holders = voters(&leader.config, |id| {
             progress(leader, id).is_some_and(|row| row.matched >= last)
         });
         j.counts_acknowledgements(last) && holders.into_iter().eq(j.ids("holders"))
     }),
-    (&[S::Survived], |j| {
+    (&[TOLD_SURVIVED], |j| {
         let author = |term| j.oracle.leaders.get(&term).map(|(id, _)| *id);
         j.entry(|entry| {
             j.oracle.has_entry(j.id("leader"), entry)
                 && (author(entry.1) != Some(j.id("leader")) || !j.oracle.is_unmodified)
         })
     }),
-    (&[S::LearnsWhy], |j| {
+    (&[TOLD_LEARNS_WHY], |j| {
         j.delivered("leader", "node", |m| {
             m.commit == j.number("commit") && j.names_message(m.kind)
         }) && j.number("commit") >= j.number("last")
     }),
-    (&[S::Applies], |j| {
+    (&[TOLD_APPLIES], |j| {
         let value = j.text("value");
         happened!(j, Log(LogEvent::Applied { node, index, text })
             if *node == j.id("node") && (text.to_string() == value
                 || value.ends_with(&format!("–{index}"))))
     }),
-    (&[S::AppliesWhy, S::CommittedNext], ASSERTS_NOTHING),
+    (&[TOLD_APPLIES_WHY, TOLD_COMMITTED_NEXT], ASSERTS_NOTHING),
 ];

@@ -4,8 +4,8 @@ use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::voters;
 use cluster::event::NodeEvent;
 use cluster::input::{Input, NodeInput};
+use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, StateType};
-use story::Sentence as S;
 
 impl Judge<'_> {
     /// Returns whether the node in the argument `name` takes on `role` in `term`.
@@ -64,38 +64,40 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Stands, S::StandsHanded, S::Again], |j| {
+    (&[TOLD_STANDS, TOLD_STANDS_HANDED, TOLD_AGAIN], |j| {
         j.becomes("node", StateType::Candidate)
     }),
-    (&[S::Again], |j| {
+    (&[TOLD_AGAIN], |j| {
         j.state_confirms(j.before("node").role == StateType::Candidate)
     }),
-    (&[S::StandsWhy, S::AgainWhy], |j| j.timed_out()),
-    (&[S::AgainWhy], |j| j.before("node").term == j.number("old")),
-    (&[S::StandsTold], |j| {
+    (&[TOLD_STANDS_WHY, TOLD_AGAIN_WHY], |j| j.timed_out()),
+    (&[TOLD_AGAIN_WHY], |j| {
+        j.before("node").term == j.number("old")
+    }),
+    (&[TOLD_STANDS_TOLD], |j| {
         matches!(j.oracle.input(), Input::Node(_, NodeInput::Campaign))
     }),
-    (&[S::StandsHanded, S::StandsHandedWhy], |j| {
+    (&[TOLD_STANDS_HANDED, TOLD_STANDS_HANDED_WHY], |j| {
         j.delivered("leader", "node", |m| m.kind == MessageType::MsgTimeoutNow)
     }),
-    (&[S::StandsHandedWhy], |j| {
+    (&[TOLD_STANDS_HANDED_WHY], |j| {
         j.becomes("node", StateType::Candidate)
     }),
-    (&[S::StandsPre], |j| {
+    (&[TOLD_STANDS_PRE], |j| {
         j.tallies_votes() && j.state_confirms(j.before("node").role == StateType::PreCandidate)
     }),
-    (&[S::StandsAsks], |j| {
+    (&[TOLD_STANDS_ASKS], |j| {
         let node = j.node("node");
         voters(&node.config, |id| id != node.id)
             .into_iter()
             .eq(j.ids("others"))
     }),
-    (&[S::StandsAlone], |j| {
+    (&[TOLD_STANDS_ALONE], |j| {
         voters(&j.node("node").config, |_| true)
             .into_iter()
             .eq([j.id("node")])
     }),
-    (&[S::PreStands, S::PreStandsWhy], |j| {
+    (&[TOLD_PRE_STANDS, TOLD_PRE_STANDS_WHY], |j| {
         let node = j.node("node");
         logged!(j, RaftEvent::BecamePreCandidate { term, .. } if *term == j.number("term"))
             && j.number("next_term") == j.number("term") + 1
@@ -103,19 +105,19 @@ pub(super) const CHECKS: Checks = &[
                 (node.role, node.term) == (StateType::PreCandidate, j.number("term")),
             )
     }),
-    (&[S::CannotWin], |j| {
+    (&[TOLD_CANNOT_WIN], |j| {
         j.counts_reachable(j.node("node")) && !j.oracle.reaches_quorum(j.node("node"))
     }),
-    (&[S::Counts], |j| {
+    (&[TOLD_COUNTS], |j| {
         j.has_votes(StateType::Candidate, MessageType::MsgVoteResp)
     }),
-    (&[S::PreCounts], |j| {
+    (&[TOLD_PRE_COUNTS], |j| {
         j.has_votes(StateType::PreCandidate, MessageType::MsgPreVoteResp)
     }),
-    (&[S::CountsDenied, S::LosesElection], |j| {
+    (&[TOLD_COUNTS_DENIED, TOLD_LOSES_ELECTION], |j| {
         j.delivered("from", "node", |m| m.reject && j.names_ballot(m.kind))
     }),
-    (&[S::LosesElection], |j| {
+    (&[TOLD_LOSES_ELECTION], |j| {
         let before = j.before("node");
         let denied = voters(&before.config, |id| {
             id == j.id("from") || before.votes.contains(&(id, false))
@@ -126,30 +128,30 @@ pub(super) const CHECKS: Checks = &[
                     && j.node("node").role == StateType::Follower,
             )
     }),
-    (&[S::Declines, S::DeclinesTransfer], |j| {
+    (&[TOLD_DECLINES, TOLD_DECLINES_TRANSFER], |j| {
         j.state_confirms(
             j.node("node").role == j.before("node").role
                 || j.node("node").role == StateType::Follower,
         )
     }),
-    (&[S::DeclinesTransfer], |j| {
+    (&[TOLD_DECLINES_TRANSFER], |j| {
         j.delivered("from", "node", |m| m.kind == MessageType::MsgTimeoutNow)
     }),
-    (&[S::DeclinesNotVoter], |j| {
+    (&[TOLD_DECLINES_NOT_VOTER], |j| {
         voters(&j.node("node").config, |id| id == j.id("node")).is_empty()
     }),
-    (&[S::DeclinesSnapshot], |j| {
+    (&[TOLD_DECLINES_SNAPSHOT], |j| {
         let internals = j.oracle.lab.internals(j.id("node"));
         internals.is_some_and(|node| node.unstable.snapshot.is_some())
     }),
-    (&[S::DeclinesChange], |j| {
+    (&[TOLD_DECLINES_CHANGE], |j| {
         let log = j.node("node").log;
         let entry = |index| j.oracle.entry_at(j.id("node"), index);
         (log.applied + 1..=log.committed)
             .filter_map(entry)
             .any(|entry| entry.conf_change)
     }),
-    (&[S::DeclinesCampaigning], |j| {
+    (&[TOLD_DECLINES_CAMPAIGNING], |j| {
         logged!(
             j,
             RaftEvent::TimeoutNowIgnored {
@@ -158,8 +160,8 @@ pub(super) const CHECKS: Checks = &[
             }
         )
     }),
-    (&[S::AlreadyLeader], |j| {
+    (&[TOLD_ALREADY_LEADER], |j| {
         j.state_confirms(is_leader(j.before("node")))
     }),
-    (&[S::VotesNext], ASSERTS_NOTHING),
+    (&[TOLD_VOTES_NEXT], ASSERTS_NOTHING),
 ];

@@ -5,8 +5,8 @@ use crate::oracle::{EntryId, voters};
 use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, StateAtCrash, TruncateReason};
 use cluster::input::{Input, NetworkInput, NodeInput};
 use cluster::view::{Durability, MessageView};
+use i18n::keys::*;
 use raft_core::{NodeId, StateType};
-use story::Sentence as S;
 use story::i18n::Locale;
 
 impl Judge<'_> {
@@ -95,22 +95,25 @@ fn role_change(event: &Event) -> Option<(NodeId, StateType, StateType)> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::CrashSafe], |j| {
+    (&[TOLD_CRASH_SAFE], |j| {
         j.crashed(|_| true) && j.lost_entries().is_empty()
     }),
-    (&[S::CrashLoses, S::CrashCopy], |j| {
+    (&[TOLD_CRASH_LOSES, TOLD_CRASH_COPY], |j| {
         j.crashed(|_| true) && j.entry(|entry| j.lost_entries().contains(&entry))
     }),
-    (&[S::CrashLosesWhy, S::CrashCopyWhy, S::CrashPartly], |j| {
-        j.oracle
-            .removed_from(j.id("node"))
-            .any(|entry| entry.durability != Durability::Stored)
-    }),
-    (&[S::CrashLoses, S::CrashLosesWhy], |j| {
+    (
+        &[TOLD_CRASH_LOSES_WHY, TOLD_CRASH_COPY_WHY, TOLD_CRASH_PARTLY],
+        |j| {
+            j.oracle
+                .removed_from(j.id("node"))
+                .any(|entry| entry.durability != Durability::Stored)
+        },
+    ),
+    (&[TOLD_CRASH_LOSES, TOLD_CRASH_LOSES_WHY], |j| {
         !j.lost_entry_survives()
     }),
-    (&[S::CrashPartly], |j| j.lost_entry_survives()),
-    (&[S::CrashCopyWhy], |j| {
+    (&[TOLD_CRASH_PARTLY], |j| j.lost_entry_survives()),
+    (&[TOLD_CRASH_COPY_WHY], |j| {
         let has_all = |id| {
             j.lost_entries()
                 .into_iter()
@@ -118,24 +121,24 @@ pub(super) const CHECKS: Checks = &[
         };
         !j.ids("others").is_empty() && j.ids("others").into_iter().all(has_all)
     }),
-    (&[S::CrashKept], |j| {
+    (&[TOLD_CRASH_KEPT], |j| {
         j.keeps_term_and_vote() && j.node("node").log.last == j.number("last")
     }),
-    (&[S::CrashSnapshot], |j| {
+    (&[TOLD_CRASH_SNAPSHOT], |j| {
         let index = j.number("snapshot");
         j.crashed(|was| was.commit >= index)
             && j.state_confirms(j.before("node").log.snapshot.0 == index)
             && j.node("node").log.snapshot.0 < index
     }),
-    (&[S::CrashForgot], |j| !j.keeps_term_and_vote()),
-    (&[S::CrashLed], |j| j.oracle.nodes.len() > 1),
-    (&[S::CrashLed, S::CrashLedAlone], |j| {
+    (&[TOLD_CRASH_FORGOT], |j| !j.keeps_term_and_vote()),
+    (&[TOLD_CRASH_LED], |j| j.oracle.nodes.len() > 1),
+    (&[TOLD_CRASH_LED, TOLD_CRASH_LED_ALONE], |j| {
         j.crashed(|was| (was.role, was.term) == (StateType::Leader, j.number("term")))
     }),
-    (&[S::CrashOtherLeader], |j| {
+    (&[TOLD_CRASH_OTHER_LEADER], |j| {
         is_leader(j.node("leader")) && j.node("leader").term == j.number("next_term")
     }),
-    (&[S::CrashElection], |j| {
+    (&[TOLD_CRASH_ELECTION], |j| {
         j.happens_later(|event| {
             role_change(event).is_some_and(|(id, _, to)| {
                 to != StateType::Follower
@@ -145,67 +148,73 @@ pub(super) const CHECKS: Checks = &[
             })
         })
     }),
-    (&[S::CrashLedNext], |j| {
+    (&[TOLD_CRASH_LED_NEXT], |j| {
         j.happens_later(|event| matches!(role_change(event), Some((.., StateType::Leader))))
     }),
-    (&[S::CrashBlocksElection], |j| !j.can_elect()),
-    (&[S::Panicked, S::PanickedWhy], |j| {
+    (&[TOLD_CRASH_BLOCKS_ELECTION], |j| !j.can_elect()),
+    (&[TOLD_PANICKED, TOLD_PANICKED_WHY], |j| {
         j.node("node").host.panic.as_deref() == Some(j.text("reason"))
     }),
-    (&[S::RestartNext, S::DiskLostNext], |j| {
+    (&[TOLD_RESTART_NEXT, TOLD_DISK_LOST_NEXT], |j| {
         j.oracle
             .lab
             .check(&Input::Node(j.id("node"), NodeInput::Restart))
             .is_ok()
     }),
-    (&[S::Restarted, S::Torn], |j| {
+    (&[TOLD_RESTARTED, TOLD_TORN], |j| {
         !j.before("node").up && j.node("node").up && j.node("node").log.last == j.number("last")
     }),
-    (&[S::RestartedWhy], |j| {
+    (&[TOLD_RESTARTED_WHY], |j| {
         let (disk, node) = (j.before("node"), j.node("node"));
         (disk.term, disk.vote, StateType::Follower) == (node.term, node.vote, node.role)
     }),
-    (&[S::RestartedEmpty, S::DiskLost, S::DiskLostWhy], |j| {
-        let node = j.node("node");
-        (node.log.last, node.term, node.vote) == (0, 0, 0)
-    }),
-    (&[S::RestartedForgot], |j| {
+    (
+        &[TOLD_RESTARTED_EMPTY, TOLD_DISK_LOST, TOLD_DISK_LOST_WHY],
+        |j| {
+            let node = j.node("node");
+            (node.log.last, node.term, node.vote) == (0, 0, 0)
+        },
+    ),
+    (&[TOLD_RESTARTED_FORGOT], |j| {
         j.node("node").log.committed == j.number("commit")
             && j.entry(|entry| j.oracle.is_committed(entry) && entry.0 > j.number("commit"))
     }),
-    (&[S::Torn, S::TornWhy], |j| j.before("node").host.wal_torn),
-    (&[S::Stalled, S::StalledWhy], |j| {
+    (&[TOLD_TORN, TOLD_TORN_WHY], |j| {
+        j.before("node").host.wal_torn
+    }),
+    (&[TOLD_STALLED, TOLD_STALLED_WHY], |j| {
         j.node("node").host.disk_stalled
     }),
-    (&[S::StalledBlocks], |j| {
+    (&[TOLD_STALLED_BLOCKS], |j| {
         let node = j.node("node");
         node.up
             && node.host.disk_stalled
             && node.host.threads.is_empty()
             && j.persists_before_sending()
     }),
-    (&[S::Paused, S::PausedWhy], |j| j.node("node").paused),
-    (&[S::PausedLeads, S::LeaderCut, S::LeaderCutNext], |j| {
-        is_leader(j.node("node"))
-    }),
-    (&[S::Resumed], |j| {
+    (&[TOLD_PAUSED, TOLD_PAUSED_WHY], |j| j.node("node").paused),
+    (
+        &[TOLD_PAUSED_LEADS, TOLD_LEADER_CUT, TOLD_LEADER_CUT_NEXT],
+        |j| is_leader(j.node("node")),
+    ),
+    (&[TOLD_RESUMED], |j| {
         j.before("node").paused && !j.node("node").paused
     }),
-    (&[S::ResumedWhy], |j| {
+    (&[TOLD_RESUMED_WHY], |j| {
         j.before("node").host.inbox.len() as u64 == j.number("count")
     }),
-    (&[S::Split], |j| {
+    (&[TOLD_SPLIT], |j| {
         matches!(j.oracle.input(), Input::Network(NetworkInput::Partition { groups })
             if groups.concat() == j.ids("groups"))
     }),
-    (&[S::SplitWhy], |j| {
+    (&[TOLD_SPLIT_WHY], |j| {
         let helps = |id| j.ids("side").contains(&id) && j.works(id);
         j.counts(j.oracle.config(), helps) && j.oracle.is_quorum(j.oracle.config(), helps)
     }),
-    (&[S::SplitLeader], |j| {
+    (&[TOLD_SPLIT_LEADER], |j| {
         is_leader(j.node("leader")) && !j.ids("side").contains(&j.id("leader"))
     }),
-    (&[S::SplitNone], |j| {
+    (&[TOLD_SPLIT_NONE], |j| {
         let (config, cuts) = (j.oracle.config(), j.oracle.lab.cuts());
         let has_quorum = |voter| {
             j.oracle
@@ -213,52 +222,56 @@ pub(super) const CHECKS: Checks = &[
         };
         j.describes_quorum(config) && voters(config, has_quorum).is_empty()
     }),
-    (&[S::Isolated, S::LeaderCut], |j| {
+    (&[TOLD_ISOLATED, TOLD_LEADER_CUT], |j| {
         j.node("node").isolated || j.oracle.nodes.len() == 1
     }),
-    (&[S::LeaderCutWhy], |j| {
+    (&[TOLD_LEADER_CUT_WHY], |j| {
         j.node("node").term == j.number("term") && !j.oracle.reaches_quorum(j.node("node"))
     }),
-    (&[S::IsolatedWhy], |j| j.leader_has_quorum() == Some(true)),
-    (&[S::IsolatedNoQuorum], |j| {
+    (&[TOLD_ISOLATED_WHY], |j| {
+        j.leader_has_quorum() == Some(true)
+    }),
+    (&[TOLD_ISOLATED_NO_QUORUM], |j| {
         j.leader_has_quorum() == Some(false)
     }),
-    (&[S::LinkCut], |j| j.is_cut("from", "to")),
-    (&[S::LinkCutWhy], |j| j.can_reach("to", "from")),
-    (&[S::LinkCutBoth], |j| !j.can_reach("to", "from")),
-    (&[S::LinkWhole], |j| !j.is_cut("from", "to")),
-    (&[S::Reconnected], |j| {
+    (&[TOLD_LINK_CUT], |j| j.is_cut("from", "to")),
+    (&[TOLD_LINK_CUT_WHY], |j| j.can_reach("to", "from")),
+    (&[TOLD_LINK_CUT_BOTH], |j| !j.can_reach("to", "from")),
+    (&[TOLD_LINK_WHOLE], |j| !j.is_cut("from", "to")),
+    (&[TOLD_RECONNECTED], |j| {
         j.oracle
             .lab
             .cuts()
             .iter()
             .all(|(a, b)| ![*a, *b].contains(&j.id("from")))
     }),
-    (&[S::HealNext], |j| {
+    (&[TOLD_HEAL_NEXT], |j| {
         !j.oracle.lab.network_faults().is_empty()
     }),
-    (&[S::Healed], |j| j.oracle.lab.cuts().is_empty()),
-    (&[S::HealedTwo], |j| {
+    (&[TOLD_HEALED], |j| j.oracle.lab.cuts().is_empty()),
+    (&[TOLD_HEALED_TWO], |j| {
         let (old, new) = (j.node("old"), j.node("new"));
         is_leader(old) && is_leader(new) && old.term == j.number("term") && old.term < new.term
     }),
-    (&[S::HealedTerm], |j| {
+    (&[TOLD_HEALED_TERM], |j| {
         let (node, leader) = (j.node("node"), j.node("leader"));
         is_leader(leader) && node.term == j.number("term") && node.term > leader.term
     }),
-    (&[S::HealedStepsDown], |j| {
+    (&[TOLD_HEALED_STEPS_DOWN], |j| {
         j.happens_later(|event| {
             matches!(role_change(event), Some((id, StateType::Leader, _))
             if id == j.id("old"))
         })
     }),
-    (&[S::RuleOff, S::RuleOffWhy], |j| j.is_rule_off("rule")),
-    (&[S::Set], |j| {
+    (&[TOLD_RULE_OFF, TOLD_RULE_OFF_WHY], |j| {
+        j.is_rule_off("rule")
+    }),
+    (&[TOLD_SET], |j| {
         matches!(j.oracle.input(), Input::Set(setting)
             if story::setting_text(Locale::EN, setting) == j.text("setting"))
     }),
     // The text is the description of an event, which is judged with the other details.
-    (&[S::Plain], |j| {
+    (&[TOLD_PLAIN], |j| {
         j.oracle.events.iter().any(|event| {
             let text = story::narration::describe_event(Locale::EN, event).text;
             let in_view =
@@ -266,5 +279,5 @@ pub(super) const CHECKS: Checks = &[
             story::format::Depth::ALL.into_iter().any(in_view)
         })
     }),
-    (&[S::HealedNext], ASSERTS_NOTHING),
+    (&[TOLD_HEALED_NEXT], ASSERTS_NOTHING),
 ];

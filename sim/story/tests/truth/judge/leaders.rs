@@ -4,8 +4,8 @@ use super::votes::is_from_leader;
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
 use crate::oracle::voters;
 use cluster::event::NodeEvent;
+use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, StateType};
-use story::Sentence as S;
 
 impl Judge<'_> {
     fn steps_down(&self, name: &str) -> bool {
@@ -27,100 +27,109 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Elected, S::ElectedUncounted], |j| {
+    (&[TOLD_ELECTED, TOLD_ELECTED_UNCOUNTED], |j| {
         j.becomes("node", StateType::Leader)
     }),
-    (&[S::Elected], |j| j.tallies_votes()),
-    (&[S::ElectedWhy, S::ElectedWith], |j| {
+    (&[TOLD_ELECTED], |j| j.tallies_votes()),
+    (&[TOLD_ELECTED_WHY, TOLD_ELECTED_WITH], |j| {
         let last = j.oracle.entry_at(j.id("node"), j.node("node").log.last);
         j.state_confirms(
             last.is_some_and(|entry| entry.text.is_empty() && entry.term == j.number("term")),
         )
     }),
-    (&[S::ElectedWith], |j| {
+    (&[TOLD_ELECTED_WITH], |j| {
         j.entry(|entry| j.oracle.has_entry(j.id("node"), entry) && j.oracle.is_committed(entry))
     }),
-    (&[S::TwoLead, S::TwoLeadWhy, S::TwoLeadNext], |j| {
-        let (old, new) = (j.node("old"), j.node("new"));
-        is_leader(old)
-            && is_leader(new)
-            && old.term < new.term
-            && (old.term, new.term) == (j.number("old_term"), j.number("term"))
-    }),
-    (&[S::Deposed, S::DeposedVote, S::DeposedAnswer], |j| {
-        j.steps_down("old")
-    }),
-    (&[S::Deposed], |j| {
+    (
+        &[TOLD_TWO_LEAD, TOLD_TWO_LEAD_WHY, TOLD_TWO_LEAD_NEXT],
+        |j| {
+            let (old, new) = (j.node("old"), j.node("new"));
+            is_leader(old)
+                && is_leader(new)
+                && old.term < new.term
+                && (old.term, new.term) == (j.number("old_term"), j.number("term"))
+        },
+    ),
+    (
+        &[TOLD_DEPOSED, TOLD_DEPOSED_VOTE, TOLD_DEPOSED_ANSWER],
+        |j| j.steps_down("old"),
+    ),
+    (&[TOLD_DEPOSED], |j| {
         j.learns_term("old", "from", is_from_leader)
     }),
-    (&[S::DeposedVote], |j| {
+    (&[TOLD_DEPOSED_VOTE], |j| {
         j.learns_term("old", "from", |m| m.kind == MessageType::MsgVote)
     }),
-    (&[S::DeposedAnswer], |j| {
+    (&[TOLD_DEPOSED_ANSWER], |j| {
         j.learns_term("old", "from", |_| true) && j.before("old").term < j.number("term")
     }),
-    (&[S::NoQuorum, S::StopsLeading], |j| j.steps_down("node")),
-    (&[S::NoQuorum, S::NoQuorumWhy], |j| {
+    (&[TOLD_NO_QUORUM, TOLD_STOPS_LEADING], |j| {
+        j.steps_down("node")
+    }),
+    (&[TOLD_NO_QUORUM, TOLD_NO_QUORUM_WHY], |j| {
         let leader = j.before("node");
         let is_active =
             |id| id == leader.id || progress(leader, id).is_some_and(|row| row.recent_active);
         j.describes_quorum(&leader.config) && !j.oracle.is_quorum(&leader.config, is_active)
     }),
-    (&[S::HandsOver, S::Prepares, S::TransferDrops], |j| {
-        logged!(j, RaftEvent::TransferStarted { to, .. }
+    (
+        &[TOLD_HANDS_OVER, TOLD_PREPARES, TOLD_TRANSFER_DROPS],
+        |j| {
+            logged!(j, RaftEvent::TransferStarted { to, .. }
             | RaftEvent::TimeoutNowAfterAppend { to, .. } if *to == j.id("peer"))
-            && j.state_confirms(j.node("leader").lead_transferee == j.id("peer"))
-    }),
-    (&[S::HandsOver], |j| {
+                && j.state_confirms(j.node("leader").lead_transferee == j.id("peer"))
+        },
+    ),
+    (&[TOLD_HANDS_OVER], |j| {
         j.state_confirms(j.queued("leader", "peer", MessageType::MsgTimeoutNow))
     }),
-    (&[S::HandsOverWhy], |j| {
+    (&[TOLD_HANDS_OVER_WHY], |j| {
         j.state_confirms(j.peer_is_current())
     }),
-    (&[S::PreparesWhy], |j| {
+    (&[TOLD_PREPARES_WHY], |j| {
         j.state_confirms(!j.peer_is_current())
     }),
-    (&[S::TransferForwarded], |j| {
+    (&[TOLD_TRANSFER_FORWARDED], |j| {
         j.queued("node", "leader", MessageType::MsgTransferLeader)
     }),
-    (&[S::TransferIgnored], |j| {
+    (&[TOLD_TRANSFER_IGNORED], |j| {
         j.state_confirms(
             [0, j.before("node").lead_transferee].contains(&j.node("node").lead_transferee),
         )
     }),
-    (&[S::TransferLearner], |j| {
+    (&[TOLD_TRANSFER_LEARNER], |j| {
         j.node("node").config.learners.contains(&j.id("peer"))
     }),
-    (&[S::TransferNotMember], |j| {
+    (&[TOLD_TRANSFER_NOT_MEMBER], |j| {
         let config = &j.node("node").config;
         voters(config, |id| id == j.id("peer")).is_empty()
             && !config.learners.contains(&j.id("peer"))
     }),
-    (&[S::TransferRepeated], |j| {
+    (&[TOLD_TRANSFER_REPEATED], |j| {
         j.state_confirms(j.before("node").lead_transferee == j.id("peer"))
     }),
-    (&[S::TransferNoLeader], |j| {
+    (&[TOLD_TRANSFER_NO_LEADER], |j| {
         j.state_confirms(j.node("node").lead == 0)
     }),
-    (&[S::TransferStale], |j| {
+    (&[TOLD_TRANSFER_STALE], |j| {
         j.delivered("peer", "node", |m| m.term < j.node("node").term)
     }),
-    (&[S::TransferAborted], |j| {
+    (&[TOLD_TRANSFER_ABORTED], |j| {
         j.state_confirms(
             j.before("leader").lead_transferee == j.id("peer")
                 && j.node("leader").lead_transferee != j.id("peer"),
         )
     }),
-    (&[S::TransferLate], |j| {
+    (&[TOLD_TRANSFER_LATE], |j| {
         let timeout = j.oracle.lab.config().map(|config| config.election_tick);
         Some(j.before("leader").timers.election_elapsed + 1) >= timeout
     }),
     (
-        &[S::TransferReplaced],
+        &[TOLD_TRANSFER_REPLACED],
         |j| logged!(j, RaftEvent::TransferAborted { to, .. } if *to == j.id("peer")),
     ),
-    (&[S::TransferRemoved], |j| {
+    (&[TOLD_TRANSFER_REMOVED], |j| {
         voters(&j.node("leader").config, |id| id == j.id("peer")).is_empty()
     }),
-    (&[S::DeposedVoteWhy, S::ElectedNext], ASSERTS_NOTHING),
+    (&[TOLD_DEPOSED_VOTE_WHY, TOLD_ELECTED_NEXT], ASSERTS_NOTHING),
 ];

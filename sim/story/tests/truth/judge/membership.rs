@@ -3,8 +3,8 @@
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::voters;
 use cluster::event::LogEvent;
+use i18n::keys::*;
 use raft_core::{ConfState, RaftEvent};
-use story::Sentence as S;
 
 impl Judge<'_> {
     /// Returns whether the change at `index` gave `node` a configuration that satisfies `test`.
@@ -21,24 +21,24 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::ChangeApplied, S::ChangeAppliedAt], |j| {
+    (&[TOLD_CHANGE_APPLIED, TOLD_CHANGE_APPLIED_AT], |j| {
         let entry = j.oracle.entry_at(j.id("node"), j.number("index"));
         j.new_config(|_| true) && entry.is_none_or(|entry| entry.conf_change)
     }),
-    (&[S::Voters, S::Joint], |j| {
+    (&[TOLD_VOTERS, TOLD_JOINT], |j| {
         j.new_config(|config| j.lists_voters("voters", "needed", &config.voters))
     }),
-    (&[S::Voters], |j| {
+    (&[TOLD_VOTERS], |j| {
         j.new_config(|config| config.voters_outgoing.is_empty())
             || !j.rule_holds(raft_core::Rule::JointQuorum)
     }),
-    (&[S::Joint], |j| {
+    (&[TOLD_JOINT], |j| {
         j.new_config(|config| j.lists_voters("old_voters", "needed_old", &config.voters_outgoing))
     }),
-    (&[S::Learners], |j| {
+    (&[TOLD_LEARNERS], |j| {
         j.new_config(|config| config.learners[..] == j.ids("learners"))
     }),
-    (&[S::ChangeKeepsLeader], |j| {
+    (&[TOLD_CHANGE_KEEPS_LEADER], |j| {
         is_leader(j.node("node"))
             && j.new_config(|config| voters(config, |id| id == j.id("node")).is_empty())
             && j.oracle
@@ -46,16 +46,21 @@ pub(super) const CHECKS: Checks = &[
                 .config()
                 .is_some_and(|config| !config.step_down_on_removal)
     }),
-    (&[S::AutoLeave], |j| j.appended(|entry| entry.conf_change)),
-    (&[S::AutoLeave, S::AutoLeaveWhy, S::AutoLeaveFailed], |j| {
-        let config = &j.node("node").config;
-        j.state_confirms(config.auto_leave && !config.voters_outgoing.is_empty())
+    (&[TOLD_AUTO_LEAVE], |j| {
+        j.appended(|entry| entry.conf_change)
     }),
-    (&[S::AutoLeaveFailed], |j| {
+    (
+        &[TOLD_AUTO_LEAVE, TOLD_AUTO_LEAVE_WHY, TOLD_AUTO_LEAVE_FAILED],
+        |j| {
+            let config = &j.node("node").config;
+            j.state_confirms(config.auto_leave && !config.voters_outgoing.is_empty())
+        },
+    ),
+    (&[TOLD_AUTO_LEAVE_FAILED], |j| {
         logged!(j, RaftEvent::AutoLeaveFailed { .. })
     }),
-    (&[S::AutoLeaveTransfer], |j| {
+    (&[TOLD_AUTO_LEAVE_TRANSFER], |j| {
         j.before("node").lead_transferee == j.id("peer")
     }),
-    (&[S::VotersWhy, S::JointWhy], ASSERTS_NOTHING),
+    (&[TOLD_VOTERS_WHY, TOLD_JOINT_WHY], ASSERTS_NOTHING),
 ];

@@ -1,11 +1,11 @@
 //! Checks for the sentences about a leader's flow control.
 
-use super::{ASSERTS_NOTHING, BLOCKED_HORIZON_MS, Judge, KeyChecks, progress};
+use super::{ASSERTS_NOTHING, BLOCKED_HORIZON_MS, Checks, Judge, progress};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::ProgressView;
+use i18n::keys::*;
 use raft_core::ProgressState::{self, Probe, Replicate, Snapshot};
 use raft_core::{Message, MessageType};
-use story::keys::*;
 
 impl Judge<'_> {
     /// Returns whether the leader's `Progress` for `node` satisfied `test` before the step.
@@ -36,7 +36,7 @@ impl Judge<'_> {
     }
 }
 
-pub(super) const CHECKS: KeyChecks = &[
+pub(super) const CHECKS: Checks = &[
     (&[REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS], |j| {
         j.delivered("node", "leader", |m| j.names_message(m.kind))
     }),

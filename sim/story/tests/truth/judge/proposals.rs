@@ -4,8 +4,8 @@ use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
 use crate::oracle::voters;
 use cluster::event::{LogEvent, NodeEvent};
 use cluster::view::{Durability, EntryView};
+use i18n::keys::*;
 use raft_core::{ConfChangeRefusal, MessageType, RaftEvent};
-use story::Sentence as S;
 
 impl Judge<'_> {
     /// Returns whether `node` has appended an entry at `index` that satisfies `test`.
@@ -28,16 +28,16 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Takes, S::TakesAlone], |j| {
+    (&[TOLD_TAKES, TOLD_TAKES_ALONE], |j| {
         j.appended(|entry| j.entries().contains(&(entry.index, entry.term)))
     }),
-    (&[S::TakesWhy, S::TakesNext], |j| {
+    (&[TOLD_TAKES_WHY, TOLD_TAKES_NEXT], |j| {
         j.appended(|entry| entry.durability == Durability::Unstable)
     }),
-    (&[S::TakesAlone], |j| {
+    (&[TOLD_TAKES_ALONE], |j| {
         !j.oracle.reaches_quorum(j.node("node"))
     }),
-    (&[S::TakesDuplicate], |j| {
+    (&[TOLD_TAKES_DUPLICATE], |j| {
         let request_at = |name| {
             let entry = j
                 .oracle
@@ -50,8 +50,10 @@ pub(super) const CHECKS: Checks = &[
             && request_at("index").is_some()
             && request_at("earlier") == request_at("index")
     }),
-    (&[S::TakesAloneWhy], |j| j.counts_reachable(j.node("node"))),
-    (&[S::ResponsesBlocked], |j| {
+    (&[TOLD_TAKES_ALONE_WHY], |j| {
+        j.counts_reachable(j.node("node"))
+    }),
+    (&[TOLD_RESPONSES_BLOCKED], |j| {
         let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
         let hears = |id| {
             let is_running = j
@@ -62,7 +64,7 @@ pub(super) const CHECKS: Checks = &[
         };
         j.oracle.is_quorum(&leader.config, hears) && !j.oracle.reaches_quorum(leader)
     }),
-    (&[S::TakesStalled], |j| {
+    (&[TOLD_TAKES_STALLED], |j| {
         let leader = j.node("node");
         let is_stalled = |id| j.oracle.node(id).is_some_and(|node| node.host.disk_stalled);
         j.ids("nodes").into_iter().all(is_stalled)
@@ -70,87 +72,87 @@ pub(super) const CHECKS: Checks = &[
                 j.oracle.can_respond(leader, id) && !is_stalled(id)
             })
     }),
-    (&[S::Forwards], |j| {
+    (&[TOLD_FORWARDS], |j| {
         let mut queued = j.oracle.lab.outgoing(j.id("node")).iter();
         queued.any(|m| (m.msg_type, m.to) == (MessageType::MsgProp, j.id("leader")))
     }),
-    (&[S::ForwardsLost], |j| {
+    (&[TOLD_FORWARDS_LOST], |j| {
         j.node("node").lead == j.id("leader") && !j.can_reach("node", "leader")
     }),
-    (&[S::ForwardsDeposed], |j| {
+    (&[TOLD_FORWARDS_DEPOSED], |j| {
         j.node("node").lead == j.id("leader") && !is_leader(j.node("leader"))
     }),
     (
         &[
-            S::Refused,
-            S::RefusedLeaderless,
-            S::RefusedNotLeading,
-            S::RefusedQuota,
-            S::RefusedTransfer,
+            TOLD_REFUSED,
+            TOLD_REFUSED_LEADERLESS,
+            TOLD_REFUSED_NOT_LEADING,
+            TOLD_REFUSED_QUOTA,
+            TOLD_REFUSED_TRANSFER,
         ],
         |j| j.state_confirms(j.node("node").log.last == j.before("node").log.last),
     ),
-    (&[S::Refused], |j| {
+    (&[TOLD_REFUSED], |j| {
         let node = j.before("node");
         is_leader(node)
             && progress(node, node.id).is_none()
             && voters(&node.config, |id| id == node.id).is_empty()
     }),
-    (&[S::RefusedLeaderless], |j| {
+    (&[TOLD_REFUSED_LEADERLESS], |j| {
         logged!(j, RaftEvent::NoLeaderForProposal { .. })
             && j.state_confirms(j.node("node").lead == 0)
     }),
-    (&[S::RefusedNotLeading], |j| {
+    (&[TOLD_REFUSED_NOT_LEADING], |j| {
         j.oracle
             .lab
             .config()
             .is_some_and(|config| config.disable_proposal_forwarding)
             && j.state_confirms(!is_leader(j.node("node")))
     }),
-    (&[S::RefusedQuota], |j| {
+    (&[TOLD_REFUSED_QUOTA], |j| {
         logged!(j, RaftEvent::UncommittedLimit { .. })
             && j.state_confirms(j.node("node").uncommitted_size > 0)
     }),
-    (&[S::RefusedTransfer], |j| {
+    (&[TOLD_REFUSED_TRANSFER], |j| {
         logged!(j, RaftEvent::ProposalDuringTransfer { transferee, .. }
             if *transferee == j.id("peer"))
             && j.state_confirms(j.node("node").lead_transferee == j.id("peer"))
     }),
-    (&[S::RefusedTold], |j| {
+    (&[TOLD_REFUSED_TOLD], |j| {
         happened!(j, Node(NodeEvent::ProposalDropped { .. }))
             || happened!(j, Log(LogEvent::ConfChangeDropped { .. }))
     }),
-    (&[S::RefusedUntold], |j| j.receives_forwarded_proposal()),
-    (&[S::Change], |j| j.appended(|entry| entry.conf_change)),
-    (&[S::ChangeRefused], |j| {
+    (&[TOLD_REFUSED_UNTOLD], |j| j.receives_forwarded_proposal()),
+    (&[TOLD_CHANGE], |j| j.appended(|entry| entry.conf_change)),
+    (&[TOLD_CHANGE_REFUSED], |j| {
         j.refused_change(|_| true)
             && j.appended(|entry| !entry.conf_change && entry.text.is_empty())
     }),
-    (&[S::ChangePending, S::ChangeNotAdvanced], |j| {
+    (&[TOLD_CHANGE_PENDING, TOLD_CHANGE_NOT_ADVANCED], |j| {
         let (pending, applied) = (j.number("pending"), j.number("applied"));
         let node = j.before("node");
         j.refused_change(|reason| {
             reason == ConfChangeRefusal::PossiblyUnapplied { pending, applied }
         }) && j.state_confirms((node.pending_conf_index, node.log.applied) == (pending, applied))
     }),
-    (&[S::ChangeNotAdvanced], |j| {
+    (&[TOLD_CHANGE_NOT_ADVANCED], |j| {
         j.node("node").log.machine >= j.number("pending")
     }),
-    (&[S::StillJoint], |j| {
+    (&[TOLD_STILL_JOINT], |j| {
         !j.node("node").config.voters_outgoing.is_empty()
     }),
-    (&[S::NoJoint], |j| {
+    (&[TOLD_NO_JOINT], |j| {
         j.node("node").config.voters_outgoing.is_empty()
     }),
-    (&[S::ChangeUntold], |j| {
+    (&[TOLD_CHANGE_UNTOLD], |j| {
         !happened!(j, Log(LogEvent::ConfChangeDropped { .. }))
     }),
     (
         &[
-            S::ForwardsWhy,
-            S::ForwardsNext,
-            S::TakesAloneNext,
-            S::ChangeWhy,
+            TOLD_FORWARDS_WHY,
+            TOLD_FORWARDS_NEXT,
+            TOLD_TAKES_ALONE_NEXT,
+            TOLD_CHANGE_WHY,
         ],
         ASSERTS_NOTHING,
     ),

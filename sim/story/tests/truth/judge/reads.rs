@@ -4,8 +4,8 @@
 use super::{Checks, Judge, is_leader};
 use crate::oracle::voters;
 use cluster::view::Internals;
+use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, ReadOnlyOption, Rule};
-use story::Sentence as S;
 
 impl Judge<'_> {
     fn internals(&self, name: &str, test: impl Fn(&Internals) -> bool) -> bool {
@@ -44,15 +44,15 @@ fn has_acknowledged(leader: &Internals, voter: NodeId, read: u64) -> bool {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::ReadArrives], |j| {
+    (&[TOLD_READ_ARRIVES], |j| {
         j.delivered("from", "node", |m| m.kind == MessageType::MsgReadIndex)
     }),
-    (&[S::ReadIndexArrives], |j| {
+    (&[TOLD_READ_INDEX_ARRIVES], |j| {
         j.delivered("from", "node", |m| {
             (m.kind, m.index) == (MessageType::MsgReadIndexResp, j.number("index"))
         })
     }),
-    (&[S::ReadReturned], |j| {
+    (&[TOLD_READ_RETURNED], |j| {
         let response = (
             MessageType::MsgReadIndexResp,
             j.id("from"),
@@ -61,52 +61,55 @@ pub(super) const CHECKS: Checks = &[
         let mut queued = j.oracle.lab.outgoing(j.id("node")).iter();
         queued.any(|m| (m.msg_type, m.to, m.index) == response)
     }),
-    (&[S::ReadAwaitsRound], |j| {
+    (&[TOLD_READ_AWAITS_ROUND], |j| {
         is_leader(j.node("node"))
             && j.internals("node", |it| {
                 let mut reads = it.read_only.unconfirmed.iter();
                 reads.any(|read| read.0 == j.id("from"))
             })
     }),
-    (&[S::ReadInterrupted, S::ReadDiscarded], |j| {
+    (&[TOLD_READ_INTERRUPTED, TOLD_READ_DISCARDED], |j| {
         is_leader(j.before("node")) && !is_leader(j.node("node"))
     }),
-    (&[S::ReadDiscarded], |j| {
+    (&[TOLD_READ_DISCARDED], |j| {
         j.internals("node", |it| it.read_only.unconfirmed.is_empty())
     }),
-    (&[S::ReadLeaderless], |j| {
+    (&[TOLD_READ_LEADERLESS], |j| {
         j.state_confirms(j.node("node").lead == 0)
     }),
-    (&[S::ReadTooEarly], |j| {
+    (&[TOLD_READ_TOO_EARLY], |j| {
         is_leader(j.node("node")) && !j.has_own_commit("node")
     }),
-    (&[S::ReadDeferred], |j| {
+    (&[TOLD_READ_DEFERRED], |j| {
         !j.has_own_commit("leader")
             && j.internals("leader", |it| !it.pending_read_index_messages.is_empty())
     }),
-    (&[S::ReadForwarded], |j| {
+    (&[TOLD_READ_FORWARDED], |j| {
         let mut queued = j.oracle.lab.outgoing(j.id("node")).iter();
         queued.any(|m| (m.msg_type, m.to) == (MessageType::MsgReadIndex, j.id("leader")))
     }),
-    (&[S::ReadLease, S::ReadSoleVoter, S::ReadUnchecked], |j| {
-        j.releases_read_index(|index| index == j.number("index"))
-    }),
-    (&[S::ReadLease], |j| {
+    (
+        &[TOLD_READ_LEASE, TOLD_READ_SOLE_VOTER, TOLD_READ_UNCHECKED],
+        |j| j.releases_read_index(|index| index == j.number("index")),
+    ),
+    (&[TOLD_READ_LEASE], |j| {
         j.internals("node", |it| {
             it.read_only.option == ReadOnlyOption::LeaseBased
         })
     }),
-    (&[S::ReadSoleVoter], |j| {
+    (&[TOLD_READ_SOLE_VOTER], |j| {
         j.ids("voters").len() == 1
             && voters(&j.node("node").config, |_| true)
                 .into_iter()
                 .eq(j.ids("voters"))
     }),
-    (&[S::ReadNotVoter], |j| j.ids("voters") != [j.id("node")]),
-    (&[S::ReadUnchecked], |j| {
+    (&[TOLD_READ_NOT_VOTER], |j| {
+        j.ids("voters") != [j.id("node")]
+    }),
+    (&[TOLD_READ_UNCHECKED], |j| {
         !j.rule_holds(Rule::ReadQuorumRound)
     }),
-    (&[S::ReadAskedWhy], |j| {
+    (&[TOLD_READ_ASKED_WHY], |j| {
         j.node("node").log.committed == j.number("index")
             && j.internals("node", |it| {
                 let has_peers = j
@@ -123,14 +126,14 @@ pub(super) const CHECKS: Checks = &[
                     && (!has_peers || it.msgs.iter().any(|m| m.kind == MessageType::MsgHeartbeat))
             })
     }),
-    (&[S::ReadAskedAlone], |j| {
+    (&[TOLD_READ_ASKED_ALONE], |j| {
         j.counts_reachable(j.node("node")) && !j.oracle.reaches_quorum(j.node("node"))
     }),
-    (&[S::ReadConfirmed], |j| {
+    (&[TOLD_READ_CONFIRMED], |j| {
         j.delivered("from", "node", |m| m.kind == MessageType::MsgHeartbeatResp)
             && j.releases_read_index(|_| true)
     }),
-    (&[S::ReadConfirmedWhy], |j| {
+    (&[TOLD_READ_CONFIRMED_WHY], |j| {
         let holders = j.ids("holders");
         j.oracle
             .is_quorum(&j.node("node").config, |id| holders.contains(&id))
@@ -140,10 +143,10 @@ pub(super) const CHECKS: Checks = &[
                     .all(|id| has_acknowledged(it, *id, it.read_only.confirmed))
             })
     }),
-    (&[S::PendingReadIndex], |j| {
+    (&[TOLD_PENDING_READ_INDEX], |j| {
         j.request(|view| view.request.command().is_none())
     }),
-    (&[S::PendingRound], |j| {
+    (&[TOLD_PENDING_ROUND], |j| {
         j.internals("leader", |it| {
             let mut reads =
                 (1..=it.read_only.unconfirmed.len() as u64).map(|at| it.read_only.confirmed + at);

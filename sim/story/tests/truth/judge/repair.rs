@@ -3,8 +3,8 @@
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::view::{MessageView, ProgressView};
+use i18n::keys::*;
 use raft_core::{Index, MessageType, ProbeStrategy, ProgressState, Term};
-use story::Sentence as S;
 
 impl Judge<'_> {
     /// Returns whether the leader's search went back from `hint` over entries with later terms than
@@ -57,7 +57,7 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Drops, S::DropsUnchecked], |j| {
+    (&[TOLD_DROPS, TOLD_DROPS_UNCHECKED], |j| {
         let index = j.number("index");
         let carries = |m: &MessageView| {
             m.text
@@ -70,43 +70,45 @@ pub(super) const CHECKS: Checks = &[
                 .removed_from(j.id("node"))
                 .any(|e| (e.index, e.term) == (index, j.number("own")))
     }),
-    (&[S::Drops], |j| j.number("own") != j.number("theirs")),
-    (&[S::DropsUnchecked], |j| {
+    (&[TOLD_DROPS], |j| j.number("own") != j.number("theirs")),
+    (&[TOLD_DROPS_UNCHECKED], |j| {
         j.number("own") == j.number("theirs")
     }),
-    (&[S::DropsWhy, S::DropsAllWhy], |j| {
+    (&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY], |j| {
         !j.discarded_committed_entry()
     }),
-    (&[S::DropsCommittedWhy], |j| j.discarded_committed_entry()),
-    (&[S::DropsWithoutBackoff], |j| {
+    (&[TOLD_DROPS_COMMITTED_WHY], |j| {
+        j.discarded_committed_entry()
+    }),
+    (&[TOLD_DROPS_WITHOUT_BACKOFF], |j| {
         j.progress(|row| row.rejections == 0)
     }),
-    (&[S::ProbeSent, S::ProbeWhy], |j| {
+    (&[TOLD_PROBE_SENT, TOLD_PROBE_WHY], |j| {
         j.sent("leader", "node", MessageType::MsgApp, |m| {
             j.has_named_previous_entry(m)
         })
     }),
-    (&[S::ProbeBeforeNext], |j| {
+    (&[TOLD_PROBE_BEFORE_NEXT], |j| {
         j.progress(|row| row.next == j.number("next") && row.next == j.number("index") + 1)
     }),
     (
         &[
-            S::RefusesAppend,
-            S::RefusesAppendWhy,
-            S::TooShort,
-            S::TooShortWhy,
+            TOLD_REFUSES_APPEND,
+            TOLD_REFUSES_APPEND_WHY,
+            TOLD_TOO_SHORT,
+            TOLD_TOO_SHORT_WHY,
         ],
         |j| j.delivered("leader", "node", |m| j.has_named_previous_entry(m)),
     ),
-    (&[S::RefusesAppend], |j| {
+    (&[TOLD_REFUSES_APPEND], |j| {
         j.number("own") != j.number("theirs")
             && j.state_confirms(j.follower_term("node", j.number("index")) == Some(j.number("own")))
     }),
-    (&[S::TooShort, S::TooShortWhy], |j| {
+    (&[TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY], |j| {
         j.number("last") < j.number("index")
             && j.state_confirms(j.node("node").log.last == j.number("last"))
     }),
-    (&[S::Hint], |j| {
+    (&[TOLD_HINT], |j| {
         let (hint, theirs) = (j.number("hint"), j.number("theirs"));
         let mut skipped =
             (hint + 1..=j.number("index")).filter_map(|index| j.follower_term("node", index));
@@ -116,20 +118,20 @@ pub(super) const CHECKS: Checks = &[
                     && j.follower_term("node", hint) == Some(j.number("hint_term")),
             )
     }),
-    (&[S::RejectionWaits], |j| {
+    (&[TOLD_REJECTION_WAITS], |j| {
         j.node("node").host.disk_stalled
             && !j.happens_soon(|event| {
                 matches!(event, Event::Network(NetworkEvent::Sent { message: m })
                     if (m.from, m.kind, m.reject) == (j.id("node"), MessageType::MsgAppResp, true))
             })
     }),
-    (&[S::HintLast], |j| j.number("last") == j.number("hint")),
+    (&[TOLD_HINT_LAST], |j| j.number("last") == j.number("hint")),
     (
         &[
-            S::RejectionSent,
-            S::RejectionSentPaper,
-            S::RejectionHint,
-            S::RejectionHintIndex,
+            TOLD_REJECTION_SENT,
+            TOLD_REJECTION_SENT_PAPER,
+            TOLD_REJECTION_HINT,
+            TOLD_REJECTION_HINT_INDEX,
         ],
         |j| {
             let hint = (j.number("hint"), j.number("hint_term"));
@@ -138,20 +140,20 @@ pub(super) const CHECKS: Checks = &[
             })
         },
     ),
-    (&[S::RejectionNoHint], |j| {
+    (&[TOLD_REJECTION_NO_HINT], |j| {
         j.oracle.lab.probe() == ProbeStrategy::Decrement && j.number("hint") == 0
     }),
-    (&[S::RefusesNext], |j| {
+    (&[TOLD_REFUSES_NEXT], |j| {
         is_leader(j.node("leader")) && j.can_reach("node", "leader")
     }),
     (
         &[
-            S::Back,
-            S::BackNone,
-            S::BackOne,
-            S::BackSnapshot,
-            S::BackStale,
-            S::BackSure,
+            TOLD_BACK,
+            TOLD_BACK_NONE,
+            TOLD_BACK_ONE,
+            TOLD_BACK_SNAPSHOT,
+            TOLD_BACK_STALE,
+            TOLD_BACK_SURE,
         ],
         |j| {
             let next = (j.number("before"), j.number("next"));
@@ -162,38 +164,43 @@ pub(super) const CHECKS: Checks = &[
                     if (*next_before, *next_after) == next)
         },
     ),
-    (&[S::Back, S::BackOne, S::BackSure], |j| {
+    (&[TOLD_BACK, TOLD_BACK_ONE, TOLD_BACK_SURE], |j| {
         j.number("next") < j.number("before")
             && j.state_confirms(j.progress(|row| row.next == j.number("next")))
     }),
-    (&[S::BackOne], |j| {
+    (&[TOLD_BACK_ONE], |j| {
         j.number("next") + 1 == j.number("before")
     }),
-    (&[S::BackNone, S::BackStale], |j| {
+    (&[TOLD_BACK_NONE, TOLD_BACK_STALE], |j| {
         j.number("next") == j.number("before")
     }),
-    (&[S::BackSure, S::BackSureWhy, S::BackLimited], |j| {
-        j.number("next") == j.number("matched") + 1
-            && j.progress_before(|row| row.matched == j.number("matched"))
-    }),
-    (&[S::BackSureWhy], |j| {
+    (
+        &[TOLD_BACK_SURE, TOLD_BACK_SURE_WHY, TOLD_BACK_LIMITED],
+        |j| {
+            j.number("next") == j.number("matched") + 1
+                && j.progress_before(|row| row.matched == j.number("matched"))
+        },
+    ),
+    (&[TOLD_BACK_SURE_WHY], |j| {
         j.progress_before(|row| row.state == ProgressState::Replicate)
     }),
-    (&[S::BackHint], |j| j.number("next") == j.number("hint") + 1),
-    (&[S::BackSearched], |j| {
+    (&[TOLD_BACK_HINT], |j| {
+        j.number("next") == j.number("hint") + 1
+    }),
+    (&[TOLD_BACK_SEARCHED], |j| {
         j.search_skips_later_terms() && j.number("next") == j.number("search") + 1
     }),
-    (&[S::BackOneWhy], |j| {
+    (&[TOLD_BACK_ONE_WHY], |j| {
         j.number("hint") + 1 >= j.number("index")
     }),
-    (&[S::BackOnePaper], |j| {
+    (&[TOLD_BACK_ONE_PAPER], |j| {
         j.oracle.lab.probe() == ProbeStrategy::Decrement
     }),
-    (&[S::BackStaleWhy], |j| {
+    (&[TOLD_BACK_STALE_WHY], |j| {
         j.number("index") + 1 != j.number("next")
     }),
-    (&[S::BackStaleMatched], |j| {
+    (&[TOLD_BACK_STALE_MATCHED], |j| {
         j.progress_before(|row| row.matched >= j.number("index"))
     }),
-    (&[S::BackNext], ASSERTS_NOTHING),
+    (&[TOLD_BACK_NEXT], ASSERTS_NOTHING),
 ];

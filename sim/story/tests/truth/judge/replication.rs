@@ -3,8 +3,8 @@
 use super::{ASSERTS_NOTHING, Checks, Judge};
 use cluster::event::{LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, HostStage, ProgressView};
+use i18n::keys::*;
 use raft_core::{Index, MessageType, ProgressState};
-use story::Sentence as S;
 
 impl Judge<'_> {
     /// Returns whether `index` is the last index of the entries in `value`.
@@ -60,103 +60,107 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Ready], |j| j.handles_entries_in(HostStage::TakeReady)),
-    (&[S::ReadyWhy], |j| {
+    (&[TOLD_READY], |j| {
+        j.handles_entries_in(HostStage::TakeReady)
+    }),
+    (&[TOLD_READY_WHY], |j| {
         j.state_confirms(j.node("node").host.outbox.len() as u64 == j.number("count"))
     }),
-    (&[S::Written, S::WrittenWhy, S::WrittenNext], |j| {
+    (&[TOLD_WRITTEN, TOLD_WRITTEN_WHY, TOLD_WRITTEN_NEXT], |j| {
         j.has_durability(Durability::Written)
     }),
-    (&[S::OnDisk, S::OnDiskFollower], |j| {
+    (&[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER], |j| {
         j.entry(|entry| j.oracle.has_persisted(j.id("node"), entry))
     }),
-    (&[S::OnDiskFollower], |j| {
+    (&[TOLD_ON_DISK_FOLLOWER], |j| {
         j.entry(|entry| !j.oracle.acknowledged_early.contains(&(j.id("node"), entry)))
     }),
-    (&[S::OnDiskLeader], |j| {
+    (&[TOLD_ON_DISK_LEADER], |j| {
         j.entry(|entry| {
             !j.oracle.is_quorum(&j.node("node").config, |id| {
                 j.oracle.has_persisted(id, entry)
             })
         })
     }),
-    (&[S::CountDisks], |j| {
+    (&[TOLD_COUNT_DISKS], |j| {
         j.entry(|entry| j.counts(j.oracle.config(), |id| j.oracle.has_persisted(id, entry)))
     }),
-    (&[S::InMemory], |j| j.has_durability(Durability::Unstable)),
-    (&[S::Sends], |j| {
+    (&[TOLD_IN_MEMORY], |j| {
+        j.has_durability(Durability::Unstable)
+    }),
+    (&[TOLD_SENDS], |j| {
         // A message cannot contain an entry from a later term than its own.
         let is_possible = j.text("value").starts_with("entr")
             || happened!(j, Network(NetworkEvent::Sent { message: m })
                 if m.from == j.id("leader") && j.entry(|entry| entry.1 <= m.term));
         is_possible && j.sends_to_others(|last| j.ends_at(last))
     }),
-    (&[S::SendsSeveral], |j| j.sends_to_others(|_| true)),
-    (&[S::Confirmed], |j| {
+    (&[TOLD_SENDS_SEVERAL], |j| j.sends_to_others(|_| true)),
+    (&[TOLD_CONFIRMED], |j| {
         j.progress_changed(|before, after| {
             before.matched < after.matched && j.ends_at(after.matched)
         }) && j.entry(|entry| j.oracle.has_entry(j.id("node"), entry))
     }),
-    (&[S::ConfirmedWhy], |j| {
+    (&[TOLD_CONFIRMED_WHY], |j| {
         j.entry(|entry| j.counts_acknowledgements(entry.0))
     }),
-    (&[S::Replicates, S::ReplicatesWhy], |j| {
+    (&[TOLD_REPLICATES, TOLD_REPLICATES_WHY], |j| {
         j.progress_changed(|before, after| {
             // Sending the next entries can move it on to Snapshot.
             (before.state, after.matched) == (ProgressState::Probe, j.number("matched"))
                 && after.state != ProgressState::Probe
         })
     }),
-    (&[S::Window], |j| j.queued_append(|_| true)),
-    (&[S::Window], |j| {
+    (&[TOLD_WINDOW], |j| j.queued_append(|_| true)),
+    (&[TOLD_WINDOW], |j| {
         j.state_confirms(j.progress(|row| {
             row.paused
                 && row.inflights.full
                 && row.inflights.slots.len() as u64 == j.number("count")
         }))
     }),
-    (&[S::Unreachable], |j| {
+    (&[TOLD_UNREACHABLE], |j| {
         happened!(j, Node(NodeEvent::UnreachableReported { node, peer })
             if (*node, *peer) == (j.id("leader"), j.id("node")))
     }),
-    (&[S::UnreachableWhy], |j| {
+    (&[TOLD_UNREACHABLE_WHY], |j| {
         j.progress_changed(|_, after| {
             (after.state, after.next) == (ProgressState::Probe, j.number("next"))
         })
     }),
-    (&[S::Lost], |j| j.lost(|_| true)),
-    (&[S::LostCut], |j| {
+    (&[TOLD_LOST], |j| j.lost(|_| true)),
+    (&[TOLD_LOST_CUT], |j| {
         j.lost(|reason| reason == LossReason::Cut) && j.is_cut("from", "to")
     }),
-    (&[S::LostCuts], |j| {
+    (&[TOLD_LOST_CUTS], |j| {
         let is_cut = |to| j.oracle.lab.cuts().contains(&(j.id("from"), to));
         j.lost(|reason| reason == LossReason::Cut)
             && j.ids("to").len() > 1
             && j.ids("to").into_iter().all(is_cut)
     }),
-    (&[S::LostDown], |j| {
+    (&[TOLD_LOST_DOWN], |j| {
         j.oracle.node(j.id("to")).is_none_or(|node| !node.up)
     }),
-    (&[S::LostQueue], |j| {
+    (&[TOLD_LOST_QUEUE], |j| {
         j.lost(|reason| reason == LossReason::QueueFull) && j.node("to").paused
     }),
-    (&[S::LostDropped], |j| {
+    (&[TOLD_LOST_DROPPED], |j| {
         j.lost(|reason| reason == LossReason::Dropped)
     }),
-    (&[S::LostNetwork], |j| {
+    (&[TOLD_LOST_NETWORK], |j| {
         j.lost(|reason| reason == LossReason::Chance)
     }),
     (
         &[
-            S::InMemoryWhy,
-            S::MessageAnswer,
-            S::MessageHeartbeat,
-            S::MessageOrder,
-            S::MessageRead,
-            S::MessageValue,
-            S::TheEmpty,
-            S::TheEmptyOf,
-            S::WindowWhy,
+            TOLD_IN_MEMORY_WHY,
+            TOLD_MESSAGE_ANSWER,
+            TOLD_MESSAGE_HEARTBEAT,
+            TOLD_MESSAGE_ORDER,
+            TOLD_MESSAGE_READ,
+            TOLD_MESSAGE_VALUE,
+            TOLD_THE_EMPTY,
+            TOLD_THE_EMPTY_OF,
+            TOLD_WINDOW_WHY,
         ],
         ASSERTS_NOTHING,
     ),

@@ -1,11 +1,11 @@
 //! Checks for the sentences of the group `report` that are not about flow control.
 
-use super::{ASSERTS_NOTHING, Judge, KeyChecks};
+use super::{ASSERTS_NOTHING, Checks, Judge};
 use crate::oracle::voters;
 use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
+use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, StateType};
-use story::keys::*;
 
 impl Judge<'_> {
     /// Returns the node that was asked to forget its leader, before and after the step.
@@ -17,7 +17,7 @@ impl Judge<'_> {
     }
 }
 
-pub(super) const CHECKS: KeyChecks = &[
+pub(super) const CHECKS: Checks = &[
     (&[REPORT_OLD_APPEND], |j| {
         j.delivered("leader", "node", |m| m.index == j.number("index"))
             && j.number("index") < j.number("committed")

@@ -3,8 +3,8 @@
 use super::{Checks, Judge, progress};
 use cluster::event::{LogEvent, NodeEvent};
 use cluster::view::ProgressView;
+use i18n::keys::*;
 use raft_core::{MessageType, ProgressState, RaftEvent, Snapshot};
-use story::Sentence as S;
 
 impl Judge<'_> {
     pub(super) fn snapshot_reported(&self, sender: &str, receiver: &str, outcome: bool) -> bool {
@@ -30,56 +30,56 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Snapshot], |j| {
+    (&[TOLD_SNAPSHOT], |j| {
         j.node("node")
             .host
             .snapshots
             .iter()
             .any(|file| file.index == j.number("index"))
     }),
-    (&[S::Compacted], |j| {
+    (&[TOLD_COMPACTED], |j| {
         let bounds = j.ids("entries");
         j.state_confirms(bounds.first() == Some(&j.before("node").log.first))
             && happened!(j, Log(LogEvent::Compacted { node, last, .. })
                 if *node == j.id("node") && bounds.last() == Some(last))
             && bounds.last() < Some(&j.node("node").log.first)
     }),
-    (&[S::NeedsSnapshot, S::BackSnapshot], |j| {
+    (&[TOLD_NEEDS_SNAPSHOT, TOLD_BACK_SNAPSHOT], |j| {
         logged!(j, RaftEvent::SentSnapshot { to, .. } if *to == j.id("node"))
             && j.state_confirms(j.progress(|row| row.state == ProgressState::Snapshot))
     }),
-    (&[S::NeedsSnapshotMoves], |j| {
+    (&[TOLD_NEEDS_SNAPSHOT_MOVES], |j| {
         logged!(j, RaftEvent::SentSnapshot { to, snapshot, .. }
             if (*to, snapshot.index + 1) == (j.id("node"), j.number("after")))
             && j.number("stored") + 1 == j.number("after")
             && j.state_confirms(j.progress(|row| row.next == j.number("after")))
     }),
-    (&[S::NeedsSnapshotWhy, S::BackSnapshotWhy], |j| {
+    (&[TOLD_NEEDS_SNAPSHOT_WHY, TOLD_BACK_SNAPSHOT_WHY], |j| {
         j.number("next") < j.number("first") && j.node("leader").log.first == j.number("first")
     }),
     (
-        &[S::SnapshotWithheld],
+        &[TOLD_SNAPSHOT_WITHHELD],
         |j| logged!(j, RaftEvent::SnapshotToInactive { to } if *to == j.id("node")),
     ),
-    (&[S::SnapshotWithheldWhy], |j| {
+    (&[TOLD_SNAPSHOT_WITHHELD_WHY], |j| {
         j.state_confirms(
             j.progress(|row| !row.recent_active && row.next < j.node("leader").log.first),
         )
     }),
-    (&[S::SnapshotSent], |j| {
+    (&[TOLD_SNAPSHOT_SENT], |j| {
         j.sent("leader", "node", MessageType::MsgSnap, |_| true)
     }),
-    (&[S::SnapshotLost], |j| {
+    (&[TOLD_SNAPSHOT_LOST], |j| {
         j.snapshot_reported("leader", "node", false)
     }),
-    (&[S::SnapshotLostWhy], |j| {
+    (&[TOLD_SNAPSHOT_LOST_WHY], |j| {
         j.state_confirms(j.progress(|row| row.state == ProgressState::Probe && row.paused))
     }),
-    (&[S::SnapshotRestored], |j| {
+    (&[TOLD_SNAPSHOT_RESTORED], |j| {
         j.received_snapshot(|_| true)
             && j.state_confirms(j.node("node").log.first == j.number("index") + 1)
     }),
-    (&[S::SnapshotRestoredWhy], |j| {
+    (&[TOLD_SNAPSHOT_RESTORED_WHY], |j| {
         j.received_snapshot(|snapshot| {
             let last = (snapshot.id().index, snapshot.id().term);
             j.state_confirms(
@@ -89,26 +89,26 @@ pub(super) const CHECKS: Checks = &[
             )
         })
     }),
-    (&[S::SnapshotIgnored], |j| {
+    (&[TOLD_SNAPSHOT_IGNORED], |j| {
         j.received_snapshot(|_| true)
             && j.state_confirms(j.node("node").log.first == j.before("node").log.first)
     }),
-    (&[S::SnapshotMatches], |j| {
+    (&[TOLD_SNAPSHOT_MATCHES], |j| {
         j.received_snapshot(|snapshot| {
             j.oracle
                 .entry(j.id("node"), (snapshot.id().index, snapshot.id().term))
                 .is_some()
         }) && j.state_confirms(j.node("node").log.committed == j.number("index"))
     }),
-    (&[S::SnapshotOutdated], |j| {
+    (&[TOLD_SNAPSHOT_OUTDATED], |j| {
         j.number("committed") >= j.number("index")
             && j.state_confirms(j.before("node").log.committed == j.number("committed"))
     }),
     (
-        &[S::SnapshotForeign],
+        &[TOLD_SNAPSHOT_FOREIGN],
         |j| logged!(j, RaftEvent::NotInConfState { id, .. } if *id == j.id("node")),
     ),
-    (&[S::Installed, S::InstalledWhy], |j| {
+    (&[TOLD_INSTALLED, TOLD_INSTALLED_WHY], |j| {
         happened!(j, Log(LogEvent::SnapshotInstalled { node, index, .. })
             if (*node, *index) == (j.id("node"), j.number("index")))
             && j.state_confirms(j.node("node").log.machine == j.number("index"))

@@ -5,8 +5,8 @@ use cluster::event::{Event, LabEvent, LogEvent};
 use cluster::input::{Input, NodeInput, Setting};
 use cluster::rule::Rule;
 use cluster::view::RequestOutcome;
+use i18n::keys::*;
 use raft_core::{Index, Term};
-use story::Sentence as S;
 use timeline::lab::Lab;
 
 impl Judge<'_> {
@@ -30,7 +30,7 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Broken, S::QuietBroken], |j| {
+    (&[TOLD_BROKEN, TOLD_QUIET_BROKEN], |j| {
         j.oracle.lab.violations().iter().any(|violation| {
             let key = story::invariant_key(violation.invariant);
             key.map_or(violation.invariant.into(), |key| {
@@ -38,7 +38,7 @@ pub(super) const CHECKS: Checks = &[
             }) == j.text("rule")
         })
     }),
-    (&[S::BrokenCause], |j| {
+    (&[TOLD_BROKEN_CAUSE], |j| {
         Rule::ALL
             .into_iter()
             .filter(|rule| rule.name() == j.text("cause"))
@@ -50,24 +50,27 @@ pub(super) const CHECKS: Checks = &[
                 )
             })
     }),
-    (&[S::BrokenDisk], |j| {
+    (&[TOLD_BROKEN_DISK], |j| {
         let loss = Input::Node(j.id("cause"), NodeInput::LoseDisk);
         j.is_avoided_in(&j.oracle.replay(&[], |input| *input != loss))
     }),
-    (&[S::BrokenStart], |j| {
+    (&[TOLD_BROKEN_START], |j| {
         j.oracle.lab.config().is_some_and(|it| !it.disks.is_empty())
     }),
-    (&[S::LostApplied], |j| {
+    (&[TOLD_LOST_APPLIED], |j| {
         happened!(j, Log(LogEvent::Applied { node, index, .. })
             if *node == j.id("node") && j.committed_value(|at, _| at == *index))
     }),
-    (&[S::LostApplied, S::LostCommit, S::LostPromise], |j| {
-        j.committed_value(|index, term| {
-            let other = j.oracle.entry_at(j.id("node"), index);
-            other.is_some_and(|other| other.term != term || *other.text != *j.text("value"))
-        })
-    }),
-    (&[S::LostPromise], |j| {
+    (
+        &[TOLD_LOST_APPLIED, TOLD_LOST_COMMIT, TOLD_LOST_PROMISE],
+        |j| {
+            j.committed_value(|index, term| {
+                let other = j.oracle.entry_at(j.id("node"), index);
+                other.is_some_and(|other| other.term != term || *other.text != *j.text("value"))
+            })
+        },
+    ),
+    (&[TOLD_LOST_PROMISE], |j| {
         j.oracle
             .lab
             .finished_requests(usize::MAX)
@@ -79,24 +82,24 @@ pub(super) const CHECKS: Checks = &[
                         .is_some_and(|end| matches!(end.outcome, RequestOutcome::Answered { .. }))
             })
     }),
-    (&[S::SameTerm], |j| {
+    (&[TOLD_SAME_TERM], |j| {
         let leads = |name| is_leader(j.node(name)) && j.node(name).term == j.number("term");
         j.id("a") != j.id("b") && leads("a") && leads("b")
     }),
-    (&[S::TooFewDisks], |j| {
+    (&[TOLD_TOO_FEW_DISKS], |j| {
         j.committed_value(|index, term| {
             j.counts(j.oracle.config(), |id| {
                 j.oracle.has_persisted(id, (index, term))
             })
         })
     }),
-    (&[S::LeadsWithout], |j| {
+    (&[TOLD_LEADS_WITHOUT], |j| {
         let node = j.node("node");
         is_leader(node)
             && node.term == j.number("term")
             && j.committed_value(|index, term| !j.oracle.has_entry(node.id, (index, term)))
     }),
-    (&[S::SamePlace], |j| {
+    (&[TOLD_SAME_PLACE], |j| {
         let at = |name, index| {
             j.oracle
                 .entry_at(j.id(name), index)
@@ -112,7 +115,7 @@ pub(super) const CHECKS: Checks = &[
                     .is_some_and(|(a, b)| a != b)
             })
     }),
-    (&[S::Believes], |j| {
+    (&[TOLD_BELIEVES], |j| {
         let entry = j.oracle.entry_at(j.id("leader"), j.number("matched"));
         j.progress(|row| row.matched == j.number("matched"))
             && entry
@@ -120,13 +123,13 @@ pub(super) const CHECKS: Checks = &[
     }),
     (
         &[
-            S::BelievesWhy,
-            S::BrokenNext,
-            S::LeadsWithoutWhy,
-            S::QuietBrokenNext,
-            S::SamePlaceWhy,
-            S::SameTermWhy,
-            S::TooFewDisksWhy,
+            TOLD_BELIEVES_WHY,
+            TOLD_BROKEN_NEXT,
+            TOLD_LEADS_WITHOUT_WHY,
+            TOLD_QUIET_BROKEN_NEXT,
+            TOLD_SAME_PLACE_WHY,
+            TOLD_SAME_TERM_WHY,
+            TOLD_TOO_FEW_DISKS_WHY,
         ],
         ASSERTS_NOTHING,
     ),

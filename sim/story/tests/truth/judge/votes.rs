@@ -4,8 +4,8 @@ use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use cluster::event::NodeEvent;
 use cluster::input::{Input, NodeInput};
 use cluster::view::MessageView;
+use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, Rule, Term, VoteRequest};
-use story::Sentence as S;
 use story::format::{self, Depth};
 
 impl Judge<'_> {
@@ -111,7 +111,7 @@ pub(super) fn is_from_leader(message: &MessageView) -> bool {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[S::Votes, S::VotesAgain], |j| {
+    (&[TOLD_VOTES, TOLD_VOTES_AGAIN], |j| {
         let voter = j.node("node");
         // The report about a trace has no values of the request, so only the vote is compared.
         let is_granted = match j.optional_text("ballot") {
@@ -121,48 +121,56 @@ pub(super) const CHECKS: Checks = &[
         };
         is_granted && j.state_confirms((voter.term, voter.vote) == (j.number("term"), j.id("from")))
     }),
-    (&[S::VotesAgain], |j| {
+    (&[TOLD_VOTES_AGAIN], |j| {
         j.state_confirms(j.before("node").vote == j.id("from"))
     }),
-    (&[S::WouldVote, S::WouldVoteWhy], |j| {
+    (&[TOLD_WOULD_VOTE, TOLD_WOULD_VOTE_WHY], |j| {
         let state = |node: &cluster::view::NodeView| (node.term, node.vote);
         j.granted(MessageType::MsgPreVote)
             && j.state_confirms(state(j.before("node")) == state(j.node("node")))
     }),
-    (&[S::VotesWhy], |j| !j.candidate_is_behind()),
-    (&[S::VotesUncheckedWhy], |j| {
+    (&[TOLD_VOTES_WHY], |j| !j.candidate_is_behind()),
+    (&[TOLD_VOTES_UNCHECKED_WHY], |j| {
         j.candidate_is_behind() && !j.rule_holds(Rule::UpToDateVote)
     }),
-    (&[S::VotesTwiceWhy], |j| {
+    (&[TOLD_VOTES_TWICE_WHY], |j| {
         j.had_voted() && !j.rule_holds(Rule::OneVotePerTerm)
     }),
-    (&[S::OldTerm], |j| {
+    (&[TOLD_OLD_TERM], |j| {
         j.denied(|request| request.term == j.number("current"))
             && j.number("term") < j.number("current")
     }),
-    (&[S::RefusesVoted, S::RefusesSelf], |j| {
+    (&[TOLD_REFUSES_VOTED, TOLD_REFUSES_SELF], |j| {
         j.denied(|_| true) && j.had_voted() && j.rule_holds(Rule::OneVotePerTerm)
     }),
-    (&[S::RefusesSelf], |j| j.id("other") == j.id("node")),
-    (&[S::RefusesLeader], |j| {
+    (&[TOLD_REFUSES_SELF], |j| j.id("other") == j.id("node")),
+    (&[TOLD_REFUSES_LEADER], |j| {
         let voter = j.before("node");
         j.denied(|request| request.term == j.number("term"))
             && j.state_confirms(voter.lead != 0 && voter.term == j.number("term"))
     }),
-    (&[S::RefusesEmpty, S::RefusesTerm, S::RefusesShort], |j| {
-        j.denied(|request| j.can_vote(request))
-            && j.candidate_is_behind()
-            && j.rule_holds(Rule::UpToDateVote)
-    }),
-    (&[S::RefusesEmpty], |j| j.number("their_index") == 0),
-    (&[S::RefusesTerm], |j| {
+    (
+        &[TOLD_REFUSES_EMPTY, TOLD_REFUSES_TERM, TOLD_REFUSES_SHORT],
+        |j| {
+            j.denied(|request| j.can_vote(request))
+                && j.candidate_is_behind()
+                && j.rule_holds(Rule::UpToDateVote)
+        },
+    ),
+    (&[TOLD_REFUSES_EMPTY], |j| j.number("their_index") == 0),
+    (&[TOLD_REFUSES_TERM], |j| {
         (1..j.number("own")).contains(&j.number("theirs"))
     }),
-    (&[S::RefusesShort], |j| {
+    (&[TOLD_REFUSES_SHORT], |j| {
         j.number("theirs") == j.number("own")
     }),
     (
-        &[S::Ignores, S::IgnoresLeads, S::Refuses, S::IgnoresWhy],
+        &[
+            TOLD_IGNORES,
+            TOLD_IGNORES_LEADS,
+            TOLD_REFUSES,
+            TOLD_IGNORES_WHY,
+        ],
         |j| {
             j.decided(|line, request| {
                 matches!(line, RaftEvent::LeaseNotExpired { remaining, .. }
@@ -171,41 +179,41 @@ pub(super) const CHECKS: Checks = &[
             })
         },
     ),
-    (&[S::Ignores], |j| {
+    (&[TOLD_IGNORES], |j| {
         j.id("leader") > 0 && j.state_confirms(j.node("node").lead == j.id("leader"))
     }),
-    (&[S::IgnoresLeads], |j| {
+    (&[TOLD_IGNORES_LEADS], |j| {
         j.state_confirms(is_leader(j.node("node")))
     }),
-    (&[S::StaleTerm], |j| {
+    (&[TOLD_STALE_TERM], |j| {
         j.delivered("from", "node", |m| {
             m.term == j.number("term") && j.names_message(m.kind)
         }) && j.number("term") < j.number("current")
             && j.state_confirms(j.node("node").term == j.number("current"))
     }),
-    (&[S::StaleTermResponds], |j| {
+    (&[TOLD_STALE_TERM_RESPONDS], |j| {
         j.oracle.lab.internals(j.id("node")).is_some_and(|node| {
             let mut responses = node.msgs_after_append.iter();
             responses.any(|m| (m.kind, m.to) == (MessageType::MsgAppResp, j.id("from")))
         })
     }),
-    (&[S::Follows], |j| {
+    (&[TOLD_FOLLOWS], |j| {
         j.learns_term("node", "leader", is_from_leader)
             && j.state_confirms(j.node("node").lead == j.id("leader"))
     }),
-    (&[S::FollowsAfterForgetting], |j| {
+    (&[TOLD_FOLLOWS_AFTER_FORGETTING], |j| {
         let forget = Input::Node(j.id("node"), NodeInput::ForgetLeader);
         j.oracle.has_applied(&forget)
             && j.before("node").lead == 0
             && j.delivered("leader", "node", |m| j.names_message(m.kind))
     }),
-    (&[S::NewTerm], |j| {
+    (&[TOLD_NEW_TERM], |j| {
         let change = (j.id("node"), j.number("old"), j.number("term"));
         j.learns_term("node", "from", |m| j.names_message(m.kind))
             && happened!(j, Node(NodeEvent::TermChanged { node, from, to })
                 if (*node, *from, *to) == change)
     }),
-    (&[S::FollowsWhy], |j| {
+    (&[TOLD_FOLLOWS_WHY], |j| {
         use raft_core::StateType::{Candidate, PreCandidate};
         happened!(
             j,
@@ -216,7 +224,11 @@ pub(super) const CHECKS: Checks = &[
         )
     }),
     (
-        &[S::RefusesVotedWhy, S::RefusesWhy, S::VotesPersisted],
+        &[
+            TOLD_REFUSES_VOTED_WHY,
+            TOLD_REFUSES_WHY,
+            TOLD_VOTES_PERSISTED,
+        ],
         ASSERTS_NOTHING,
     ),
 ];

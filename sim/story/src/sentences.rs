@@ -1,0 +1,116 @@
+//! What the narration needs to know about a sentence besides its text.
+
+mod table;
+
+use crate::claims::Claim;
+use i18n::keys::{Key, Sentence};
+
+/// Whether playback stops at a headline.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Importance {
+    /// A stage that is too small to stop at.
+    Minor,
+    /// News that follows every proposal, heartbeat or election, once per node.
+    Routine,
+    Notable,
+}
+
+/// The properties of some sentences.
+pub(crate) struct Row {
+    keys: &'static [Key],
+    /// The statements that must hold for the sentence to be used.
+    pub claims: &'static [Claim],
+    pub importance: Importance,
+    /// Whether the sentence compares a count of voters with the quorum. In a joint configuration,
+    /// the total does not show which half is short, so another sentence follows it.
+    pub counts_voters: bool,
+}
+
+const fn row(keys: &'static [Key]) -> Row {
+    Row {
+        keys,
+        claims: &[],
+        importance: Importance::Notable,
+        counts_voters: false,
+    }
+}
+
+impl Row {
+    /// Returns the properties of a sentence.
+    pub(crate) fn of(key: Key) -> &'static Row {
+        let mut rows = table::SENTENCES.iter();
+        let row = rows.find(|row| row.keys.contains(&key));
+        // A program can put a released sentence whose text was removed into a description.
+        row.unwrap_or(&const { self::row(&[]) })
+    }
+
+    const fn claims(self, claims: &'static [Claim]) -> Self {
+        Row { claims, ..self }
+    }
+
+    const fn minor(self) -> Self {
+        Row {
+            importance: Importance::Minor,
+            ..self
+        }
+    }
+
+    const fn routine(self) -> Self {
+        Row {
+            importance: Importance::Routine,
+            ..self
+        }
+    }
+
+    const fn counts_voters(self) -> Self {
+        Row {
+            counts_voters: true,
+            ..self
+        }
+    }
+}
+
+/// Returns the variant of the released enum that has this key. The enum cannot grow, so a newer
+/// sentence has none.
+pub(crate) fn released(key: Key) -> Option<Sentence> {
+    let mut all = Sentence::ALL.iter().copied();
+    all.find(|sentence| sentence.key() == key)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::table::SENTENCES;
+    use crate::i18n::Locale;
+
+    #[test]
+    fn the_table_lists_every_sentence_once() {
+        let mut listed = Vec::from_iter(SENTENCES.iter().flat_map(|row| row.keys));
+        listed.sort();
+        let listed = Vec::from_iter(listed.iter().map(|key| key.as_str()));
+        let is_sentence = |key: &&str| key.starts_with("told.") || key.starts_with("report.");
+        let keys = Locale::EN.texts().keys().map(String::as_str);
+        let mut expected = Vec::from_iter(keys.filter(is_sentence));
+        expected.sort_unstable();
+        let missing = Vec::from_iter(expected.iter().filter(|key| !listed.contains(key)));
+        assert!(missing.is_empty(), "add to the table: {missing:?}");
+        assert_eq!(listed, expected, "a key is listed twice");
+    }
+
+    /// The compiler cannot check placeholder names. A claim about a misspelled one never holds, so
+    /// its sentence would silently disappear from the narration.
+    #[test]
+    fn claims_refer_to_placeholders_of_the_narration() {
+        let keys = SENTENCES.iter().flat_map(|row| row.keys);
+        let narration: String = keys.map(|key| Locale::EN.get(*key)).collect();
+        for row in SENTENCES {
+            for name in row.claims.iter().flat_map(|claim| claim.placeholders()) {
+                let placeholder = format!("%{{{name}}}");
+                assert!(
+                    narration.contains(&placeholder),
+                    "{:?} refers to {placeholder}, which no sentence has",
+                    row.keys
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! Lists every sentence of the narration once, with its claims and its role.
+//!
+//! A sentence that draws a conclusion needs claims. One without claims repeats its event or a value
+//! of the simulator, explains a rule, or is a phrase inside another sentence. The oracle in
+//! `tests/truth/` checks all of them independently.
+
+use super::{Row, row};
+use crate::claims::Claim::*;
+use cluster::rule::Rule::{PersistBeforeSend, PersistVote, Raft};
+use i18n::keys::*;
+use raft_core::Rule::{
+    HeartbeatCommitLimit, JointQuorum, LogMatchingCheck, OwnTermCommit, QuorumSize,
+};
+
+#[rustfmt::skip]
+pub(super) const SENTENCES: &[Row] = &[
+    // Elections and votes.
+    row(&[
+        TOLD_STANDS_ALONE, TOLD_VOTES_AGAIN, TOLD_STANDS, TOLD_STANDS_WHY, TOLD_STANDS_ASKS,
+        TOLD_STANDS_TOLD, TOLD_STANDS_PRE, TOLD_STANDS_HANDED, TOLD_STANDS_HANDED_WHY, TOLD_AGAIN,
+        TOLD_AGAIN_WHY, TOLD_PRE_STANDS, TOLD_PRE_STANDS_WHY, TOLD_DECLINES, TOLD_DECLINES_TRANSFER,
+        TOLD_DECLINES_NOT_VOTER, TOLD_DECLINES_SNAPSHOT, TOLD_DECLINES_CHANGE,
+        TOLD_DECLINES_CAMPAIGNING, TOLD_ALREADY_LEADER, TOLD_VOTES_WHY, TOLD_VOTES_PERSISTED,
+        TOLD_VOTES_TWICE_WHY, TOLD_VOTES_UNCHECKED_WHY, TOLD_WOULD_VOTE_WHY, TOLD_COUNTS_DENIED,
+        TOLD_LOSES_ELECTION, TOLD_IGNORES, TOLD_IGNORES_LEADS, TOLD_IGNORES_WHY, TOLD_OLD_TERM,
+        TOLD_STALE_TERM, TOLD_STALE_TERM_RESPONDS, TOLD_REFUSES, TOLD_REFUSES_TERM,
+        TOLD_REFUSES_EMPTY, TOLD_REFUSES_SHORT, TOLD_REFUSES_WHY, TOLD_REFUSES_VOTED,
+        TOLD_REFUSES_SELF, TOLD_REFUSES_LEADER, TOLD_REFUSES_VOTED_WHY, TOLD_FOLLOWS,
+        TOLD_FOLLOWS_WHY, TOLD_FOLLOWS_AFTER_FORGETTING, TOLD_NEW_TERM, REPORT_JOINT_ELECTION_LOST,
+    ]),
+    row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine(),
+    row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters(),
+    row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum("node"))]).counts_voters(),
+    row(&[TOLD_VOTES_NEXT]).claims(&[ReachesQuorum("node")]),
+    row(&[TOLD_STUCK_NEXT]).claims(&[Not(&CanElect)]),
+    row(&[TOLD_PLAY_NEXT]).claims(&[CanElect]),
+    row(&[REPORT_REQUESTS_WAIT]).claims(&[RuleEnabled(PersistBeforeSend)]),
+
+    // Changes of leadership.
+    row(&[
+        TOLD_FORWARD, TOLD_STOPS_LEADING, TOLD_ELECTED, TOLD_ELECTED_UNCOUNTED, TOLD_ELECTED_WHY,
+        TOLD_ELECTED_NEXT, TOLD_TWO_LEAD_WHY, TOLD_TWO_LEAD_NEXT, TOLD_DEPOSED, TOLD_DEPOSED_VOTE,
+        TOLD_DEPOSED_VOTE_WHY, TOLD_DEPOSED_ANSWER, TOLD_NO_QUORUM, TOLD_NO_QUORUM_WHY,
+        TOLD_HANDS_OVER, TOLD_HANDS_OVER_WHY, TOLD_PREPARES, TOLD_PREPARES_WHY, TOLD_TRANSFER_DROPS,
+        TOLD_TRANSFER_FORWARDED, TOLD_TRANSFER_IGNORED, TOLD_TRANSFER_LEARNER,
+        TOLD_TRANSFER_NOT_MEMBER, TOLD_TRANSFER_REPEATED, TOLD_TRANSFER_NO_LEADER,
+        TOLD_TRANSFER_STALE, TOLD_TRANSFER_ABORTED, TOLD_TRANSFER_LATE, TOLD_TRANSFER_REPLACED,
+        TOLD_TRANSFER_REMOVED, REPORT_STARTS_PROBING, REPORT_QUOTA_RESTARTS,
+    ]),
+    row(&[TOLD_HEAL_NEXT]).claims(&[SomeLinkIsCut]),
+    row(&[TOLD_ELECTED_WITH]).claims(&[Committed, InLog("node")]),
+    row(&[TOLD_TWO_LEAD]).claims(&[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold]),
+
+    // Proposals.
+    row(&[
+        TOLD_REFUSED_NOT_LEADING, TOLD_TAKES, TOLD_TAKES_DUPLICATE, TOLD_TAKES_NEXT,
+        TOLD_TAKES_ALONE, TOLD_TAKES_ALONE_NEXT, TOLD_FORWARDS, TOLD_FORWARDS_WHY, TOLD_REFUSED,
+        TOLD_REFUSED_LEADERLESS, TOLD_REFUSED_TRANSFER, TOLD_REFUSED_QUOTA, TOLD_REFUSED_TOLD,
+        TOLD_REFUSED_UNTOLD, TOLD_CHANGE, TOLD_CHANGE_WHY, TOLD_CHANGE_REFUSED, TOLD_CHANGE_PENDING,
+        TOLD_CHANGE_NOT_ADVANCED, TOLD_STILL_JOINT, TOLD_NO_JOINT, TOLD_CHANGE_UNTOLD,
+        REPORT_ALSO_ABSENT,
+    ]),
+    row(&[TOLD_TAKES_STALLED, TOLD_TAKES_ALONE_WHY]).counts_voters(),
+    row(&[TOLD_TAKES_WHY]).claims(&[OnlyInMemory("node")]),
+    row(&[TOLD_RESPONSES_BLOCKED]).claims(&[Not(&ReachesQuorum("leader"))]),
+    row(&[TOLD_FORWARDS_NEXT])
+        .claims(&[IsLeader("leader"), CanReceive { to: "leader", from: "node" }]),
+    row(&[TOLD_FORWARDS_LOST]).claims(&[Not(&CanReceive { to: "leader", from: "node" })]),
+    row(&[TOLD_FORWARDS_DEPOSED])
+        .claims(&[Not(&IsLeader("leader")), CanReceive { to: "leader", from: "node" }]),
+
+    // Replication.
+    row(&[
+        TOLD_SENDS_SEVERAL, TOLD_WRITTEN_WHY, TOLD_WRITTEN_NEXT, TOLD_IN_MEMORY_WHY, TOLD_LOST_CUT,
+        TOLD_LOST_CUTS, TOLD_LOST_NETWORK, TOLD_LOST_DROPPED, TOLD_LOST_QUEUE, REPORT_OLD_WRITE_WHY,
+    ]),
+    row(&[TOLD_READY]).minor(),
+    row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).counts_voters(),
+    row(&[TOLD_SENDS, TOLD_LOST]).routine(),
+    row(&[TOLD_READY_WHY]).claims(&[RuleEnabled(PersistBeforeSend)]),
+    row(&[TOLD_WRITTEN]).claims(&[Written("node")]).minor(),
+    row(&[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER]).claims(&[OnDisk("node")]).routine(),
+    row(&[TOLD_ON_DISK_LEADER]).claims(&[Uncommitted, Not(&OnQuorum("node")), GuaranteesHold]),
+    row(&[TOLD_IN_MEMORY]).claims(&[OnlyInMemory("node")]).routine(),
+    row(&[TOLD_CONFIRMED]).claims(&[InLog("node")]).minor(),
+    row(&[TOLD_LOST_DOWN]).claims(&[Not(&IsRunning("to"))]),
+    row(&[REPORT_OLD_WRITE]).claims(&[Less("old", "term")]),
+    row(&[REPORT_EARLY_ACKNOWLEDGEMENT])
+        .claims(&[Not(&OnDisk("node")), Not(&RuleEnabled(PersistBeforeSend))]),
+    row(&[REPORT_ALREADY_COMMITTED]).claims(&[Committed]),
+
+    // Commits.
+    row(&[TOLD_COMMITTED_WHY, TOLD_COMMIT_INDEX, TOLD_SURVIVED_WHY, TOLD_LEARNS_WHY]),
+    row(&[TOLD_APPLIES]).minor(),
+    row(&[TOLD_COMMITTED, TOLD_COMMITTED_JOINT, TOLD_KNOWS_ALL]).claims(&[Committed]),
+    row(&[TOLD_JOINT_QUORUM])
+        .claims(&[RuleEnabled(Raft(JointQuorum)), RuleEnabled(Raft(QuorumSize))]),
+    row(&[TOLD_COMMITTED_NEXT]).claims(&[ReachesQuorum("leader")]),
+    row(&[TOLD_OLDER]).claims(&[OnQuorum("leader"), Not(&FromTermOf("leader"))]),
+    row(&[TOLD_OLDER_UNCHECKED_WHY]).claims(&[Not(&RuleEnabled(Raft(OwnTermCommit)))]),
+    row(&[TOLD_OLDER_WHY]).claims(&[RuleEnabled(Raft(OwnTermCommit))]),
+    row(&[TOLD_KNOWS, TOLD_LEARNS]).claims(&[Committed]).routine(),
+    row(&[TOLD_KNOWS_WHY]).claims(&[OnDisk("holders"), OnQuorum("leader")]),
+    row(&[TOLD_KNOWS_ALL_WHY]).claims(&[FromTermOf("leader")]),
+    row(&[TOLD_SURVIVED]).claims(&[Committed, InLog("leader"), InheritedBy("leader")]),
+    row(&[TOLD_APPLIES_WHY]).claims(&[GuaranteesHold]),
+    row(&[REPORT_SURVIVES_CRASHES]).claims(&[GuaranteesHold, OnQuorum("leader")]),
+
+    // Log repair.
+    row(&[
+        TOLD_DROPS, TOLD_DROPS_UNCHECKED, TOLD_REFUSES_APPEND, TOLD_REFUSES_APPEND_WHY,
+        TOLD_PROBE_BEFORE_NEXT, TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY, TOLD_HINT, TOLD_HINT_LAST,
+        TOLD_REJECTION_SENT, TOLD_REJECTION_SENT_PAPER, TOLD_REJECTION_HINT,
+        TOLD_REJECTION_HINT_INDEX, TOLD_REJECTION_NO_HINT, TOLD_BACK, TOLD_BACK_HINT,
+        TOLD_BACK_SEARCHED, TOLD_BACK_NONE, TOLD_BACK_LIMITED, TOLD_BACK_ONE, TOLD_BACK_ONE_PAPER,
+        TOLD_BACK_ONE_WHY, TOLD_BACK_SURE, TOLD_BACK_SURE_WHY, TOLD_BACK_STALE, TOLD_BACK_STALE_WHY,
+        TOLD_BACK_SNAPSHOT, TOLD_BACK_SNAPSHOT_WHY, TOLD_BACK_STALE_MATCHED,
+        TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT, REPORT_OLD_APPEND_WHY,
+        REPORT_REJECTED_EMPTY,
+    ]),
+    row(&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY]).claims(&[Uncommitted]),
+    row(&[TOLD_PROBE_SENT, TOLD_PROBE_WHY, TOLD_DROPS_WITHOUT_BACKOFF])
+        .claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
+    row(&[TOLD_REJECTION_WAITS]).claims(&[RuleEnabled(PersistBeforeSend)]),
+    row(&[TOLD_REFUSES_NEXT])
+        .claims(&[IsLeader("leader"), CanReceive { to: "leader", from: "node" }]),
+    row(&[TOLD_BACK_NEXT]).claims(&[CanReceive { to: "node", from: "leader" }]),
+    row(&[TOLD_DROPS_COMMITTED_WHY]).claims(&[Not(&Uncommitted)]),
+    row(&[REPORT_OLD_APPEND]).claims(&[Less("index", "committed")]).routine(),
+    row(&[REPORT_LATE_REJECTION]).claims(&[GuaranteesHold]),
+
+    // Flow control.
+    row(&[
+        TOLD_WINDOW, TOLD_WINDOW_WHY, TOLD_UNREACHABLE, TOLD_UNREACHABLE_WHY, REPORT_SENDS_FROM,
+        REPORT_SENDS_EMPTY, REPORT_PROBE_PAUSES_AGAIN, REPORT_WINDOW_BYTES_WHY, REPORT_ENTERS_PROBE,
+        REPORT_SNAPSHOT_ARRIVED, REPORT_SNAPSHOT_ARRIVED_WHY, REPORT_SNAPSHOT_ACKNOWLEDGED,
+        REPORT_PAUSED_PROBING, REPORT_PAUSED_FULL, REPORT_PAUSED_SNAPSHOT,
+        REPORT_HEARTBEAT_KEEPS_PAUSE, REPORT_ALREADY_QUEUED, REPORT_FIRST_ENTERS_PROBE,
+        REPORT_FIRST_RESUMES,
+    ]),
+    row(&[TOLD_REPLICATES, REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS, REPORT_PROBE_PAUSES])
+        .routine(),
+    row(&[TOLD_REPLICATES_WHY]).claims(&[GuaranteesHold]),
+    row(&[REPORT_MATCH_BEHIND]).claims(&[Less("matched", "last")]),
+    row(&[REPORT_WINDOW_BYTES]).claims(&[Less("count", "limit")]),
+
+    // Snapshots.
+    row(&[
+        TOLD_NEEDS_SNAPSHOT, TOLD_NEEDS_SNAPSHOT_WHY, TOLD_SNAPSHOT_SENT, TOLD_SNAPSHOT_IGNORED,
+        TOLD_SNAPSHOT_FOREIGN, TOLD_SNAPSHOT_MATCHES, TOLD_SNAPSHOT_OUTDATED,
+        TOLD_SNAPSHOT_RESTORED, TOLD_SNAPSHOT_RESTORED_WHY, TOLD_SNAPSHOT_WITHHELD,
+        TOLD_SNAPSHOT_WITHHELD_WHY, TOLD_INSTALLED, TOLD_INSTALLED_WHY, TOLD_SNAPSHOT,
+        TOLD_COMPACTED, TOLD_SNAPSHOT_LOST, TOLD_SNAPSHOT_LOST_WHY, REPORT_SNAPSHOT_DISCARDS,
+        REPORT_SNAPSHOT_DISCARDS_TAIL, REPORT_SNAPSHOT_REFRESHED,
+    ]),
+    row(&[REPORT_SNAPSHOT_KEEPS_NEXT]).claims(&[Not(&Less("index", "next"))]),
+
+    // Membership changes.
+    row(&[
+        TOLD_CHANGE_APPLIED, TOLD_CHANGE_APPLIED_AT, TOLD_CHANGE_KEEPS_LEADER, TOLD_VOTERS,
+        TOLD_LEARNERS, TOLD_VOTERS_WHY, TOLD_JOINT, TOLD_AUTO_LEAVE, TOLD_AUTO_LEAVE_WHY,
+        TOLD_AUTO_LEAVE_FAILED, TOLD_AUTO_LEAVE_TRANSFER, TOLD_JOINT_WHY,
+    ]),
+
+    // Client requests and reads.
+    row(&[
+        TOLD_GAVE_UP_COMMITTED, TOLD_STALE, TOLD_STALE_WHY, TOLD_STALE_NEXT, TOLD_DONE,
+        TOLD_DONE_WHY, TOLD_DONE_NEXT, TOLD_NOT_SWAPPED, TOLD_NOT_SWAPPED_WHY, TOLD_READ,
+        TOLD_READ_WHY, TOLD_READ_LOCAL, TOLD_GAVE_UP, TOLD_GAVE_UP_LATE, TOLD_GAVE_UP_REPLACED,
+        TOLD_GAVE_UP_HELD, TOLD_GAVE_UP_IN_FLIGHT, TOLD_GAVE_UP_ABSENT, TOLD_GAVE_UP_UNKNOWN,
+        TOLD_FAILED, TOLD_FAILED_WHY, TOLD_RETRY, TOLD_RETRY_REFUSED, TOLD_RETRY_LATE,
+        TOLD_RETRY_CRASHED, TOLD_RETRY_ONCE, TOLD_REQUEST_PAUSED, TOLD_REQUEST_DOWN, TOLD_PENDING,
+        TOLD_PENDING_READ_INDEX, TOLD_PENDING_APPLY, TOLD_PENDING_RETRY, TOLD_WAITS_DISK,
+        TOLD_READ_ASKED, TOLD_READ_ASKED_WHY, TOLD_READ_LEASE, TOLD_READ_FORWARDED,
+        TOLD_READ_ARRIVES, TOLD_READ_RETURNED, TOLD_READ_AWAITS_ROUND, TOLD_READ_INTERRUPTED,
+        TOLD_READ_DISCARDED, TOLD_READ_CONFIRMED, TOLD_READ_CONFIRMED_WHY, TOLD_READ_INDEX_ARRIVES,
+        TOLD_READ_LEADERLESS, TOLD_READ_TOO_EARLY, TOLD_READ_DEFERRED, TOLD_READ_SOLE_VOTER,
+        TOLD_READ_NOT_VOTER, TOLD_READ_UNCHECKED, REPORT_WRITE_IN_APPEND,
+    ]),
+    row(&[TOLD_PENDING_ROUND]).counts_voters(),
+    row(&[TOLD_READ_ASKED_ALONE]).claims(&[Not(&ReachesQuorum("node"))]).counts_voters(),
+
+    // Crashes, restarts and disks.
+    row(&[
+        TOLD_CRASH_COPY, TOLD_CRASH_SAFE, TOLD_CRASH_FORGOT, TOLD_CRASH_SNAPSHOT, TOLD_CRASH_LED,
+        TOLD_CRASH_LED_ALONE, TOLD_CRASH_OTHER_LEADER, TOLD_CRASH_ELECTION, TOLD_CRASH_LED_NEXT,
+        TOLD_CRASH_KEPT, TOLD_RESTARTED, TOLD_RESTARTED_EMPTY, TOLD_TORN, TOLD_TORN_WHY,
+        TOLD_DISK_LOST, TOLD_DISK_LOST_WHY, TOLD_DISK_LOST_NEXT, TOLD_STALLED, TOLD_STALLED_WHY,
+        TOLD_PAUSED, TOLD_PAUSED_WHY, TOLD_RESUMED, TOLD_RESUMED_WHY, TOLD_PANICKED,
+        TOLD_PANICKED_WHY, REPORT_CRASHES, REPORT_CRASH_TEARS, REPORT_VOTE_LOST,
+    ]),
+    row(&[TOLD_CRASH_LOSES, TOLD_CRASH_LOSES_WHY]).claims(&[Gone]),
+    row(&[TOLD_CRASH_COPY_WHY]).claims(&[InLog("others")]),
+    row(&[TOLD_CRASH_PARTLY]).claims(&[Not(&Gone)]),
+    row(&[TOLD_CRASH_BLOCKS_ELECTION]).claims(&[Not(&CanElect), SomeLinkIsCut]),
+    row(&[TOLD_RESTART_NEXT]).claims(&[Not(&IsRunning("node"))]),
+    row(&[TOLD_RESTARTED_WHY]).claims(&[RuleEnabled(PersistVote)]),
+    row(&[TOLD_RESTARTED_FORGOT]).claims(&[Committed, InLog("node")]),
+    row(&[TOLD_STALLED_BLOCKS]).claims(&[RuleEnabled(PersistBeforeSend)]),
+    row(&[TOLD_PAUSED_LEADS]).claims(&[IsLeader("node")]),
+    row(&[REPORT_COMMIT_BEYOND_LOG]).claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
+    row(&[REPORT_TERM_LOST]).claims(&[Less("term", "old")]),
+    row(&[REPORT_STALLED_SENDS_FIRST]).claims(&[Not(&RuleEnabled(PersistBeforeSend))]),
+    row(&[REPORT_SENT_BEFORE_CRASH]).claims(&[Not(&IsRunning("sender"))]),
+
+    // Network faults and settings.
+    row(&[
+        TOLD_SPLIT, TOLD_SPLIT_WHY, TOLD_SPLIT_NONE, TOLD_LEADER_CUT_NEXT, TOLD_ISOLATED,
+        TOLD_ISOLATED_WHY, TOLD_LINK_CUT, TOLD_HEALED_TWO, TOLD_HEALED_TERM, TOLD_HEALED_STEPS_DOWN,
+        TOLD_HEALED_NEXT, TOLD_RULE_OFF, TOLD_RULE_OFF_WHY, TOLD_PLAIN, TOLD_SET, TOLD_RECONNECTED,
+        TOLD_LINK_WHOLE, REPORT_CRASH_REPLACED, REPORT_GROUP_CONNECTED, REPORT_FORGET_LEASE,
+    ]),
+    row(&[TOLD_ISOLATED_NO_QUORUM]).counts_voters(),
+    row(&[TOLD_SPLIT_LEADER]).claims(&[IsLeader("leader")]),
+    row(&[TOLD_LEADER_CUT, REPORT_FORGET_LEADER]).claims(&[IsLeader("node")]),
+    row(&[TOLD_LEADER_CUT_WHY]).claims(&[Not(&ReachesQuorum("node"))]),
+    row(&[TOLD_LINK_CUT_WHY]).claims(&[IsRunning("to"), CanReceive { to: "from", from: "to" }]),
+    row(&[TOLD_LINK_CUT_BOTH]).claims(&[Not(&CanReceive { to: "from", from: "to" })]),
+    row(&[TOLD_HEALED]).claims(&[Not(&SomeLinkIsCut)]),
+    row(&[REPORT_FORGET_NOTHING]).claims(&[Not(&IsLeader("node"))]),
+
+    // Violated invariants.
+    row(&[
+        TOLD_BROKEN, TOLD_BROKEN_CAUSE, TOLD_BROKEN_NEXT, TOLD_LOST_PROMISE, TOLD_LOST_COMMIT,
+        TOLD_LOST_APPLIED, TOLD_BROKEN_DISK, TOLD_SAME_TERM, TOLD_BROKEN_START, TOLD_SAME_TERM_WHY,
+        TOLD_TOO_FEW_DISKS, TOLD_TOO_FEW_DISKS_WHY, TOLD_LEADS_WITHOUT, TOLD_LEADS_WITHOUT_WHY,
+        TOLD_SAME_PLACE, TOLD_SAME_PLACE_WHY, TOLD_BELIEVES, TOLD_BELIEVES_WHY, TOLD_READ_OLD,
+    ]),
+
+    // The state of the cluster.
+    row(&[
+        TOLD_SCRIPT, TOLD_SCRIPT_NEXT, TOLD_TRACE, TOLD_TRACE_NEXT, TOLD_QUIET, TOLD_QUIET_RUNNING,
+        TOLD_RESTART_ANY_NEXT, TOLD_QUIET_NEXT, TOLD_UNDER_WAY, TOLD_WAITS_APPLY, TOLD_WAITS_COMMIT,
+        TOLD_WAITS_ACK, TOLD_WAITS_LINK, TOLD_WAITS_PAUSED, TOLD_TICKS_STOPPED,
+        TOLD_TICKS_STOPPED_LEADS, TOLD_WAITS_TIMER, TOLD_TOO_FEW_WHY, TOLD_NOBODY,
+        TOLD_QUIET_BROKEN, TOLD_QUIET_BROKEN_NEXT, TOLD_DISKS_STALLED, TOLD_DISKS_STALLED_NEXT,
+    ]),
+    row(&[TOLD_DISKS_STALLED_WHY]).counts_voters(),
+    row(&[TOLD_SCRIPT_LEADER, TOLD_LEADS]).claims(&[IsLeader("leader")]),
+    row(&[TOLD_QUIET_WHY]).claims(&[HeardByAll("leader")]),
+    row(&[TOLD_UNDER_WAY_ACKS]).claims(&[OnQuorum("leader")]),
+    row(&[TOLD_STUCK]).claims(&[Not(&ReachesQuorum("leader"))]).counts_voters(),
+    row(&[TOLD_STUCK_WHY]).claims(&[Uncommitted, InLog("leader")]),
+    row(&[TOLD_TOO_FEW]).claims(&[Not(&CanElect)]).counts_voters(),
+    row(&[TOLD_UNDER_WAY_WHY]).claims(&[Uncommitted, Not(&OnQuorum("leader"))]).counts_voters(),
+
+    // Phrases inside other sentences, and sentences that several topics share.
+    row(&[
+        TOLD_THE_EMPTY_OF, TOLD_THE_EMPTY, TOLD_THE_CHANGE, TOLD_THE_CHANGE_AT, TOLD_NEEDED_OF_BOTH,
+        TOLD_MESSAGE_READ, TOLD_MESSAGE_ORDER, TOLD_JOINT_SHORT, TOLD_MESSAGE_VALUE,
+        TOLD_MESSAGE_ANSWER, TOLD_CHANGE_TEXT, TOLD_TRACE_RUN, TOLD_FROM_START_NEXT, TOLD_ON_NEXT,
+        TOLD_MESSAGE_HEARTBEAT,
+    ]),
+];
