@@ -10,6 +10,7 @@ mod layout;
 mod notation;
 mod outliers;
 mod row;
+mod sentence;
 mod token;
 
 /// The maximum size of a puzzle's text, in bytes.
@@ -253,7 +254,8 @@ fn read_logs(
     let header = header::take_named(&mut lines, readings)?;
     header::skip_later(&mut lines, header.as_ref(), notes)?;
     notation::reduce(&mut lines, readings)?;
-    for line in &lines {
+    for line in &mut lines {
+        sentence::remove_words(line, notes);
         logs.read_line(line, header.as_ref().map_or(&[], |it| &it.columns))?;
     }
     outliers::skip_titles(&mut logs.rows, notes);

@@ -238,3 +238,50 @@ fn a_picture_can_have_unknown_logs_and_a_size() {
         assert_eq!(fault(text), expected, "{text}");
     }
 }
+
+#[test]
+fn logs_can_be_part_of_a_sentence() {
+    assert_skips(
+        "The logs are: S1 [1, 1, 2], S2 [1, 1], S3 [1].",
+        &["The logs are"],
+    );
+    assert_skips("Given: S1: 1 1 2; S2: 1 1; and S3: 1.", &["Given"]);
+    assert_skips("S1: 1 1 2, S2: 1 1 and S3: 1", &[]);
+    assert_skips("S1 [1, 1, 2], S2 [1, 1] 和 S3 [1]", &[]);
+    assert_eq!(
+        read("Server 1 and Server 2: 1 2").0,
+        "Server 1 and Server 2: 1 2"
+    );
+    // With one log, the words could be its label, and `S1` a mistyped term.
+    assert!(matches!(
+        fault("The log is: S1 1 2"),
+        Fault::Syntax(Cause::NotATerm(_))
+    ));
+}
+
+#[test]
+fn an_entry_can_have_its_index_and_a_command() {
+    for (text, reading) in [
+        (
+            "S1: [1:t1] [2:t1] [3:t2]\nS2: [1:t1] [2:t1]\nS3: [1:t1]",
+            Reading::IndexThenTerm,
+        ),
+        (
+            "S1: <1,1,add> <1,2,x=1> <2,3,shl>\nS2: <1,1,add> <1,2,x=1>\nS3: <1,1,add>",
+            Reading::TermThenIndex,
+        ),
+        (
+            "S1: (1, 1, add) (2, 1, no op) (3, 2, c)\nS2: (1,1,add) (2,1,b)\nS3: (1,1,add)",
+            Reading::IndexThenTerm,
+        ),
+    ] {
+        assert_eq!(
+            read(text),
+            (LOGS.to_owned(), vec![Remark::Read(reading)]),
+            "{text}"
+        );
+    }
+    // The `t` marks the term, so the other order is not tried.
+    let swapped = fault("S1: [2:t1] [2:t2]");
+    assert!(matches!(swapped, Fault::Syntax(Cause::WrongPair { .. })));
+}

@@ -8,6 +8,8 @@ const TERM_PREFIXES: &[&str] = &["t", "term", "任期"];
 
 /// Replaces each entry in `lines` with one token, its term.
 pub(super) fn reduce(lines: &mut [Line], notes: &mut Vec<Note>) -> Result<(), ParseError> {
+    let has_triples = rewrite(lines, |tokens, at| triple(&tokens[at..])).is_some();
+    let marks_terms = rewrite(lines, |tokens, at| indexed_term(&tokens[at..])).is_some();
     if let Some(line) = rewrite(lines, without_command) {
         let reading = Reading::Commands;
         notes.push(Note { line, reading });
@@ -32,8 +34,8 @@ pub(super) fn reduce(lines: &mut [Line], notes: &mut Vec<Note>) -> Result<(), Pa
             (!is_label).then_some((term, length))
         });
     }
-    if has_tuples || !has_plain_terms {
-        reduce_pairs(lines, notes)?;
+    if has_tuples || has_triples || marks_terms || !has_plain_terms {
+        reduce_pairs(lines, [true, !marks_terms], notes)?;
     }
     Ok(())
 }
@@ -161,6 +163,34 @@ fn tuple(tokens: &[Token]) -> Replacement {
         .then(|| (open.with_text(&join(entry)), entry.len()))
 }
 
+/// Makes one word of the numbers in `<1,2,add>` or `(1, 2, add)`, for [`pair`] to read.
+fn triple(tokens: &[Token]) -> Replacement {
+    let (first, rest, close) = match tokens {
+        [open, first, rest @ ..] if open.is("(") => (first.clone(), rest, ')'),
+        [word, rest @ ..] => (word.with_text(word.text.strip_prefix('<')?), rest, '>'),
+        [] => return None,
+    };
+    let [comma, second, other_comma, command @ ..] = rest else {
+        return None;
+    };
+    let is_entry = [comma, other_comma].iter().all(|it| it.is(","))
+        && command.first()?.text.starts_with(char::is_alphabetic);
+    let end = command.iter().position(|it| it.text.ends_with(close))?;
+    let word = tokens[0].with_text(&format!("({},{})", first.text, second.text));
+    let length = tokens.len() - command.len() + end + 1;
+    (is_entry && pair(&word).is_some()).then_some((word, length))
+}
+
+/// Makes one word of the numbers in `[1:t2]`, for [`pair`] to read.
+fn indexed_term(tokens: &[Token]) -> Replacement {
+    let entry @ [open, index, colon, term, close] = tokens.get(..5)? else {
+        return None;
+    };
+    let word = open.with_text(&format!("({},{})", index.text, prefixed_term(term)?.text));
+    (open.is_any("[(") && index.is_number() && colon.is(":") && close.is_any("])"))
+        .then_some((word, entry.len()))
+}
+
 /// Returns the two numbers of `1.2` or `(1, 2)`.
 fn pair(word: &Token) -> Option<[Token; 2]> {
     let (first, second) = word.text.trim_matches(['(', ')']).split_once(['.', ','])?;
@@ -170,9 +200,13 @@ fn pair(word: &Token) -> Option<[Token; 2]> {
 }
 
 /// Reduces pairs of an index and a term, in either order. The index is the number that counts from
-/// 1 in every log. If both numbers do, they are equal, so the order does not matter.
-fn reduce_pairs(lines: &mut [Line], notes: &mut Vec<Note>) -> Result<(), ParseError> {
-    let mut is_index = [true; 2];
+/// 1 in every log. If both numbers do, they are equal, so the order does not matter. `is_index`
+/// says which of the two numbers can be the index.
+fn reduce_pairs(
+    lines: &mut [Line],
+    mut is_index: [bool; 2],
+    notes: &mut Vec<Note>,
+) -> Result<(), ParseError> {
     for line in lines.iter() {
         let mut expected = 0;
         for token in line.tokens.iter().filter(|token| !token.is_any(",|")) {
