@@ -149,9 +149,14 @@ pub(crate) fn read_bytes(path: &Path) -> Result<Vec<u8>, PathError> {
 /// Like [`read`], but returns the built-in scenario with this name if there is no such file.
 pub(crate) fn read_script(path: &Path) -> Result<String, PathError> {
     match built_in_scenario(path) {
-        Some(source) if !path.exists() || path.is_dir() => Ok(source.to_owned()),
+        Some(source) if names_built_in_scenario(path) => Ok(source.to_owned()),
         _ => read(path),
     }
+}
+
+/// Returns whether `path` is the name of a built-in scenario, and not that of a file.
+pub(crate) fn names_built_in_scenario(path: &Path) -> bool {
+    built_in_scenario(path).is_some() && (!path.exists() || path.is_dir())
 }
 
 fn built_in_scenario(path: &Path) -> Option<&'static str> {

@@ -84,7 +84,7 @@ enum Command {
     Link(link::Options),
     /// Run a script and print its events.
     Run(run::Options),
-    /// Print the narration of a run, as the web app shows it.
+    /// Print the narration of a run, in the sentences of the web app.
     #[command(visible_alias = "narrate")]
     Tell(tell::Options),
     /// Print the tree of etcd functions that each step of a script calls.

@@ -5,6 +5,7 @@ use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::initial_logs;
 use cluster::event::Violation;
+use script::library::DEFAULT_SEED;
 use script::{self, OpenOptions, Run, ScriptError};
 use std::path::Path;
 use story::i18n::Locale;
@@ -41,6 +42,18 @@ pub(crate) fn read_and_play_in(
             let errors: Vec<_> = errors.into_iter().map(localize).collect();
             Err(CliError::Failed(format_errors(file, &errors)))
         }
+    }
+}
+
+/// Says which seed a built-in scenario runs with, if the web app opens it with another one.
+pub(crate) fn print_seed_note(file: &Path, timeline: &Timeline) {
+    let seed = timeline.lab().seed();
+    if files::names_built_in_scenario(file) && seed != DEFAULT_SEED {
+        let name = files::name(file);
+        eprintln!(
+            "{name}: note: this run uses the script's seed, {seed}. The web app uses seed \
+             {DEFAULT_SEED}, unless its URL has `?scenario={name}&seed={seed}`."
+        );
     }
 }
 

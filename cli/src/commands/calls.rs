@@ -3,7 +3,7 @@ use crate::error::CliError;
 use crate::files::PathError;
 use crate::outcome::Outcome;
 use crate::output::{self, BufferedStdout};
-use crate::script::{STEP_LIMIT, check_completed, play_file, resolve_position};
+use crate::script::{STEP_LIMIT, check_completed, play_file, print_seed_note, resolve_position};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
@@ -61,6 +61,7 @@ struct Step {
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let file = &options.file;
     let (run, mut failure) = play_file(file)?;
+    print_seed_note(file, &run.timeline);
     let mut timeline = run.timeline;
     if timeline.lab().recording().is_some() {
         let reason = "a trace has no calls, because it was recorded by another program; \

@@ -3,7 +3,7 @@ use crate::error::CliError;
 use crate::files::PathError;
 use crate::outcome::Outcome;
 use crate::output::{self, BufferedStdout};
-use crate::script::{check_completed, play_file};
+use crate::script::{check_completed, play_file, print_seed_note};
 use clap::{Args, ValueEnum};
 use predict::{Answer, Choice, Depth, Misconception, Question};
 use raft_core::{Index, NodeId};
@@ -33,6 +33,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         format: Format::Json,
     } = options;
     let (run, failure) = play_file(file)?;
+    print_seed_note(file, &run.timeline);
     let mut timeline = run.timeline;
     check_is_scenario(file, timeline.lab())?;
     timeline.seek(0);

@@ -3,7 +3,7 @@ use crate::error::CliError;
 use crate::files;
 use crate::outcome::Outcome;
 use crate::output::{self, BufferedStdout};
-use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file};
+use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file, print_seed_note};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent, NetworkEvent, NodeEvent};
 use script::{Question, Run, command_text};
@@ -36,6 +36,7 @@ enum Format {
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let file = &options.file;
     let (mut run, failure) = play_file(file)?;
+    print_seed_note(file, &run.timeline);
     let mut remarks: Vec<(usize, String)> = Vec::new();
     if options.format == Format::Text {
         let prints = run.prints.iter();

@@ -2,35 +2,38 @@
 use crate::error::CliError;
 use crate::outcome::Outcome;
 use crate::output;
-use crate::script::{check_completed, play_to_end, read_and_play_in};
+use crate::script::{check_completed, play_to_end, print_seed_note, read_and_play_in};
 use clap::Args;
 use std::path::PathBuf;
 use story::format::{Depth, time};
 use story::i18n::Locale;
 use story::rich_text::plain;
+use story::{Narrator, StepDescription};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// A scenario, an etcd interaction test or a trace. You can also pass the name of a built-in
     /// scenario, or `-` for standard input.
     file: PathBuf,
-    /// Use etcd's names instead of the paper's, and include etcd-specific mechanisms.
+    /// Use etcd's names instead of the paper's, include etcd-specific mechanisms, and repeat each
+    /// general rule wherever it applies.
     #[arg(long)]
     details: bool,
 }
 
-/// Prints each notable report with its time and reasons. A routine report that repeats the previous
-/// line is skipped.
+/// Prints each notable report with its time and reasons.
 pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError> {
     let (_, run, failure) = read_and_play_in(&options.file, locale)?;
     let mut timeline = run.timeline;
+    print_seed_note(&options.file, &timeline);
     play_to_end(&mut timeline);
-    let (end, mut last) = (timeline.position(), String::new());
+    let end = timeline.position();
     let depth = if options.details {
         Depth::Etcd
     } else {
         Depth::Paper
     };
+    let (mut narrator, mut printer) = (Narrator::default(), Printer { locale, last: None });
     timeline.seek(0);
     while timeline.position() < end && !output::is_stdout_closed() {
         timeline.step();
@@ -39,16 +42,52 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
         if step.notable_headline().is_none() {
             continue;
         }
-        let at = time(timeline.lab().now_ms());
-        for report in story::explain_step(&timeline, depth).reports_in_order() {
-            let line = plain(&report.render_report(locale));
-            let is_routine = report.notable_headline().is_some_and(|it| it.is_routine());
-            if !is_routine || line != last {
-                println!("{at}  {}", line.trim_end());
-            }
-            last = line;
+        let mut step = story::explain_step(&timeline, depth);
+        if !options.details {
+            step = narrator.abridge(&timeline, depth, step);
+        }
+        for report in step.reports_in_order() {
+            printer.add(timeline.lab().now_ms(), report);
         }
     }
+    printer.flush();
     check_completed(&options.file, failure)?;
     Ok(Outcome::Passed)
+}
+
+/// Prints one report per line. It holds each back until the next one, which might tell the same
+/// event on another node.
+struct Printer {
+    locale: Locale,
+    /// The report that is held back, with its time in ms.
+    last: Option<(u64, StepDescription)>,
+}
+
+impl Printer {
+    /// A routine report that repeats the previous line is skipped.
+    fn add(&mut self, now_ms: u64, report: &StepDescription) {
+        if let Some((at_ms, last)) = &mut self.last {
+            let text = last.render_report(self.locale);
+            let is_routine = report.notable_headline().is_some_and(|it| it.is_routine());
+            if is_routine && text == report.render_report(self.locale) {
+                return;
+            }
+            if last.join(report) {
+                // The line is true only once it has happened on every node.
+                if text != last.render_report(self.locale) {
+                    *at_ms = now_ms;
+                }
+                return;
+            }
+        }
+        self.flush();
+        self.last = Some((now_ms, report.clone()));
+    }
+
+    fn flush(&mut self) {
+        if let Some((at_ms, report)) = self.last.take() {
+            let line = plain(&report.render_report(self.locale));
+            println!("{}  {}", time(at_ms), line.trim_end());
+        }
+    }
 }

@@ -208,3 +208,33 @@ fn check_warns_about_a_look_at_an_unknown_function() {
          a.raft:5: warning: there is no function `maybeCommit` (did you mean `raft.maybeCommit`?)\n"
     );
 }
+
+#[test]
+fn a_routine_write_is_told_in_at_most_120_words() {
+    let dir = TestDir::new("routine-write");
+    let write = |key| format!("put 1 {key}=1\nrun until quiet\n");
+    let writes = ["a", "b"].map(write).concat();
+    dir.write(
+        "a.raft",
+        format!("cluster nodes=3\ncampaign 1\nrun until quiet\n{writes}"),
+    );
+    let narration = dir.exits(0, "tell a.raft").out;
+    let second = Vec::from_iter(narration.lines().skip_while(|line| !line.contains("b=1")));
+    let text = second.join("\n");
+    assert!(
+        text.contains("n2, n3 learn that b=1 is committed."),
+        "{text}"
+    );
+    assert!(text.split_whitespace().count() <= 120, "{text}");
+}
+
+#[test]
+fn a_scenario_names_its_seed_if_the_web_app_uses_another() {
+    let dir = TestDir::new("seed-note");
+    for command in ["tell", "run", "calls", "questions"] {
+        let note = dir.exits(0, &format!("{command} first-light")).err;
+        assert!(note.contains("?scenario=first-light&seed=7"), "{note}");
+    }
+    dir.write("first-light", "cluster nodes=3 seed=7\n");
+    assert_eq!(dir.exits(0, "tell first-light").err, "");
+}

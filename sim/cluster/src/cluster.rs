@@ -238,6 +238,19 @@ impl Cluster {
         self.existing_host(node).ok()?.snapshot_lost_in_crash
     }
 
+    /// Returns the configuration that `node` used when it last crashed.
+    #[doc(hidden)]
+    pub fn config_at_crash(&self, node: NodeId) -> Option<&ConfState> {
+        self.existing_host(node).ok()?.config_at_crash.as_deref()
+    }
+
+    /// Returns the first index that the last compaction on `node` discarded. Returns `None` if the
+    /// node is down, or if that compaction continues after `Advance`.
+    #[doc(hidden)]
+    pub fn finished_compaction_start(&self, node: NodeId) -> Option<Index> {
+        self.existing_host(node).ok()?.finished_compaction_start()
+    }
+
     /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
     /// skipped.
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {

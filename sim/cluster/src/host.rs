@@ -62,6 +62,8 @@ pub(crate) struct Host {
     pub(crate) restart_due_ms: Option<u64>,
     /// The commit index at the last crash, if there was one. Only views use it.
     committed_at_crash: Option<Index>,
+    /// The configuration at the last crash, if there was one. Only views use it.
+    pub(crate) config_at_crash: Option<Arc<ConfState>>,
     /// The index of the restored snapshot that the last crash lost, if any. Only views use it.
     pub(crate) snapshot_lost_in_crash: Option<Index>,
     paused: bool,
@@ -105,6 +107,8 @@ struct Process {
     jobs: [VecDeque<Job>; Actor::COUNT],
     /// The index up to which the log is compacted once raft knows that it is applied, if any.
     pending_compaction: Option<Index>,
+    /// The first index of the log when the last compaction started. Only views use it.
+    compaction_start: Index,
     /// The data that the process read from the disk, if it started after a crash.
     replayed: Option<ReplayView>,
     leader_memory: LeaderMemory,
@@ -151,6 +155,7 @@ impl Host {
             panic: None,
             restart_due_ms: None,
             committed_at_crash: None,
+            config_at_crash: None,
             snapshot_lost_in_crash: None,
             paused: false,
             disk_stalled: false,
@@ -243,6 +248,7 @@ impl Host {
             transfer_term: 0,
             jobs: Default::default(),
             pending_compaction: None,
+            compaction_start: 0,
             replayed: self.next_replay(),
             leader_memory: LeaderMemory::Unaffected,
         });

@@ -1,7 +1,6 @@
 //! The values of a sentence's placeholders, before they are formatted in a language.
 use crate::format::{self, Depth};
 use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use crate::labels::{invariant_key, rule_key};
 use crate::narration;
 use crate::rich_text::ValueKind;
@@ -12,11 +11,12 @@ use cluster::input::Setting;
 use cluster::kv::Reply;
 use cluster::rule::Rule;
 use cluster::view::EntryView;
-use raft_core::{ConfChangeV2, Index, NodeId};
+use i18n::keys::{self, Key};
+use raft_core::{ConfChangeV2, ConfState, Index, NodeId};
 use std::fmt::Display;
 
 /// The number of characters of an entry's data that a sentence shows.
-const MAX_VALUE_CHARS: usize = 40;
+pub(crate) const MAX_VALUE_CHARS: usize = 40;
 
 /// The value of one placeholder.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +31,8 @@ pub(crate) enum Arg {
     Groups(Vec<Vec<NodeId>>),
     /// Log entries. A single entry is shown by its data, and several by their index range.
     Entries(Vec<EntryView>),
+    /// An entry whose name another entry has too, and the text that adds its index or term.
+    Namesake(EntryView, Key),
     /// The first and last index of entries whose contents are not available.
     Indexes(Index, Index),
     /// The quorum size, and in a joint configuration also that of the outgoing voters.
@@ -40,6 +42,8 @@ pub(crate) enum Arg {
     },
     /// A membership change, described in words.
     Change(Box<ConfChangeV2>),
+    /// The members of a configuration, described in words.
+    Config(Box<ConfState>),
     Setting(Box<Setting>),
     /// The text of a client request. A read is described in words.
     Request(String),
@@ -96,6 +100,7 @@ impl Arg {
             Arg::Entries(entries) if !matches!(&entries[..], [entry] if Arg::has_client_data(entry)) => {
                 ValueKind::Phrase
             }
+            Arg::Namesake(entry, _) if !Arg::has_client_data(entry) => ValueKind::Phrase,
             Arg::Change(_) | Arg::Indexes(..) => ValueKind::Phrase,
             Arg::Request(text) if narration::parse_read(text).is_some() => ValueKind::Phrase,
             _ => ValueKind::Literal,
@@ -116,15 +121,12 @@ impl Arg {
             Arg::Entries(entries) => match &entries[..] {
                 [] => String::new(),
                 [first, .., last] => format::entries(locale, first.index, last.index),
-                [entry] if Arg::has_client_data(entry) => {
-                    entry.text.chars().take(MAX_VALUE_CHARS).collect()
-                }
-                [entry] if entry.conf_change => {
-                    locale.format(keys::TOLD_THE_CHANGE_AT, crate::args![index = entry.index])
-                }
-                [entry] if entry.index == 1 => locale.get(keys::TOLD_THE_EMPTY).into_owned(),
-                [entry] => locale.format(keys::TOLD_THE_EMPTY_OF, crate::args![term = entry.term]),
+                [entry] => entry_text(locale, entry),
             },
+            Arg::Namesake(entry, qualifier) => {
+                let (name, index, term) = (entry_text(locale, entry), entry.index, entry.term);
+                locale.format(*qualifier, crate::args![name, index, term])
+            }
             Arg::Indexes(first, last) => format::entries(locale, *first, *last),
             Arg::QuorumSize {
                 incoming,
@@ -138,6 +140,7 @@ impl Arg {
                 let change = narration::change_text(locale, change);
                 locale.format(keys::TOLD_CHANGE_TEXT, crate::args![change])
             }
+            Arg::Config(config) => config_text(locale, config),
             Arg::Setting(setting) => setting_text(locale, setting),
             Arg::Request(text) => narration::request_text(locale, text),
             Arg::Reply(reply) => narration::reply_text(locale, reply),
@@ -147,6 +150,31 @@ impl Arg {
             }
         }
     }
+}
+
+/// Describes a single entry by its data, or by its kind if it has none.
+fn entry_text(locale: Locale, entry: &EntryView) -> String {
+    match entry {
+        _ if Arg::has_client_data(entry) => entry.text.chars().take(MAX_VALUE_CHARS).collect(),
+        _ if entry.conf_change => {
+            locale.format(keys::TOLD_THE_CHANGE_AT, crate::args![index = entry.index])
+        }
+        _ if (entry.index, entry.term) == (1, 1) => locale.get(keys::TOLD_THE_EMPTY).into_owned(),
+        _ => locale.format(keys::TOLD_THE_EMPTY_OF, crate::args![term = entry.term]),
+    }
+}
+
+fn config_text(locale: Locale, config: &ConfState) -> String {
+    let groups = [
+        (keys::REPORT_CONFIG_VOTERS, &config.voters),
+        (keys::REPORT_CONFIG_OLD_VOTERS, &config.voters_outgoing),
+        (keys::REPORT_CONFIG_LEARNERS, &config.learners),
+    ];
+    let groups = groups.into_iter().filter(|(_, ids)| !ids.is_empty());
+    groups
+        .map(|(key, ids)| locale.format(key, crate::args![ids = format::nodes(locale, ids)]))
+        .reduce(|first, second| locale.format(keys::REPORT_CONFIG_AND, crate::args![first, second]))
+        .unwrap_or_else(|| locale.get(keys::REPORT_CONFIG_EMPTY).into_owned())
 }
 
 /// Lets [`typed_args`] accept both an [`Arg`] and any displayable value.

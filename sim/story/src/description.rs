@@ -1,11 +1,14 @@
 //! The description of a step, and which descriptions playback stops at.
 
+mod brevity;
+
 use crate::arg::Arg;
 use crate::claims::ClaimChecker;
 use crate::draft::Draft;
 use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::keys::{self, Key, Sentence};
+use crate::namesakes;
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
@@ -40,6 +43,8 @@ pub struct StepDescription {
     headline_key: Key,
     /// The keys of all reasons.
     reason_keys: Vec<Key>,
+    /// The general rules that are left out of the reasons, because the run has stated them before.
+    omitted_rules: Vec<Key>,
     also: Vec<StepDescription>,
     /// The number of reports in `also` that happened before this one.
     earlier: usize,
@@ -83,6 +88,10 @@ impl StepDescription {
         let mut suggestions = draft.suggestions.into_iter();
         let suggestion =
             suggestions.find(|next| (next.steps_forward || can_act) && holds(&next.sentence));
+        let mut args = draft.args;
+        if let Some((_, value)) = args.iter_mut().find(|(name, _)| *name == "value") {
+            namesakes::qualify(step, headline, value);
+        }
         let mut covered = draft.covered;
         if let HeadlineSubject::Event(at) = subject {
             covered.push(at);
@@ -96,10 +105,11 @@ impl StepDescription {
             is_event: subject != HeadlineSubject::ClusterState,
             headline_key: headline,
             reason_keys: reasons,
+            omitted_rules: Vec::new(),
             also: Vec::new(),
             earlier: 0,
             covered,
-            args: draft.args,
+            args,
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
         })

@@ -18,10 +18,12 @@ mod proposals;
 mod reads;
 mod repair;
 mod replication;
+mod restarts;
 mod snapshots;
 mod violations;
 mod vocabulary;
 mod votes;
+pub mod why;
 
 use crate::arg::{IntoArg, typed_args};
 use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
@@ -76,6 +78,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     replication::old_write_ignored,
     progress::progress_changed,
     repair::old_append_answered,
+    commits::heartbeat_capped,
 ];
 
 /// The rules for routine replication, which rank below [`HEADLINE_RULES`]. While there are two

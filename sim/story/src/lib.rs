@@ -15,7 +15,9 @@ mod election_wait;
 pub mod format;
 mod headline;
 mod labels;
+mod namesakes;
 pub mod narration;
+mod narrator;
 mod sentences;
 mod setting;
 mod step_context;
@@ -28,7 +30,11 @@ pub use compat::modules::{prose, texts, words};
 pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::{NotableHeadline, StepDescription};
 pub use election_wait::ms_until_election;
+#[doc(hidden)]
+pub use headline::why;
 pub use headline::{describe_step, explain_step, stop_headline};
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
+#[doc(hidden)]
+pub use narrator::Narrator;
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;

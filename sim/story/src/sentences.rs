@@ -24,6 +24,11 @@ pub(crate) struct Row {
     /// Whether the sentence compares a count of voters with the quorum. In a joint configuration,
     /// the total does not show which half is short, so another sentence follows it.
     pub counts_voters: bool,
+    /// Whether the sentence states a general rule, which a run needs only once.
+    pub is_rule: bool,
+    /// The placeholder of the node, if the sentence is also right with a list of nodes in it. A
+    /// report of such sentences stands for the same event on several nodes.
+    pub shared: Option<&'static str>,
 }
 
 const fn row(keys: &'static [Key]) -> Row {
@@ -32,6 +37,8 @@ const fn row(keys: &'static [Key]) -> Row {
         claims: &[],
         importance: Importance::Notable,
         counts_voters: false,
+        is_rule: false,
+        shared: None,
     }
 }
 
@@ -58,6 +65,20 @@ impl Row {
     const fn routine(self) -> Self {
         Row {
             importance: Importance::Routine,
+            ..self
+        }
+    }
+
+    const fn rule(self) -> Self {
+        Row {
+            is_rule: true,
+            ..self
+        }
+    }
+
+    const fn shared(self, placeholder: &'static str) -> Self {
+        Row {
+            shared: Some(placeholder),
             ..self
         }
     }

@@ -151,7 +151,8 @@ impl Locale {
     /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
     /// placeholders. A placeholder without a value panics in debug builds and is removed otherwise.
     ///
-    /// `%{name|one|other}` becomes `one` if the value is 1, and `other` for any other value.
+    /// `%{name|one|other}` becomes `one` if the value is 1 or a single node, such as `n3`, and
+    /// `other` for any other value.
     pub fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
         let mut parts = text.split("%{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
@@ -162,7 +163,7 @@ impl Locale {
             debug_assert!(value.is_some(), "no value for {name} in {text:?}");
             let value = value.map_or("", |(_, value)| value);
             filled += match forms.split_once('|') {
-                Some((one, _)) if value == "1" => one,
+                Some((one, _)) if is_singular(value) => one,
                 Some((_, other)) => other,
                 None => value,
             };
@@ -170,6 +171,11 @@ impl Locale {
         }
         filled
     }
+}
+
+fn is_singular(value: &str) -> bool {
+    let id = value.strip_prefix('n');
+    value == "1" || id.is_some_and(|id| id.parse::<u64>().is_ok())
 }
 
 /// Builds the arguments for [`Locale::format`]:

@@ -53,6 +53,7 @@ impl Host {
             commit: raft.log().committed(),
         };
         let restored = raft.log().unstable().snapshot().map(|it| it.metadata.index);
+        self.config_at_crash = Some(Arc::new(raft.trk().conf_state()));
         let unsynced = self.unsynced_entries();
         let tail = self.random_surviving_tail();
         self.wal.crash(tail);

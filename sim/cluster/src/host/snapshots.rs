@@ -157,14 +157,25 @@ impl Host {
         };
         let last = index.min(process.raw.raft().log().applied());
         let is_pending = last < index && self.config.version != SimulatorVersion::V1;
-        process.pending_compaction = is_pending.then_some(index);
         let storage = process.raw.storage_mut();
         let first = storage.log.first();
+        if process.pending_compaction.is_none() {
+            process.compaction_start = first;
+        }
+        process.pending_compaction = is_pending.then_some(index);
         if storage.compact(last) {
             let node = self.id;
             events.push(Event::Log(LogEvent::Compacted { node, first, last }));
         }
         self.wal.compact(last);
+    }
+
+    /// Returns the first index that the last compaction discarded, once it has no entries left to
+    /// discard.
+    pub(crate) fn finished_compaction_start(&self) -> Option<Index> {
+        let process = self.process.as_ref()?;
+        let is_finished = process.pending_compaction.is_none();
+        is_finished.then_some(process.compaction_start)
     }
 
     /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.

@@ -12,9 +12,14 @@ use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, RetryReason, UnknownReason};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
-use cluster::view::{EntryView, RequestWait};
+use cluster::view::{EntryView, NodeView, RequestOutcome, RequestWait};
 use i18n::keys::*;
-use raft_core::{Index, Message, MessageType, Term};
+use raft_core::{Index, Message, MessageType, StateType, Term};
+use std::ops::RangeInclusive;
+
+/// The number of finished requests among which a commit looks for abandoned writes. The limit keeps
+/// each step cheap.
+const RECENT_REQUESTS: usize = 256;
 
 /// Describes an attempt. A write that reaches raft is left to [`proposals`](super::proposals), and
 /// a local read to its response.
@@ -171,7 +176,10 @@ fn response(
             .with_headline(TOLD_NOT_SWAPPED)
             .reason(TOLD_NOT_SWAPPED_WHY),
         _ => {
-            let draft = draft.with_headline(TOLD_DONE).reason(TOLD_DONE_WHY);
+            let draft = draft
+                .with_headline(TOLD_DONE)
+                .reason(TOLD_DONE_WHY)
+                .reason(REPORT_COMMIT_SURVIVES);
             match step.leaders().first() {
                 Some(leader) => draft
                     .with_args(typed_args![leader = Node(leader.id)])
@@ -228,6 +236,48 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     draft
         .reason_if(is_being_forwarded(step, id), TOLD_GAVE_UP_IN_FLIGHT)
         .reason(TOLD_GAVE_UP_UNKNOWN)
+}
+
+/// Adds the writes that a leader commits at `indexes` although their clients have given up.
+pub(super) fn with_abandoned_writes(
+    step: &StepContext,
+    draft: Draft,
+    node: &NodeView,
+    indexes: RangeInclusive<Index>,
+) -> Draft {
+    let Some(cluster) = step
+        .lab
+        .cluster()
+        .filter(|_| node.role == StateType::Leader)
+    else {
+        return draft;
+    };
+    let ended = indexes.filter_map(|index| {
+        let id = RequestId::of_write(cluster.entry(node.id, index)?)?;
+        let is_first_copy = cluster.request_commit_index(id) == Some(index);
+        (is_first_copy && cluster.request_wait(id).is_none()).then_some((index, id))
+    });
+    let ended = Vec::from_iter(ended);
+    if ended.is_empty() {
+        return draft;
+    }
+    let finished = cluster.finished_requests(RECENT_REQUESTS);
+    let mut abandoned = ended.into_iter().filter_map(|(index, id)| {
+        let view = finished.iter().find(|view| view.id == id)?;
+        let is_unknown = matches!(
+            view.ending.as_ref()?.outcome,
+            RequestOutcome::Unknown { .. }
+        );
+        is_unknown.then_some((index, view))
+    });
+    let Some((write_index, view)) = abandoned.next() else {
+        return draft;
+    };
+    let (write, more) = (Arg::Request(view.request.to_string()), abandoned.count());
+    draft
+        .with_args(typed_args![write, write_index, more])
+        .reason(REPORT_COMMITTED_AFTER_ALL)
+        .reason_if(more > 0, REPORT_MORE_AFTER_ALL)
 }
 
 /// Returns the index and term of a committed entry that keeps `entry` from ever being committed.

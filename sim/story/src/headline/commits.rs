@@ -1,15 +1,15 @@
 //! Headline rules for entries that become committed, are known to be committed, or are applied.
 
 use super::action::Action;
-use super::{replication, vocabulary};
+use super::{clients, replication, vocabulary};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::step_context::{StepContext, voters};
-use cluster::event::{Event, LogEvent, NodeEvent};
-use cluster::view::{EntryView, HostStage, NodeView};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
 use i18n::keys::*;
-use raft_core::{MessageType, StateType};
+use raft_core::{Index, MessageType, StateType};
 
 /// Describes the fsync that makes entries durable on a quorum, before the leader knows it.
 ///
@@ -100,6 +100,7 @@ pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Op
         cluster.is_some_and(|cluster| cluster.replay(node.id).is_some())
     };
     let draft = Draft::new(TOLD_SURVIVED, args).reason(TOLD_SURVIVED_WHY);
+    let draft = clients::with_abandoned_writes(step, draft, leader, from + 1..=*to);
     Some(draft.reason_if(step.nodes.iter().any(has_crashed), REPORT_SURVIVES_CRASHES))
 }
 
@@ -130,13 +131,9 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let draft = |headline| vocabulary::draft(step, headline, args);
     let is_from_leader = |kind| matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat);
     let draft = match action.message_to(*node) {
-        Some(message) if is_from_leader(message.kind) => draft(TOLD_LEARNS)
-            .with_args(typed_args![
-                leader = Node(message.from),
-                message = vocabulary::message_name(step, message.kind),
-                commit = message.commit
-            ])
-            .reason_if(message.commit >= *to, TOLD_LEARNS_WHY),
+        Some(message) if is_from_leader(message.kind) => {
+            with_commit_source(step, draft(TOLD_LEARNS), message, *to)
+        }
         _ if view.role != StateType::Leader => draft(TOLD_LEARNS),
         _ if step
             .term_at(*node, first)
@@ -163,8 +160,78 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
             }
         }
     };
+    let draft = clients::with_abandoned_writes(step, draft, view, first..=*to);
     // Without Raft's guarantees, a node can be wrong about what is committed.
     Some(draft.fall_back_to(TOLD_COMMIT_INDEX))
+}
+
+/// Adds the message that gave a follower the commit index `last`, and the limit that decided it.
+fn with_commit_source(
+    step: &StepContext,
+    draft: Draft,
+    message: &MessageView,
+    last: Index,
+) -> Draft {
+    let end = message.entries.map_or(message.index, |(_, end)| end);
+    let stops_at_end = message.kind == MessageType::MsgApp && end == last;
+    draft
+        .with_args(typed_args![
+            leader = Node(message.from),
+            message = vocabulary::message_name(step, message.kind),
+            commit = message.commit
+        ])
+        .reason_if(message.commit >= last, TOLD_LEARNS_WHY)
+        .reason_if(stops_at_end, REPORT_COMMIT_CAPPED)
+        .reason_if(
+            commit_withheld_by(step, message).is_some(),
+            REPORT_HEARTBEAT_CAP,
+        )
+        .reason(REPORT_APPLIES_COMMITTED)
+}
+
+/// Describes a heartbeat that leaves a follower's commit index behind, although the follower has
+/// the committed entries.
+pub(super) fn heartbeat_capped(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Delivered { message }) = event else {
+        return None;
+    };
+    let committed = commit_withheld_by(step, message)?;
+    let before = Action::containing(step, event).committed_before(message.to)?;
+    let (leader, node) = (Node(message.from), Node(message.to));
+    let args = typed_args![leader, node, commit = message.commit, committed];
+    (before == message.commit).then(|| {
+        vocabulary::draft(step, REPORT_HEARTBEAT_CAPPED, args).reason(REPORT_HEARTBEAT_CAP)
+    })
+}
+
+/// Returns the leader's commit index if `message` is a heartbeat whose limit, `Match`, keeps its
+/// receiver from committing an entry. The limit does not matter while a `MsgApp` or a response is
+/// about to lift it.
+fn commit_withheld_by(step: &StepContext, message: &MessageView) -> Option<Index> {
+    if message.kind != MessageType::MsgHeartbeat || !step.lab.is_interactive() {
+        return None;
+    }
+    let (leader, follower) = (step.node(message.from)?, step.node(message.to)?);
+    let row = step.progress(leader.id, follower.id)?;
+    let next_entry = step.entry_at(leader.id, message.commit + 1)?;
+    let is_append = |it: &MessageView| {
+        let link = (it.kind, it.from, it.to);
+        link == (MessageType::MsgApp, leader.id, follower.id)
+            || link == (MessageType::MsgAppResp, follower.id, leader.id)
+    };
+    let is_withheld = (leader.term, follower.term) == (message.term, message.term)
+        && (row.matched, follower.log.committed) == (message.commit, message.commit)
+        && leader.log.committed > message.commit
+        && step.durability_on(follower, &next_entry) == Some(Durability::Stored);
+    let is_pending = || {
+        let waiting = [&leader.host.inbox, &follower.host.outbox];
+        step.lab
+            .messages()
+            .iter()
+            .chain(waiting.into_iter().flatten())
+            .any(is_append)
+    };
+    (is_withheld && !is_pending()).then_some(leader.log.committed)
 }
 
 /// Describes a node that applies entries with data to its state machine.
@@ -185,7 +252,10 @@ pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> 
     };
     let value = match step.events.iter().rev().find_map(applied_index) {
         Some(last) if last > *index => Arg::Indexes(*index, last),
-        _ => text.into_arg(),
+        _ => match step.entry_at(*node, *index) {
+            Some(entry) if Arg::has_client_data(&entry) => Arg::entry(&entry),
+            _ => text.into_arg(),
+        },
     };
     let draft = Draft::new(TOLD_APPLIES, typed_args![node = Node(*node), value]);
     let draft = draft.covering(step, &|event| applied_index(event).is_some());

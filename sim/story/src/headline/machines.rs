@@ -1,8 +1,8 @@
-//! Headline rules for faults of a process or its disk, and for restarts.
+//! Headline rules for faults of a process or its disk.
 
 use super::action::Action;
 use super::order::Rank;
-use super::{vocabulary, votes};
+use super::{restarts, vocabulary, votes};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::description::StepDescription;
@@ -10,9 +10,9 @@ use crate::draft::Draft;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::event::{StateAtCrash, TruncateReason};
-use cluster::view::NodeView;
+use cluster::view::{Durability, EntryView, NodeView};
 use i18n::keys::*;
-use raft_core::{Index, MessageType, NodeId, StateType};
+use raft_core::{MessageType, NodeId, StateType};
 
 /// Describes a node that crashes, panics, restarts, pauses or resumes, or whose disk fails.
 pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -37,12 +37,11 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
         } => crash_draft(step, step.node(*node)?, before_crash)
             .reason(TOLD_CRASH_BLOCKS_ELECTION)
             .suggest(TOLD_RESTART_NEXT),
-        MachineEvent::DiskLost { node } => node_draft(node, TOLD_DISK_LOST)
+        MachineEvent::DiskLost { node } => with_risk(step, node_draft(node, TOLD_DISK_LOST))
             .covering(step, &is_recovery)
-            .reason(TOLD_DISK_LOST_WHY)
             .suggest(TOLD_DISK_LOST_NEXT),
         MachineEvent::Restarted { node, commit, .. } => {
-            restart_draft(step, step.node(*node)?, *commit).covering(step, &is_recovery)
+            restarts::restart_draft(step, step.node(*node)?, *commit).covering(step, &is_recovery)
         }
         MachineEvent::DiskStalled { node, on: true } => {
             let is_synchronous = step
@@ -87,6 +86,29 @@ fn is_recovery(event: &Event) -> bool {
         event,
         Event::Node(_) | Event::Log(_) | Event::Machine(MachineEvent::TornTailCut { .. })
     )
+}
+
+/// Adds whether the loss of a disk puts a committed entry at risk.
+fn with_risk(step: &StepContext, draft: Draft) -> Draft {
+    let index = step.lab.committed().unwrap_or(0);
+    let last_committed = step.lab.committed_entry(index);
+    let Some(((term, text), informed)) = last_committed.zip(step.best_informed_node()) else {
+        return draft.reason(REPORT_DISK_GONE);
+    };
+    let holders = step.durable_holders(&EntryView {
+        index,
+        term,
+        durability: Durability::Stored,
+        text,
+        conf_change: false,
+    });
+    if !step.count_voters(informed, &holders).is_quorum {
+        return draft.reason(TOLD_DISK_LOST_WHY);
+    }
+    draft
+        .with_args(typed_args![holders = Nodes(holders)])
+        .reason(REPORT_DISK_GONE)
+        .reason(REPORT_STILL_ON_QUORUM)
 }
 
 /// Describes a panic. A heartbeat causes one only if it commits an entry that the node has lost.
@@ -153,7 +175,11 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             StateType::Leader => with_succession(step, node.id, draft.reason(TOLD_CRASH_LED)),
             _ if is_trace => draft,
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
-                draft.reason(TOLD_CRASH_KEPT)
+                draft.reason(match (node.log.last, node.term) {
+                    (0, 0) => TOLD_RESTARTED_EMPTY,
+                    (0, _) => REPORT_CRASH_KEPT_TERM,
+                    _ => TOLD_CRASH_KEPT,
+                })
             }
             _ => draft.reason(TOLD_CRASH_FORGOT),
         };
@@ -194,35 +220,6 @@ fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
     let draft = draft.reason_if(campaigns, TOLD_CRASH_ELECTION);
     match is_elected {
         Some(true) => draft.suggest(TOLD_CRASH_LED_NEXT),
-        _ => draft,
-    }
-}
-
-/// Describes a restart and what the node recovers from its disk, whose commit index is `commit`.
-fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
-    let last = node.log.last;
-    let known = step.lab.committed().unwrap_or(0).min(last);
-    let value = Arg::entry_at(step, node.id, known);
-    let args = typed_args![node = Node(node.id), last, value, commit];
-    if step.any_event(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }))) {
-        return Draft::new(TOLD_TORN, args).reason(TOLD_TORN_WHY);
-    }
-    let draft = Draft::new(TOLD_RESTARTED, args).first_true_reason(match (last, node.term) {
-        (0, 0) => &[TOLD_RESTARTED_EMPTY],
-        _ if known > node.log.committed => &[TOLD_RESTARTED_FORGOT, TOLD_RESTARTED_WHY],
-        _ => &[TOLD_RESTARTED_WHY],
-    });
-    // The simulator reports such a loss at the crash, but a trace shows it only now.
-    let before = step.lab.recording().and_then(|_| step.node_before(node.id));
-    match before {
-        Some(before) if before.term > node.term => draft
-            .with_args(typed_args![
-                old = before.term,
-                term = node.term,
-                candidate = Node(before.vote)
-            ])
-            .reason(REPORT_TERM_LOST)
-            .reason_if(before.vote != 0, REPORT_VOTE_LOST),
         _ => draft,
     }
 }

@@ -92,8 +92,12 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     let is_leader = step
         .node(node)
         .is_some_and(|view| view.role == StateType::Leader);
+    let log = step.node(node).map(|view| view.log);
+    let (committed, last) = log.map_or((0, 0), |log| (log.committed, log.last));
+    let open = Arg::Indexes(committed + 1, last);
     let is_voter = voters.contains(&node) || outgoing.contains(&node);
     let draft = draft
+        .with_args(typed_args![open])
         .reason(if is_joint { TOLD_JOINT } else { TOLD_VOTERS })
         .reason_if(
             is_leader,
@@ -103,6 +107,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
                 TOLD_VOTERS_WHY
             },
         )
+        .reason_if(is_leader && committed < last, REPORT_NEEDS_NEW_QUORUM)
         .reason_if(!config.learners.is_empty(), TOLD_LEARNERS)
         .reason_if(is_leader && !is_voter, TOLD_CHANGE_KEEPS_LEADER);
     // A leader sends to its members at once, and no event shows a new member's `Progress`.

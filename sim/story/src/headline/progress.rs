@@ -1,5 +1,5 @@
 //! Headline rules for a leader's flow control: why it resumes or pauses replication to a follower,
-//! and why it changes the state of a `Progress`. Only the etcd view shows these.
+//! and why it changes the state of a `Progress`. Only the etcd view shows most of these.
 
 use super::action::Action;
 use super::vocabulary::message_name;
@@ -67,8 +67,11 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
     else {
         return None;
     };
-    if step.depth == Depth::Paper || leader == follower {
+    if leader == follower {
         return None;
+    }
+    if step.depth == Depth::Paper {
+        return snapshot_unnecessary(event);
     }
     let action = Action::containing(step, event);
     let Some((before, changed)) = action.progress(event, leader, follower) else {
@@ -99,6 +102,27 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
         matches!(other, Event::Log(LogEvent::ProgressChanged { after: row, .. })
             if std::ptr::eq(row, changed))
     }))
+}
+
+/// Describes an acknowledgement that ends the wait for a snapshot, although it is below it.
+fn snapshot_unnecessary(event: &Event) -> Option<Draft> {
+    let Event::Log(LogEvent::ProgressChanged {
+        leader,
+        before,
+        after,
+        ..
+    }) = event
+    else {
+        return None;
+    };
+    ((before.state, after.state) == (Snapshot, Replicate)).then(|| {
+        let args = typed_args![pending = before.pending_snapshot];
+        with_values(
+            Draft::new(REPORT_SNAPSHOT_UNNECESSARY, args),
+            *leader,
+            after,
+        )
+    })
 }
 
 /// Fills in the bytes in flight, which events omit. They stay 0 if a later call in the step has
@@ -181,7 +205,9 @@ fn reaction(
         (News::Acceptance, Probe) if has_new_state => {
             Draft::new(TOLD_REPLICATES, &[]).reason(TOLD_REPLICATES_WHY)
         }
-        (News::Acceptance, Snapshot) if has_new_state => draft(REPORT_SNAPSHOT_ACKNOWLEDGED),
+        (News::Acceptance, Snapshot) if has_new_state => draft(REPORT_SNAPSHOT_ACKNOWLEDGED)
+            .with_args(typed_args![pending = before.pending_snapshot])
+            .reason_if(after.state == Replicate, REPORT_SNAPSHOT_UNNECESSARY),
         (News::Rejection, Replicate) => draft(REPORT_ENTERS_PROBE),
         (News::Unreachable, Replicate) => {
             Draft::new(TOLD_UNREACHABLE, &[]).reason(TOLD_UNREACHABLE_WHY)

@@ -48,7 +48,9 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
         theirs = new_term
     ];
     let reason = [uncommitted_reason, TOLD_DROPS_COMMITTED_WHY];
+    let append = Action::containing(step, event).message_to(*node);
     let is_first_try = step.lab.is_interactive()
+        && append.is_some_and(|it| it.index > 0)
         && step.progress(*leader, *node).is_some_and(|progress| {
             progress.state == ProgressState::Probe && progress.rejections == 0
         });
@@ -75,9 +77,7 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     }
     let next = message.index + 1;
-    let is_at_next = step
-        .progress(message.from, message.to)
-        .is_some_and(|row| row.next == next);
+    let row = step.progress(message.from, message.to);
     let args = typed_args![
         leader = Node(message.from),
         node = Node(message.to),
@@ -85,12 +85,17 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         theirs = message.log_term,
         next
     ];
-    Some(
-        draft(step, TOLD_PROBE_SENT, args)
-            .reason_if(is_at_next, TOLD_PROBE_BEFORE_NEXT)
-            .reason(TOLD_PROBE_WHY)
-            .suggest_step(TOLD_FORWARD),
-    )
+    let draft = draft(step, TOLD_PROBE_SENT, args).suggest_step(TOLD_FORWARD);
+    Some(match row {
+        // A leader queues no `MsgApp` while a snapshot is pending.
+        Some(row) if row.state == ProgressState::Snapshot => draft.reason(REPORT_QUEUED_EARLIER),
+        _ => draft
+            .reason_if(
+                row.is_some_and(|it| it.next == next),
+                TOLD_PROBE_BEFORE_NEXT,
+            )
+            .reason(TOLD_PROBE_WHY),
+    })
 }
 
 /// Returns whether [`probe_sent`] reports `message`.
@@ -213,6 +218,7 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
     };
     let reason = match (message.reject_hint, message.log_term) {
         (0, 0) if step.lab.probe() == ProbeStrategy::Decrement => TOLD_REJECTION_NO_HINT,
+        (0, 0) => REPORT_HINT_ZERO,
         (_, 0) => TOLD_REJECTION_HINT_INDEX,
         _ => TOLD_REJECTION_HINT,
     };
@@ -259,10 +265,10 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     let draft = |headline| draft(step, headline, args);
     let is_replicating = *state == ProgressState::Replicate;
     if *stale {
-        let reason = if is_replicating {
-            TOLD_BACK_STALE_MATCHED
-        } else {
-            TOLD_BACK_STALE_WHY
+        let reason = match state {
+            ProgressState::Probe => TOLD_BACK_STALE_WHY,
+            ProgressState::Replicate => TOLD_BACK_STALE_MATCHED,
+            ProgressState::Snapshot => REPORT_STALE_DURING_SNAPSHOT,
         };
         return Some(draft(TOLD_BACK_STALE).reason(reason));
     }
@@ -276,6 +282,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         () if is_replicating => TOLD_BACK_SURE_WHY,
         () if *next_after > (*rejected).min(search + 1) => TOLD_BACK_LIMITED,
         () if *strategy == ProbeStrategy::Decrement => TOLD_BACK_ONE_PAPER,
+        () if *hint == 0 => REPORT_BACK_TO_START,
         () if search + 1 >= *rejected => TOLD_BACK_ONE_WHY,
         () if search < hint => TOLD_BACK_SEARCHED,
         () => TOLD_BACK_HINT,
@@ -301,10 +308,12 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     }
     // Unless it loses data, a follower never rejects an index that it has acknowledged.
     let rows = Action::containing(step, event).progress(event, *leader, *follower);
+    let is_empty = step.node(*follower).is_some_and(|it| it.log.last == 0);
     let is_late = rows.is_some_and(|(row, _)| *rejected <= row.matched);
     Some(
         draft(headline)
             .reason(reason)
+            .reason_if(reason == REPORT_BACK_TO_START && is_empty, REPORT_LOG_EMPTY)
             .reason_if(is_late, REPORT_LATE_REJECTION)
             .suggest_step(TOLD_BACK_NEXT),
     )

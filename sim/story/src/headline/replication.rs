@@ -23,10 +23,11 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
     };
     let (view, range) = (step.node(*node)?, work.entries?);
     let value = Arg::entry_range(step, *node, range);
-    let args = typed_args![node = Node(*node), value, count = work.messages];
+    let args = typed_args![node = Node(*node), value];
     let messages_wait = work.messages > 0 && view.host.threads.is_empty();
     Some(match stage {
         HostStage::TakeReady => Draft::new(TOLD_READY, args)
+            .with_args(typed_args![count = work.messages])
             .reason_if(messages_wait, TOLD_READY_WHY)
             .suggest_step(TOLD_FORWARD),
         HostStage::WalSave => Draft::new(TOLD_WRITTEN, args)
@@ -41,13 +42,13 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             } else {
                 TOLD_ON_DISK
             };
-            let draft = Draft::new(headline, args)
-                .with_count(step.count_voters(step.best_informed_node()?, &holders))
-                .suggest_step(TOLD_FORWARD);
+            let draft = Draft::new(headline, args).suggest_step(TOLD_FORWARD);
             // The current configuration might not be the one that committed the entry.
             if step.is_committed(&entry) {
-                draft.reason(REPORT_ALREADY_COMMITTED)
-            } else if is_leader {
+                return Some(draft.reason(REPORT_ALREADY_COMMITTED));
+            }
+            let draft = draft.with_count(step.count_voters(step.best_informed_node()?, &holders));
+            if is_leader {
                 draft.first_true_reason(&[TOLD_ON_DISK_LEADER, TOLD_COUNT_DISKS])
             } else {
                 draft.reason(TOLD_COUNT_DISKS)
@@ -68,40 +69,44 @@ fn holds_acknowledgement(step: &StepContext, node: NodeId) -> bool {
         && cluster.is_none_or(|cluster| cluster.taken_messages(node).any(is_acknowledgement))
 }
 
-/// Describes a leader that sends entries to followers. A probe has its own report.
+/// Describes a leader that sends entries to followers. Consecutive messages and followers that get
+/// the same entries share a report. A probe has its own report.
 pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let append = |event: &Event| match event {
         Event::Network(NetworkEvent::Sent { message })
             if message.kind == MessageType::MsgApp && !repair::is_probe(step, message) =>
         {
-            Some((message.from, message.to, message.entries?, message.term))
+            Some(((message.from, message.term), message.to, message.entries?))
         }
         _ => None,
     };
-    let (from, _, range, term) = append(event)?;
-    let appends = || {
-        step.events
-            .iter()
-            .filter_map(append)
-            .filter(|it| it.0 == from)
+    let (sender @ (from, term), to, own) = append(event)?;
+    let appends = step.events.iter().filter_map(append);
+    let appends = Vec::from_iter(appends.filter(|it| it.0 == sender));
+    // Returns the entries that `to` gets without a gap, from the first entry of this message on.
+    let span = |to: NodeId| {
+        let ranges = appends.iter().filter(|it| it.1 == to).map(|it| it.2);
+        let extend = |last, (start, end)| if start == last + 1 { end } else { last };
+        (own.0, ranges.fold(own.0 - 1, extend))
     };
-    let headline = if appends().all(|it| it.2 == range) {
-        TOLD_SENDS
-    } else {
-        TOLD_SENDS_SEVERAL
-    };
+    let range = span(to);
     // A membership change can add a node that does not exist, so the receivers are not looked up.
-    let others: BTreeSet<_> = appends().map(|it| it.1).collect();
-    let others = Nodes(Vec::from_iter(others));
+    let mut others = BTreeSet::from_iter(appends.iter().map(|it| it.1));
+    others.retain(|id| span(*id) == range);
+    let is_included = |event: &Event| {
+        append(event).is_some_and(|(by, to, (first, last))| {
+            by == sender && others.contains(&to) && range.0 <= first && last <= range.1
+        })
+    };
     // While the message waited for an fsync, a later leader might have replaced its entries.
     let value = if step.node(from).is_some_and(|node| node.term > term) {
         Arg::Indexes(range.0, range.1)
     } else {
         Arg::entry_range(step, from, range)
     };
-    let args = typed_args![leader = Node(from), value, others];
-    let is_sibling = |event: &Event| append(event).is_some_and(|it| it.0 == from);
-    let draft = Draft::new(headline, args).covering(step, &is_sibling);
+    let receivers = Nodes(Vec::from_iter(others.iter().copied()));
+    let args = typed_args![leader = Node(from), value, others = receivers];
+    let draft = Draft::new(TOLD_SENDS, args).covering(step, &is_included);
     Some(draft.suggest_step(TOLD_FORWARD))
 }
 
@@ -198,7 +203,7 @@ pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
     if reason == LossReason::Cut && receivers.len() > 1 {
         let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
         let args = typed_args![to = Nodes(receivers)];
-        return Some(draft.with_args(args).reason(TOLD_LOST_CUTS));
+        return Some(draft.with_args(args).reason(TOLD_LOST_CUT));
     }
     let reason: &[Key] = match reason {
         LossReason::Cut => &[TOLD_LOST_CUT],

@@ -8,6 +8,7 @@ use crate::draft::Draft;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, ProgressState, RaftEvent};
 
@@ -27,16 +28,16 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
         Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgSnap => {
             let snapshot = message.text.message().snapshot.as_ref();
             let index = snapshot.map_or(0, |snapshot| snapshot.metadata.index);
-            let is_fresh = step.lab.cluster().is_some()
-                && step
-                    .node(message.from)
-                    .is_some_and(|it| it.log.snapshot.0 < index);
+            // raft can only queue a stored snapshot, so the application has built any later one.
+            let files = &step.node(message.from)?.host.snapshots;
+            let is_fresh =
+                step.lab.is_interactive() && files.iter().all(|stored| stored.index < index);
             let progress = step.progress(message.from, message.to);
             let pending = progress.filter(|row| row.state == ProgressState::Snapshot);
             let next = pending.map_or(0, |row| row.next);
             let (leader, node) = (Node(message.from), Node(message.to));
             let args = typed_args![leader, node, index, next];
-            let keeps_next = is_fresh && (1..=index).contains(&next);
+            let keeps_next = is_fresh && pending.is_some();
             Draft::new(TOLD_SNAPSHOT_SENT, args)
                 .reason_if(is_fresh, REPORT_SNAPSHOT_REFRESHED)
                 .reason_if(
@@ -53,8 +54,7 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             Draft::new(TOLD_SNAPSHOT, typed_args![node = Node(*node), index])
         }
         Event::Log(LogEvent::Compacted { node, first, last }) => {
-            let args = typed_args![node = Node(*node), entries = Arg::Indexes(*first, *last)];
-            Draft::new(TOLD_COMPACTED, args)
+            compacted(step, step.node(*node)?, *first, *last)
         }
         Event::Node(NodeEvent::SnapshotReported {
             node,
@@ -68,6 +68,29 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             Draft::new(TOLD_SNAPSHOT_LOST, args).reason_if(is_handled, TOLD_SNAPSHOT_LOST_WHY)
         }
         _ => return None,
+    })
+}
+
+/// Describes a compaction that discards the entries from `first` to `last` in this step. One that
+/// continues after `Advance` is told as a whole when it ends.
+fn compacted(step: &StepContext, node: &NodeView, first: Index, last: Index) -> Draft {
+    let cluster = step.lab.cluster().filter(|_| node.up);
+    let start = cluster.map_or(Some(first), |it| it.finished_compaction_start(node.id));
+    let entries = Arg::Indexes(start.unwrap_or(first), last);
+    let args = typed_args![node = Node(node.id), entries];
+    if start.is_none() {
+        return Draft::new(REPORT_COMPACTION_STARTS, args).reason(REPORT_COMPACTION_STARTS_WHY);
+    }
+    let draft = Draft::new(TOLD_COMPACTED, args);
+    let stored = node.host.snapshots.iter().map(|file| file.index);
+    let index = stored.filter(|index| *index <= node.log.machine).max();
+    let (Some(index), Some(cluster)) = (index, cluster) else {
+        return draft;
+    };
+    let draft = draft.with_args(typed_args![index, kept = Arg::Indexes(last + 1, index)]);
+    draft.reason(match cluster.config().snapshot_keep {
+        kept @ 1.. if last + kept == index => REPORT_COMPACTION_KEEPS,
+        _ => REPORT_COMPACTION_COVERED,
     })
 }
 

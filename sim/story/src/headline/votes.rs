@@ -6,7 +6,7 @@ use super::vocabulary::{ballot, message_name};
 use crate::arg::Arg::Node;
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::step_context::StepContext;
+use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, Rule, StateType, Term, VoteRequest};
@@ -34,7 +34,7 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
     let term = action.message_to(request.id)?.term;
     let leader = action.known_leader(request.id);
     let draft = match decision {
-        RaftEvent::CastVote(_) => action.cover(granted(action, request, term), |event| {
+        RaftEvent::CastVote(_) => action.cover(granted(step, action, request, term), |event| {
             is_term_or_role_change(event)
                 || matches!(event, Event::Node(NodeEvent::VoteCast { .. }))
         }),
@@ -75,7 +75,7 @@ fn has_voted(request: &VoteRequest, term: Term) -> bool {
     request.term == term && ![0, request.from].contains(&request.vote)
 }
 
-fn granted(action: Action, request: &VoteRequest, term: Term) -> Draft {
+fn granted(step: &StepContext, action: Action, request: &VoteRequest, term: Term) -> Draft {
     let is_pre_vote = request.msg_type == MessageType::MsgPreVote;
     let headline = match () {
         () if is_pre_vote => TOLD_WOULD_VOTE,
@@ -87,8 +87,13 @@ fn granted(action: Action, request: &VoteRequest, term: Term) -> Draft {
     } else {
         TOLD_VOTES_WHY
     };
+    let is_learner = step.node(request.id).is_some_and(|voter| voter.is_learner);
+    let candidate = step.node(request.from).filter(|it| it.up);
+    let is_counted = candidate.is_some_and(|it| voters(it).contains(&request.id));
     Draft::new(headline, &[])
         .reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY)
+        .reason_if(is_learner, REPORT_LEARNER_VOTES)
+        .reason_if(is_learner && is_counted, REPORT_COUNTED_AS_VOTER)
         .reason(comparison)
         .reason_if(has_voted(request, term), TOLD_VOTES_TWICE_WHY)
         .reason_if(is_pre_vote, TOLD_WOULD_VOTE_WHY)

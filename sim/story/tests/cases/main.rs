@@ -1,10 +1,12 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
+mod brevity;
 mod compat;
 mod decisions;
 mod etcd_scripts;
 mod faults;
 mod growth;
+mod limits;
 mod outcomes;
 mod protocol;
 mod requests;

@@ -265,7 +265,7 @@ fn dropped_changes_auto_leave_and_learners_are_reported() {
             "Its configuration is now joint",
             "n1 appends entry 4 to leave the joint configuration.",
             "Voters in its new configuration: n1, n2, n4",
-            "Learners, which do not vote: n5.",
+            "Learners, which do not count toward a quorum: n5.",
         ],
         &[],
     );

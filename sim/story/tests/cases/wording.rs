@@ -144,7 +144,7 @@ fn a_lasting_fault_does_not_repeat_its_lost_messages() {
         losses("isolate 1", Locale::EN, "n1’s AppendEntries does"),
         ["n1’s AppendEntries does not reach n2, n3. The links are cut."]
     );
-    assert_eq!(losses("isolate 1", Locale::ZH, "这些链路已切断").len(), 1);
+    assert_eq!(losses("isolate 1", Locale::ZH, "n3。 链路已切断").len(), 1);
 }
 
 #[test]

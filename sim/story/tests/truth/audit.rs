@@ -1,8 +1,8 @@
 //! Narrates a run step by step, and collects the false sentences and the unreported events.
 
-use crate::judge::{self, Judge, Verdict, details};
+use crate::judge::{self, Judge, Prediction, Verdict, details};
 use crate::oracle::Oracle;
-use crate::{coverage, flow_control, order};
+use crate::{coverage, flow_control, order, questions};
 use cluster::input::Input;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -12,6 +12,9 @@ use story::rich_text::plain;
 use story::{Key, Sentence, StepDescription};
 use timeline::Timeline;
 use timeline::lab::Lab;
+
+/// How often the audit asks what the nodes are waiting for. Most steps do not change the answers.
+const STEPS_BETWEEN_WAITS: usize = 5;
 
 /// What the narration says about one thing that happened in a step.
 #[derive(Clone)]
@@ -23,7 +26,7 @@ pub(crate) struct Report {
 }
 
 impl Report {
-    fn new(description: &StepDescription) -> Self {
+    pub(crate) fn new(description: &StepDescription) -> Self {
         let suggestion = description.suggestion.map(Sentence::key);
         let sentences = description.keys().chain(suggestion).collect();
         // Of several values with the same name, the first one is shown.
@@ -49,12 +52,15 @@ pub(crate) fn reports(step: &StepDescription) -> Vec<Report> {
 }
 
 /// Renders a step's narration and events for a failure message.
-fn transcript(step: &StepDescription, oracle: &Oracle) -> String {
+fn transcript(step: &StepDescription, answers: &[Report], oracle: &Oracle) -> String {
     let mut text = String::new();
     for description in step.reports_in_order() {
         let reasons = plain(&description.render_reasons(Locale::EN));
         let headline = description.headline_text(Locale::EN);
         write!(text, "\n    > {headline} {reasons}").expect("a string accepts any text");
+    }
+    for Report { sentences, args } in answers {
+        write!(text, "\n    ? {sentences:?} {args:?}").expect("a string accepts any text");
     }
     for event in &oracle.events {
         write!(text, "\n      {event}").expect("a string accepts any text");
@@ -74,6 +80,8 @@ pub(crate) struct Audit {
     faults: BTreeMap<String, Occurrences>,
     seen: BTreeSet<&'static str>,
     sentences: u64,
+    /// The number of explanations from Why.
+    answers: u64,
     details: u64,
     notable_events: u64,
     /// The number of pauses, resumptions and state changes of a `Progress`.
@@ -99,6 +107,7 @@ impl Audit {
         }
         self.seen.extend(other.seen);
         self.sentences += other.sentences;
+        self.answers += other.answers;
         self.details += other.details;
         self.notable_events += other.notable_events;
         self.decisions += other.decisions;
@@ -115,25 +124,25 @@ impl Audit {
             if timeline.push(input.clone()).is_err() {
                 continue;
             }
+            let before = oracle.lab.clone();
             oracle.apply(input);
             let step = story::explain_step(&timeline, depth);
             let reports = reports(&step);
             let mut faults = Vec::new();
-            for report in &reports {
-                let judge = Judge::new(&oracle, &report.args);
-                for &sentence in &report.sentences {
-                    self.seen.insert(sentence.as_str());
-                    self.sentences += 1;
-                    match judge.verdict(sentence) {
-                        Verdict::True => {}
-                        verdict => faults.push(format!("{verdict:?}: {sentence:?}")),
+            let mut answers = questions::explanations(&oracle, &before, depth);
+            if position % STEPS_BETWEEN_WAITS == 0 {
+                for answer in questions::waits(&oracle, depth) {
+                    match answer {
+                        Ok(report) => answers.push(report),
+                        // A disabled rule can leave a quorum that the leader has not noticed.
+                        Err(fault) => faults.extend(oracle.is_unmodified.then_some(fault)),
                     }
-                    if report.shows_blank(sentence) {
-                        faults.push(format!("Blank value: {sentence:?}"));
-                    }
-                    let made = judge.take_predictions().into_iter();
-                    predictions.extend(made.map(|prediction| (position, sentence, prediction)));
                 }
+            }
+            self.answers += answers.len() as u64;
+            for report in reports.iter().chain(&answers) {
+                let made = self.judge(&oracle, report, &mut faults).into_iter();
+                predictions.extend(made.map(|(sentence, it)| (position, sentence, it)));
             }
             for event in &oracle.events {
                 self.details += 1;
@@ -151,7 +160,7 @@ impl Audit {
             }
             faults.extend(order::faults(&mut oracle, &reports));
             for fault in faults {
-                let transcript = transcript(&step, &oracle);
+                let transcript = transcript(&step, &answers, &oracle);
                 self.add(fault, 1, format!("{name}, input {position}{transcript}"));
             }
         }
@@ -169,12 +178,42 @@ impl Audit {
         }
     }
 
+    /// Adds what is wrong with `report` to `faults`, and returns what its sentences predict.
+    fn judge(
+        &mut self,
+        oracle: &Oracle,
+        report: &Report,
+        faults: &mut Vec<String>,
+    ) -> Vec<(Key, Prediction)> {
+        let judge = Judge::new(oracle, &report.args);
+        let mut predictions = Vec::new();
+        for &sentence in &report.sentences {
+            self.seen.insert(sentence.as_str());
+            self.sentences += 1;
+            match judge.verdict(sentence) {
+                Verdict::True => {}
+                verdict => faults.push(format!("{verdict:?}: {sentence:?}")),
+            }
+            if report.shows_blank(sentence) {
+                faults.push(format!("Blank value: {sentence:?}"));
+            }
+            if judge.is_ambiguous(sentence) {
+                faults.push(format!("Ambiguous name: {sentence:?}"));
+            }
+            let made = judge.take_predictions().into_iter();
+            predictions.extend(made.map(|prediction| (sentence, prediction)));
+        }
+        predictions
+    }
+
     /// Prints how much was checked, and panics if there is any fault.
     pub(crate) fn assert_clean(&self) {
         let unseen = judge::all_sentences().filter(|it| !self.seen.contains(it));
         println!(
-            "{} sentences, {} details and {} notable events were checked. Never used: {:?}",
+            "{} sentences, {} answers of Why, {} details and {} notable events were checked. \
+             Never used: {:?}",
             self.sentences,
+            self.answers,
             self.details,
             self.notable_events,
             Vec::from_iter(unseen)

@@ -132,6 +132,10 @@ pub(crate) fn duties(oracle: &Oracle) -> Vec<Duty> {
         Event::Node(_) | Event::Log(_) if restarts => None,
         Event::Node(NodeEvent::Raft { node, event }) => decision_duty(*node, event),
         Event::Node(event) => node_duty(event),
+        // A compaction that continues in a later step is reported there.
+        Event::Log(LogEvent::Compacted { node, last, .. }) if oracle.will_compact(*node, *last) => {
+            None
+        }
         Event::Log(event) => log_duty(event),
         Event::Machine(event) => machine_duty(event),
         Event::Network(event) => network_duty(event),

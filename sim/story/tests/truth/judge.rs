@@ -26,6 +26,7 @@ macro_rules! logged {
 mod clients;
 mod cluster_state;
 mod commits;
+mod conditions;
 pub(crate) mod details;
 mod elections;
 mod faults;
@@ -37,11 +38,13 @@ mod reads;
 mod repair;
 mod replication;
 mod reports;
+mod restarts;
 mod snapshots;
 mod violations;
 mod votes;
+mod waits;
 
-use crate::oracle::{EntryId, Oracle, voters};
+use crate::oracle::{EntryId, NodeHistory, Oracle, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::{HostStage, MessageView, NodeView, ProgressView};
 use raft_core::{ConfState, MessageType, NodeId, StateType};
@@ -67,10 +70,11 @@ type Checks = &'static [(&'static [Key], Check)];
 /// instruction that can always be followed, or a phrase inside another sentence.
 const ASSERTS_NOTHING: Check = |_| true;
 
-const TOPICS: [Checks; 16] = [
+const TOPICS: [Checks; 19] = [
     clients::CHECKS,
     cluster_state::CHECKS,
     commits::CHECKS,
+    conditions::CHECKS,
     elections::CHECKS,
     faults::CHECKS,
     leaders::CHECKS,
@@ -81,9 +85,11 @@ const TOPICS: [Checks; 16] = [
     repair::CHECKS,
     replication::CHECKS,
     reports::CHECKS,
+    restarts::CHECKS,
     snapshots::CHECKS,
     violations::CHECKS,
     votes::CHECKS,
+    waits::CHECKS,
 ];
 
 /// The checks of each sentence. All of them must hold.
@@ -142,6 +148,8 @@ pub(crate) struct Judge<'a> {
     args: &'a [(&'static str, String)],
     /// Whether a check has asked for an argument or a node that does not exist.
     lacks_argument: Cell<bool>,
+    /// Whether a check has taken the argument `value` as the name of an entry.
+    names_entry: Cell<bool>,
     predictions: RefCell<Vec<Prediction>>,
 }
 
@@ -166,6 +174,7 @@ impl<'a> Judge<'a> {
             oracle,
             args,
             lacks_argument: Cell::new(false),
+            names_entry: Cell::new(false),
             predictions: RefCell::default(),
         }
     }
@@ -174,6 +183,17 @@ impl<'a> Judge<'a> {
         CHECKS
             .get(&sentence)
             .map_or(Verdict::Unjudged, |checks| self.run(checks))
+    }
+
+    /// Returns whether `sentence`, which was judged last, names an entry without its index and in
+    /// words that fit another entry too. Only Raft's guarantees rule that out.
+    pub(crate) fn is_ambiguous(&self, sentence: Key) -> bool {
+        let template = story::i18n::Locale::EN.get(sentence);
+        self.names_entry.take()
+            && self.oracle.is_unmodified
+            && template.contains("%{value}")
+            && !template.contains("%{index}")
+            && self.oracle.is_ambiguous(self.text("value"))
     }
 
     /// Returns the predictions of the sentences that were judged since the last call.
@@ -256,6 +276,21 @@ impl<'a> Judge<'a> {
         )
     }
 
+    /// Returns what the events up to and including this step say about the node in an argument.
+    fn history(&self, name: &str) -> &'a NodeHistory {
+        self.history_in(&self.oracle.history.nodes, name)
+    }
+
+    /// Returns what the events before this step say about the node in an argument.
+    fn history_before(&self, name: &str) -> &'a NodeHistory {
+        self.history_in(&self.oracle.history.before, name)
+    }
+
+    fn history_in(&self, nodes: &'a BTreeMap<NodeId, NodeHistory>, name: &str) -> &'a NodeHistory {
+        static UNKNOWN: LazyLock<NodeHistory> = LazyLock::new(NodeHistory::default);
+        self.require(nodes.get(&self.id(name)), &UNKNOWN)
+    }
+
     /// Returns whether a node acted several times in this step, so that the states before and after
     /// it do not show what each action saw. That is the case when a resumed process handles its
     /// inbox, when a storage thread delivers its responses, and when a crash follows an action.
@@ -288,6 +323,7 @@ impl<'a> Judge<'a> {
     }
 
     fn entries(&self) -> Vec<EntryId> {
+        self.names_entry.set(true);
         self.oracle.entries_named(self.text("value"))
     }
 

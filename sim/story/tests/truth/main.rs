@@ -10,6 +10,7 @@ mod flow_control;
 mod judge;
 mod oracle;
 mod order;
+mod questions;
 mod random_runs;
 mod traces;
 

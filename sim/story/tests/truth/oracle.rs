@@ -1,12 +1,17 @@
 //! An oracle that tracks every log and disk independently of the narration, and knows that an entry
 //! is committed before any node does.
 
+mod history;
+mod names;
 mod requests;
 mod tracking;
 
 use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
-use cluster::input::{Input, RequestId};
-use cluster::view::{Durability, EntryView, MessageView, NodeView};
+use cluster::input::{Input, NetworkInput, NodeInput, RequestId};
+use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
+use history::History;
+pub(crate) use history::NodeHistory;
+pub(crate) use names::Name;
 use raft_core::calls::{self, Call};
 use raft_core::{ConfState, Index, NodeId, Rule, StateType, Term};
 use requests::RequestEntries;
@@ -16,6 +21,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::sync::Arc;
 use timeline::lab::Lab;
+
+/// The number of steps within which an unhindered node sends a message that it has queued.
+const MAX_STEPS_TO_SEND: usize = 500;
 
 /// The index and term that identify an entry.
 pub(crate) type EntryId = (Index, Term);
@@ -49,6 +57,7 @@ pub(crate) struct Oracle {
     start: Lab,
     /// The inputs so far.
     inputs: Vec<Input>,
+    pub history: History,
     pub requests: RequestEntries,
     /// The events of the last step.
     pub events: Vec<Event>,
@@ -96,6 +105,7 @@ impl Oracle {
             before: Vec::new(),
             start: lab.clone(),
             inputs: Vec::new(),
+            history: History::starting_with(&lab.nodes()),
             requests: RequestEntries::default(),
             lab,
             logs: BTreeMap::new(),
@@ -115,6 +125,7 @@ impl Oracle {
     /// Applies an input to the simulator, and updates the oracle's facts for that step.
     pub(crate) fn apply(&mut self, input: &Input) {
         (self.events, self.calls) = calls::record(|| self.lab.apply(input));
+        self.history.record_step(&self.events);
         self.handles_several_inputs = self.events.iter().filter(|it| is_input(it)).count() > 1;
         self.ended_request_count = self.ended_requests().count();
         for event in &self.events {
@@ -219,11 +230,10 @@ impl Oracle {
     pub(crate) fn can_respond(&self, node: &NodeView, other: NodeId) -> bool {
         let cuts = self.lab.cuts();
         let is_cut = cuts.contains(&(node.id, other)) || cuts.contains(&(other, node.id));
-        node.up
+        let history = |id| self.history.nodes.get(&id);
+        history(node.id).is_some_and(|node| !node.is_down)
             && !is_cut
-            && self
-                .node(other)
-                .is_some_and(|other| other.up && !other.paused)
+            && history(other).is_some_and(|other| !other.is_down && !other.is_paused)
     }
 
     pub(crate) fn reaches_quorum(&self, node: &NodeView) -> bool {
@@ -233,6 +243,43 @@ impl Oracle {
     pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<&EntryView> {
         let log = self.logs.get(&node)?;
         log.get(index.checked_sub(log.first()?.index)? as usize)
+    }
+
+    /// Returns the index of a node's last entry, or else of its last snapshot.
+    pub(crate) fn last_index(&self, node: NodeId) -> Index {
+        let last = self.logs.get(&node).and_then(|log| log.last());
+        let snapshot = || self.history.nodes.get(&node)?.snapshots.last().copied();
+        last.map(|it| it.index).or_else(snapshot).unwrap_or(0)
+    }
+
+    /// Returns whether a node's last snapshot lets it discard entries after `last`.
+    pub(crate) fn will_compact(&self, node: NodeId, last: Index) -> bool {
+        let kept = self.lab.config().map_or(0, |it| it.snapshot_keep);
+        self.history.nodes[&node].snapshots.last() > Some(&(last + kept))
+    }
+
+    /// Returns whether `node` sends a message that satisfies `test` without receiving another
+    /// one, once nothing stops its process or its disk. A node that panics first counts as well.
+    pub(crate) fn has_queued(&self, node: NodeId, test: impl Fn(&MessageView) -> bool) -> bool {
+        // An armed crash cannot be cancelled, so it is moved to a rare stage, or else to another.
+        let rare_stages = [HostStage::SnapSave, HostStage::SnapRecord];
+        rare_stages.into_iter().any(|stage| {
+            let mut lab = self.lab.clone();
+            let preparation = [
+                Input::SetClock { on: true },
+                Input::Network(NetworkInput::Isolate { node }),
+                Input::Node(node, NodeInput::CrashAfter { stage }),
+                Input::Node(node, NodeInput::Resume),
+                Input::Node(node, NodeInput::StallDisk { on: false }),
+            ];
+            let steps = std::iter::repeat_n(Input::Next, MAX_STEPS_TO_SEND);
+            let inputs = preparation.into_iter().chain(steps);
+            inputs.flat_map(|input| lab.apply(&input)).any(|event| {
+                matches!(&event, Event::Network(NetworkEvent::Sent { message })
+                    if message.from == node && test(message))
+                    || matches!(event, Event::Machine(MachineEvent::Panicked { node: id, .. }) if id == node)
+            })
+        })
     }
 
     /// Returns the entry if the node's log has it with this index and term.
@@ -306,31 +353,5 @@ impl Oracle {
             }) if *at == node => &removed[..],
             _ => &[],
         })
-    }
-
-    /// Returns the entries that the English text of a `%{value}` placeholder can refer to.
-    pub(crate) fn entries_named(&self, value: &str) -> Vec<EntryId> {
-        let range = value
-            .strip_prefix("entries ")
-            .or(value.strip_prefix("entry "))
-            .or(value.strip_prefix("the membership change at index "));
-        let last = range.and_then(|range| range.rsplit('–').next()?.parse().ok());
-        let matches_value = |view: &&EntryView| match value {
-            _ if range.is_some() => last == Some(view.index),
-            "the no-op entry" => view.text.is_empty() && !view.conf_change,
-            _ => match value.strip_prefix("the no-op entry of term ") {
-                Some(term) => {
-                    view.text.is_empty() && !view.conf_change && term == view.term.to_string()
-                }
-                None => view.text.chars().take(40).eq(value.chars()),
-            },
-        };
-        let views = self.logs.values().flatten().chain(&self.replaced);
-        let removed = self.nodes.iter().flat_map(|n| self.removed_from(n.id));
-        let views = views.chain(removed).filter(matches_value);
-        let mut found: Vec<EntryId> = views.map(|view| (view.index, view.term)).collect();
-        found.sort_unstable();
-        found.dedup();
-        found
     }
 }

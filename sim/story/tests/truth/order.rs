@@ -4,8 +4,7 @@ use crate::audit::Report;
 use crate::judge::{Judge, Verdict};
 use crate::oracle::{Oracle, is_input};
 use cluster::event::{Event, MachineEvent};
-use story::Key;
-use story::keys::*;
+use i18n::keys::*;
 
 const NEW_TERM: &[Key] = &[TOLD_NEW_TERM, TOLD_FOLLOWS, TOLD_DEPOSED, TOLD_DEPOSED_VOTE];
 const DENIALS: &[Key] = &[TOLD_REFUSES_EMPTY, TOLD_REFUSES_SHORT, TOLD_REFUSES_TERM];
@@ -43,7 +42,10 @@ const CAUSES_AND_EFFECTS: &[(&[Key], &[Key])] = &[
         &[TOLD_CHANGE_APPLIED],
         &[TOLD_STOPS_LEADING, TOLD_TRANSFER_ABORTED],
     ),
-    (&[TOLD_SNAPSHOT], &[TOLD_COMPACTED]),
+    (
+        &[TOLD_SNAPSHOT],
+        &[TOLD_COMPACTED, REPORT_COMPACTION_STARTS],
+    ),
     (&[TOLD_PANICKED], CRASHES),
     (CRASHES, &[TOLD_GAVE_UP, TOLD_FAILED]),
 ];

@@ -1,10 +1,10 @@
 //! Checks for the sentences about entries that are committed or applied.
 
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader, progress};
-use crate::oracle::voters;
+use crate::oracle::{Name, voters};
 use cluster::event::LogEvent;
 use i18n::keys::*;
-use raft_core::{Index, Rule};
+use raft_core::{Index, MessageType, Rule};
 
 impl Judge<'_> {
     /// Returns whether the node in the argument `name` advances its commit index to `last`.
@@ -141,8 +141,33 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_APPLIES], |j| {
         let value = j.text("value");
         happened!(j, Log(LogEvent::Applied { node, index, text })
-            if *node == j.id("node") && (text.to_string() == value
+            if *node == j.id("node") && (j.entry(|entry| entry.0 == *index)
+                || text.to_string() == Name::parse(value).text
                 || value.ends_with(&format!("–{index}"))))
     }),
-    (&[TOLD_APPLIES_WHY, TOLD_COMMITTED_NEXT], ASSERTS_NOTHING),
+    (&[REPORT_COMMIT_CAPPED], |j| {
+        j.commits("node")
+            && j.delivered("leader", "node", |m| {
+                let end = m.index + m.text.message().entries.len() as u64;
+                m.kind == MessageType::MsgApp && end == j.number("last") && end < m.commit
+            })
+    }),
+    (&[REPORT_HEARTBEAT_CAPPED], |j| {
+        j.history("leader").commit == j.number("committed")
+    }),
+    (&[REPORT_HEARTBEAT_CAPPED, REPORT_HEARTBEAT_CAP], |j| {
+        let (leader, commit) = (j.history("leader"), j.number("commit"));
+        j.delivered("leader", "node", |m| {
+            (m.kind, m.commit) == (MessageType::MsgHeartbeat, commit)
+        }) && leader.acknowledged_by(j.id("node")) == commit
+            && leader.commit > commit
+    }),
+    (
+        &[
+            REPORT_APPLIES_COMMITTED,
+            TOLD_APPLIES_WHY,
+            TOLD_COMMITTED_NEXT,
+        ],
+        ASSERTS_NOTHING,
+    ),
 ];

@@ -58,7 +58,7 @@ impl Judge<'_> {
             })
     }
 
-    fn keeps_term_and_vote(&self) -> bool {
+    pub(super) fn keeps_term_and_vote(&self) -> bool {
         let disk = self.node("node");
         self.crashed(|was| (was.term, was.vote) == (disk.term, disk.vote))
     }

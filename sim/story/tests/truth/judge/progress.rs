@@ -5,7 +5,7 @@ use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::ProgressView;
 use i18n::keys::*;
 use raft_core::ProgressState::{self, Probe, Replicate, Snapshot};
-use raft_core::{Message, MessageType};
+use raft_core::{Message, MessageType, RaftEvent};
 
 impl Judge<'_> {
     /// Returns whether the leader's `Progress` for `node` satisfied `test` before the step.
@@ -29,9 +29,12 @@ impl Judge<'_> {
     }
 
     /// Returns whether the leader `node` has paused each follower in the argument, in `state`.
-    fn has_paused(&self, followers: &str, state: ProgressState) -> bool {
-        let is_paused =
-            |id| progress(self.node("node"), id).is_some_and(|it| it.paused && it.state == state);
+    pub(super) fn has_paused(&self, followers: &str, state: ProgressState) -> bool {
+        // No event shows the first probe of a `Progress`.
+        let is_paused = |id| match self.history("node").rows.get(&id) {
+            Some(row) => row.paused && row.state == state,
+            None => state == Probe && self.history("node").has_member(id),
+        };
         self.state_confirms(self.ids(followers).into_iter().all(is_paused))
     }
 }
@@ -51,9 +54,10 @@ pub(super) const CHECKS: Checks = &[
             && happened!(j, Log(LogEvent::Resumed { follower, .. }) if *follower == j.id("node"))
     }),
     (&[REPORT_MATCH_BEHIND], |j| {
-        j.number("matched") < j.number("last")
-            && j.progress_is(|row| row.matched == j.number("matched"))
-            && j.state_confirms(j.node("leader").log.last == j.number("last"))
+        let (matched, last) = (j.number("matched"), j.number("last"));
+        matched < last
+            && j.state_confirms(j.history("leader").acknowledged_by(j.id("node")) == matched)
+            && j.state_confirms(j.oracle.last_index(j.id("leader")) == last)
     }),
     (&[REPORT_SENDS_FROM], |j| {
         j.queued_append(|m| {
@@ -88,26 +92,21 @@ pub(super) const CHECKS: Checks = &[
         })
     }),
     (&[REPORT_ALREADY_QUEUED], |j| {
-        let (lab, leader) = (&j.oracle.lab, j.id("node"));
-        let taken = lab
-            .cluster()
-            .into_iter()
-            .flat_map(|it| it.taken_messages(leader));
-        let appends = taken
-            .chain(lab.outgoing(leader))
-            .filter(|m| m.msg_type == MessageType::MsgApp);
-        let receivers = Vec::from_iter(appends.map(|m| m.to));
-        j.ids("queued").iter().all(|id| receivers.contains(id))
+        j.ids("queued").into_iter().all(|to| {
+            j.oracle.has_queued(j.id("node"), |m| {
+                (m.to, m.kind) == (to, MessageType::MsgApp)
+            })
+        })
     }),
     (&[REPORT_SNAPSHOT_KEEPS_NEXT], |j| {
         j.number("next") <= j.number("index")
-            && j.progress_was(|row| row.next == j.number("next"))
-            && j.progress_is(|row| row.next == j.number("next"))
+            && j.queued_snapshot(|stored| stored + 1 == j.number("next"))
     }),
     (&[REPORT_LATE_REJECTION], |j| {
+        let acknowledged = j.history("leader").acknowledged_by(j.id("node"));
         j.delivered("node", "leader", |m| {
             m.reject && m.index == j.number("index")
-        }) && j.progress_was(|row| row.matched >= j.number("index"))
+        }) && j.state_confirms(acknowledged >= j.number("index"))
     }),
     (&[REPORT_WINDOW_BYTES], |j| j.queued_append(|_| true)),
     (&[REPORT_WINDOW_BYTES], |j| {
@@ -122,9 +121,10 @@ pub(super) const CHECKS: Checks = &[
         happened!(j, Log(LogEvent::RejectHandled { follower, state: Replicate, stale: false, .. })
             if *follower == j.id("node"))
     }),
-    (&[REPORT_ENTERS_SNAPSHOT], |j| {
-        j.progress_is(|row| row.state == Snapshot)
-    }),
+    (
+        &[REPORT_ENTERS_SNAPSHOT],
+        |j| logged!(j, RaftEvent::PausedReplication { to, .. } if *to == j.id("node")),
+    ),
     (&[REPORT_SNAPSHOT_ARRIVED], |j| {
         happened!(j, Node(NodeEvent::SnapshotReported { node, peer, arrived: true })
             if (*node, *peer) == (j.id("leader"), j.id("node")))
@@ -135,6 +135,14 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_SNAPSHOT_ACKNOWLEDGED], |j| {
         j.moves(Snapshot, Replicate)
             && j.delivered("node", "leader", |m| m.index == j.number("matched"))
+    }),
+    (&[REPORT_SNAPSHOT_UNNECESSARY], |j| {
+        let (matched, pending) = (j.number("matched"), j.number("pending"));
+        let awaited = &j.history_before("leader").awaited_snapshots;
+        j.delivered("node", "leader", |m| !m.reject && m.index == matched)
+            && matched < pending
+            && j.state_confirms(awaited.get(&j.id("node")) == Some(&pending))
+            && j.state_confirms(j.oracle.entry_at(j.id("leader"), matched + 1).is_some())
     }),
     (&[REPORT_STARTS_PROBING], |j| {
         let mut rows = j.node("node").progress.iter();

@@ -197,7 +197,21 @@ pub(super) const CHECKS: Checks = &[
         j.oracle.lab.probe() == ProbeStrategy::Decrement
     }),
     (&[TOLD_BACK_STALE_WHY], |j| {
+        let awaited = &j.history_before("leader").awaited_snapshots;
         j.number("index") + 1 != j.number("next")
+            && j.state_confirms(!awaited.contains_key(&j.id("node")))
+    }),
+    (&[REPORT_BACK_TO_START], |j| {
+        j.delivered("node", "leader", |m| m.reject && m.reject_hint == 0) && j.number("next") == 1
+    }),
+    (&[REPORT_LOG_EMPTY], |j| {
+        j.oracle.last_index(j.id("node")) == 0
+    }),
+    (&[REPORT_HINT_ZERO], |j| {
+        j.oracle.lab.probe() != ProbeStrategy::Decrement
+            && j.sent("node", "leader", MessageType::MsgAppResp, |m| {
+                m.reject && m.reject_hint == 0
+            })
     }),
     (&[TOLD_BACK_STALE_MATCHED], |j| {
         j.progress_before(|row| row.matched >= j.number("index"))

@@ -95,7 +95,6 @@ pub(super) const CHECKS: Checks = &[
                 if m.from == j.id("leader") && j.entry(|entry| entry.1 <= m.term));
         is_possible && j.sends_to_others(|last| j.ends_at(last))
     }),
-    (&[TOLD_SENDS_SEVERAL], |j| j.sends_to_others(|_| true)),
     (&[TOLD_CONFIRMED], |j| {
         j.progress_changed(|before, after| {
             before.matched < after.matched && j.ends_at(after.matched)
@@ -130,13 +129,8 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_LOST], |j| j.lost(|_| true)),
     (&[TOLD_LOST_CUT], |j| {
-        j.lost(|reason| reason == LossReason::Cut) && j.is_cut("from", "to")
-    }),
-    (&[TOLD_LOST_CUTS], |j| {
         let is_cut = |to| j.oracle.lab.cuts().contains(&(j.id("from"), to));
-        j.lost(|reason| reason == LossReason::Cut)
-            && j.ids("to").len() > 1
-            && j.ids("to").into_iter().all(is_cut)
+        j.lost(|reason| reason == LossReason::Cut) && j.ids("to").into_iter().all(is_cut)
     }),
     (&[TOLD_LOST_DOWN], |j| {
         j.oracle.node(j.id("to")).is_none_or(|node| !node.up)

@@ -1,19 +1,53 @@
 //! Checks for the sentences of the group `report` that are not about flow control.
 
 use super::{ASSERTS_NOTHING, Checks, Judge};
-use crate::oracle::voters;
-use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
-use cluster::view::NodeView;
+use crate::oracle::{NodeHistory, voters};
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::input::{Input, NodeInput};
 use i18n::keys::*;
-use raft_core::{MessageType, RaftEvent, StateType};
+use raft_core::{Index, MessageType, RaftEvent};
 
 impl Judge<'_> {
-    /// Returns the node that was asked to forget its leader, before and after the step.
-    fn forgetful_node(&self) -> Option<(&NodeView, &NodeView)> {
-        let Event::Node(NodeEvent::ForgetAsked { node }) = self.oracle.events.first()? else {
+    /// Returns the node that was asked to forget its leader, and did not forget one.
+    fn node_that_ignored_forget(&self) -> Option<&NodeHistory> {
+        let Input::Node(node, NodeInput::ForgetLeader) = self.oracle.input() else {
             return None;
         };
-        self.oracle.node_before(*node).zip(self.oracle.node(*node))
+        let forgets = happened!(
+            self,
+            Node(NodeEvent::Raft {
+                event: RaftEvent::ForgettingLeader { .. },
+                ..
+            })
+        );
+        self.oracle.history.nodes.get(node).filter(|_| !forgets)
+    }
+
+    /// Returns the indexes at which `leader` commits a write whose client has given up.
+    fn abandoned_commits(&self) -> Vec<Index> {
+        let oracle = self.oracle;
+        let first_copies = oracle.history.abandoned.iter().filter_map(|request| {
+            let copies = oracle.requests.for_request(*request).into_iter();
+            let first = copies.filter(|it| oracle.is_committed(*it)).min()?;
+            oracle.entry(self.id("leader"), first)
+        });
+        let mut indexes = Vec::from_iter(first_copies.map(|entry| entry.index));
+        indexes.retain(|index| {
+            happened!(self, Log(LogEvent::Committed { node, from, to })
+                if (*node, *to) == (self.id("leader"), self.number("last")) && (from + 1..=*to).contains(index))
+        });
+        indexes.sort_unstable();
+        indexes
+    }
+
+    fn refuses_to_forget(&self) -> bool {
+        happened!(
+            self,
+            Node(NodeEvent::Raft {
+                event: RaftEvent::ForgetLeaderRefused,
+                ..
+            })
+        )
     }
 }
 
@@ -23,7 +57,7 @@ pub(super) const CHECKS: Checks = &[
             && j.number("index") < j.number("committed")
     }),
     (&[REPORT_OLD_APPEND_WHY], |j| {
-        j.state_confirms(j.before("node").log.committed == j.number("committed"))
+        j.state_confirms(j.history_before("node").commit == j.number("committed"))
     }),
     (&[REPORT_OLD_WRITE], |j| {
         logged!(j, RaftEvent::LowerTermAppendIgnored { term, msg_term, .. }
@@ -38,8 +72,8 @@ pub(super) const CHECKS: Checks = &[
         })
     }),
     (&[REPORT_STALLED_SENDS_FIRST], |j| {
-        let host = &j.node("node").host;
-        host.disk_stalled && host.threads.is_empty() && !j.persists_before_sending()
+        let is_synchronous = j.oracle.lab.config().is_some_and(|it| !it.async_writes);
+        j.history("node").is_stalled && is_synchronous && !j.persists_before_sending()
     }),
     (&[REPORT_SURVIVES_CRASHES], |j| {
         let config = &j.node("leader").config;
@@ -51,7 +85,7 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[REPORT_SENT_BEFORE_CRASH], |j| {
         let mut delivered = j.oracle.delivered_messages();
-        !j.before("sender").up && delivered.any(|m| m.from == j.id("sender"))
+        j.history_before("sender").is_down && delivered.any(|m| m.from == j.id("sender"))
     }),
     (&[REPORT_REJECTED_EMPTY], |j| {
         j.delivered("leader", "node", |m| {
@@ -63,7 +97,9 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[REPORT_COMMIT_BEYOND_LOG], |j| {
         j.delivered("leader", "node", |m| m.commit == j.number("commit"))
-            && j.node("node").log.last < j.number("commit")
+            && j.oracle
+                .entry_at(j.id("node"), j.number("commit"))
+                .is_none()
     }),
     (&[REPORT_QUOTA_RESTARTS], |j| {
         j.state_confirms(j.node("node").uncommitted_size == 0)
@@ -82,15 +118,22 @@ pub(super) const CHECKS: Checks = &[
         j.sent("leader", "node", MessageType::MsgSnap, |m| {
             let snapshot = m.text.message().snapshot.as_ref();
             snapshot.is_some_and(|it| it.metadata.index == j.number("index"))
-        }) && j.node("leader").log.snapshot.0 < j.number("index")
+        }) && j.queued_snapshot(|stored| {
+            (stored + 1..=j.number("index")).contains(&j.history("leader").last_change)
+        })
     }),
     (
         &[REPORT_CRASHES],
         |j| happened!(j, Machine(MachineEvent::Crashed { node, .. }) if *node == j.id("node")),
     ),
-    (&[REPORT_CRASH_TEARS], |j| j.node("node").host.wal_torn),
+    (&[REPORT_CRASH_TEARS], |j| {
+        let restart = Input::Node(j.id("node"), NodeInput::Restart);
+        let events = j.oracle.lab.clone().apply(&restart);
+        let is_cut = |it: &Event| matches!(it, Event::Machine(MachineEvent::TornTailCut { .. }));
+        events.iter().any(is_cut)
+    }),
     (&[REPORT_CRASH_REPLACED], |j| {
-        let was_armed = |id| j.oracle.node_before(id)?.host.crash_after;
+        let was_armed = |id| j.oracle.history.before.get(&id)?.armed_crash;
         happened!(j, Machine(MachineEvent::CrashArmed { node, stage, .. })
             if was_armed(*node).is_some_and(|earlier| earlier != *stage))
     }),
@@ -108,7 +151,7 @@ pub(super) const CHECKS: Checks = &[
         absent.into_iter().eq(j.ids("absent"))
     }),
     (&[REPORT_REQUESTS_WAIT], |j| {
-        j.node("node").host.disk_stalled
+        j.history("node").is_stalled
             && !j.happens_soon(|event| {
                 matches!(event, Event::Network(NetworkEvent::Sent { message: m })
                     if m.kind == MessageType::MsgVote
@@ -116,8 +159,8 @@ pub(super) const CHECKS: Checks = &[
             })
     }),
     (&[REPORT_WRITE_IN_APPEND], |j| {
-        let in_flight = j.oracle.lab.messages();
-        let appends = in_flight.iter().filter(|m| m.kind == MessageType::MsgApp);
+        let in_flight = j.oracle.history.in_flight.values();
+        let appends = in_flight.filter(|m| m.kind == MessageType::MsgApp);
         let entries = appends.flat_map(|m| m.text.message().entries.iter());
         let carried = Vec::from_iter(entries.map(|entry| (entry.index, entry.term)));
         j.request(|view| {
@@ -139,15 +182,43 @@ pub(super) const CHECKS: Checks = &[
             .any(|(from, to)| side.contains(from) && side.contains(to))
     }),
     (&[REPORT_FORGET_LEASE], |j| {
-        j.forgetful_node()
-            .is_some_and(|(was, is)| was.lead == is.lead)
+        j.node_that_ignored_forget().is_some() && j.refuses_to_forget()
     }),
     (&[REPORT_FORGET_LEADER], |j| {
-        j.forgetful_node()
-            .is_some_and(|(_, is)| is.role == StateType::Leader)
+        j.node_that_ignored_forget().is_some_and(NodeHistory::leads)
     }),
     (&[REPORT_FORGET_NOTHING], |j| {
-        j.forgetful_node().is_some_and(|(was, _)| was.lead == 0)
+        j.node_that_ignored_forget().is_some_and(|it| !it.leads()) && !j.refuses_to_forget()
     }),
-    (&[REPORT_OLD_WRITE_WHY], ASSERTS_NOTHING),
+    (&[REPORT_COMMITTED_AFTER_ALL], |j| {
+        j.abandoned_commits().first() == Some(&j.number("write_index"))
+            && (j.oracle.entry_at(j.id("leader"), j.number("write_index")))
+                .is_some_and(|entry| *entry.text == *j.text("write"))
+    }),
+    (&[REPORT_MORE_AFTER_ALL], |j| {
+        j.abandoned_commits().len() as u64 == j.number("more") + 1
+    }),
+    (&[REPORT_LEARNER_VOTES], |j| {
+        j.history("node").config.learners.contains(&j.id("node"))
+    }),
+    (&[REPORT_COUNTED_AS_VOTER], |j| {
+        !voters(&j.history("from").config, |id| id == j.id("node")).is_empty()
+    }),
+    (&[REPORT_NEEDS_NEW_QUORUM], |j| {
+        let (leader, open) = (j.history("node"), j.ids("open"));
+        let has_entry = |index| j.oracle.entry_at(j.id("node"), index).is_some();
+        leader.leads()
+            && open.first() == Some(&(leader.commit + 1))
+            && (open.last()).is_some_and(|last| has_entry(*last) && !has_entry(last + 1))
+    }),
+    (
+        &[
+            REPORT_COMMIT_SURVIVES,
+            REPORT_NAME_WITH_BOTH,
+            REPORT_NAME_WITH_INDEX,
+            REPORT_NAME_WITH_TERM,
+            REPORT_OLD_WRITE_WHY,
+        ],
+        ASSERTS_NOTHING,
+    ),
 ];

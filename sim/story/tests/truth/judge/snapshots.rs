@@ -4,7 +4,7 @@ use super::{Checks, Judge, progress};
 use cluster::event::{LogEvent, NodeEvent};
 use cluster::view::ProgressView;
 use i18n::keys::*;
-use raft_core::{MessageType, ProgressState, RaftEvent, Snapshot};
+use raft_core::{Index, MessageType, ProgressState, RaftEvent, Snapshot};
 
 impl Judge<'_> {
     pub(super) fn snapshot_reported(&self, sender: &str, receiver: &str, outcome: bool) -> bool {
@@ -16,6 +16,19 @@ impl Judge<'_> {
     /// Returns whether the leader's `Progress` for `node` satisfies `test` after the step.
     pub(super) fn progress(&self, test: impl Fn(&ProgressView) -> bool) -> bool {
         progress(self.node("leader"), self.id("node")).is_some_and(test)
+    }
+
+    /// Returns whether the leader has queued a snapshot for `node` whose index satisfies `test`.
+    pub(super) fn queued_snapshot(&self, test: impl Fn(Index) -> bool) -> bool {
+        let mut queued = self.history("leader").queued_snapshots.iter();
+        queued.any(|(to, index)| *to == self.id("node") && test(*index))
+    }
+
+    /// Returns the first and the last index in an argument that names entries.
+    fn bounds(&self, name: &str) -> (Index, Index) {
+        let numbers = self.ids(name);
+        let bounds = numbers.first().copied().zip(numbers.last().copied());
+        self.require(bounds, (0, 0))
     }
 
     /// Returns whether `node` received a snapshot at `index` that satisfies `test`.
@@ -37,13 +50,31 @@ pub(super) const CHECKS: Checks = &[
             .iter()
             .any(|file| file.index == j.number("index"))
     }),
-    (&[TOLD_COMPACTED], |j| {
-        let bounds = j.ids("entries");
-        j.state_confirms(bounds.first() == Some(&j.before("node").log.first))
-            && happened!(j, Log(LogEvent::Compacted { node, last, .. })
-                if *node == j.id("node") && bounds.last() == Some(last))
-            && bounds.last() < Some(&j.node("node").log.first)
+    (&[TOLD_COMPACTED, REPORT_COMPACTION_STARTS], |j| {
+        let (start, end) = j.bounds("entries");
+        j.state_confirms(j.history("node").compaction_starts.contains(&start))
+            && happened!(j, Log(LogEvent::Compacted { node, first, last })
+                if (*node, *last) == (j.id("node"), end) && start <= *first)
     }),
+    (&[REPORT_COMPACTION_STARTS_WHY], |j| {
+        j.oracle.will_compact(j.id("node"), j.bounds("entries").1)
+    }),
+    (&[REPORT_COMPACTION_COVERED, REPORT_COMPACTION_KEEPS], |j| {
+        let index = j.number("index");
+        j.history("node").snapshots.contains(&index) && j.bounds("entries").1 <= index
+    }),
+    (&[REPORT_COMPACTION_KEEPS], |j| {
+        let (first, last) = j.bounds("kept");
+        (first, last) == (j.bounds("entries").1 + 1, j.number("index"))
+            && (first..=last).all(|index| j.oracle.entry_at(j.id("node"), index).is_some())
+    }),
+    (
+        &[REPORT_QUEUED_EARLIER, REPORT_STALE_DURING_SNAPSHOT],
+        |j| {
+            let awaited = &j.history("leader").awaited_snapshots;
+            j.state_confirms(awaited.contains_key(&j.id("node")))
+        },
+    ),
     (&[TOLD_NEEDS_SNAPSHOT, TOLD_BACK_SNAPSHOT], |j| {
         logged!(j, RaftEvent::SentSnapshot { to, .. } if *to == j.id("node"))
             && j.state_confirms(j.progress(|row| row.state == ProgressState::Snapshot))

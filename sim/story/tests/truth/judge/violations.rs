@@ -1,6 +1,7 @@
 //! Checks for the sentences about violated invariants and their causes.
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
+use crate::oracle::Name;
 use cluster::event::{Event, LabEvent, LogEvent};
 use cluster::input::{Input, NodeInput, Setting};
 use cluster::rule::Rule;
@@ -20,10 +21,12 @@ impl Judge<'_> {
 
     /// Returns whether the committed entry in `value`, which might be in no log, satisfies `test`.
     fn committed_value(&self, test: impl Fn(Index, Term) -> bool) -> bool {
-        let (lab, value) = (&self.oracle.lab, self.text("value"));
+        let (lab, value) = (&self.oracle.lab, Name::parse(self.text("value")));
         (1..=lab.committed().unwrap_or(0)).any(|index| {
             lab.committed_entry(index).is_some_and(|(term, text)| {
-                (*text == *value || value == format!("entry {index}")) && test(index, term)
+                (*text == *value.text || value.text == format!("entry {index}"))
+                    && value.allows((index, term))
+                    && test(index, term)
             })
         })
     }
@@ -66,7 +69,9 @@ pub(super) const CHECKS: Checks = &[
         |j| {
             j.committed_value(|index, term| {
                 let other = j.oracle.entry_at(j.id("node"), index);
-                other.is_some_and(|other| other.term != term || *other.text != *j.text("value"))
+                other.is_some_and(|other| {
+                    other.term != term || *other.text != *Name::parse(j.text("value")).text
+                })
             })
         },
     ),
@@ -76,7 +81,7 @@ pub(super) const CHECKS: Checks = &[
             .finished_requests(usize::MAX)
             .into_iter()
             .any(|view| {
-                view.request.to_string() == j.text("value")
+                view.request.to_string() == Name::parse(j.text("value")).text
                     && view
                         .ending
                         .is_some_and(|end| matches!(end.outcome, RequestOutcome::Answered { .. }))

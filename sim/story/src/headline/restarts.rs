@@ -1,0 +1,98 @@
+//! The report about a restart: what the node restores from its disk, and what it has forgotten.
+
+use crate::arg::Arg::{self, Node};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::step_context::{StepContext, voters};
+use cluster::event::{Event, MachineEvent};
+use cluster::view::NodeView;
+use i18n::keys::*;
+use raft_core::Index;
+
+/// Describes the restart of `node`, whose disk has the commit index `commit`.
+pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
+    let last = node.log.last;
+    let known = step.lab.committed().unwrap_or(0).min(last);
+    let value = Arg::entry_at(step, node.id, known);
+    let args = typed_args![node = Node(node.id), last, value, commit];
+    let is_cut = |event: &Event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }));
+    let draft = if step.any_event(is_cut) {
+        with_snapshot(
+            step,
+            Draft::new(TOLD_TORN, args).reason(TOLD_TORN_WHY),
+            node,
+        )
+    } else {
+        let draft = with_snapshot(step, Draft::new(TOLD_RESTARTED, args), node);
+        draft.reason(match (last, node.term) {
+            (0, 0) => TOLD_RESTARTED_EMPTY,
+            _ if last < node.log.first => REPORT_RESTART_WITHOUT_LOG,
+            _ => TOLD_RESTARTED_WHY,
+        })
+    };
+    let forgotten: &[Key] = if known > node.log.committed {
+        &[REPORT_COMMIT_FORGOTTEN, TOLD_RESTARTED_FORGOT]
+    } else {
+        &[REPORT_COMMIT_FORGOTTEN]
+    };
+    let draft = with_commit_at_crash(step, draft, node).first_true_reason(forgotten);
+    with_lost_term(step, with_changed_config(step, draft, node), node)
+}
+
+/// Adds the snapshot that a restart restores, if there is one.
+pub(super) fn with_snapshot(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let replay = step.lab.cluster().and_then(|it| it.replay(node.id));
+    let snapshot = replay.map_or(0, |replay| replay.snapshot.index);
+    draft
+        .with_args(typed_args![snapshot])
+        .reason_if(snapshot > 0, REPORT_RESTART_SNAPSHOT)
+}
+
+/// Adds the argument `old_commit`, unless the node has lost more than its memory.
+pub(super) fn with_commit_at_crash(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let replay = step.lab.cluster().and_then(|it| it.replay(node.id));
+    match replay.filter(|_| node.term > 0) {
+        Some(replay) => draft.with_args(typed_args![old_commit = replay.committed_at_crash]),
+        None => draft,
+    }
+}
+
+/// Adds the node's configuration if it differs from the one before the crash.
+fn with_changed_config(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let before = step
+        .lab
+        .cluster()
+        .and_then(|it| it.config_at_crash(node.id));
+    let Some(before) = before.filter(|before| !before.is_equivalent(&node.config)) else {
+        return draft;
+    };
+    let was_voter = before.voters.contains(&node.id) || before.voters_outgoing.contains(&node.id);
+    draft
+        .with_args(typed_args![
+            config = Arg::Config(Box::new(node.config.clone())),
+            old_config = Arg::Config(Box::new(before.clone()))
+        ])
+        .reason(REPORT_RESTART_CONFIG)
+        .reason_if(
+            !was_voter && voters(node).contains(&node.id),
+            REPORT_VOTER_AGAIN,
+        )
+        .reason(REPORT_RESTART_CONFIG_WHY)
+}
+
+/// Adds a term and a vote that the crash has lost. The simulator reports such a loss at the crash,
+/// but a trace shows it only now.
+fn with_lost_term(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let before = step.lab.recording().and_then(|_| step.node_before(node.id));
+    let Some(before) = before.filter(|before| before.term > node.term) else {
+        return draft;
+    };
+    draft
+        .with_args(typed_args![
+            old = before.term,
+            term = node.term,
+            candidate = Node(before.vote)
+        ])
+        .reason(REPORT_TERM_LOST)
+        .reason_if(before.vote != 0, REPORT_VOTE_LOST)
+}

@@ -1,0 +1,148 @@
+//! The sentences of the Why panel: the report about the event that changed a value, the condition
+//! that decided it, and what the value is waiting for now.
+
+mod condition;
+mod subject;
+mod wait;
+
+use super::{HEADLINE_RULES, REPLICATION_RULES, describe, describe_events};
+use crate::arg::{Arg, IntoArg, typed_args};
+use crate::description::{HeadlineSubject, StepDescription};
+use crate::draft::Draft;
+use crate::format::Depth;
+use crate::i18n::Locale;
+use crate::rich_text::RichText;
+use crate::step_context::StepContext;
+use cluster::event::{Event, NodeEvent};
+use cluster::view::{HostStage, MessageView};
+use i18n::keys::*;
+use raft_core::NodeId;
+use timeline::Variable;
+use timeline::lab::Lab;
+
+/// A step, and the view that it is explained in.
+#[derive(Clone, Copy)]
+pub struct Step<'a> {
+    /// The simulator before the step.
+    pub before: &'a Lab,
+    /// The simulator after the step.
+    pub after: &'a Lab,
+    /// The events of the step.
+    pub events: &'a [Event],
+    /// The view.
+    pub depth: Depth,
+}
+
+/// What a step did, and why.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Explanation {
+    /// The report whose headline says what happened.
+    pub report: StepDescription,
+    /// The condition that decided, unless the reasons of the report name it.
+    pub condition: Option<StepDescription>,
+}
+
+impl Explanation {
+    /// Renders the condition that decided, with its values.
+    pub fn render_reason(&self, locale: Locale) -> RichText {
+        match &self.condition {
+            Some(condition) => condition.render_report(locale),
+            None => self.report.render_reasons(locale),
+        }
+    }
+}
+
+impl Step<'_> {
+    /// Explains how the step changed a variable of `node` or, in a restart, restored it.
+    pub fn explain_value(self, node: NodeId, variable: Variable) -> Explanation {
+        let step = self.context();
+        let Some(at) = subject::of_change(self.events, node, variable) else {
+            return self.explain();
+        };
+        let condition = condition::draft(&step, self.before, &self.events[at], node, variable);
+        let subject = HeadlineSubject::Event(at);
+        Explanation {
+            report: self.report_about(&step, at),
+            condition: condition.and_then(|it| StepDescription::from_draft(&step, it, subject)),
+        }
+    }
+
+    /// Explains the decision that made `node` queue `message`.
+    pub fn explain_message(self, node: NodeId, message: &MessageView) -> Explanation {
+        match subject::of_message(self.events, node, message) {
+            Some(at) => Explanation {
+                report: self.report_about(&self.context(), at),
+                condition: None,
+            },
+            None => self.explain(),
+        }
+    }
+
+    /// Explains what happened in the step. Unlike the narration, this does not turn to the state of
+    /// the cluster when no event is worth a headline.
+    pub fn explain(self) -> Explanation {
+        let step = self.context();
+        let first_event = || (!self.events.is_empty()).then(|| self.report_about(&step, 0));
+        let report = describe_events(&step).or_else(first_event);
+        Explanation {
+            report: report.unwrap_or_else(|| describe(&step)),
+            condition: None,
+        }
+    }
+
+    fn context(&self) -> StepContext<'_> {
+        StepContext::new(self.after, self.events, self.depth)
+    }
+
+    /// Returns the report about the event at position `at`, even if the narration leaves it out.
+    fn report_about(self, step: &StepContext, at: usize) -> StepDescription {
+        let event = &self.events[at];
+        let check = |draft| StepDescription::from_draft(step, draft, HeadlineSubject::Event(at));
+        let narrated = || {
+            let description = describe_events(step)?;
+            let mut reports = description.reports();
+            let report = reports.find(|report| report.covered_events().contains(&at))?;
+            Some(report.clone().among(Vec::new(), 0))
+        };
+        let mut rules = HEADLINE_RULES.iter().chain(REPLICATION_RULES);
+        let text = Arg::Event(Box::new(event.clone()));
+        (self.applied_advanced(step, event).and_then(check))
+            .or_else(narrated)
+            .or_else(|| rules.find_map(|rule| check(rule(step, event)?)))
+            .or_else(|| check(Draft::new(TOLD_PLAIN, typed_args![text])))
+            .expect("the description of an event makes no claims")
+    }
+
+    /// Describes a stage that tells raft how far the state machine has got. No event shows that.
+    fn applied_advanced(self, step: &StepContext, event: &Event) -> Option<Draft> {
+        let Event::Node(NodeEvent::StageDone {
+            node,
+            stage: HostStage::Advance | HostStage::Respond,
+            ..
+        }) = *event
+        else {
+            return None;
+        };
+        let before = self.before.node_summaries();
+        let old = before.iter().find(|it| it.id == node)?.log.applied;
+        let index = step.node(node).filter(|it| it.up)?.log.applied;
+        let args = typed_args![node = Arg::Node(node), old, index];
+        Some(Draft::new(REPORT_APPLIED_ADVANCES, args))
+    }
+}
+
+/// Says what a variable of `node` is waiting for, or returns `None` if it is not waiting.
+pub fn explain_wait(
+    lab: &Lab,
+    node: NodeId,
+    variable: Variable,
+    depth: Depth,
+) -> Option<StepDescription> {
+    // A trace records neither the `Progress` nor the votes that a node has counted.
+    if lab.recording().is_some() {
+        return None;
+    }
+    let step = StepContext::new(lab, &[], depth);
+    let draft = wait::draft(&step, step.node(node)?, variable)?;
+    StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)
+}

@@ -1,0 +1,90 @@
+//! Narrates a run briefly: each general rule is stated only in the first step in which it matters.
+
+use crate::description::StepDescription;
+use crate::format::Depth;
+use crate::headline::describe_step;
+use crate::keys::Key;
+use cluster::input::Input;
+use timeline::{EventKinds, Timeline};
+
+/// Finds the step that first states each general rule.
+///
+/// Its results depend only on the run, and not on the order in which steps are narrated: what it
+/// stores only saves replays. It serves all branches of one run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Narrator {
+    depth: Depth,
+    /// The position up to which the run has been searched.
+    searched: usize,
+    /// The actions before that position, which identify the branch.
+    actions: Vec<(usize, Input)>,
+    /// Each rule that was found, with the first position that states it.
+    first_uses: Vec<(Key, usize)>,
+}
+
+impl Narrator {
+    /// Shortens `step`, which describes the step that led to the timeline's position at `depth`.
+    pub fn abridge(
+        &mut self,
+        timeline: &Timeline,
+        depth: Depth,
+        step: StepDescription,
+    ) -> StepDescription {
+        let rules = Vec::from_iter(step.rules());
+        if depth != self.depth || !actions_before(timeline, self.searched).eq(self.known_actions())
+        {
+            *self = Narrator {
+                depth,
+                ..Narrator::default()
+            };
+        }
+        self.search(timeline, &rules);
+        let earlier = self
+            .first_uses
+            .iter()
+            .filter(|it| it.1 < timeline.position());
+        step.abridged(earlier.map(|(rule, _)| *rule).collect())
+    }
+
+    fn known_actions(&self) -> impl Iterator<Item = (usize, &Input)> {
+        self.actions.iter().map(|(at, input)| (*at, input))
+    }
+
+    fn knows(&self, rule: Key) -> bool {
+        self.first_uses.iter().any(|(known, _)| *known == rule)
+    }
+
+    /// Continues the search until it has found all of `rules`, or has reached the current step.
+    fn search(&mut self, timeline: &Timeline, rules: &[Key]) {
+        let is_done = |narrator: &Self| {
+            narrator.searched >= timeline.position() || rules.iter().all(|it| narrator.knows(*it))
+        };
+        if is_done(self) {
+            return;
+        }
+        let (mut position, lab) = timeline.checkpoint(self.searched);
+        let mut lab = lab.clone();
+        while !is_done(self)
+            && let Some(input) = timeline.inputs().get(position)
+        {
+            let events = lab.apply(&input);
+            position += 1;
+            let kinds = timeline.summary_at(position).kinds;
+            if position > self.searched && !kinds.contains(EventKinds::QUIET) {
+                for rule in describe_step(&lab, &events, self.depth).rules() {
+                    if !self.knows(rule) {
+                        self.first_uses.push((rule, position));
+                    }
+                }
+            }
+            self.searched = self.searched.max(position);
+        }
+        let actions = actions_before(timeline, self.searched);
+        self.actions = actions.map(|(at, input)| (at, input.clone())).collect();
+    }
+}
+
+fn actions_before(timeline: &Timeline, end: usize) -> impl Iterator<Item = (usize, &Input)> {
+    let actions = timeline.inputs().actions();
+    actions.take_while(move |(at, _)| *at < end)
+}
