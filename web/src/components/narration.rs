@@ -21,6 +21,9 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
             { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
+            if !vm.rules.is_empty() {
+                <details class="why rules" data-name="rules"><summary>{ props.text(keys::STORY_RULE) }</summary>{ rich_text(&vm.rules) }</details>
+            }
             if let Some(caption) = &vm.caption { <p class="why scenario-caption" data-name="caption">{ caption.clone() }</p> }
             if !vm.next.is_empty() {
                 <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>

@@ -9,7 +9,7 @@ use super::route::route;
 use model::action::{Table, Why};
 use model::i18n::keys;
 use model::view_model::style::hue_class;
-use model::view_model::why::{AdjacentVm, MessageVm, RowVm, WhyVm};
+use model::view_model::why::{AdjacentVm, MessageVm, ReasonVm, RowVm, WhyVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<WhyVm>;
@@ -19,6 +19,14 @@ pub(crate) fn panel(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let close = Button::new("close-why", props.text(keys::APP_CLOSE), "Esc", Why::Close);
     let focus_target = NodeRef::default();
+    let wait = vm.wait.as_ref().map(|wait| html! {
+        <p class="causes__wait" data-name="why-wait"><b>{ props.text(keys::WHY_NOT_YET) }</b>{ reason(wait) }</p>
+    });
+    let (leading_wait, trailing_wait) = if vm.leads_with_wait {
+        (wait, None)
+    } else {
+        (None, wait)
+    };
     let panel = html! {
         <section ref={focus_target.clone()} tabindex="-1" class="panel causes" data-name="why" aria-label={vm.title.clone()}>
             <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
@@ -28,6 +36,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { adjacent(props, "why-earlier", &vm.earlier) }
                 { adjacent(props, "why-later", &vm.later) }
             </div>
+            { for leading_wait }
             <ol class="causes__rows" data-name="causes" aria-label={props.text(keys::WHY_CAUSES)}>
                 { for vm.chain.iter().map(|it| row(props, it, None)) }
                 if vm.has_more {
@@ -35,6 +44,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 }
                 { for vm.conditions.iter().map(|it| row(props, it, Some("is-condition"))) }
             </ol>
+            { for trailing_wait }
             if let Some(note) = &vm.note { <p class="note" data-name="why-note">{ note.clone() }</p> }
             if let Some(next) = &vm.next {
                 <div class="causes__next" data-name="why-next">
@@ -67,6 +77,7 @@ fn row(props: &Props, vm: &RowVm, class: Option<&'static str>) -> Html {
                 }
                 <span class="cause__text">
                     <span class="cause__time">{ " " }{ vm.time.clone() }{ " " }</span>
+                    { for vm.text.iter().map(reason) }
                     if let Some(function) = vm.function {
                         <span class="cause__function">
                             <code>{ function }</code>{ " " }
@@ -77,11 +88,19 @@ fn row(props: &Props, vm: &RowVm, class: Option<&'static str>) -> Html {
                     if let Some(line) = &vm.line {
                         <span class="cause__line"><code>{ " " }{ line.code }{ " " }</code><span class="code-value is-change">{ line.change.clone() }</span></span>
                     }
-                    for sentence in &vm.sentences { <span class="cause__sentence">{ " " }{ sentence.clone() }</span> }
                 </span>
             </button>
             if let Some(it) = &vm.message { <div class="cause__message">{ message(props, it) }</div> }
         </li>
+    }
+}
+
+fn reason(vm: &ReasonVm) -> Html {
+    html! {
+        <>
+            <span class="cause__sentence">{ " " }{ vm.sentence.clone() }{ " " }</span>
+            if !vm.reason.is_empty() { <span class="cause__reason">{ vm.reason.clone() }{ " " }</span> }
+        </>
     }
 }
 

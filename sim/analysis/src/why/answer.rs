@@ -3,7 +3,7 @@
 
 use super::assignment::writer;
 use super::cause::{Cause, Effect};
-use super::conditions::{end_of_fault, entry_of, first_append};
+use super::conditions::{end_of_fault, entry_of, first_append, last_restart};
 use super::row::{Relevance, Row};
 use super::watch::{Reading, Scan, Transition, Watch};
 use crate::origin::CallRef;
@@ -13,6 +13,7 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::task::Poll;
 use timeline::Direction;
+use timeline::lab::Lab;
 use timeline::{SEARCH_LIMIT, Timeline};
 
 /// The number of messages that the chain shows at first, and that "More" adds.
@@ -50,11 +51,14 @@ pub enum Ending {
 pub struct Answer {
     pub watch: Watch,
     pub value: Reading,
+    /// The simulator at the position that was asked about.
+    pub lab: Lab,
+    position: usize,
     /// The step that gave the variable this value, and the adjacent changes.
     pub change: Option<Transition>,
     pub earlier: Option<Transition>,
     pub later: Option<Transition>,
-    /// The change, its causes, and then their conditions.
+    /// The restart that kept the value, if any, then the change, its causes and their conditions.
     pub rows: Vec<Row>,
     /// `None` while causes are being added.
     pub ending: Option<Ending>,
@@ -85,6 +89,8 @@ impl Answer {
         let mut answer = Answer {
             watch,
             value: watch.read(timeline.lab()),
+            lab: timeline.lab().clone(),
+            position: timeline.position(),
             change: None,
             earlier: None,
             later: None,
@@ -144,9 +150,7 @@ impl Answer {
         if self.ending != Some(Ending::Cut) {
             return;
         }
-        let is_chained =
-            |row: &Row| matches!(row.relevance, Relevance::Change(_) | Relevance::Cause(_));
-        self.rows.retain(is_chained);
+        self.rows.retain(|row| row.relevance.is_chained());
         self.tasks.retain(|task| !matches!(task, Task::Conditions));
         if self.selected >= self.rows.len() {
             self.select(0);
@@ -164,6 +168,7 @@ impl Answer {
     }
 
     fn start_chain(&mut self, change: Option<Transition>) {
+        self.add_restart(change.as_ref().map_or(0, |it| it.position));
         let Some(change) = change else {
             self.ending = Some(Ending::Complete);
             return;
@@ -184,6 +189,24 @@ impl Answer {
         let earlier = self.scan(1..position, Direction::Previous);
         self.tasks.push_front(Task::Cause);
         self.tasks.extend([Task::Earlier(earlier), Task::Departure]);
+    }
+
+    /// Adds the node's last restart if it came after the change at `changed`.
+    fn add_restart(&mut self, changed: usize) {
+        let node = self.watch.node;
+        let restart = last_restart(&self.past, node, self.position).filter(|it| *it > changed);
+        let is_stored = self.watch.follower().is_none() && self.value != Reading::Absent;
+        let Some(position) = restart.filter(|_| is_stored) else {
+            return;
+        };
+        let calls = &self.past.step(position).calls;
+        let call = writer(calls, self.watch, &self.value).map(|(call, _)| call);
+        let effect = Effect {
+            position,
+            node,
+            call,
+        };
+        self.add_row(effect, Relevance::Restart);
     }
 
     fn add_row(&mut self, effect: Effect, relevance: Relevance) {
@@ -219,7 +242,7 @@ impl Answer {
                 Relevance::Cause(Some(id)) => end_of_fault(past, id, pair[0].effect.position),
                 _ => None,
             });
-        let changed = self.rows[0].effect.position;
+        let changed = self.change.as_ref().map_or(0, |it| it.position);
         let entry = entry_of(past, self.watch, changed);
         let append = entry.and_then(|entry| Some((first_append(past, entry, changed)?, entry.0)));
         let fault = fault.map(|(position, flight)| {
@@ -275,8 +298,9 @@ impl Answer {
     }
 
     fn follow_departure(&mut self) {
-        let send = self.rows[self.selected]
-            .first_send()
+        let row = self.rows.get(self.selected);
+        let send = row
+            .and_then(Row::first_send)
             .filter(|_| self.horizon.is_none());
         self.departure = send.and_then(|send| Route::follow(&mut self.past, send, None));
         if self.departure.as_ref().is_some_and(|it| !it.has_ended()) && self.run_ahead() {

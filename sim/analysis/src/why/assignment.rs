@@ -2,12 +2,33 @@
 
 use super::watch::{Reading, Watch};
 use crate::calls::{Calls, Change, call_name};
+use i18n::keys;
 use raft_core::NodeId;
 use raft_core::calls::{Call, Value};
 use timeline::Variable;
 
 /// The target of the assignment that replaces a whole `Progress`.
 const WHOLE_PROGRESS: &str = "*pr";
+
+/// The functions that do what their caller has decided, without a condition of their own.
+const SETTERS: [&str; 16] = [
+    "append",
+    "appliedTo",
+    "BecomeProbe",
+    "BecomeReplicate",
+    "BecomeSnapshot",
+    "becomeCandidate",
+    "becomeFollower",
+    "becomeLeader",
+    "becomePreCandidate",
+    "commitTo",
+    "raftLog.appliedTo",
+    "raftLog.restore",
+    "reset",
+    "ResetState",
+    "SentEntries",
+    "truncateAndAppend",
+];
 
 /// A line that assigned a variable.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,6 +56,22 @@ pub(super) fn writer(
             None,
         ))
     })
+}
+
+/// Returns the innermost call around `writer` that is not a setter, and the line on which it called
+/// one. In a restart, no condition decides, so that is `writer` itself.
+pub(super) fn deciding_call(calls: &Calls, writer: usize) -> (usize, Option<u32>) {
+    let mut line = None;
+    for at in std::iter::once(writer).chain(calls.callers(writer)) {
+        match call_name(&calls[at]) {
+            "newRaft" => break,
+            name if SETTERS.contains(&name) => {
+                line = calls[at].details().site.map(|it| it.name.line)
+            }
+            _ => return (at, line),
+        }
+    }
+    (writer, None)
 }
 
 fn assignment(calls: &Calls, index: usize, watch: Watch, new: &Reading) -> Option<Assignment> {
@@ -107,7 +144,12 @@ fn writes_otherwise(call: &Call, watch: Watch, new: &Reading) -> bool {
             "publishEntries" | "publishSnapshot" | "MemoryStorage.ApplySnapshot",
             _,
         ) => true,
-        (Variable::Role, "switchToConfig", _) => true,
+        // A restart can read the value that a new node has anyway.
+        (Variable::Term | Variable::Committed, "loadState", _)
+        | (Variable::Entry(_) | Variable::Applied | Variable::LastApplied, "replayWAL", _)
+        | (Variable::Role, "switchToConfig", _) => true,
+        // A node starts as a follower, so its restart assigns the role that it already has.
+        (Variable::Role, "becomeFollower", _) => *new == Reading::Role(keys::ROLE_FOLLOWER),
         (_, "switchToConfig", _) => watch.follower().is_some(),
         (_, "becomeFollower", _) => watch.follower().is_some() && *new == Reading::Absent,
         _ => false,

@@ -98,3 +98,11 @@ pub(super) fn first_append(
         })
     })
 }
+
+/// Returns the position of the restart that began the process which `node` runs at `position`.
+pub(super) fn last_restart(past: &Past, node: NodeId, position: usize) -> Option<usize> {
+    let spans = past.timeline().chronicle().spans(node);
+    let spans = &spans[..spans.partition_point(|span| span.from <= position)];
+    let crash = spans.iter().rposition(|span| !span.up)?;
+    spans.get(crash + 1).map(|span| span.from)
+}

@@ -1,6 +1,6 @@
 //! A row of an answer: one step, and what the panel says about it.
 
-use super::assignment::Assignment;
+use super::assignment::{Assignment, deciding_call};
 use super::cause::{Effect, entry_point};
 use crate::calls::{Subject, call_name, is_dispatcher};
 use crate::origin::{CallRef, queued_by};
@@ -19,6 +19,8 @@ use timeline::lab::Lab;
 pub enum Relevance {
     /// It changed the value, on this line if that is recorded.
     Change(Option<Assignment>),
+    /// It is a later restart, which read the value back from the disk.
+    Restart,
     /// It caused the row above, through a message with this ID if that crossed the network.
     Cause(Option<MessageId>),
     /// It ended a fault that would have lost this message.
@@ -27,12 +29,26 @@ pub enum Relevance {
     FirstAppend(Index),
 }
 
+impl Relevance {
+    /// Returns whether the row gave the variable its value.
+    pub fn sets_value(&self) -> bool {
+        matches!(self, Self::Change(_) | Self::Restart)
+    }
+
+    /// Returns whether the row is in the chain of causes, and not one of its conditions.
+    pub fn is_chained(&self) -> bool {
+        self.sets_value() || matches!(self, Self::Cause(_))
+    }
+}
+
 /// A step in an answer.
 pub struct Row {
     pub effect: Effect,
     pub relevance: Relevance,
     /// The message that the effect queued.
     pub message: Option<MessageView>,
+    /// The simulator before the step.
+    pub before: Lab,
     /// The simulator after the step.
     pub lab: Lab,
     pub step: Rc<Step>,
@@ -46,6 +62,7 @@ impl Row {
             effect,
             relevance,
             message: call.and_then(|call| sent_message(past, call)),
+            before: past.lab(position - 1),
             lab: past.lab(position),
             step: past.step(position),
         }
@@ -59,12 +76,22 @@ impl Row {
     /// Returns what the source shows for this row.
     pub fn subject(&self) -> Option<Subject> {
         let index = self.named_index()?;
-        Some(match &self.relevance {
-            Relevance::Change(Some(Assignment { line, .. })) => {
-                Subject::Line(self.step.calls.at_line(index, Some(*line)))
-            }
-            _ => Subject::Call(index),
+        Some(match self.line() {
+            Some(line) => Subject::Line(self.step.calls.at_line(index, Some(line))),
+            None => Subject::Call(index),
         })
+    }
+
+    /// Returns the line of the named call that assigned the value, or called a setter to do so.
+    pub fn line(&self) -> Option<u32> {
+        let writer = self.effect.call?;
+        let Relevance::Change(assignment) = &self.relevance else {
+            return None;
+        };
+        match deciding_call(&self.step.calls, writer) {
+            (decider, line) if decider != writer => line,
+            _ => assignment.as_ref().map(|it| it.line),
+        }
     }
 
     /// Returns the first `send` in the call through which the application caused the effect. A
@@ -86,12 +113,12 @@ impl Row {
         Some(CallRef { position, index })
     }
 
-    /// Returns the index of the effect's call or, for a `send`, of the outermost function of etcd
-    /// around it that is not a dispatcher.
+    /// Returns the index of the call that decided on the effect. For a `send`, that is the outermost
+    /// function of etcd around it that is not a dispatcher.
     fn named_index(&self) -> Option<usize> {
         let (calls, index) = (&self.step.calls, self.effect.call?);
         if self.message.is_none() {
-            return Some(index);
+            return Some(deciding_call(calls, index).0);
         }
         let entry = entry_point(calls, index);
         let around = || calls.callers(index).take_while(|at| *at >= entry);

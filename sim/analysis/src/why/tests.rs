@@ -4,6 +4,7 @@ use super::oracle::Oracle;
 use super::*;
 use crate::route::{Route, crashes};
 use crate::test_runs::{RUN_LENGTH, random_run, scenario};
+use cluster::event::{Event, MachineEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use script::library;
@@ -39,9 +40,16 @@ fn compare_with_oracle(name: &str, mut timeline: Timeline, count: usize) {
 }
 
 fn check_chain(context: &str, oracle: &Oracle, answer: &mut Answer) {
-    let is_chained =
-        |row: &&Row| matches!(row.relevance, Relevance::Change(_) | Relevance::Cause(_));
-    let chain = answer.rows.iter().filter(is_chained);
+    if answer.rows[0].relevance == Relevance::Restart {
+        let restart = answer.rows.remove(0);
+        let restarts = |event: &Event| {
+            matches!(event, Event::Machine(MachineEvent::Restarted { node, .. })
+                if *node == answer.watch.node)
+        };
+        assert!(restart.step.events.iter().any(restarts), "{context}");
+        assert!(restart.effect.position > answer.rows[0].effect.position);
+    }
+    let chain = answer.rows.iter().filter(|row| row.relevance.is_chained());
     let chain = Vec::from_iter(chain.map(|row| (row.effect.position, row.effect.node)));
     let causes = |act| oracle.causes.get(act).cloned().unwrap_or_default();
     for pair in chain.windows(2) {

@@ -17,10 +17,15 @@ impl Explanation {
         ((*at, *at_depth) == (timeline.position(), depth)).then(|| explanation.clone())
     }
 
-    /// Returns the description of the current step with its verified predictions and causes.
-    pub(super) fn get(&self, timeline: &Timeline, depth: Depth) -> StepDescription {
+    /// Returns the explanation of the current step, and calls `explain` if it is not known yet.
+    pub(super) fn get(
+        &self,
+        timeline: &Timeline,
+        depth: Depth,
+        explain: impl FnOnce() -> StepDescription,
+    ) -> StepDescription {
         self.cached(timeline, depth).unwrap_or_else(|| {
-            let explanation = story::explain_step(timeline, depth);
+            let explanation = explain();
             self.0
                 .replace(Some((timeline.position(), depth, explanation.clone())));
             explanation

@@ -383,7 +383,19 @@ impl RunState {
 
     /// Returns the narration of the current step, with the reasons that are slow to verify.
     pub(crate) fn explain_step(&self, depth: Depth) -> story::StepDescription {
-        self.explanation.get(&self.timeline, depth)
+        let explain = || self.abridge(depth, story::explain_step(&self.timeline, depth));
+        self.explanation.get(&self.timeline, depth, explain)
+    }
+
+    /// Leaves out of a description of the current step the rules that earlier steps have stated.
+    pub(crate) fn abridge(
+        &self,
+        depth: Depth,
+        step: story::StepDescription,
+    ) -> story::StepDescription {
+        self.narrator
+            .borrow_mut()
+            .abridge(&self.timeline, depth, step)
     }
 
     /// Returns the narration of the current step, without the reasons that are slow to verify.

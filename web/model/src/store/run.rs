@@ -15,7 +15,9 @@ use super::why::ShownRoute;
 use crate::action::StartAction;
 use analysis::why::Answer;
 use script::library::DEFAULT_NODES;
+use std::cell::RefCell;
 use std::rc::Rc;
+use story::Narrator;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -26,6 +28,7 @@ pub struct RunState {
     pub log_check: LogCheck,
     pub undo_stack: UndoStack,
     pub(super) explanation: Explanation,
+    pub(super) narrator: RefCell<Narrator>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
@@ -73,6 +76,7 @@ impl RunState {
             setup,
             undo_stack: UndoStack::default(),
             explanation: Explanation::default(),
+            narrator: RefCell::default(),
             calls: CallsState::default(),
             why: None,
             shown_route: ShownRoute::default(),

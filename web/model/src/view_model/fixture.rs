@@ -175,6 +175,12 @@ impl Store {
             vm.title,
             format!("{} | {} | {}", vm.owner, vm.earlier.label, vm.later.label),
         ];
+        let reason = |vm: &why::ReasonVm| {
+            let text = format!("{} {}", vm.sentence, vm.reason);
+            text.trim_end().to_owned()
+        };
+        let mut wait = vm.wait.as_ref().map(reason);
+        lines.extend(wait.take_if(|_| vm.leads_with_wait));
         let chain = vm.chain.iter().map(|row| ("", row));
         for (mark, row) in chain.chain(vm.conditions.iter().map(|row| (": ", row))) {
             let node = row.node.iter().map(|node| node.name.clone());
@@ -183,10 +189,11 @@ impl Store {
                 .iter()
                 .map(|it| format!("`{}` «{}»", it.code, it.change));
             let words = node.chain(row.function.map(str::to_owned)).chain(line);
-            let words = Vec::from_iter(words.chain(row.sentences.clone()));
+            let words = Vec::from_iter(words.chain(row.text.as_ref().map(reason)));
             lines.push(format!("{mark}{} {}", row.time, words.join(" ")));
             lines.extend(row.message.as_ref().map(message));
         }
+        lines.extend(wait);
         lines.extend(vm.note.into_iter().chain(vm.next.as_ref().map(message)));
         (lines.join("\n") + "\n")
             .replace('\u{a0}', " ")

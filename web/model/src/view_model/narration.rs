@@ -25,6 +25,8 @@ pub struct NarrationVm {
     pub explanation: RichText,
     /// The reports about what followed in the same step.
     pub after: Vec<RichText>,
+    /// The general rules that apply to the step, which an earlier step has stated.
+    pub rules: RichText,
     /// The headlines of all reports in order, for screen readers.
     pub announcement: String,
     /// Whether the headline says that the cluster has nothing left to do.
@@ -66,6 +68,9 @@ pub fn narration(
     selection: &Selection,
 ) -> NarrationVm {
     let (mut description, locale) = (playback.narrated_step(scene.run, scene.depth), scene.locale);
+    if screen.source_layout().is_some() && !description.is_event {
+        description = describe_calls(scene).unwrap_or(description);
+    }
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
     if scene.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
@@ -124,6 +129,7 @@ pub fn narration(
         subject: subject(&headline),
         headline,
         after: render_all(after),
+        rules: description.render_omitted_rules(locale),
         announcement: Vec::from_iter(headlines).join(" "),
         is_quiet: description.is_quiet(),
         caption,
@@ -140,6 +146,19 @@ pub fn narration(
         next_input_note: next_input.map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
     }
+}
+
+/// Describes what the step's own calls did. Beside the source, that replaces a description of the
+/// whole cluster, which can be about other nodes.
+fn describe_calls(scene: Scene) -> Option<StepDescription> {
+    let calls = scene.run.step_calls();
+    let step = ::story::why::Step {
+        before: calls.before.as_ref()?,
+        after: scene.lab(),
+        events: scene.run.timeline.events(),
+        depth: scene.depth,
+    };
+    Some(step.explain().report)
 }
 
 fn is_character_key(segment: &Segment) -> bool {

@@ -1,4 +1,4 @@
-//! The Why panel: a value, the step that set it, and the chain of its causes.
+//! The Why panel: a value, what it is waiting for, the step that set it, and its causes.
 
 use super::calls::values::value_text;
 use super::logs::{MessageStyle, message_text};
@@ -10,8 +10,10 @@ use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
 use analysis::calls::{FunctionText, call_name, is_stand_in};
 use analysis::why::{Answer, Assignment, Ending, Reading, Relevance, Row};
+use cluster::event::{Event, NodeEvent};
 use cluster::view::MessageView;
 use raft_core::{MessageType, StateType};
+use story::rich_text::plain;
 
 pub use analysis::why::{Variable, Watch};
 
@@ -26,6 +28,11 @@ pub struct WhyVm {
     pub owner: String,
     pub earlier: AdjacentVm,
     pub later: AdjacentVm,
+    /// What the value is waiting for, if anything.
+    pub wait: Option<ReasonVm>,
+    /// Whether that is the answer, and so comes before the rows. A `Progress` pauses as a result of
+    /// its last change, which then comes first.
+    pub leads_with_wait: bool,
     /// The change and its causes.
     pub chain: Vec<RowVm>,
     /// Whether the chain has more causes than it shows.
@@ -38,6 +45,14 @@ pub struct WhyVm {
     pub next: Option<MessageVm>,
     /// Says what is still being worked out.
     pub progress: Option<String>,
+}
+
+/// What happened or has not happened yet, and why.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ReasonVm {
+    pub sentence: String,
+    /// Empty if the sentence stands alone.
+    pub reason: String,
 }
 
 /// The button for an adjacent change.
@@ -56,8 +71,8 @@ pub struct RowVm {
     pub function: Option<&'static str>,
     pub is_stand_in: bool,
     pub line: Option<LineVm>,
-    /// The step's headline, and a sentence that says why a condition matters.
-    pub sentences: Vec<String>,
+    /// `None` if the name of the function says all there is to say.
+    pub text: Option<ReasonVm>,
     pub time: String,
     pub is_selected: bool,
     pub action: Action,
@@ -95,17 +110,16 @@ pub struct MessageVm {
 
 /// Builds the Why panel.
 pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
-    let rows =
-        (0..answer.rows.len()).map(|at| (&answer.rows[at].relevance, row(scene, answer, at)));
     let (mut chain, mut conditions) = (Vec::new(), Vec::new());
-    for (relevance, row) in rows {
-        match relevance {
-            Relevance::Change(_) | Relevance::Cause(_) => chain.push(row),
-            Relevance::EndOfFault(_) | Relevance::FirstAppend(_) => conditions.push(row),
+    for (at, it) in answer.rows.iter().enumerate() {
+        if it.relevance.is_chained() {
+            chain.push(row(scene, answer, at));
+        } else {
+            conditions.push(row(scene, answer, at));
         }
     }
     let note = match answer.ending {
-        Some(Ending::Complete) if chain.is_empty() => Some(keys::WHY_UNCHANGED),
+        Some(Ending::Complete) if answer.change.is_none() => Some(keys::WHY_UNCHANGED),
         Some(Ending::Unrecorded) if scene.lab().recording().is_some() => Some(keys::WHY_TRACE),
         Some(Ending::Unrecorded) => Some(keys::WHY_UNRECORDED),
         _ => None,
@@ -126,12 +140,14 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         },
         earlier: adjacent(scene, answer, Direction::Previous),
         later: adjacent(scene, answer, Direction::Next),
+        wait: wait(scene, answer),
+        leads_with_wait: answer.watch.follower().is_none(),
         chain,
         has_more: answer.ending == Some(Ending::Cut),
         conditions,
         note: note.map(|key| scene.text(key)),
         next: answer.departure.as_ref().map(|departure| {
-            let vm = message(scene, &departure.message);
+            let vm = message(scene, &departure.message, false);
             MessageVm {
                 text: format!("{} → {}", vm.text, labels::node(departure.message.to)),
                 route: Some(route(scene, departure)),
@@ -140,6 +156,15 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         }),
         progress: progress.map(|key| scene.text(key)),
     }
+}
+
+fn wait(scene: Scene, answer: &Answer) -> Option<ReasonVm> {
+    let Watch { node, variable } = answer.watch;
+    let report = story::why::explain_wait(&answer.lab, node, variable, scene.depth)?;
+    Some(ReasonVm {
+        sentence: report.headline_text(scene.locale),
+        reason: plain(&report.render_reasons(scene.locale)),
+    })
 }
 
 fn title(scene: Scene, answer: &Answer) -> String {
@@ -194,26 +219,6 @@ fn adjacent(scene: Scene, answer: &Answer, direction: Direction) -> AdjacentVm {
 fn row(scene: Scene, answer: &Answer, at: usize) -> RowVm {
     let row = &answer.rows[at];
     let function = row.named_call().map(call_name);
-    let line = match &row.relevance {
-        Relevance::Change(Some(assignment)) => line(scene, answer, row, assignment),
-        _ => None,
-    };
-    let description = story::describe_step(&row.lab, &row.step.events, scene.depth);
-    let is_notable = line.is_none() && description.notable_headline().is_some();
-    let headline =
-        (is_notable || function.is_none()).then(|| description.headline_text(scene.locale));
-    let condition = match row.relevance {
-        Relevance::EndOfFault(flight) => {
-            let (kind, from, to) = (
-                labels::message(scene.depth, flight.kind),
-                flight.from,
-                flight.to,
-            );
-            Some(scene.fill(keys::WHY_NEEDED_LINK, args![kind, from, to]))
-        }
-        Relevance::FirstAppend(index) => Some(scene.fill(keys::WHY_FIRST_APPEND, args![index])),
-        Relevance::Change(_) | Relevance::Cause(_) => None,
-    };
     let is_selected = at == answer.selected;
     let cause = answer
         .rows
@@ -224,8 +229,8 @@ fn row(scene: Scene, answer: &Answer, at: usize) -> RowVm {
         node: disc(row),
         function,
         is_stand_in: function.is_some_and(is_stand_in),
-        line,
-        sentences: headline.into_iter().chain(condition).collect(),
+        line: line(scene, answer, row),
+        text: text(scene, answer, at),
         time: scene.moment(row.effect.position, row.lab.now_ms()),
         is_selected,
         action: Why::Row(at).into(),
@@ -233,9 +238,49 @@ fn row(scene: Scene, answer: &Answer, at: usize) -> RowVm {
             .and_then(|cause| cause.message.as_ref())
             .map(|it| MessageVm {
                 route: arrival.map(|arrival| route(scene, arrival)),
-                ..message(scene, it)
+                ..message(scene, it, raises_term(row, it))
             }),
     }
+}
+
+/// Returns a row's sentence. The reason follows if the row set the value or is selected.
+fn text(scene: Scene, answer: &Answer, at: usize) -> Option<ReasonVm> {
+    let (row, Watch { node, variable }) = (&answer.rows[at], answer.watch);
+    let step = story::why::Step {
+        before: &row.before,
+        after: &row.lab,
+        events: &row.step.events,
+        depth: scene.depth,
+    };
+    let sets_value = row.relevance.sets_value();
+    let explanation = match &row.message {
+        _ if sets_value => step.explain_value(node, variable),
+        Some(message) => step.explain_message(row.effect.node, message),
+        None => step.explain(),
+    };
+    let reason = match row.relevance {
+        Relevance::EndOfFault(flight) => {
+            let kind = labels::message(scene.depth, flight.kind);
+            let args = args![kind, from = flight.from, to = flight.to];
+            scene.fill(keys::WHY_NEEDED_LINK, args)
+        }
+        Relevance::FirstAppend(index) => scene.fill(keys::WHY_FIRST_APPEND, args![index]),
+        _ if sets_value || at == answer.selected => plain(&explanation.render_reason(scene.locale)),
+        _ => String::new(),
+    };
+    let is_notable = explanation.report.notable_headline().is_some();
+    (sets_value || is_notable || row.named_call().is_none()).then(|| ReasonVm {
+        sentence: explanation.report.headline_text(scene.locale),
+        reason,
+    })
+}
+
+/// Returns whether `message` made its receiver adopt a later term in the step of `row`.
+fn raises_term(row: &Row, message: &MessageView) -> bool {
+    row.step.events.iter().any(|event| {
+        matches!(event, Event::Node(NodeEvent::TermChanged { node, to, .. })
+            if (*node, *to) == (message.to, message.term))
+    })
 }
 
 fn disc(row: &Row) -> Option<DiscVm> {
@@ -251,26 +296,37 @@ fn disc(row: &Row) -> Option<DiscVm> {
     })
 }
 
-fn line(scene: Scene, answer: &Answer, row: &Row, assignment: &Assignment) -> Option<LineVm> {
-    let (call, change) = (row.named_call()?, answer.change.as_ref()?);
+fn line(scene: Scene, answer: &Answer, row: &Row) -> Option<LineVm> {
+    let (call, line, change) = (row.named_call()?, row.line()?, answer.change.as_ref()?);
     let mut lines = FunctionText::for_call(call)
         .into_iter()
         .flat_map(FunctionText::lines);
-    let code = lines.find(|(number, _)| *number == assignment.line);
+    let code = lines.find(|(number, _)| *number == line);
     let file = call.function.file.rsplit(['/', '\\']).next()?;
-    let [before, after] = match &assignment.values {
-        Some(values) => values.each_ref().map(value_text),
-        None => [&change.before, &change.after].map(|it| reading(scene, it)),
+    let [before, after] = match &row.relevance {
+        Relevance::Change(Some(Assignment {
+            values: Some(values),
+            ..
+        })) => values.each_ref().map(value_text),
+        _ => [&change.before, &change.after].map(|it| reading(scene, it)),
     };
     Some(LineVm {
-        place: format!("{file}:{}", assignment.line),
+        place: format!("{file}:{line}"),
         code: code.map_or("", |(_, code)| code.trim()),
         change: format!("{before} → {after}"),
     })
 }
 
-fn message(scene: Scene, message: &MessageView) -> MessageVm {
-    let mut texts = message_text::texts(scene.depth, message, false).into_iter();
+fn message(scene: Scene, message: &MessageView, shows_term: bool) -> MessageVm {
+    let term = match scene.depth {
+        Depth::Etcd => format!(" Term {}", message.term),
+        Depth::Paper => format!(" term {}", message.term),
+    };
+    let texts = message_text::texts(scene.depth, message, false).into_iter();
+    let mut texts = texts.map(|text| {
+        let lacks_term = shows_term && !text.contains(&term);
+        if lacks_term { text + &term } else { text }
+    });
     let text = texts.find(|text| text.chars().count() <= MAX_MESSAGE_CHARS);
     MessageVm {
         text: text.unwrap_or_else(|| labels::message(scene.depth, message.kind)),

@@ -239,7 +239,7 @@ impl Playback {
             _ if !self.playing || self.is_holding() => run.explain_step(depth),
             _ => (run.explanation)
                 .cached(&run.timeline, depth)
-                .unwrap_or_else(|| run.describe_step(depth)),
+                .unwrap_or_else(|| run.abridge(depth, run.describe_step(depth))),
         }
     }
 

@@ -63,8 +63,8 @@ fn follows_a_value_to_the_disks() {
         expect![[r#"
             n3 appends x=1 to its log as entry 2. | The entry is only in memory, in unstable, and is not persisted yet. | Press → to follow the entry, or C to crash n3 before the entry is persisted. Playback is paused: use the play or step button below.
             n3 starts to persist x=1 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
-            n3 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n3 now.
-            n3 has persisted x=1. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
+            n3 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n3 now.
+            n3 has persisted x=1. | Press → to see the next step.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n3 sends x=1 to n1, n2. | Press → to see the next step.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
@@ -72,15 +72,15 @@ fn follows_a_value_to_the_disks() {
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2. The response will show whether n1 has that entry.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
-            n2 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
+            n2 appends x=1 in memory (unstable). | Press → to see the next step.
             n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
-            n2 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n2 now. Select n2 before you press C.
-            x=1 is committed: 2 of 3 voters have persisted it. | Every later leader will have it. n3 does not know yet that it is committed. | Press → to follow the acknowledgements.
+            n2 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
+            x=1 is committed: 2 of 3 voters have persisted it. | Press → to follow the acknowledgements.
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
-            n1 appends x=1 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
+            n1 appends x=1 in memory (unstable). | Press → to see the next step.
             n1 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
-            n1 has written x=1 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
+            n1 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
             n1 has persisted x=1 and can send its acknowledgement. | The data is already committed. | Press → to see the next step.
             x=1 is on 3 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
@@ -100,25 +100,25 @@ fn a_crash_names_what_is_lost() {
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1’s MsgVote does not reach n3. | n3 is down.
-            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (index 1, term 1). The voter persists its vote before responding.
+            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (index 1, term 1).
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp. | Press → to follow the no-op entry.
             n1 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
-            n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now. Select n1 before you press C.
-            n1 has persisted the no-op entry of term 2. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
+            n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
+            n1 has persisted the no-op entry of term 2. | Press → to see the next step.
             The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1 sends the no-op entry of term 2 to n2, n3. | Press → to see the next step.
             The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1’s MsgApp does not reach n3. | n3 is down.
-            n2 appends the no-op entry of term 2 in memory (unstable). | It acknowledges entries only after it has persisted them. | Press → to see the next step.
+            n2 appends the no-op entry of term 2 in memory (unstable). | Press → to see the next step.
             n2 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
-            n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n2 now. Select n2 before you press C.
-            The no-op entry of term 2 is committed: 2 of 3 voters have persisted it. | Every later leader will have it. n1 does not know yet that it is committed. | Press → to follow the acknowledgements.
+            n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
+            The no-op entry of term 2 is committed: 2 of 3 voters have persisted it. | Press → to follow the acknowledgements.
             The no-op entry of term 2 is on 2 of 3 disks. | n1 is waiting for the acknowledgements. | Press → to see the next step.
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.
             n1 has yet to apply entry 2. | Press → to see the next step.
             n2 does not know yet that entry 2 is committed. | Press → to see the next step.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
             n2 has yet to apply entry 2. | Press → to see the next step.
             All quiet: every running member has every entry. | Press R to restart a node that is down."#]],
     );
@@ -132,14 +132,14 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
         expect![[r#"
             The no-op entry of term 8 is on 0 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 6. | Press → to see the next step.
-            n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n1 now.
-            n1 has persisted the no-op entry of term 8. | This copy survives a crash, but a commit needs copies on a majority of the voters. | Press → to see the next step.
+            n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n1 now.
+            n1 has persisted the no-op entry of term 8. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n4 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
-            n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n4 now. Select n4 before you press C.
+            n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n4 now. Select n4 before you press C.
             n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 4. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint tells n1 that entry 4, of term 4, is the last one that might match. | Press → to follow the response to n1.
@@ -159,7 +159,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint tells n1 that entry 9, of term 6, is the last one that might match. | Press → to follow the response to n1.
             n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | A crash before the fsync can lose this write. | Press C to crash n5 now. Select n5 before you press C.
+            n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n5 now. Select n5 before you press C.
             n1 moves n4’s Progress from Probe to Replicate. | The logs match up to index 11, so the leader can send entries without waiting for each response.
             n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
@@ -196,13 +196,13 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
             n1 moves n2’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
             n1 knows that the no-op entry of term 2 is committed. | 3 of 5 voters have acknowledged it: n1, n2, n4.
             n1 moves n5’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
-            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
-            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
-            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2. A node applies only committed entries.
+            n2 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
+            n4 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
+            n5 learns that the no-op entry of term 2 is committed. | n1’s MsgApp has Commit 2.
             All links are restored. | n3 is the leader in term 1, but n1 is the leader in a later term. If nothing else changes, n3 steps down. | Press → to see the messages that the nodes exchange. Playback is paused: use the play or step button below."#]],
     );
 }
