@@ -8,7 +8,7 @@ const SITE: &str = "https://example.org/raft/";
 
 /// Returns the link of a student who follows the rules, except for the misconceptions `held`.
 fn link(seed: u64, kinds: Kinds, held: &[Misconception]) -> String {
-    let set = PracticeSet::new(seed, kinds);
+    let set = PracticeSet::new(1, seed, kinds);
     let answers = set.items.iter().map(|item| {
         let mut mistakes = item.question.misconceptions.iter();
         let mistake = mistakes.find(|(it, _)| held.contains(it));
@@ -16,6 +16,7 @@ fn link(seed: u64, kinds: Kinds, held: &[Misconception]) -> String {
     });
     let link = PracticeLink {
         answers: answers.collect(),
+        version: 1,
         ..PracticeLink::new(seed, kinds)
     };
     format!("{SITE}{link}")
@@ -72,8 +73,8 @@ fn a_bad_link_is_refused_with_its_reason() {
     dir.write("class.txt", lines.concat());
     expect![[r#"
         who     challenge   result   inputs  par  why
-        line 1              refused               the practice set has version 2, which needs a newer version of Raftglass
-        line 2              refused               the link has an invalid `v`: expected 1, found `x`
+        line 1              refused               the link has an invalid `answers`: expected an answer like deny, accept7, 4 or -, found `perhaps`
+        line 2              refused               the link has an invalid `v`: expected a version from 1 to 2, found `x`
         line 3              refused               the link has 4 answers, but the set has only 3 questions
         line 4              refused               the link has an invalid `answers`: expected an answer like deny, accept7, 4 or -, found `maybe`
         line 5              refused               the link has an invalid `answers`: expected an answer like deny, accept7, 4 or -, found nothing

@@ -1,6 +1,6 @@
 //! The link to a practice set, with or without a learner's answers.
 use crate::{Attempt, GivenAnswer, Subject, url};
-use predict::{Answer, Kinds, REVEALED, VERSION, parse_answers};
+use predict::{Answer, Kinds, PracticeSet, REVEALED, VERSION, parse_answers};
 use std::fmt;
 
 /// The content of a query such as `?practice=4711&v=1&answers=4,probe3,-&predict=hint,next`.
@@ -8,6 +8,8 @@ use std::fmt;
 /// `Display` writes the query with its `?`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PracticeLink {
+    /// The version of the generator.
+    pub version: u32,
     /// The number from which the set is generated.
     pub seed: u64,
     /// The kinds of its questions.
@@ -41,9 +43,10 @@ pub enum PracticeLinkError {
 }
 
 impl PracticeLink {
-    /// Returns the link to a set without answers.
+    /// Returns the link to a set of the latest version, without answers.
     pub fn new(seed: u64, kinds: Kinds) -> Self {
         Self {
+            version: VERSION,
             seed,
             kinds,
             attempt: 1,
@@ -64,16 +67,19 @@ impl PracticeLink {
         parameter: &dyn Fn(&str) -> Option<String>,
     ) -> Result<Self, PracticeLinkError> {
         // A later version might also have other seeds, kinds or answers.
-        if let Some(version) = parameter("v").filter(|it| it.parse() != Ok(VERSION)) {
-            return Err(PracticeLinkError::Version(version));
-        }
+        let text = parameter("v").unwrap_or_else(|| "1".to_owned());
+        let version = text.parse().ok().filter(|it| (1..=VERSION).contains(it));
+        let version = version.ok_or(PracticeLinkError::Version(text))?;
         let seed = seed.parse().map_err(|_| PracticeLinkError::Seed(seed))?;
         // As a switch, `predict` names no kinds, so the set has all of them.
         let kinds = match parameter("predict").filter(|it| url::switch("predict", it).is_none()) {
             Some(kinds) => kinds.parse().map_err(PracticeLinkError::Kind)?,
             None => Kinds::ALL,
         };
-        let mut link = Self::new(seed, kinds);
+        let mut link = Self {
+            version,
+            ..Self::new(seed, kinds)
+        };
         if let Some(text) = parameter("attempt") {
             let number = text.parse().ok().filter(|number| *number > 0);
             link.attempt = number.ok_or(PracticeLinkError::Attempt(text))?;
@@ -87,6 +93,20 @@ impl PracticeLink {
         Ok(link)
     }
 
+    /// Generates the set.
+    pub fn to_set(&self) -> PracticeSet {
+        PracticeSet::new(self.version, self.seed, self.kinds)
+    }
+
+    /// Returns the link to the same set, before its first attempt.
+    #[must_use]
+    pub fn unanswered(&self) -> Self {
+        Self {
+            version: self.version,
+            ..Self::new(self.seed, self.kinds)
+        }
+    }
+
     fn question_count(&self) -> usize {
         self.kinds.misconceptions().len()
     }
@@ -96,12 +116,12 @@ impl PracticeLink {
         self.answers.len() == self.question_count()
     }
 
-    /// Returns the set without its answers, as in `4711` or `4711 vote,append`.
+    /// Returns the set without its answers, as in `4711` or `4711 v2 vote,append`.
     pub fn set_name(&self) -> String {
-        match self.kinds {
-            Kinds::ALL => self.seed.to_string(),
-            kinds => format!("{} {kinds}", self.seed),
-        }
+        let version = (self.version > 1).then(|| format!("v{}", self.version));
+        let kinds = (self.kinds != Kinds::ALL).then(|| self.kinds.to_string());
+        let parts = [Some(self.seed.to_string()), version, kinds];
+        Vec::from_iter(parts.into_iter().flatten()).join(" ")
     }
 
     /// Returns the answers as an attempt. The card of each answer is the index of its question.
@@ -131,7 +151,7 @@ impl PracticeLink {
 
 impl fmt::Display for PracticeLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "?practice={}&v={VERSION}", self.seed)?;
+        write!(f, "?practice={}&v={}", self.seed, self.version)?;
         // This precedes the answers, so that a link that is cut short cannot lose it unnoticed.
         if self.attempt > 1 {
             write!(f, "&attempt={}", self.attempt)?;
@@ -163,7 +183,7 @@ impl fmt::Display for PracticeLinkError {
                     "the link has {answers} answers, but the set has only {questions} questions"
                 );
             }
-            Self::Version(text) => ("v", VERSION.to_string(), text),
+            Self::Version(text) => ("v", format!("a version from 1 to {VERSION}"), text),
             Self::Seed(text) => ("practice", "a whole number".to_owned(), text),
             Self::Kind(text) => ("predict", format!("some of {}", Kinds::ALL), text),
             Self::Attempt(text) => ("attempt", "a whole number from 1".to_owned(), text),

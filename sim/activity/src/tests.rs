@@ -98,7 +98,7 @@ fn a_practice_link_is_written_as_it_is_read_and_survives_being_stored() {
         let link = practice(query).unwrap();
         assert_eq!(link.to_string(), query);
         let stored = Attempt::from_fields(&link.to_attempt().to_link().view).unwrap();
-        let mut restored = PracticeLink::new(link.seed, link.kinds);
+        let mut restored = link.unanswered();
         restored.restore(&stored);
         assert_eq!(restored, link);
     }

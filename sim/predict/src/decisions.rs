@@ -1,8 +1,9 @@
 //! Finds the decisions in a step. Each submodule reads the right answer from the step's events or
 //! from the state after it, and the misconceptions' answers from the state before it.
+mod commit;
 mod crash;
 mod follower;
-mod leader;
+mod next;
 mod send;
 mod step;
 mod vote;
@@ -88,8 +89,8 @@ impl<'a> Trigger<'a> {
             Cause::VoteRequest(message) => found.extend(vote::question(&step, message)),
             Cause::Append(message) => found = follower::questions(&step, message),
             Cause::AppendResponse(message) => {
-                found.extend(leader::next(&step, message));
-                found.extend(leader::commit(&step, message));
+                found.extend(next::question(&step, message));
+                found.extend(commit::question(&step, message));
             }
             Cause::Proposal => found = send::questions(&step),
             Cause::Crash => found.extend(crash::question(&step)),

@@ -59,12 +59,16 @@ impl Kinds {
     /// The set of all kinds.
     pub const ALL: Self = Self((1 << Kind::ALL.len()) - 1);
 
+    /// The kinds whose questions need only the Raft paper.
+    pub const PAPER: Self =
+        Self(1 << Kind::Vote as u8 | 1 << Kind::Append as u8 | 1 << Kind::Commit as u8);
+
     /// Returns whether `kind` is in the set.
     pub fn contains(self, kind: Kind) -> bool {
         self.0 & 1 << kind as u8 != 0
     }
 
-    /// Returns the misconceptions of these kinds, in order. A practice set has a question for each.
+    /// Returns the misconceptions of these kinds, in order.
     pub fn misconceptions(self) -> Vec<Misconception> {
         let mut all = Misconception::ALL.to_vec();
         all.retain(|misconception| self.contains(misconception.kind()));

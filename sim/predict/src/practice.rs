@@ -1,12 +1,13 @@
 //! Practice sets: one question per misconception, generated from a seed.
 mod generate;
 mod scenario;
+mod variety;
 
-use crate::{Answer, Depth, Kind, Kinds, Misconception, Question};
+use crate::{Answer, Depth, Kinds, Misconception, Question};
 
-/// The version of the generator. Links state it, so that a later generator can take a new number
-/// and leave the sets of this one unchanged.
-pub const VERSION: u32 = 1;
+/// The latest version of the generator. Links state their version, so that a new generator can take
+/// the next number and leave the earlier sets unchanged.
+pub const VERSION: u32 = 2;
 
 /// A question of a practice set, with the run that leads to it.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,7 +20,7 @@ pub struct Item {
     pub question: Question,
 }
 
-/// One question for each misconception of some kinds, in random order.
+/// As many questions as some kinds have misconceptions, in random order.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PracticeSet {
     /// The number from which the set is generated.
@@ -44,10 +45,9 @@ pub struct Grade {
 }
 
 impl PracticeSet {
-    /// Generates a set. The same seed and kinds always give the same set.
-    pub fn new(seed: u64, kinds: Kinds) -> Self {
-        let is_in_paper = |kind| matches!(kind, Kind::Vote | Kind::Append | Kind::Commit);
-        let view = if kinds.iter().all(is_in_paper) {
+    /// Generates a set. The same arguments always give the same set.
+    pub fn new(version: u32, seed: u64, kinds: Kinds) -> Self {
+        let view = if kinds.iter().all(|kind| Kinds::PAPER.contains(kind)) {
             Depth::Paper
         } else {
             Depth::Etcd
@@ -56,7 +56,7 @@ impl PracticeSet {
             seed,
             kinds,
             view,
-            items: generate::items(seed, kinds, view),
+            items: generate::items(version, seed, kinds, view),
         }
     }
 

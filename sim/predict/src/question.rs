@@ -1,5 +1,5 @@
 //! A question about one decision, and the grading of an answer to it.
-use crate::{Answer, Choice, Kind, Misconception};
+use crate::{Answer, Choice, Explanation, Kind, Misconception};
 use cluster::input::Input;
 use cluster::view::MessageView;
 use raft_core::{Index, NodeId};
@@ -20,12 +20,28 @@ pub struct Question {
     pub is_leader: bool,
     /// The engine's decision.
     pub answer: Answer,
+    /// The reasons for that decision.
+    pub explanation: Explanation,
     /// The misconceptions that predict a wrong answer here, in order, each with that answer.
     pub misconceptions: Vec<(Misconception, Answer)>,
+    /// The predictions that no node could make, such as `Next` 0. They are never diagnosed, but
+    /// version 1 of the practice sets counts them when it chooses its questions.
+    pub(crate) impossible: Vec<(Misconception, Answer)>,
     /// The indexes that are also right, because the paper leaves the decision open.
     pub(crate) also_right: Range<Index>,
     /// The input of the deciding step.
     pub(crate) input: Input,
+}
+
+/// How a wrong answer differs from the right one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slip {
+    /// The answer has this choice, and the right one has another.
+    Choice(Choice),
+    /// The index is too high.
+    TooHigh,
+    /// The index is too low.
+    TooLow,
 }
 
 impl Question {
@@ -40,6 +56,17 @@ impl Question {
         let given = self.with_implied_choice(given);
         let found = self.misconceptions.iter().find(|(_, it)| *it == given);
         found.map(|(misconception, _)| *misconception)
+    }
+
+    /// Returns how `given` differs from the right answer, or `None` if it is right.
+    pub fn slip(&self, given: Answer) -> Option<Slip> {
+        let given = self.with_implied_choice(given);
+        Some(match given.choice {
+            _ if self.is_right(given) => return None,
+            Some(choice) if given.choice != self.answer.choice => Slip::Choice(choice),
+            _ if given.index > self.answer.index => Slip::TooHigh,
+            _ => Slip::TooLow,
+        })
     }
 
     /// Returns the options for a show of hands, sorted by choice and index. There are at least two,
@@ -63,6 +90,12 @@ impl Question {
         if !self.is_right(predicted) {
             self.misconceptions.push((misconception, predicted));
         }
+    }
+
+    /// Stops diagnosing the predicted indexes below `lowest`.
+    pub(crate) fn rule_out_below(&mut self, lowest: Index) {
+        let all = std::mem::take(&mut self.misconceptions).into_iter();
+        (self.misconceptions, self.impossible) = all.partition(|it| it.1.index >= Some(lowest));
     }
 
     /// Returns a wrong answer: the other choice, or else the next higher wrong index.

@@ -29,7 +29,7 @@ fn answers(decisions: &[Decision], held: Option<Misconception>) -> Vec<Option<An
 
 fn check_learners(seeds: Range<u64>) {
     for seed in seeds {
-        let set = PracticeSet::new(seed, Kinds::ALL);
+        let set = PracticeSet::new(1, seed, Kinds::ALL);
         let decisions = Vec::from_iter(set.items.iter().map(decide));
         let full_marks = Grade {
             right: 25,

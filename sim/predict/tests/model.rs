@@ -23,6 +23,10 @@ pub(crate) struct Decision {
     pub answer: String,
     /// The name and answer of each misconception whose answer is wrong.
     pub mistakes: Vec<(&'static str, String)>,
+    /// The facts of the explanation, as in `too-short index=5 last=4`.
+    pub facts: Vec<String>,
+    /// The facts of the explanation in the Paper view, if those differ.
+    paper_facts: Vec<String>,
     /// For a rejection that lowers `Next`, the values that the paper allows.
     pub paper_next: Range<Index>,
 }
@@ -35,6 +39,8 @@ impl Decision {
             peer,
             answer: answer.to_string(),
             mistakes: Vec::new(),
+            facts: Vec::new(),
+            paper_facts: Vec::new(),
             paper_next: 0..0,
         }
     }
@@ -46,6 +52,10 @@ impl Decision {
         }
     }
 
+    fn fact(&mut self, text: impl ToString) {
+        self.facts.push(text.to_string());
+    }
+
     /// Returns the decision as the Paper view asks it, if it does.
     pub(crate) fn in_paper(&self) -> Option<Self> {
         match self.kind {
@@ -54,6 +64,7 @@ impl Decision {
             "next" => Some(Self {
                 answer: self.answer.replace("probe", ""),
                 mistakes: Vec::new(),
+                facts: self.paper_facts.clone(),
                 ..self.clone()
             }),
             _ => Some(self.clone()),
@@ -161,7 +172,8 @@ fn crash(node: &Node, after: &Lab) -> Option<Decision> {
     // The question is about the log after a restart, which the crashed node's view only suggests.
     let mut restarted = after.clone();
     restarted.apply(&Input::Node(id, NodeInput::Restart));
-    assert_eq!(Node::new(&restarted, id).last(), host.wal_synced);
+    let restarted = Node::new(&restarted, id);
+    assert_eq!(restarted.last(), host.wal_synced);
 
     let storage = node.lab.storage(id).expect("the node is running");
     let mut decision = Decision::new("crash", node, None, host.wal_synced);
@@ -169,5 +181,15 @@ fn crash(node: &Node, after: &Lab) -> Option<Decision> {
     decision.mistake("written-is-durable", host.wal_last);
     decision.mistake("storage-is-disk", storage.last);
     decision.mistake("only-committed", node.committed());
+    decision.fact(match restarted.last() {
+        0 => "nothing-synced".to_owned(),
+        last => format!("synced synced={last}"),
+    });
+    let mut entries = node
+        .terms
+        .range(restarted.view.log.first.max(node.view.log.first)..);
+    if let Some((first, _)) = entries.find(|(at, term)| restarted.terms.get(at) != Some(term)) {
+        decision.fact(format!("not-synced entries={first}..{}", node.last()));
+    }
     Some(decision)
 }

@@ -3,8 +3,9 @@ use crate::model::{self, Decision};
 use crate::support::{answer, describe, open, scenario_dir};
 use cluster::Cluster;
 use cluster::input::Input;
-use predict::{Depth, Kind, Misconception, Question, questions};
-use std::collections::BTreeMap;
+use i18n::Locale;
+use predict::{Depth, Fact, Kind, Misconception, Question, questions};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
 use swarm::{RUN_LENGTH, RandomRun, Recipe};
@@ -45,7 +46,14 @@ impl Oracle {
                 timeline.position()
             );
             for (question, decision) in asked.iter().zip(expected) {
+                let facts = question.explanation.facts.iter().map(Fact::to_string);
+                assert_eq!(
+                    Vec::from_iter(facts),
+                    decision.facts,
+                    "{name}: {question:?}"
+                );
                 check_options(question);
+                check_texts(question);
                 if view == Depth::Paper && question.kind == Kind::Next {
                     check_right_indexes(question, &decision.paper_next);
                 }
@@ -82,6 +90,30 @@ fn check_options(question: &Question) {
     assert_eq!(right.count(), 1, "{question:?}");
     assert!(options.len() > 1, "{question:?}");
     assert!(options.is_sorted_by(|a, b| a < b), "{question:?}");
+}
+
+/// Checks that each text shows exactly the values that the model has confirmed.
+fn check_texts(question: &Question) {
+    let explanation = &question.explanation;
+    assert!(!explanation.facts.is_empty(), "{question:?}");
+    for locale in [Locale::EN, Locale::ZH] {
+        assert!(
+            locale
+                .lookup(&format!("predict_rule.{}", explanation.rule))
+                .is_some()
+        );
+        for Fact { name, values } in &explanation.facts {
+            let text = locale.lookup(&format!("predict_fact.{name}")).expect(name);
+            let shown = text
+                .split("%{")
+                .skip(1)
+                .filter_map(|it| it.split(['}', '|']).next());
+            // The other placeholders are the peer and the names of fields.
+            let shown = shown.filter(|it| *it != "peer" && !it.ends_with("_name"));
+            let confirmed = BTreeSet::from_iter(values.iter().map(|(name, _)| *name));
+            assert_eq!(BTreeSet::from_iter(shown), confirmed, "{name}");
+        }
+    }
 }
 
 fn check_right_indexes(question: &Question, allowed: &Range<u64>) {

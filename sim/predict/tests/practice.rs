@@ -18,10 +18,8 @@ fn singles_out(question: &Question, misconception: Misconception) -> bool {
         .any(|(it, own)| *it == misconception && is_unique(own))
 }
 
-/// Students' links depend on these sets. If they change, restore them and add a new version.
-#[test]
-fn the_sets_of_version_1_never_change() {
-    assert_eq!(VERSION, 1);
+/// Describes some sets of one version.
+fn describe_sets(version: u32) -> String {
     let mut text = String::new();
     for (seed, kinds) in [
         (4711, Kinds::ALL),
@@ -30,18 +28,42 @@ fn the_sets_of_version_1_never_change() {
         (2, kinds("vote,append,commit")),
     ] {
         text += &format!("practice={seed} predict={kinds}\n");
-        for item in PracticeSet::new(seed, kinds).items {
+        for item in PracticeSet::new(version, seed, kinds).items {
             let script = Vec::from_iter(item.script.lines()).join("; ");
             let question = describe(&item.question);
             text += &format!("  step {}, {question}\n    {script}\n", item.step);
         }
     }
-    expect_file!["sets-v1.txt"].assert_eq(&text);
+    text
+}
+
+/// Students' links depend on these sets. If they change, restore them and add a new version.
+#[test]
+fn the_sets_of_a_version_never_change() {
+    expect_file!["sets-v1.txt"].assert_eq(&describe_sets(1));
+    expect_file!["sets-v2.txt"].assert_eq(&describe_sets(VERSION));
+}
+
+#[test]
+fn the_latest_sets_have_two_crashes_and_no_kind_twice_in_a_row() {
+    for (seed, (kinds, count, crashes)) in
+        (0..12).zip([(Kinds::ALL, 25, 2), (Kinds::PAPER, 11, 0)].repeat(6))
+    {
+        let items = PracticeSet::new(VERSION, seed, kinds).items;
+        let asked = Vec::from_iter(items.iter().map(|item| item.question.kind));
+        assert_eq!(asked.len(), count);
+        assert_eq!(
+            asked.iter().filter(|it| **it == Kind::Crash).count(),
+            crashes
+        );
+        assert!(asked.windows(2).all(|pair| pair[0] != pair[1]), "{asked:?}");
+    }
+    assert_eq!(PracticeSet::new(VERSION, 1, kinds("crash")).items.len(), 4);
 }
 
 #[test]
 fn every_run_pins_simulator_version_3() {
-    for item in PracticeSet::new(4711, Kinds::ALL).items {
+    for item in PracticeSet::new(1, 4711, Kinds::ALL).items {
         assert!(item.script.contains(" simulator=3 "), "{}", item.script);
         assert_eq!(before(&item).lab().version(), SimulatorVersion::V3);
     }
@@ -50,7 +72,7 @@ fn every_run_pins_simulator_version_3() {
 #[test]
 fn each_question_is_asked_in_its_run_whose_logs_fit_the_diagram() {
     for seed in 0..10 {
-        let set = PracticeSet::new(seed, Kinds::ALL);
+        let set = PracticeSet::new(1, seed, Kinds::ALL);
         for item in &set.items {
             let mut timeline = before(item);
             timeline.step();
@@ -78,7 +100,7 @@ fn a_limited_set_singles_out_each_misconception_of_its_kinds() {
         ("vote,append,commit", 11, Depth::Paper),
         ("vote,crash", 7, Depth::Etcd),
     ] {
-        let set = PracticeSet::new(7, kinds(text));
+        let set = PracticeSet::new(1, 7, kinds(text));
         assert_eq!((set.items.len(), set.view), (count, view), "{text}");
         let asked = || set.items.iter().map(|item| &item.question);
         assert!(asked().all(|it| set.kinds.contains(it.kind)), "{text}");
@@ -90,14 +112,14 @@ fn a_limited_set_singles_out_each_misconception_of_its_kinds() {
 
 #[test]
 fn the_kinds_of_a_set_are_shuffled() {
-    let items = PracticeSet::new(4711, Kinds::ALL).items;
+    let items = PracticeSet::new(1, 4711, Kinds::ALL).items;
     let order: Vec<Kind> = items.iter().map(|item| item.question.kind).collect();
     assert!(!order.is_sorted() && !order.iter().rev().is_sorted());
 }
 
 #[test]
 fn revealed_missing_and_unexplained_answers_are_wrong_without_a_diagnosis() {
-    let set = PracticeSet::new(7, kinds("crash"));
+    let set = PracticeSet::new(1, 7, kinds("crash"));
     let answers = [Some(set.items[0].question.answer), None, Some(answer("99"))];
     let expected = Grade {
         right: 1,

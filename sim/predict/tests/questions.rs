@@ -160,3 +160,16 @@ fn hints_and_rejections_are_asked_only_with_term_hints() {
     assert_eq!(questions_of(Kind::Hint, &script, Depth::Etcd), []);
     assert_eq!(questions_of(Kind::Next, &script, Depth::Paper), []);
 }
+
+#[test]
+fn a_stale_rejection_at_next_1_is_not_diagnosed_with_next_0() {
+    let script = "cluster nodes=3 clock=off\ndisk 1 1 1\ndisk 2 1 1\ncampaign 1\nstabilize 1
+        stabilize 2 3\nstabilize 1\nstabilize 3\nduplicate from=3 type=MsgAppResp\nstabilize 1";
+    let stale = questions_of(Kind::Next, script, Depth::Etcd).pop();
+    let stale = stale.expect("the duplicate arrives");
+    assert_eq!(stale.answer, answer("probe1"));
+    assert!(
+        stale.options().iter().all(|it| it.index >= Some(1)),
+        "{stale:?}"
+    );
+}

@@ -1,9 +1,10 @@
 //! What a leader sends to each follower after it has appended a proposal.
 use super::step::Step;
 use crate::Misconception::{IgnoresPause, Resends, StopAndWait};
-use crate::{Choice, Depth, Kind, Question};
+use crate::explanation::fact;
+use crate::{Choice, Depth, Explanation, Kind, Question};
 use cluster::view::ProgressView;
-use raft_core::MessageType;
+use raft_core::{MessageType, ProgressState};
 
 pub(super) fn questions(step: &Step<'_>) -> Vec<Question> {
     let leader = &step.before;
@@ -24,7 +25,7 @@ fn question(step: &Step<'_>, progress: &ProgressView) -> Question {
     let mut queued = step.lab_after.outgoing(leader).iter().skip(already_queued);
     let sent = queued.find(|it| it.to == progress.follower && it.msg_type == MessageType::MsgApp);
     let answer = sent.map_or(Choice::Nothing.alone(), |it| Choice::Append.at(it.index));
-    let mut question = step.ask(Kind::Send, answer);
+    let mut question = step.ask(Kind::Send, answer, explain(progress));
     question.peer = Some(progress.follower);
     question.consider(IgnoresPause, Choice::Append.at(progress.next - 1));
     if !progress.paused && !progress.inflights.slots.is_empty() {
@@ -32,4 +33,21 @@ fn question(step: &Step<'_>, progress: &ProgressView) -> Question {
         question.consider(StopAndWait, Choice::Nothing.alone());
     }
     question
+}
+
+fn explain(progress: &ProgressView) -> Explanation {
+    let (next, count) = (progress.next, progress.inflights.slots.len() as u64);
+    let paused = match progress.state {
+        _ if !progress.paused => {
+            let index = next - 1;
+            let in_flight = fact!("in-flight", entries = (progress.matched + 1, index));
+            let facts = [fact!("sends-from-next", next, index)].into_iter();
+            let facts = facts.chain((count > 0).then_some(in_flight));
+            return Explanation::new("send", facts).about(index);
+        }
+        ProgressState::Probe => fact!("paused-in-probe"),
+        ProgressState::Replicate => fact!("paused-when-full", count),
+        ProgressState::Snapshot => fact!("paused-in-snapshot", index = progress.pending_snapshot),
+    };
+    Explanation::new("pause", [paused])
 }

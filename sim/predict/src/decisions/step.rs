@@ -1,6 +1,6 @@
 //! The deciding node before and after a step.
 use super::Trigger;
-use crate::{Answer, Depth, Kind, Question};
+use crate::{Answer, Depth, Explanation, Kind, Question};
 use cluster::event::Event;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{Index, NodeId, StateType, Term};
@@ -31,7 +31,7 @@ impl<'a> Step<'a> {
     }
 
     /// Returns a question of this step that has no misconceptions yet.
-    pub(super) fn ask(&self, kind: Kind, answer: Answer) -> Question {
+    pub(super) fn ask(&self, kind: Kind, answer: Answer, explanation: Explanation) -> Question {
         let message = self.trigger.message;
         let stays_in_term = message.is_none_or(|it| it.term <= self.before.term);
         Question {
@@ -41,7 +41,9 @@ impl<'a> Step<'a> {
             message: message.cloned(),
             is_leader: self.before.role == StateType::Leader && stays_in_term,
             answer,
+            explanation,
             misconceptions: Vec::new(),
+            impossible: Vec::new(),
             also_right: 0..0,
             input: self.trigger.input.clone(),
         }

@@ -1,8 +1,8 @@
-//! Version 1 of the generator: plays random scenarios until every misconception has a question.
+//! The generator: plays random scenarios until every wanted misconception has a question.
 //!
 //! Links store only a seed, so **the output of this file must not change**. A different generator
 //! needs a new [`VERSION`](super::VERSION).
-use super::{Item, scenario};
+use super::{Item, scenario, variety};
 use crate::decisions::Trigger;
 use crate::{Depth, Kinds, Misconception, Question};
 use cluster::input::{Input, MessageInput, NodeInput};
@@ -11,12 +11,16 @@ use script::OpenOptions;
 
 /// Returns the items of a set. The loop ends because each scenario is drawn for the first missing
 /// misconception, and reveals it with a fixed probability.
-pub(super) fn items(seed: u64, kinds: Kinds, view: Depth) -> Vec<Item> {
+pub(super) fn items(version: u32, seed: u64, kinds: Kinds, view: Depth) -> Vec<Item> {
     let mut random = Random(seed);
     let mut missing = kinds.misconceptions();
+    let is_varied = version > 1;
+    if is_varied {
+        variety::replace_crashes(&mut random, &mut missing);
+    }
     let mut items = Vec::new();
     while let Some(&wanted) = missing.first() {
-        let script = scenario::draw(&mut random, wanted);
+        let script = scenario::draw(&mut random, wanted, is_varied);
         if let Some((rank, step, question)) = best_question(&script, &missing, view) {
             missing.remove(rank);
             let item = Item {
@@ -27,6 +31,9 @@ pub(super) fn items(seed: u64, kinds: Kinds, view: Depth) -> Vec<Item> {
             // Inserting each item at a random place shuffles the set.
             items.insert(random.below(items.len() + 1), item);
         }
+    }
+    if is_varied {
+        return variety::alternate_kinds(items);
     }
     items
 }
@@ -70,7 +77,7 @@ fn can_decide(input: &Input) -> bool {
 
 /// Returns whether `misconception` predicts a wrong answer that no other one predicts.
 fn singles_out(question: &Question, misconception: Misconception) -> bool {
-    let all = &question.misconceptions;
-    let own = all.iter().find(|(it, _)| *it == misconception);
-    own.is_some_and(|(_, own)| all.iter().filter(|(_, answer)| answer == own).count() == 1)
+    let all = || question.misconceptions.iter().chain(&question.impossible);
+    let own = all().find(|(it, _)| *it == misconception);
+    own.is_some_and(|(_, own)| all().filter(|(_, answer)| answer == own).count() == 1)
 }

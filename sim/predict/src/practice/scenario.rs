@@ -9,7 +9,7 @@ use puzzle::exercise::{Random, random_logs};
 const LONGEST_LOG: usize = 6;
 
 /// Returns a scenario with an ending that can reveal `wanted`.
-pub(super) fn draw(random: &mut Random, wanted: Misconception) -> String {
+pub(super) fn draw(random: &mut Random, wanted: Misconception, is_varied: bool) -> String {
     let nodes = if random.one_in(3) { 5 } else { 3 };
     let logs = short_logs(random, nodes);
     let size_limit = if random.one_in(2) { "0" } else { "unlimited" };
@@ -23,6 +23,10 @@ pub(super) fn draw(random: &mut Random, wanted: Misconception) -> String {
     }
     let leader = winner(random, &logs);
     let other = (leader + 1 + random.below(nodes - 1)) % nodes;
+    if is_varied && wanted.kind() == Kind::Crash {
+        let crash = super::variety::crash(random, leader + 1);
+        return format!("{script}campaign {}\nstabilize\n{crash}", leader + 1);
+    }
     script + &ending(random, wanted, leader + 1, other + 1)
 }
 

@@ -23,18 +23,33 @@ fn rejection(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decisi
         return None;
     }
     let (matched, next) = (progress.matched, progress.next);
+    let (index, hint) = (m.index, m.reject_hint);
+    let mut facts = Vec::new();
     let (state, new_next, is_stale) = match progress.state {
         Snapshot => return None,
-        Replicate if m.index <= matched => ("replicate", next, true),
-        Replicate => ("probe", matched + 1, false),
-        Probe if m.index != next - 1 => ("probe", next, true),
+        Replicate if index <= matched => {
+            facts.push(format!("stale-matched index={index} matched={matched}"));
+            ("replicate", next, true)
+        }
+        Replicate => {
+            facts.push(format!(
+                "was-replicating matched={matched} next={}",
+                matched + 1
+            ));
+            ("probe", matched + 1, false)
+        }
+        Probe if index != next - 1 => {
+            facts.push(format!("stale-probe index={index} next={next}"));
+            ("probe", next, true)
+        }
         Probe => {
             let candidate = match m.log_term {
-                0 => m.reject_hint,
-                term => node.last_possible_match(m.reject_hint, term),
+                0 => hint,
+                term => node.last_possible_match(hint, term),
             };
-            let lowered = m.index.min(candidate + 1);
-            ("probe", lowered.max(matched + 1), false)
+            let lowered = index.min(candidate + 1).max(matched + 1);
+            facts = backoff_facts(m, candidate, lowered);
+            ("probe", lowered, false)
         }
     };
     let needs_snapshot = !is_stale && new_next < node.view.log.first;
@@ -44,12 +59,39 @@ fn rejection(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decisi
         format!("{state}{new_next}")
     };
     let mut decision = Decision::new("next", node, Some(m.from), answer);
-    decision.mistake("decrements", format!("probe{}", next - 1));
-    decision.mistake("trusts-hint", format!("probe{}", m.reject_hint + 1));
-    if !needs_snapshot && new_next < next {
+    for (name, predicted) in [("decrements", next - 1), ("trusts-hint", hint + 1)] {
+        if predicted > matched {
+            decision.mistake(name, format!("probe{predicted}"));
+        }
+    }
+    decision.facts = facts;
+    if needs_snapshot {
+        decision.fact(format!("compacted first={}", node.view.log.first));
+    } else if new_next < next {
         decision.paper_next = matched + 1..next;
+        let (low, high) = (decision.paper_next.start, decision.paper_next.end - 1);
+        decision.paper_facts = vec![
+            format!("must-lower index={index} old={next}"),
+            format!("any-lower matched={matched} low={low} high={high}"),
+        ];
     }
     Some(decision)
+}
+
+/// Explains a move of `Next` in Probe. `candidate` is the leader's last entry that can match.
+fn backoff_facts(m: &Message, candidate: Index, next: Index) -> Vec<String> {
+    let (hint, theirs, after) = (m.reject_hint, m.log_term, candidate + 1);
+    vec![
+        match candidate {
+            _ if candidate == hint => format!("search-stays hint={hint}"),
+            _ => format!("search-skips hint={hint} theirs={theirs} entries={after}..{hint}"),
+        },
+        match next {
+            _ if next == after => format!("next-after search={candidate} next={next}"),
+            _ if next == m.index => format!("next-at-rejected index={next}"),
+            _ => format!("next-above-match matched={} next={next}", next - 1),
+        },
+    ]
 }
 
 fn first_acceptance(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decision> {
@@ -63,6 +105,12 @@ fn first_acceptance(node: &Node, m: &Message, progress: &ProgressView) -> Option
     let mut decision = Decision::new("next", node, Some(m.from), answer);
     decision.mistake("waits-for-ack", format!("replicate{next}"));
     decision.mistake("stays-in-probe", format!("probe{next}"));
+    let last = node.last();
+    decision.fact(format!("accepted matched={}", m.index));
+    decision.fact(format!(
+        "sends-rest entries={next}..{last} next={}",
+        last + 1
+    ));
     Some(decision)
 }
 
@@ -96,7 +144,7 @@ fn commit(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decision>
     if is_joint || !voters.contains(&m.from) || m.index <= progress.matched {
         return None;
     }
-    let replicas = |index: Index| {
+    let holders = |index: Index| {
         let has_it = |it: &&ProgressView| {
             let matched = if it.follower == m.from {
                 m.index
@@ -105,8 +153,15 @@ fn commit(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decision>
             };
             voters.contains(&it.follower) && matched >= index
         };
-        node.view.progress.iter().filter(has_it).count()
+        Vec::from_iter(
+            node.view
+                .progress
+                .iter()
+                .filter(has_it)
+                .map(|it| it.follower),
+        )
     };
+    let replicas = |index| holders(index).len();
     let highest = |is_committable: &dyn Fn(Index) -> bool| {
         let found = (node.committed() + 1..=node.last()).rfind(|index| is_committable(*index));
         found.unwrap_or(node.committed())
@@ -120,6 +175,31 @@ fn commit(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decision>
     decision.mistake("counts-old-terms", highest(&has_majority));
     decision.mistake("waits-for-all", on_all);
     decision.mistake("one-ack", on_sender);
+    let (old, term) = (node.committed(), node.view.term);
+    let count = |index| {
+        let (have, all) = (replicas(index), voters.len());
+        format!(
+            "index={index} holders={:?} have={have} all={all}",
+            holders(index)
+        )
+    };
+    decision.fact(match highest(&has_majority) {
+        _ if committed > old => format!("majority {} term={term}", count(committed)),
+        index if index > old => format!(
+            "old-term {} own={} term={term}",
+            count(index),
+            node.terms[&index]
+        ),
+        _ if m.index > old => format!("minority {}", count(old + 1)),
+        _ => format!("already-committed index={} committed={old}", m.index),
+    });
+    if committed > old + 1 {
+        decision.fact(format!(
+            "commits-with entries={}..{}",
+            old + 1,
+            committed - 1
+        ));
+    }
     Some(decision)
 }
 
@@ -146,6 +226,19 @@ fn send(node: &Node, progress: &ProgressView) -> Decision {
     if !progress.paused && !progress.inflights.slots.is_empty() {
         decision.mistake("resends", format!("append{}", progress.matched));
         decision.mistake("stop-and-wait", "nothing");
+    }
+    let (next, slots) = (progress.next, &progress.inflights.slots);
+    decision.fact(match (progress.paused, progress.state) {
+        (false, _) => format!("sends-from-next next={next} index={}", next - 1),
+        (_, Probe) => "paused-in-probe".to_owned(),
+        (_, Replicate) => format!("paused-when-full count={}", slots.len()),
+        (_, Snapshot) => format!("paused-in-snapshot index={}", progress.pending_snapshot),
+    });
+    if let Some(last) = slots.last().filter(|_| !progress.paused) {
+        decision.fact(format!(
+            "in-flight entries={}..{last}",
+            progress.matched + 1
+        ));
     }
     decision
 }

@@ -4,7 +4,6 @@ use super::library::Library;
 use activity::{ChallengeRun, PracticeLink, ResultLink, Subject};
 use course::challenge;
 use course::lesson::Kind;
-use predict::PracticeSet;
 use puzzle::exercise::ExerciseLink;
 use puzzle::report::Language;
 use serde::{Deserialize, Serialize};
@@ -207,7 +206,7 @@ fn grade_practice(link: &PracticeLink, graded: &mut Graded) -> Result<Grade, Str
     if link.answers.is_empty() {
         return Err("the link has no answers".to_owned());
     }
-    let grade = PracticeSet::new(link.seed, link.kinds).grade(&link.answers);
+    let grade = link.to_set().grade(&link.answers);
     graded.is_generated = true;
     graded.score = Some((grade.right, grade.count));
     graded.note_attempt(link.attempt);
