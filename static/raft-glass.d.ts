@@ -30,6 +30,8 @@ export interface Options {
   probe?: 'term-hint' | 'last-index' | 'decrement';
   /** Turns Predict on. A list such as `hint,next` limits the kinds of question, also in a practice set. */
   predict?: boolean | string;
+  /** With `predict` and `link`, which question of the link's step to open, counted from 1. */
+  question?: number | string;
   /** The seed of a practice set. */
   practice?: number | string;
   /** The version of the practice set, as in its result link. */

@@ -68,6 +68,8 @@ export class Student {
   async answer(given) {
     while (!this.isAsked()) await this.turnCard();
     /** @type {HTMLElement | null} */ (this.root.querySelector('.card-states input'))?.click();
+    /** @type {HTMLElement | null} */ (this.root.querySelector('.choices .answer'))?.click();
+    await tick();
     const field = /** @type {HTMLInputElement | null} */ (this.find('answer'));
     if (given === null) {
       await this.click('[data-name=solution]');

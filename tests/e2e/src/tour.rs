@@ -115,6 +115,8 @@ pub const STEPS: &[Step] = &[
     Click("home-page", "Raftglass"),
     Click("begin-predict", "Predict what each node does"),
     Shows(CARD_TITLE, "You are n3. Accept or reject?"),
+    Keys("1"),
+    Shows("[data-name=question]", "Last index"),
     Keys("5 Enter"),
     Shows(CARD_TITLE, "Not quite"),
     Click("card-next", "Next"),

@@ -371,9 +371,15 @@ pub enum Predict {
     Toggle,
     /// Turns Predict on, and plays the start page's rejection.
     Start,
-    /// Opens the practice set with this seed.
-    Practice(u64),
-    /// Selects Probe or Replicate for the answer.
+    /// Runs to the next question.
+    SeekQuestion,
+    /// Opens the practice set with this seed and these kinds.
+    Practice(u64, predict::Kinds),
+    /// Shows the feedback on the question with this index of a finished set.
+    Review(usize),
+    /// Asks the missed questions of a finished set again.
+    Retry,
+    /// Selects the choice that an index will complete, such as Accept or Probe.
     ChooseState(predict::Choice),
     /// Plays what the diagnosed misconception would cause.
     ShowHarm,

@@ -44,9 +44,10 @@ mod tests {
         "misconception",
         "predict_answer",
         "predict_field",
-        "predict_kind",
+        "predict_fact",
         "predict_prompt",
         "predict_rule",
+        "predict_slip",
         "predict_title",
     ];
 

@@ -150,6 +150,9 @@ impl Store {
         let linked = result.as_ref().and_then(attempt::opening_action);
         if let (Some(link), None) = (&options.link, &linked) {
             store.open_link(link);
+            store
+                .predictor()
+                .ask_linked_question(options.skipped_questions);
         }
         if let Some(practice) = options.practice {
             store.open_practice(practice);

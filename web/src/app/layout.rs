@@ -201,7 +201,7 @@ impl Layout<'_> {
                         { self.library() }
                     } else {
                         { self.source_page().unwrap_or_else(|| self.bench()) }
-                        { self.redraw.part(Part::Timeline, self.footer()) }
+                        if self.store.screen().shows_playback_bar() { { self.redraw.part(Part::Timeline, self.footer()) } }
                     }
                 </>
             },

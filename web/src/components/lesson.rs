@@ -1,13 +1,14 @@
 //! The card of a lesson, a challenge or Predict.
 mod facts;
+mod question;
 mod tools;
 
 use super::button::Button;
 use super::focus::{reveal_in, use_focused_heading};
-use super::handlers::{filter_map_event, input_value};
-use model::action::{Action, Direction, Export, Select, Study};
+use super::handlers::filter_map_event;
+use model::action::{Action, Direction, Export, Study};
 use model::i18n::keys;
-use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
+use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -74,9 +75,11 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
     // Leaving is not the main action while the goal is open or its link is waiting to be copied.
     let has_work_left = has_link || vm.goal.as_ref().is_some_and(|goal| goal.done.is_none());
     let is_asking = vm.question.is_some() && explanation.is_none();
+    let keeps_options = vm.question.as_ref().is_some_and(|it| it.keeps_options);
     let (at, count) = (vm.number, vm.card_count);
     let tick = |index: usize| match index + 1 {
-        number if number < at => "is-done",
+        _ if vm.missed_cards.contains(&index) => "is-missed",
+        number if number < at || number <= vm.done_count => "is-done",
         number if number == at => "is-current",
         _ => "",
     };
@@ -110,17 +113,20 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                         <ul class="review">{ for score.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }<span aria-hidden="true">{ " → " }</span>{ inline(link) }</li> }) }</ul>
                     }
                 }
-                if explanation.is_some() {
+                { facts::misses(&vm.misses, props) }
+                if explanation.is_some() && !keeps_options {
                     <div class="note">{ blocks(&blocks_kept_after_answer(&vm.body)) }</div>
                 } else {
                     { blocks(&vm.body) }
                 }
                 { facts::facts(&vm.facts) }
                 if let Some(question) = &vm.question {
-                    { self::question(question, props) }
+                    { question::question(question, props) }
                 }
                 if let Some(explanation) = explanation {
-                    <div data-name="lesson-verdict">{ blocks(explanation) }</div>
+                    <div class="card-verdict" data-name="lesson-verdict">{ blocks(explanation) }</div>
+                } else if keeps_options {
+                    <div class="card-verdict"></div>
                 }
                 if let Some(goal) = &vm.goal {
                     { self::goal(goal) }
@@ -150,6 +156,9 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 }
                 if vm.can_show_solution {
                     <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text(keys::LESSON_SHOW) }</button>
+                }
+                for offer in &vm.pinned_offers {
+                    { Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(dispatch) }
                 }
                 // This button is outside the text, which scrolls, so that it is always visible.
                 if let Some(submit) = vm.question.as_ref().and_then(|question| question.submit.as_ref()) {
@@ -229,75 +238,6 @@ fn scroll_to_lane(card: &NodeRef, lane: Option<u32>) {
         rect.top() + rect.height() / 2.0
     };
     logs.set_scroll_top(logs.scroll_top() + (centre_y(&lane) - centre_y(&logs)) as i32);
-}
-
-/// Renders the options or the input field. After an answer, only the chosen option and the correct
-/// one remain.
-fn question(vm: &QuestionVm, props: &CardProps) -> Html {
-    let answered = vm.explanation.is_some();
-    let option = |option: &OptionVm| {
-        let given = option.value.clone();
-        // An answered option ignores clicks but is not disabled, so that it keeps the focus.
-        let onclick = (!answered).then(|| {
-            if vm.is_picking {
-                let node = given.parse().ok();
-                props.dispatch.reform(move |_| Select::Node(node).into())
-            } else {
-                on_single_click(&props.dispatch, Study::Answer(given.clone()))
-            }
-        });
-        let prefix = match (answered, option.right) {
-            (true, true) => {
-                html! { <><i class="is-right" aria-hidden="true">{ "✓" }</i><span class="hidden">{ props.text(keys::SPOKEN_RIGHT_ANSWER) }</span></> }
-            }
-            (true, false) => {
-                html! { <><i aria-hidden="true">{ vm.given_label.clone() }</i><span class="hidden">{ props.text(keys::SPOKEN_YOUR_ANSWER) }</span></> }
-            }
-            (false, _) => {
-                html! { if let Some(digit) = option.digit { <kbd aria-hidden="true">{ digit }</kbd> } }
-            }
-        };
-        let letter = option
-            .letter
-            .map(|letter| html! { <b class="letter">{ letter }</b> });
-        html! {
-            <button key={given.clone()} type="button" class={classes!("answer", answered.then_some("is-given"))} data-answer={given}
-                aria-disabled={answered.then_some("true")} aria-pressed={vm.submit.is_some().then(|| option.selected.to_string())} {onclick}>{ prefix }{ for letter }{ option.label.clone() }</button>
-        }
-    };
-    let type_answer = |event: InputEvent| Study::TypeAnswer(input_value(&event)).into();
-    let oninput = props.dispatch.reform(type_answer);
-    let onkeydown = filter_map_event(&props.dispatch, |event: KeyboardEvent| {
-        (event.key() == "Enter").then(|| Study::Answer(input_value(&event)).into())
-    });
-    let onclick = on_single_click(&props.dispatch, Study::Answer(vm.typed.clone()));
-    let options = vm.options.iter();
-    let options = options.filter(|option| !answered || option.right || option.selected);
-    // Short options such as node names share a row, so that all of them fit on a phone.
-    let is_short = !answered
-        && vm.input_prompt.is_none()
-        && vm.options.iter().all(|option| option.label.len() < 4);
-    html! {
-        <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
-            if let Some(hint) = &vm.input_hint { <p class="note">{ hint.clone() }</p> }
-            if !vm.states.is_empty() { { facts::states(&vm.states, props) } }
-            if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {
-                <div class="answer-field">
-                    <label class="setting-text"><span>{ prompt.clone() }</span>
-                        <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.typed.clone()} {oninput} {onkeydown} />
-                    </label>
-                    <button type="button" class="button" data-name="send" {onclick}>{ props.locale.get(keys::LESSON_SEND) }</button>
-                </div>
-            }
-            if vm.is_picking {
-                <p class="note">{ props.text(keys::LESSON_SELECT_ALL) }</p>
-            }
-            { for options.map(option) }
-            if let Some(answer) = &vm.answer {
-                <p><strong>{ answer.clone() }</strong></p>
-            }
-        </div>
-    }
 }
 
 /// Handles a click, but not the second half of a double click that was meant for the previous card.

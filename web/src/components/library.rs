@@ -44,7 +44,10 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <h3>{ props.text(keys::PRACTICE_TITLE) }</h3>
                 <p class="note">{ props.text(keys::PRACTICE_HELP) }</p>
                 <div class="deeds">
-                    <button type="button" class="button" data-name="practice" onclick={dispatch.reform(|_| Predict::Practice(random_seed()).into())}>{ props.text(keys::PRACTICE_START) }</button>
+                    for (at, (label, kinds)) in vm.practice_sets.iter().cloned().enumerate() {
+                        <button type="button" class={classes!("button", (at == 0).then_some("go"))} data-name={if at == 0 { "practice" } else { "other-practice" }}
+                            onclick={dispatch.reform(move |_| Predict::Practice(random_seed(), kinds).into())}>{ label }</button>
+                    }
                 </div>
                 <h3>{ props.text(keys::LIBRARY_CHALLENGES) }</h3>
                 <ul class="item-list">{ for vm.challenges.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>

@@ -56,8 +56,14 @@ async fn a_click_on_a_cell_answers_with_its_index() -> Result {
 async fn a_clicker_is_enough_in_a_lecture() -> Result {
     let app = open_at_hint("&present", "PageDown").await?;
     assert_eq!(app.page.texts(".answer .letter").await?[..2], ["A", "B"]);
+    let places = "return [...document.querySelectorAll('.answer, .answer__label, .logs-pane')]
+        .map((it) => JSON.stringify(it.getBoundingClientRect())).join();";
+    let before: String = app.page.read(places).await?;
     app.page.keys("PageDown").await?;
-    app.wait_for_text("lesson-verdict", "The hint is").await?;
+    app.wait_for_text("lesson-verdict", "so the hint is 4")
+        .await?;
+    assert_eq!(app.page.read::<String>(places).await?, before);
+    app.expect_accessible().await?;
     app.page.keys("PageDown").await?;
     app.page.wait_for_text(".caption", "n3 rejects").await?;
     app.finish().await
@@ -76,4 +82,42 @@ async fn an_embedded_practice_set_reports_each_answer_by_its_kind() -> Result {
     let reported = ["lesson", "card", "given"].map(|name| answer[name].clone());
     assert_eq!(reported, [json!("practice"), json!("vote"), json!("grant")]);
     page.finish().await
+}
+
+#[tokio::test]
+async fn a_phone_keeps_the_buttons_in_view_through_a_whole_set() -> Result {
+    let app = App::open(
+        Size::PHONE,
+        "?practice=55570&v=2&predict=vote,append,commit",
+    )
+    .await?;
+    let is_in_view = |css: &str| {
+        format!(
+            "const element = document.querySelector('{css}');
+            const {{ x, y, width, height }} = element.getBoundingClientRect();
+            return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));"
+        )
+    };
+    for number in 1..=11 {
+        app.wait_for_text("lesson-step", &format!("{number} of 11"))
+            .await?;
+        assert!(
+            app.page
+                .read::<bool>(&is_in_view("[data-name=solution]"))
+                .await?
+        );
+        app.click("solution").await?;
+        app.page.wait_for_element("[data-name=card-next]").await?;
+        assert!(
+            app.page
+                .read::<bool>(&is_in_view("[data-name=card-next]"))
+                .await?
+        );
+        app.click("card-next").await?;
+    }
+    app.wait_for_text("misses", "Question 11").await?;
+    app.expect_accessible().await?;
+    app.click("retry").await?;
+    app.wait_for_text("lesson-step", "Retry 1 of 11").await?;
+    app.finish().await
 }

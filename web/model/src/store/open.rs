@@ -328,7 +328,11 @@ impl Store {
         match setup.start() {
             Ok(timeline) => {
                 self.view.panel = None;
-                self.replace_run(setup, timeline)
+                let has_ignored_questions = setup.notes.has_questions && !is_step;
+                self.replace_run(setup, timeline);
+                if has_ignored_questions {
+                    (self.view.notices).inform(keys::PREDICT_IGNORED_ASKS, Vec::new());
+                }
             }
             Err(error) => {
                 let pasted = &self.view.script.text;

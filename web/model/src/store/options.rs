@@ -27,9 +27,9 @@ const NAMES: [&str; 21] = [
 /// The documented options with which the page still opens on the start page.
 const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
 /// The options that select the run. Changing any of them starts a new run.
-pub const RUN_OPTIONS: [&str; 15] = [
+pub const RUN_OPTIONS: [&str; 16] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
-    "predict", "practice", "attempt", "answers", "state",
+    "predict", "question", "practice", "attempt", "answers", "state",
 ];
 
 /// The options of one app instance, from URL parameters or element attributes.
@@ -66,6 +66,8 @@ pub struct Options {
     pub practice: Option<PracticeLink>,
     /// The kinds of question that Predict asks. `None` leaves it off.
     pub predict: Option<Kinds>,
+    /// The number of questions to skip in the step at which a link opens.
+    pub skipped_questions: usize,
     pub start: Option<Start>,
     pub inspection: Inspection,
     pub embed: EmbedOptions,
@@ -106,6 +108,7 @@ impl Default for Options {
             state: None,
             practice: None,
             predict: None,
+            skipped_questions: 0,
             start: None,
             inspection: Inspection::default(),
             embed: EmbedOptions::default(),
@@ -212,6 +215,9 @@ impl Options {
             "path" => self.path = Some(parse_path(value)?),
             "present" => self.presenting = parse_bool(name, value)?,
             "predict" => self.predict = parse_predict(value)?,
+            "question" => {
+                self.skipped_questions = value.parse().map_or(0, |it: usize| it.saturating_sub(1))
+            }
             // These are read together, because the meaning of the others depends on `practice`.
             "practice" | "v" | "attempt" | "answers" | "state" => {}
             "src" => self.src = Some(value.to_owned()),

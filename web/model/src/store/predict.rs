@@ -9,18 +9,19 @@ mod practice;
 mod tests;
 
 pub use card::{QuestionCard, Reply};
-pub use practice::Practice;
+pub use practice::{Pass, Practice};
 
 use super::history::Cursor;
+use super::notice::Offer;
 use super::playback::Playback;
 use super::player::Player;
 use super::prefs::Depth;
 use super::saved_run::SavedRun;
 use super::{RunState, Selection};
-use crate::action::{Action, Direction, Time};
+use crate::action::{Action, Direction, Predict, Time};
 use crate::i18n::keys;
 use predict::{Kind, Kinds, Misconception, Question};
-use timeline::Stop;
+use timeline::{SEARCH_LIMIT, Stop};
 
 /// The state of Predict that outlasts a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -124,6 +125,50 @@ impl Predictor<'_> {
         true
     }
 
+    /// Turns Predict on and says what will happen, or turns it off.
+    pub(super) fn toggle(&mut self) {
+        self.player.run.card = None;
+        self.player.study.predict.is_on ^= true;
+        self.player.notices.remove(keys::PREDICT_TURNED_ON);
+        if self.player.study.predict.is_on && !self.player.playback.playing {
+            let offer = Offer::new(keys::PREDICT_GO, Predict::SeekQuestion);
+            (self.player.notices).show_offer(keys::PREDICT_TURNED_ON, Vec::new(), offer);
+        }
+    }
+
+    /// Runs to the next question, or says that none comes up without the user's input.
+    pub(super) fn seek_question(&mut self) {
+        self.player.notices.remove(keys::PREDICT_TURNED_ON);
+        let (state, depth) = (&self.player.study.predict, self.player.depth);
+        let mut ahead = self.player.run.timeline.clone();
+        let end = ahead.len() + SEARCH_LIMIT;
+        while ahead.position() < end && ahead.step() {
+            if (predict::questions(&ahead, depth).iter()).any(|it| state.wants(it)) {
+                let timeline = &mut self.player.run.timeline;
+                while timeline.position() < ahead.position() && timeline.step() {}
+                self.player.playback.pause();
+                self.player.on_timeline_changed();
+                let step = ahead.position();
+                return self.ask_first_question(step..=step, None);
+            }
+        }
+        (self.player.notices).inform(keys::PREDICT_NONE_AHEAD, Vec::new());
+    }
+
+    /// Opens the question at which a link was shared, after skipping that many of its step.
+    pub(super) fn ask_linked_question(&mut self, skipped: usize) {
+        if self.player.study.predict.is_on {
+            self.ask_about_next_step(None);
+        }
+        let Some(card) = self.player.run.card.as_mut() else {
+            return;
+        };
+        if (1..=card.later.len()).contains(&skipped) {
+            let questions = card.later.split_off(skipped - 1);
+            self.open_card(questions, None);
+        }
+    }
+
     /// Says that the open question has to be answered first.
     fn ask_for_answer(&mut self) {
         (self.player.notices).inform(keys::PREDICT_ANSWER_FIRST, Vec::new());
@@ -224,6 +269,16 @@ impl RunState {
     /// Returns the card of the question, if the run is at its position.
     pub fn shown_question(&self) -> Option<&QuestionCard> {
         (self.card.as_ref()).filter(|card| card.cursor == self.cursor())
+    }
+
+    /// Returns how many questions of the given kinds precede the shown one in its step.
+    pub(super) fn questions_before_shown(&self, kinds: Kinds) -> Option<usize> {
+        let card = self.shown_question()?;
+        let mut after = self.timeline.clone();
+        after.step();
+        let all = predict::questions(&after, card.depth).into_iter();
+        let mut asked = all.filter(|it| kinds.contains(it.kind));
+        asked.position(|it| it == card.question)
     }
 
     /// Returns whether the run has moved away from a card to which the user can return.

@@ -10,7 +10,6 @@ use crate::action::{
 };
 use activity::PracticeLink;
 use analysis::why::Answer;
-use predict::Kinds;
 
 impl Store {
     /// Offers an action to Predict's card. Otherwise dispatches it, and lets Predict ask about the
@@ -281,16 +280,16 @@ impl Store {
 
     fn reduce_predict(&mut self, action: Predict) {
         match action {
-            Predict::Toggle => {
-                self.run.card = None;
-                self.study.predict.is_on ^= true;
-            }
+            Predict::Toggle => self.predictor().toggle(),
+            Predict::SeekQuestion => self.predictor().seek_question(),
+            Predict::Review(index) => self.predictor().review(index),
+            Predict::Retry => self.predictor().retry_from(0),
             Predict::Start => {
                 self.study.predict.is_on = true;
                 self.route(Command::Start(StartAction::Reconnect).into());
             }
-            Predict::Practice(seed) => {
-                self.open_practice(PracticeLink::new(seed, Kinds::ALL));
+            Predict::Practice(seed, kinds) => {
+                self.open_practice(PracticeLink::new(seed, kinds));
                 self.predictor().resume_practice();
             }
             Predict::ChooseState(state) => {

@@ -61,6 +61,19 @@ impl<'a> Screen<'a> {
                 .is_some_and(Practice::is_finished)
     }
 
+    /// Returns whether the page must not foretell a decision, because Predict can ask about it.
+    pub fn holds_back_answers(&self) -> bool {
+        match self.run.shown_question() {
+            Some(card) => card.reply.is_none(),
+            None => self.predict_toggle() == Some(true) && !self.run.has_left_question(),
+        }
+    }
+
+    /// Returns whether the playback bar is shown. A practice set moves only through its card.
+    pub fn shows_playback_bar(&self) -> bool {
+        self.run.practice.is_none() || self.run.has_left_question()
+    }
+
     /// Returns whether Predict is on, or `None` if it has no toggle. Lessons and practice sets have
     /// their own questions, and only a simulated cluster has any.
     pub fn predict_toggle(&self) -> Option<bool> {

@@ -64,6 +64,8 @@ pub struct ScenarioNotes {
     pub inputs: Inputs,
     /// The first command that failed and was skipped.
     pub divergence: Option<ScriptError>,
+    /// Whether the script has an `ask` line.
+    pub has_questions: bool,
 }
 
 impl ScenarioNotes {
@@ -173,6 +175,7 @@ impl Setup {
             captions: run.captions,
             commands: run.commands,
             inputs,
+            has_questions: !run.asks.is_empty(),
             divergence: run.departures.into_iter().next(),
         });
         if let (true, Lab::Cluster(cluster)) = (self.uses_script_seed, run.timeline.lab()) {

@@ -3,7 +3,6 @@ use super::playback::Playback;
 use super::prefs::Tab;
 use super::screen::Screen;
 use crate::store::RunState;
-use activity::PracticeLink;
 use course::link::{Link, LinkError};
 use predict::Kinds;
 use std::fmt::Write as _;
@@ -25,8 +24,7 @@ impl Screen<'_> {
             });
         }
         if let Some(practice) = &self.run.practice {
-            let set = PracticeLink::new(practice.set.seed, practice.set.kinds);
-            return Ok(format!("{set}&locale={locale}"));
+            return Ok(format!("{}&locale={locale}", practice.link.unanswered()));
         }
         let fragment = self.run.share_fragment()?;
         let predict = match &self.study.predict {
@@ -34,9 +32,13 @@ impl Screen<'_> {
             state if state.kinds == Kinds::ALL => "&predict".to_owned(),
             state => format!("&predict={}", state.kinds),
         };
+        let question = match self.run.questions_before_shown(self.study.predict.kinds) {
+            Some(skipped @ 1..) => format!("&question={}", skipped + 1),
+            _ => String::new(),
+        };
         let depth = self.depth().as_str();
         Ok(format!(
-            "?locale={locale}&depth={depth}{predict}{inspection}{fragment}"
+            "?locale={locale}&depth={depth}{predict}{question}{inspection}{fragment}"
         ))
     }
 

@@ -132,6 +132,10 @@ pub struct DiagramContext<'a> {
     pub in_lesson: bool,
     /// Whether a question of Predict is on screen. The diagram then shows only what nodes know.
     pub is_predicting: bool,
+    /// Whether the diagram must not foretell a decision.
+    pub holds_back_answers: bool,
+    /// The columns cover at least this index, so that a question's outcome keeps their width.
+    pub min_last_index: Index,
     pub is_embedded: bool,
     /// Whether a click on a value asks why.
     pub offers_why: bool,
@@ -159,14 +163,15 @@ impl<'a> DiagramContext<'a> {
 
     /// Returns the context for the store's current position.
     pub fn from_store(store: &'a Store) -> Self {
-        let lab = store.lab();
         let card = store.run.shown_question();
+        let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
+        let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
         let (messages, events) = if let Some(card) = card {
             // Other messages and the last step's changes would distract, or hint at the answer.
             let asked = card.question.message.as_ref().map(|message| message.id);
-            let mut messages = lab.messages();
+            let mut messages = store.lab().messages();
             messages.retain(|message| Some(message.id) == asked);
-            (messages, &[][..])
+            (messages, outcome.as_ref().map_or(&[][..], |it| it.events))
         } else if store.screen().is_first_visit() {
             // A first-time visitor sees a still diagram, without messages or highlights.
             Default::default()
@@ -174,12 +179,12 @@ impl<'a> DiagramContext<'a> {
             (lab.messages(), store.run.timeline.events())
         };
         DiagramContext {
-            nodes: lab.nodes(),
+            nodes: outcome.map_or_else(|| lab.nodes(), |it| it.nodes),
             messages,
             cuts: lab.cuts(),
             events,
             // Playback cannot afford to replay steps in every frame.
-            logs_before: if store.playback.playing || events.is_empty() {
+            logs_before: if store.playback.playing || events.is_empty() || card.is_some() {
                 Vec::new()
             } else {
                 logs_before_advance(&store.run.timeline)
@@ -203,7 +208,12 @@ impl<'a> DiagramContext<'a> {
             presented: (store.view.presentation.presenting)
                 .then(|| RunSize::new(&store.run.timeline)),
             in_lesson: store.screen().is_studying(),
+            min_last_index: card.map_or(0, |_| {
+                let logs = store.lab().node_summaries().into_iter();
+                logs.map(|node| node.log.last).max().unwrap_or(0)
+            }),
             is_predicting: card.is_some(),
+            holds_back_answers: store.screen().holds_back_answers(),
             is_embedded: store.view.embed.is_embedded,
             offers_why: store.screen().offers_why(),
             shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
@@ -289,7 +299,7 @@ impl<'a> DiagramContext<'a> {
     /// Returns the highest index at which a node has a committed entry without knowing that it is
     /// committed. Returns 0 if there is no such entry above the node's commit index.
     pub(crate) fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
-        if self.is_predicting {
+        if self.is_predicting || self.holds_back_answers {
             return 0;
         }
         let last = node.log.last.min(self.entries.committed());

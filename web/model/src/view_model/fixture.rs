@@ -40,6 +40,8 @@ pub fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         presented: None,
         in_lesson: false,
         is_predicting: false,
+        min_last_index: 0,
+        holds_back_answers: false,
         is_embedded: false,
         offers_why: false,
         highlights: Default::default(),

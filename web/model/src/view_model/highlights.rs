@@ -92,13 +92,14 @@ impl LessonHighlights {
         highlights
     }
 
-    /// Returns the highlights of a question of Predict: after the answer, the right index.
+    /// Returns the highlights of a question of Predict: after the answer, the entry that its
+    /// explanation names.
     pub(crate) fn for_question(card: &QuestionCard) -> Self {
         let question = &card.question;
-        let right = question.answer.index.filter(|_| card.reply.is_some());
+        let named = question.explanation.entry.filter(|_| card.reply.is_some());
         LessonHighlights {
             asks_index: card.reply.is_none() && card.takes_index(),
-            focus: right.map(|index| (question.node, index)),
+            focus: named.map(|index| (question.node, index)),
             ..Self::default()
         }
     }

@@ -4,7 +4,7 @@ mod result;
 mod tools;
 
 use super::labels;
-use super::predict::FactsVm;
+use super::predict::{FactsVm, MissVm};
 use crate::action::Action;
 use crate::i18n::{self, Locale, args, keys};
 use crate::store::catalogue;
@@ -33,6 +33,10 @@ pub struct CardVm {
     pub number: usize,
     /// The number of cards in the lesson, or 0 if they have no end.
     pub card_count: usize,
+    /// In a practice set, the number of answered questions.
+    pub done_count: usize,
+    /// In a practice set, the indexes of the missed questions.
+    pub missed_cards: Vec<usize>,
     /// For example `5 of 12 · 7 min left`.
     pub progress_text: String,
     pub title: String,
@@ -48,6 +52,10 @@ pub struct CardVm {
     pub earlier_result: Option<String>,
     /// The buttons after the text.
     pub offers: Vec<OfferVm>,
+    /// The buttons that stay in view, beside Next.
+    pub pinned_offers: Vec<OfferVm>,
+    /// On the last card of a practice set, the missed questions.
+    pub misses: Vec<MissVm>,
     /// The URL that hands in the result.
     pub result_link: Option<String>,
     /// The task to solve, if the card has one.
@@ -140,6 +148,10 @@ pub fn card(
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
         body: card.body.clone(),
         facts: Vec::new(),
+        done_count: 0,
+        missed_cards: Vec::new(),
+        pinned_offers: Vec::new(),
+        misses: Vec::new(),
         earlier_result: result::earlier_result(scene, study, view, lesson),
         offers: result::offers(locale, study, view, lesson),
         warnings: (lesson.warnings.iter().filter(|_| at == 1).cloned()).collect(),

@@ -11,6 +11,7 @@ use crate::store::saved_run::{SavedRun, SavedText};
 use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::storage::saved_runs::MAX_RUNS;
 use crate::view_model::{Scene, header};
+use predict::Kinds;
 
 /// The title of each topic, with the ids of its scenarios.
 const TOPICS: [(Key, &[&str]); 9] = [
@@ -135,6 +136,8 @@ pub struct TopicVm {
 /// The content of the library.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LibraryVm {
+    /// The label and the kinds of each practice set. That of the current view comes first.
+    pub practice_sets: Vec<(String, Kinds)>,
     /// The text in the search field.
     pub query: String,
     /// The results, which replace the lists unless the query is blank.
@@ -252,6 +255,7 @@ pub fn library(
     };
     let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
     LibraryVm {
+        practice_sets: practice_sets(scene),
         query: query.to_owned(),
         found: search::search(scene, query),
         headline,
@@ -353,6 +357,21 @@ fn scenario_item(scene: Scene, id: &str) -> ItemVm {
         note: i18n::scenario_hint(scene.locale, id),
         done: scene.run.setup.source == Source::BuiltIn(id.to_owned()),
     }
+}
+
+fn practice_sets(scene: Scene) -> Vec<(String, Kinds)> {
+    let mut sets = [
+        (keys::PRACTICE_PAPER, Kinds::PAPER),
+        (keys::PRACTICE_ETCD, Kinds::ALL),
+    ];
+    if scene.depth == predict::Depth::Etcd {
+        sets.reverse();
+    }
+    let set = |(key, kinds): (Key, Kinds)| {
+        let count = kinds.misconceptions().len();
+        (scene.fill(key, args![count]), kinds)
+    };
+    sets.map(set).to_vec()
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use crate::store::selection::Selection;
 use crate::view_model::Scene;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment};
-use cluster::event::{Event, MachineEvent};
+use cluster::event::{Event, MachineEvent, NetworkEvent};
 use raft_core::NodeId;
 
 /// The narration of the last step.
@@ -71,6 +71,13 @@ pub fn narration(
     if screen.source_layout().is_some() && !description.is_event {
         description = describe_calls(scene).unwrap_or(description);
     }
+    let holds_back = screen.holds_back_answers();
+    if holds_back && announces_commit(description.headline) {
+        description = ::story::describe_step(scene.lab(), &[], scene.depth);
+    }
+    // The reasons for sending a message say what its receiver will do.
+    let is_send = |event: &Event| matches!(event, Event::Network(NetworkEvent::Sent { .. }));
+    let foretells = holds_back && scene.run.timeline.events().iter().any(is_send);
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
     if scene.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
@@ -83,32 +90,15 @@ pub fn narration(
     {
         (description.suggests_step, description.suggestion) = (false, None);
     }
-    let render = |sentence| description.render(locale, sentence);
-    let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
-    let is_running = playback.playing;
-    let next = description
-        .suggestion
-        .filter(|sentence| !is_running || !starts_time(*sentence))
-        .filter(|_| !(description.suggests_step && playback.is_playing_on()));
-    let mut next = next.map(render).unwrap_or_default();
-    if screen.ignores_characters() && next.iter().any(is_character_key) {
-        next.clear();
-    }
-    if let Some(note) = selection_note(scene, selection, &description, &next) {
-        next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
-    }
-    if description.suggests_step && playback.is_paused_after_input(scene.run) {
-        next.extend([
-            ::story::rich_text::space(locale),
-            Segment::Plain(scene.text(keys::STORY_PAUSED)),
-        ]);
-    }
+    let next = suggestion(scene, screen, playback, selection, &description);
     // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
-    let mut caption = super::script::caption(scene).filter(|_| !description.is_violation);
+    let mut caption =
+        super::script::caption(scene).filter(|_| !description.is_violation && !holds_back);
     let is_touring = scene.run.can_start_tour() || !scene.run.tour_stops.is_empty();
     let has_missed_hint = screen.can_cause_rejection() && scene.run.has_missed_hint(&description);
     let explanation = match caption.take_if(|_| is_touring) {
         Some(caption) => vec![Segment::Plain(caption)],
+        None if foretells => RichText::new(),
         None if has_missed_hint => {
             let tip = Segment::Plain(scene.text(keys::REJECTION_TIP));
             let tip = vec![::story::rich_text::space(locale), tip];
@@ -117,19 +107,29 @@ pub fn narration(
         None => description.render_reasons(locale),
     };
     let (before, after) = description.before_and_after();
-    let render_all =
-        |reports: &[StepDescription]| reports.iter().map(|it| it.render_report(locale)).collect();
+    let render_report = |it: &StepDescription| {
+        if foretells {
+            it.render(locale, it.headline)
+        } else {
+            it.render_report(locale)
+        }
+    };
+    let render_all = |reports: &[StepDescription]| reports.iter().map(render_report).collect();
     let headlines = description
         .reports_in_order()
         .map(|it| it.headline_text(locale));
-    let headline = render(description.headline);
+    let headline = description.render(locale, description.headline);
     let next_input = scene.run.next_recorded_input();
     NarrationVm {
         before: render_all(before),
         subject: subject(&headline),
         headline,
         after: render_all(after),
-        rules: description.render_omitted_rules(locale),
+        rules: if holds_back {
+            RichText::new()
+        } else {
+            description.render_omitted_rules(locale)
+        },
         announcement: Vec::from_iter(headlines).join(" "),
         is_quiet: description.is_quiet(),
         caption,
@@ -148,6 +148,37 @@ pub fn narration(
     }
 }
 
+/// Renders the suggestion of `description`, with the notes that the user needs to follow it.
+fn suggestion(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    selection: &Selection,
+    description: &StepDescription,
+) -> RichText {
+    let locale = scene.locale;
+    let render = |sentence| description.render(locale, sentence);
+    let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
+    let next = description
+        .suggestion
+        .filter(|sentence| !playback.playing || !starts_time(*sentence))
+        .filter(|_| !(description.suggests_step && playback.is_playing_on()));
+    let mut next = next.map(render).unwrap_or_default();
+    if screen.ignores_characters() && next.iter().any(is_character_key) {
+        next.clear();
+    }
+    if let Some(note) = selection_note(scene, selection, description, &next) {
+        next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
+    }
+    if description.suggests_step && playback.is_paused_after_input(scene.run) {
+        next.extend([
+            ::story::rich_text::space(locale),
+            Segment::Plain(scene.text(keys::STORY_PAUSED)),
+        ]);
+    }
+    next
+}
+
 /// Describes what the step's own calls did. Beside the source, that replaces a description of the
 /// whole cluster, which can be about other nodes.
 fn describe_calls(scene: Scene) -> Option<StepDescription> {
@@ -159,6 +190,14 @@ fn describe_calls(scene: Scene) -> Option<StepDescription> {
         depth: scene.depth,
     };
     Some(step.explain().report)
+}
+
+/// Returns whether a headline tells of a commit before the leader has decided on it.
+fn announces_commit(headline: Sentence) -> bool {
+    matches!(
+        headline,
+        Sentence::Committed | Sentence::CommittedJoint | Sentence::Older
+    )
 }
 
 fn is_character_key(segment: &Segment) -> bool {

@@ -1,20 +1,22 @@
 //! The cards of Predict: a question, its feedback, and the result of a practice set.
 mod facts;
+mod outcome;
+mod result;
 #[cfg(test)]
 mod tests;
 mod wording;
 
 pub use facts::FactsVm;
+pub(crate) use outcome::outcome;
+pub use result::MissVm;
 
 use super::Scene;
-use super::lesson::{
-    Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, ScoreVm, StateVm, start_again,
-};
+use super::lesson::{Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, StateVm};
 use crate::action::Predict;
 use crate::i18n::{args, keys};
 use crate::store::catalogue::LESSONS;
 use crate::store::lesson::StudyState;
-use crate::store::predict::{Practice, QuestionCard, Reply};
+use crate::store::predict::{Pass, Practice, QuestionCard, Reply};
 use crate::store::view::ViewState;
 use predict::{Answer, Choice, Kind};
 use wording::Wording;
@@ -24,15 +26,10 @@ pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm
     let practice = scene.run.practice.as_ref();
     let mut vm = match scene.run.shown_question() {
         Some(card) => question_card(scene, view, card),
-        None => result_card(scene, study, view, practice.filter(|it| it.is_finished())?),
+        None => result::card(scene, study, view, practice.filter(|it| it.is_finished())?),
     };
     match practice {
-        Some(practice) => {
-            let all = practice.set.items.len();
-            vm.lesson = scene.text(keys::PRACTICE_TITLE);
-            (vm.number, vm.card_count) = (practice.index + 1, all);
-            vm.progress_text = scene.fill(keys::LESSON_STEP, args![at = vm.number.min(all), all]);
-        }
+        Some(practice) => place_in_set(scene, &mut vm, practice),
         None => {
             let outcomes = study.predict.outcomes.iter().filter(|it| !it.is_practice);
             let (right, all) = (
@@ -52,13 +49,31 @@ pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm
     Some(vm)
 }
 
+/// Adds where the card is in its practice set.
+fn place_in_set(scene: Scene, vm: &mut CardVm, practice: &Practice) {
+    let (all, missed) = (practice.set.items.len(), practice.missed());
+    vm.lesson = scene.text(keys::PRACTICE_TITLE);
+    (vm.number, vm.card_count) = (practice.index + 1, all);
+    vm.progress_text = match practice.pass {
+        Pass::Retry => {
+            let at = missed.partition_point(|index| *index <= practice.index);
+            scene.fill(keys::PRACTICE_RETRYING, args![at, all = missed.len()])
+        }
+        _ => scene.fill(keys::LESSON_STEP, args![at = vm.number.min(all), all]),
+    };
+    if practice.pass == Pass::Review {
+        vm.next = Some(scene.text(keys::PRACTICE_BACK));
+    }
+    (vm.done_count, vm.missed_cards) = (practice.link.answers.len(), missed);
+}
+
 /// Returns the question and its answer for the speaker window.
 pub(crate) fn speaker_notes(scene: Scene) -> Option<String> {
     let card = scene.run.shown_question()?;
     let wording = Wording::new(scene, card);
     let answer = wording.answer(card.question.answer);
     let answer = scene.fill(keys::PRESENT_ANSWER, args![answer]);
-    Some([wording.title(), answer, wording.rule().text()].join("\n"))
+    Some([wording.title(), answer, wording.facts().text()].join("\n"))
 }
 
 fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm {
@@ -79,20 +94,27 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
             ..vm
         };
     };
-    let verdict = reply.given().map(|given| {
-        if question.is_right(given) {
-            scene.text(keys::LESSON_RIGHT)
-        } else {
-            scene.text(keys::LESSON_NOT_SO)
-        }
-    });
-    let repeated_title = Block::Paragraph(vec![Inline::Text(vm.title.clone())]);
-    CardVm {
-        body: Vec::from_iter(verdict.is_some().then_some(repeated_title)),
-        title: verdict.unwrap_or(vm.title.clone()),
+    let vm = CardVm {
         question: Some(feedback(scene, view, card, reply, &wording)),
-        offers: Vec::from_iter(offer(scene, view, card, reply)),
-        next: Some(scene.text(keys::LESSON_NEXT)),
+        pinned_offers: Vec::from_iter(offer(scene, view, card, reply)),
+        next: Some(scene.text(keys::PREDICT_NEXT)),
+        ..vm
+    };
+    // In a lecture, the reveal only adds to what is on the screen.
+    let Some(given) = reply.given().filter(|_| !view.presentation.presenting) else {
+        let body = wording.prompt().filter(|_| view.presentation.presenting);
+        return CardVm {
+            body: Vec::from_iter(body),
+            ..vm
+        };
+    };
+    CardVm {
+        body: vec![Block::Paragraph(vec![Inline::Text(vm.title.clone())])],
+        title: scene.text(if question.is_right(given) {
+            keys::LESSON_RIGHT
+        } else {
+            keys::LESSON_NOT_SO
+        }),
         ..vm
     }
 }
@@ -108,17 +130,32 @@ fn open_question(
         let options = card.question.options().into_iter();
         return QuestionVm {
             options: Vec::from_iter(options.map(|it| option(view, card, wording, it))),
+            keeps_options: true,
             ..QuestionVm::default()
         };
     }
     // Only a leader that has compacted its log can fall back to a snapshot.
     let has_snapshot = (scene.run.node(card.question.node)).is_some_and(|it| it.log.first > 1);
-    let choices = card.plain_choices().iter();
+    let choices = card.choices().iter();
     let choices = choices.filter(|choice| **choice != Choice::Snapshot || has_snapshot);
-    let button = |(number, choice): (usize, &Choice)| OptionVm {
-        // If there is a field, the digits go there.
-        digit: (!card.takes_index()).then_some(number),
-        ..option(view, card, wording, choice.alone())
+    let button = |(number, choice): (usize, &Choice)| {
+        let vm = option(view, card, wording, choice.alone());
+        let needs_index = card.indexed_choice() == Some(*choice);
+        OptionVm {
+            // If there is a field, the digits go there.
+            digit: (!card.shows_field()).then_some(number),
+            label: if needs_index {
+                wording.choice(*choice)
+            } else {
+                vm.label.clone()
+            },
+            selected: needs_index && card.shows_field(),
+            ..vm
+        }
+    };
+    let hint = match card.question.kind {
+        Kind::Next => keys::PREDICT_CLICK_INDEX,
+        _ => keys::PREDICT_CLICK_INDEX_OR_ZERO,
     };
     let state = |(label, choice)| StateVm {
         label,
@@ -129,8 +166,9 @@ fn open_question(
     QuestionVm {
         options: (1..).zip(choices).map(button).collect(),
         states: Vec::from_iter(states.into_iter().filter(|_| card.takes_state()).map(state)),
-        input_prompt: wording.field(),
-        input_hint: (card.takes_index()).then(|| scene.text(keys::PREDICT_CLICK_INDEX)),
+        input_prompt: wording.field().filter(|_| card.shows_field()),
+        options_lead_to_field: card.indexed_choice().is_some(),
+        input_hint: (card.shows_field()).then(|| scene.text(hint)),
         typed: card.typed.clone(),
         ..QuestionVm::default()
     }
@@ -146,10 +184,11 @@ fn option(view: &ViewState, card: &QuestionCard, wording: &Wording, answer: Answ
         selected: false,
         right: card.reply.is_some() && card.question.is_right(answer),
         value: answer.to_string(),
+        mistake: Vec::new(),
     }
 }
 
-/// Builds both answers, the diagnosis, and the rule with the link to its lesson.
+/// Builds the answers with their mistakes, the facts of this case, and the rule with its lesson.
 fn feedback(
     scene: Scene,
     view: &ViewState,
@@ -159,24 +198,34 @@ fn feedback(
 ) -> QuestionVm {
     let question = &card.question;
     let given = reply.given().map(|it| question.with_implied_choice(it));
-    let own = given.map(|given| OptionVm {
-        selected: true,
-        ..option(view, card, wording, given)
-    });
-    let right = (!own.as_ref().is_some_and(|own| own.right))
-        .then(|| option(view, card, wording, question.answer));
-    let diagnosis = given.and_then(|given| question.diagnose(given));
-    let diagnosis = diagnosis.map(|it| Block::Paragraph(wording.misconception(it)));
-    let mut rule = wording.rule();
-    if let Block::Paragraph(spans) = &mut rule {
-        spans.extend([
-            Inline::Text(" ".to_owned()),
-            lesson_link(scene, view, question.kind),
-        ]);
-    }
+    let keeps_options = view.presentation.presenting;
+    let answers = match given {
+        _ if keeps_options => question.options(),
+        Some(given) if question.is_right(given) => vec![given],
+        _ => given.into_iter().chain([question.answer]).collect(),
+    };
+    let option = |answer| OptionVm {
+        selected: Some(answer) == given,
+        mistake: (wording.mistake(answer).filter(|_| keeps_options)).unwrap_or_default(),
+        ..option(view, card, wording, answer)
+    };
+    // A lecture has no letter for an answer that was given before it began.
+    let mistake = given.filter(|given| !keeps_options || !answers.contains(given));
+    let mistake = mistake.and_then(|given| wording.mistake(given));
+    let link = [
+        Inline::Text(" ".to_owned()),
+        lesson_link(scene, view, question.kind),
+    ];
+    let rule = Block::Paragraph(wording.rule().into_iter().chain(link).collect());
+    let explanation = [
+        Some(wording.facts()),
+        mistake.map(Block::Paragraph),
+        Some(rule),
+    ];
     QuestionVm {
-        options: own.into_iter().chain(right).collect(),
-        explanation: Some(diagnosis.into_iter().chain([rule]).collect()),
+        options: answers.into_iter().map(option).collect(),
+        keeps_options,
+        explanation: Some(explanation.into_iter().flatten().collect()),
         given_label: scene.text(keys::LESSON_YOU),
         ..QuestionVm::default()
     }
@@ -204,44 +253,10 @@ fn offer(scene: Scene, view: &ViewState, card: &QuestionCard, reply: Reply) -> O
 }
 
 fn lesson_link(scene: Scene, view: &ViewState, kind: Kind) -> Inline {
-    let number = kind.lesson();
-    let id = LESSONS.get(number as usize - 1).map_or("", |it| it.id);
+    let lesson = &LESSONS[kind.lesson() as usize - 1];
+    let (id, summary) = (lesson.id, lesson.summary(scene.locale));
     Inline::Link {
-        text: scene.fill(keys::HEADER_LESSON, args![number]),
+        text: summary.map_or(id, |it| it.title).to_owned(),
         to: format!("{}?lesson={id}&locale={}", view.app_url, scene.locale.tag()),
-    }
-}
-
-fn result_card(scene: Scene, study: &StudyState, view: &ViewState, practice: &Practice) -> CardVm {
-    let grade = practice.set.grade(&practice.link.answers);
-    // A miss that matches no misconception still has a lesson to read.
-    let missed_kinds = Kind::ALL.into_iter().filter(|kind| {
-        let mut answered = practice.set.items.iter().zip(&practice.link.answers);
-        let is_diagnosed = grade.misconceptions.iter().any(|it| it.kind() == *kind);
-        !is_diagnosed
-            && answered.any(|(item, answer)| {
-                item.question.kind == *kind && !answer.is_some_and(|it| item.question.is_right(it))
-            })
-    });
-    let diagnosed = (grade.misconceptions.iter())
-        .map(|it| (wording::misconception_name(scene, *it), it.kind()));
-    let topics = diagnosed.chain(missed_kinds.map(|kind| (wording::kind_name(scene, kind), kind)));
-    let wrong = topics.map(|(name, kind)| (name, lesson_link(scene, view, kind)));
-    // A host page records the score of one set.
-    let another = (!view.embed.has_host_state).then(|| OfferVm {
-        name: "another-set",
-        label: scene.text(keys::PRACTICE_ANOTHER),
-        action: Predict::Practice(practice.set.seed.wrapping_add(1)).into(),
-    });
-    let again = start_again(scene.locale, study, view, &practice.attempt);
-    let score = ScoreVm::new(scene.locale, (grade.right, grade.count), wrong.collect());
-    CardVm {
-        title: scene.text(keys::PRACTICE_RESULT),
-        score: Some(score.with_attempt(scene.locale, practice.link.attempt)),
-        // A lecture is not an attempt.
-        result_link: (!view.presentation.presenting)
-            .then(|| format!("{}{}", view.app_url, practice.link)),
-        offers: another.into_iter().chain(again).collect(),
-        ..CardVm::default()
     }
 }

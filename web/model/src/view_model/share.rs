@@ -135,6 +135,7 @@ pub fn share(store: &Store) -> ShareVm {
         Some(lesson) if lesson.custom_files.is_some() => keys::SHARE_HOLDS_OWN_LESSON,
         Some(_) => keys::SHARE_HOLDS_LESSON,
         None if store.run.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
+        None if store.run.shown_question().is_some() => keys::SHARE_HOLDS_QUESTION,
         None if !is_built_in && has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
         None => keys::SHARE_HOLDS_RUN,
     };

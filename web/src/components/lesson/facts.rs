@@ -1,8 +1,10 @@
-//! The parts of a card that only Predict uses: the values to decide by, and the choice of a state.
-use super::CardProps;
+//! The parts of a card that only Predict uses: the values to decide by, the choice of a state, and
+//! the missed questions.
+use super::{CardProps, inline};
+use crate::components::button::on_click;
 use model::i18n::keys;
 use model::view_model::lesson::StateVm;
-use model::view_model::predict::FactsVm;
+use model::view_model::predict::{FactsVm, MissVm};
 use yew::prelude::*;
 
 /// Renders each group of values as a description list.
@@ -28,5 +30,23 @@ pub(super) fn states(states: &[StateVm], props: &CardProps) -> Html {
         <form class="card-states" role="radiogroup" aria-label={props.text(keys::PREDICT_STATE)} onsubmit={|event: SubmitEvent| event.prevent_default()}>
             <span aria-hidden="true">{ props.text(keys::PREDICT_STATE) }</span>{ for states.iter().map(radio) }
         </form>
+    }
+}
+
+/// Renders the missed questions of a practice set.
+pub(super) fn misses(misses: &[MissVm], props: &CardProps) -> Html {
+    let miss = |miss: &MissVm| {
+        html! {
+            <li>
+                <button type="button" class="miss" onclick={on_click(&props.dispatch, miss.action.clone())}><b>{ miss.label.clone() }</b>{ " " }{ miss.question.clone() }</button>
+                <span class="note">{ for miss.mistake.iter().map(inline) }</span>
+            </li>
+        }
+    };
+    html! {
+        if !misses.is_empty() {
+            <p>{ props.text(keys::PRACTICE_MISSED) }</p>
+            <ul class="review misses" data-name="misses">{ for misses.iter().map(miss) }</ul>
+        }
     }
 }

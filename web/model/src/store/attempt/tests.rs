@@ -310,9 +310,13 @@ fn a_chosen_option_counts_only_once_confirmed_if_a_host_page_records_it() {
         let before = store.work().activity_result().unwrap().state;
         for (at, option) in question(&store).options.into_iter().enumerate() {
             act(&mut store, Study::Answer(option.value.clone()));
-            let selected = question(&store).options.iter().position(|it| it.selected);
+            let shown = question(&store);
+            let selected = shown.options.iter().position(|it| it.selected);
             assert_eq!(selected, Some(at), "{activity:?}");
-            assert_eq!(question(&store).submit.unwrap().value, option.value);
+            // An option that needs an index is confirmed with the button of its field.
+            if shown.input_prompt.is_none() {
+                assert_eq!(shown.submit.unwrap().value, option.value);
+            }
             assert_eq!(store.work().activity_result().unwrap().state, before);
         }
         let confirm = Study::Answer(question(&store).submit.unwrap().value);

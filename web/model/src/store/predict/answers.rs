@@ -1,6 +1,6 @@
 //! Takes the learner's answer to a question from the card, the keyboard or the diagram.
 use super::card::Harm;
-use super::{Outcome, Predictor, Reply, topic};
+use super::{Outcome, Pass, Predictor, Reply, topic};
 use crate::action::{Direction, Select, Study};
 use crate::i18n::keys;
 use crate::store::notice;
@@ -33,8 +33,8 @@ impl Predictor<'_> {
     pub(super) fn take_selection(&mut self, select: &Select) -> bool {
         match select {
             Select::Digit(digit) if !self.player.is_presenting => {
-                let card = self.player.run.card.iter().filter(|it| !it.takes_index());
-                let mut choices = (1..).zip(card.flat_map(|card| card.plain_choices()));
+                let card = self.player.run.card.iter().filter(|it| !it.shows_field());
+                let mut choices = (1..).zip(card.flat_map(|card| card.choices()));
                 let Some((_, choice)) = choices.find(|(at, _)| at == digit) else {
                     return false;
                 };
@@ -62,9 +62,13 @@ impl Predictor<'_> {
             return;
         };
         let text = text.trim();
+        if let Some(choice) = card.indexed_choice().filter(|it| it.name() == text) {
+            card.state = Some(choice);
+            return card.typed.retain(|it| it.is_ascii_digit());
+        }
         let is_offered = |answer: &Answer| match (answer.choice, answer.index) {
             (None, _) => card.takes_index(),
-            (Some(choice), None) => card.plain_choices().contains(&choice),
+            (Some(choice), None) => card.choices().contains(&choice),
             (Some(_), Some(_)) => is_presenting && card.question.options().contains(answer),
         };
         let Some(mut answer) = text.parse().ok().filter(is_offered) else {
@@ -78,6 +82,7 @@ impl Predictor<'_> {
         };
         // An answer that a host page records has to be confirmed.
         if self.has_host_state && card.typed.trim() != text {
+            card.state.take_if(|_| answer.index.is_none());
             return text.clone_into(&mut card.typed);
         }
         if answer.choice.is_none() && card.takes_state() {
@@ -104,6 +109,11 @@ impl Predictor<'_> {
         else {
             return;
         };
+        // A retry is neither stored nor reported, so that the score stays as it is.
+        if (self.player.run.practice.as_ref()).is_some_and(|it| it.pass == Pass::Retry) {
+            self.player.notices.expire();
+            return self.show_feedback(reply);
+        }
         let question = &card.question;
         let outcome = Outcome {
             kind: question.kind,
@@ -133,5 +143,8 @@ impl Predictor<'_> {
         let diagnosed = reply.given().and_then(|given| question.diagnose(given));
         let harm = diagnosed.and_then(|it| predict::harm(timeline, question, it));
         (card.reply, card.harm) = (Some(reply), harm.map(Harm::Unplayed));
+        let mut after = timeline.clone();
+        after.step();
+        card.outcome = Some((after.lab().clone(), after.events().to_vec()));
     }
 }

@@ -1,15 +1,17 @@
 //! The card of one question: opening it, and the ways that lead on from it.
-use super::Predictor;
+use super::{Pass, Predictor};
 use crate::action::{Action, Direction, Panel, Run, Time, View};
 use crate::store::history::Cursor;
 use crate::store::playback::{MAX_CARD_ANIMATION_MS, Playback};
 use crate::store::prefs::Depth;
+use cluster::event::Event;
 use cluster::input::Input;
 use predict::{Answer, Choice, Kind, Question};
 use timeline::Stop;
+use timeline::lab::Lab;
 
 /// A question about the step after the position `cursor`, and the learner's work on it.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct QuestionCard {
     pub cursor: Cursor,
     pub question: Question,
@@ -19,14 +21,16 @@ pub struct QuestionCard {
     pub reply: Option<Reply>,
     /// The text in the index field.
     pub typed: String,
-    /// The `Progress` state that is selected for the answer.
+    /// The selected choice that an index will complete.
     pub state: Option<Choice>,
     /// The branch that shows the harm of the diagnosed misconception, if there is one.
     pub(crate) harm: Option<Harm>,
     /// Whether the card waits while the run is elsewhere. Otherwise it closes.
     pub(super) is_kept: bool,
     /// The step's remaining questions.
-    later: Vec<Question>,
+    pub(crate) later: Vec<Question>,
+    /// The simulator after the step and the step's events, once the question is closed.
+    pub(crate) outcome: Option<(Lab, Vec<Event>)>,
     /// The playback that the question interrupted.
     pub(super) resumed: Option<Playback>,
 }
@@ -67,13 +71,28 @@ impl QuestionCard {
         self.question.kind == Kind::Next && self.depth == Depth::Etcd
     }
 
-    /// Returns the answers that have no index, each of which gets a button.
-    pub(crate) fn plain_choices(&self) -> &'static [Choice] {
+    /// Returns the choice that has a button, but is an answer only together with an index.
+    pub(crate) fn indexed_choice(&self) -> Option<Choice> {
+        match self.question.kind {
+            Kind::Append => Some(Choice::Accept),
+            Kind::Send => Some(Choice::Append),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the field for the index is shown. It follows the choice that needs it.
+    pub(crate) fn shows_field(&self) -> bool {
+        let is_chosen = self.state.is_some() || self.typed.parse::<u64>().is_ok();
+        self.takes_index() && (self.indexed_choice().is_none() || is_chosen)
+    }
+
+    /// Returns the choices that get a button.
+    pub(crate) fn choices(&self) -> &'static [Choice] {
         match self.question.kind {
             Kind::Vote => &[Choice::Grant, Choice::Deny],
-            Kind::Append => &[Choice::Reject],
+            Kind::Append => &[Choice::Accept, Choice::Reject],
             Kind::Next if self.takes_state() => &[Choice::Snapshot],
-            Kind::Send => &[Choice::Nothing],
+            Kind::Send => &[Choice::Append, Choice::Nothing],
             Kind::Hint | Kind::Next | Kind::Commit | Kind::Crash => &[],
         }
     }
@@ -113,6 +132,7 @@ impl Predictor<'_> {
             harm: None,
             is_kept: self.player.run.practice.is_some(),
             later: questions,
+            outcome: None,
             resumed,
         });
     }
@@ -122,7 +142,12 @@ impl Predictor<'_> {
     pub(super) fn leave_question(&mut self) {
         self.player.notices.expire();
         if let Some(practice) = &self.player.run.practice {
-            return self.show_practice_item(practice.index + 1);
+            let (next, result) = (practice.index + 1, practice.set.items.len());
+            return match practice.pass {
+                Pass::First => self.show_practice_item(next),
+                Pass::Review => self.show_practice_item(result),
+                Pass::Retry => self.retry_from(next),
+            };
         }
         let Some(mut card) = self.player.run.card.take() else {
             return;

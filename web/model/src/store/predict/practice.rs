@@ -17,13 +17,26 @@ pub struct Practice {
     pub(crate) attempt: OpenAttempt,
     /// The index of the current question. It equals their number once the result is shown.
     pub index: usize,
+    pub pass: Pass,
+}
+
+/// Why a question of a set is on screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pass {
+    /// Its answer counts.
+    First,
+    /// The learner has opened its feedback from the result.
+    Review,
+    /// The learner tries the missed questions again, without a score.
+    Retry,
 }
 
 impl Practice {
     /// Generates the set, at its first open question or else at its result.
     pub(in crate::store) fn new(link: PracticeLink, attempt: OpenAttempt) -> Self {
         Practice {
-            set: Rc::new(PracticeSet::new(link.seed, link.kinds)),
+            set: Rc::new(link.to_set()),
+            pass: Pass::First,
             index: link.answers.len(),
             attempt,
             link,
@@ -37,6 +50,14 @@ impl Practice {
             self.attempt.record(answer.clone());
         }
         self.attempt.attempt.is_complete = current.is_complete;
+    }
+
+    /// Returns the indexes of the questions that were answered wrongly or revealed.
+    pub fn missed(&self) -> Vec<usize> {
+        let answered = self.set.items.iter().zip(&self.link.answers).enumerate();
+        let missed = answered
+            .filter(|(_, (item, given))| !given.is_some_and(|it| item.question.is_right(it)));
+        missed.map(|(index, _)| index).collect()
     }
 
     pub fn is_finished(&self) -> bool {
@@ -92,10 +113,34 @@ impl Predictor<'_> {
         }
     }
 
+    /// Shows the feedback on a question of a finished set.
+    pub(in crate::store) fn review(&mut self, index: usize) {
+        if (self.player.run.practice.as_ref()).is_some_and(|it| index < it.link.answers.len()) {
+            self.show_item(index, Pass::Review);
+        }
+    }
+
+    /// Asks the first missed question from `start` on again, or else shows the result.
+    pub(in crate::store) fn retry_from(&mut self, start: usize) {
+        let Some(practice) = (self.player.run.practice.as_ref()).filter(|it| it.link.is_complete())
+        else {
+            return;
+        };
+        match practice.missed().into_iter().find(|index| *index >= start) {
+            Some(index) => self.show_item(index, Pass::Retry),
+            None => self.show_practice_item(practice.set.items.len()),
+        }
+    }
+
     /// Shows the question with this index, or the result after the last one.
     pub(in crate::store) fn show_practice_item(&mut self, index: usize) {
+        self.show_item(index, Pass::First);
+    }
+
+    fn show_item(&mut self, index: usize, pass: Pass) {
         let practice = self.player.run.practice.clone();
-        let run = practice.and_then(|it| self.player.run.for_practice(Practice { index, ..it }));
+        let run =
+            practice.and_then(|it| self.player.run.for_practice(Practice { index, pass, ..it }));
         let Some(mut run) = run else {
             return;
         };
@@ -116,7 +161,8 @@ impl Predictor<'_> {
         if let Some(item) = practice.set.items.get(practice.index) {
             self.open_card(vec![item.question.clone()], None);
         }
-        if let Some(answer) = practice.link.answers.get(practice.index) {
+        let recorded = practice.link.answers.get(practice.index);
+        if let Some(answer) = recorded.filter(|_| practice.pass != Pass::Retry) {
             self.show_feedback(answer.map_or(Reply::Revealed, Reply::Given));
         }
     }

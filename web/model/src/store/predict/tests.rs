@@ -277,7 +277,7 @@ fn a_bad_practice_link_is_reported() {
     let too_many = ["-"; 26].join(",");
     for (name, value, key) in [
         ("practice", "x", keys::OPTION_PRACTICE),
-        ("v", "2", keys::OPTION_PRACTICE_VERSION),
+        ("v", "3", keys::OPTION_PRACTICE_VERSION),
         ("answers", "deny,maybe", keys::OPTION_ANSWERS),
         ("answers", &too_many, keys::OPTION_ANSWER_COUNT),
     ] {
@@ -330,4 +330,82 @@ fn a_practice_set_survives_a_reload_and_leaving() {
         store.work().activity_result(),
         reloaded.work().activity_result()
     );
+}
+
+#[test]
+fn turning_predict_on_offers_the_way_to_the_next_question() {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    store.reduce(Command::Heal);
+    store.reduce(Predict::Toggle);
+    let notice = store.view.notices.list().last().cloned();
+    store.reduce(
+        notice
+            .and_then(|it| it.offer)
+            .expect("a button is offered")
+            .action,
+    );
+    assert!(store.question().reply.is_none());
+
+    let mut quiet = Store::fresh();
+    quiet.open_script_text("cluster nodes=1 clock=off\n");
+    quiet.reduce(Predict::Toggle);
+    quiet.reduce(Predict::SeekQuestion);
+    assert!(quiet.run.card.is_none() && has_notice(&quiet, keys::PREDICT_NONE_AHEAD));
+}
+
+fn has_notice(store: &Store, key: crate::i18n::Key) -> bool {
+    store.view.notices.list().iter().any(|it| it.key == key)
+}
+
+#[test]
+fn a_link_that_is_shared_at_a_question_opens_at_that_question() {
+    let mut store = healed("");
+    let mut kinds = Vec::new();
+    while store.advance_to_question(Time::Step) {
+        let url = store.screen().share_query(&store.playback).unwrap();
+        let (query, fragment) = url[1..].split_once('#').unwrap();
+        let pairs = query
+            .split('&')
+            .map(|it| it.split_once('=').unwrap_or((it, "")));
+        let link = format!("#{fragment}");
+        let opened = Store::with_options(&Vec::from_iter(pairs.chain([("link", &link[..])])));
+        assert_eq!(
+            opened.question().question,
+            store.question().question,
+            "{query}"
+        );
+        kinds.push(store.solve());
+    }
+    // The hint is the second question of its step.
+    assert!(kinds.contains(&Kind::Hint), "{kinds:?}");
+}
+
+#[test]
+fn an_ask_line_outside_a_lesson_is_not_ignored_silently() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster nodes=3\ncampaign 1\nask who node answer=leader\nrun 1s\n");
+    assert!(has_notice(&store, keys::PREDICT_IGNORED_ASKS));
+}
+
+#[test]
+fn a_retry_asks_only_the_misses_and_leaves_the_score_as_it_is() {
+    let mut store = Store::with_options(&[("practice", "5"), ("predict", "vote")]);
+    for is_missed in [true, false, true] {
+        if is_missed {
+            store.reduce(Study::ShowSolution);
+        }
+        store.solve();
+    }
+    let recorded = |store: &Store| {
+        let result = store.work().activity_result().unwrap();
+        (result.state, store.study.predict.outcomes.len())
+    };
+    let (before, mut asked) = (recorded(&store), Vec::new());
+    store.reduce(Predict::Retry);
+    while store.run.card.is_some() {
+        assert!(store.question().reply.is_none());
+        asked.push(store.run.practice.as_ref().unwrap().index);
+        store.solve();
+    }
+    assert_eq!((asked, recorded(&store)), (vec![0, 2], before));
 }

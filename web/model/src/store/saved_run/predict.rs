@@ -1,6 +1,6 @@
 //! Saves and restores the state of Predict: the toggle, the open question and the practice set.
 use super::{SavedText, Work};
-use crate::store::predict::Predictor;
+use crate::store::predict::{Pass, Predictor};
 use crate::store::storage::Digest;
 use activity::{PracticeLink, ResultLink};
 use std::fmt::Write;
@@ -13,7 +13,12 @@ pub(super) fn write(work: &Work, text: &mut String) {
     }
     if let Some(practice) = &work.run.practice {
         let _ = writeln!(text, "practice {}", practice.link);
-        let _ = writeln!(text, "question {}", practice.index);
+        // A review and a retry begin at the result, so a reload returns there.
+        let index = match practice.pass {
+            Pass::First => practice.index,
+            Pass::Review | Pass::Retry => practice.set.items.len(),
+        };
+        let _ = writeln!(text, "question {index}");
     }
     if let Some(card) = work.run.shown_question().filter(|it| it.reply.is_none()) {
         let _ = writeln!(text, "asking {}", card.typed);

@@ -3,7 +3,7 @@ use crate::action::Action;
 use crate::i18n::{Locale, args, keys};
 use crate::store::lesson::Lesson;
 use crate::view_model::{Scene, labels};
-use course::lesson::{Block, Card};
+use course::lesson::{Block, Card, Inline};
 use script::{AnswerKind, Datum, Question, format_node_set, parse_node_set};
 
 /// The question on a card.
@@ -11,6 +11,10 @@ use script::{AnswerKind, Datum, Question, format_node_set, parse_node_set};
 pub struct QuestionVm {
     /// Answers to click; empty if the answer is typed.
     pub options: Vec<OptionVm>,
+    /// Whether the options come before the input field, because one of them opens it.
+    pub options_lead_to_field: bool,
+    /// Whether every option stays in its place after the answer.
+    pub keeps_options: bool,
     /// The prompt of the input field, such as `an index`; `None` if the answer is chosen.
     pub input_prompt: Option<String>,
     /// Says how to fill the input field.
@@ -77,6 +81,8 @@ pub struct OptionVm {
     pub right: bool,
     /// The answer that choosing this option submits.
     pub value: String,
+    /// Says what is wrong with this option, once the question is answered.
+    pub mistake: Vec<Inline>,
 }
 
 pub(super) fn question_vm(
@@ -94,6 +100,7 @@ pub(super) fn question_vm(
         selected: given == answer,
         right: question.is_right(&answer),
         value: answer,
+        mistake: Vec::new(),
     };
     let is_picking = question.takes_set() && given.is_empty();
     let mut options: Vec<OptionVm> = match &question.kind {
@@ -155,6 +162,8 @@ pub(super) fn question_vm(
         submit: is_picking.then(|| submit_picked_nodes(scene, lesson)),
         is_picking,
         options,
+        options_lead_to_field: false,
+        keeps_options: false,
         input_hint: None,
         states: Vec::new(),
         typed: lesson.typed_answer.clone(),

@@ -272,8 +272,7 @@ fn last_needed_index(context: &DiagramContext) -> Index {
     logs.chain(next)
         .chain(stored)
         .chain(events)
-        .max()
-        .unwrap_or(1)
+        .fold(context.min_last_index + 1, Index::max)
 }
 
 /// Returns the first differing index of every log that conflicts with the most up-to-date log.

@@ -187,7 +187,8 @@ impl Marker<'_> {
         };
         let is_probing =
             progress.is_some_and(|progress| progress.now.state == ProgressState::Probe);
-        if is_probing {
+        let context = self.layout.context;
+        if is_probing && !context.holds_back_answers && !context.is_predicting {
             self.outline(OutlineKind::Compared, message.index, message.index);
         }
     }

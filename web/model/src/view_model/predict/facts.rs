@@ -38,7 +38,22 @@ pub(super) fn facts(scene: Scene, card: &QuestionCard) -> Vec<FactsVm> {
             Kind::Append | Kind::Hint | Kind::Commit | Kind::Crash => None,
         });
     let message = message.map(|message| message_fields(scene, message));
-    message.into_iter().chain(own).collect()
+    // A small diagram has no room for the commit index.
+    let asked = scene
+        .run
+        .node(question.node)
+        .filter(|_| question.kind == Kind::Commit);
+    let committed = asked.map(|node| FactsVm {
+        title: scene.text(keys::PREDICT_YOUR_STATE),
+        values: vec![
+            (in_view(scene, "Term", "currentTerm"), node.term.to_string()),
+            (
+                in_view(scene, "committed", "commitIndex"),
+                node.log.committed.to_string(),
+            ),
+        ],
+    });
+    message.into_iter().chain(committed).chain(own).collect()
 }
 
 fn in_view(scene: Scene, etcd: &str, paper: &str) -> String {
@@ -55,6 +70,10 @@ fn message_fields(scene: Scene, message: &MessageView) -> FactsVm {
         .skip(2);
     let values = fields.map(|field| match field.name {
         "Entries" | "entries" => (field.name.to_owned(), entry_terms(scene, message)),
+        // The paper's response has no index, because the leader remembers what it has sent.
+        "Index" if scene.depth == Depth::Paper => {
+            (scene.text(keys::PREDICT_INDEX_IN_PAPER), field.value)
+        }
         name => (name.to_owned(), field.value),
     });
     let (kind, peer) = (

@@ -1,10 +1,11 @@
 use super::{Block, CardVm, Inline};
-use crate::action::{Direction, Study, View};
+use crate::action::{Command, Direction, Predict, Study, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::view_model::diagram_context::DiagramContext;
+use crate::view_model::narration::narration;
 use crate::view_model::timeline_pane::timeline;
-use predict::Misconception;
+use predict::{Answer, Misconception};
 use std::collections::BTreeSet;
 
 fn card(store: &Store) -> CardVm {
@@ -34,7 +35,7 @@ fn every_misconception_is_named_in_both_languages_with_both_answers_and_a_lesson
             let question = vm.question.as_ref().unwrap();
             let marks = Vec::from_iter(question.options.iter().map(|it| (it.selected, it.right)));
             assert_eq!(marks, [(true, false), (false, true)], "{misconception:?}");
-            let [diagnosis, rule] = &question.explanation.as_ref().unwrap()[..] else {
+            let [_, diagnosis, rule] = &question.explanation.as_ref().unwrap()[..] else {
                 panic!("{misconception:?} is not diagnosed");
             };
             assert!(sentences.insert(diagnosis.text()) && !diagnosis.text().is_empty());
@@ -82,9 +83,16 @@ fn a_lecture_letters_the_options_and_any_of_them_can_be_clicked() {
         let letters = String::from_iter(options.iter().filter_map(|it| it.letter));
         assert!(options.len() >= 2 && letters == "ABCDE"[..options.len()]);
         let last = options.last().unwrap();
+        let open = card(store);
         store.reduce(Study::Answer(last.value.clone()));
-        let given = &card(store).question.unwrap().options[0];
-        assert_eq!((given.letter, &given.label), (last.letter, &last.label));
+        let revealed = card(store);
+        assert_eq!((revealed.title, revealed.body), (open.title, open.body));
+        let kept = revealed.question.unwrap().options;
+        assert!(kept.len() == options.len() && kept.last().unwrap().selected);
+        for (kept, open) in kept.iter().zip(&options) {
+            assert_eq!((kept.letter, &kept.label), (open.letter, &open.label));
+            assert!(open.mistake.is_empty() && kept.mistake.is_empty() == kept.right);
+        }
     });
 }
 
@@ -112,20 +120,105 @@ fn the_paper_view_uses_the_names_of_figure_2() {
 }
 
 #[test]
-fn the_result_lists_each_misconception_and_each_other_missed_kind() {
-    let store = each_question(&[("practice", "5"), ("predict", "vote,hint")], |store| {
+fn the_result_links_to_each_missed_question() {
+    let mut store = each_question(&[("practice", "5"), ("predict", "vote")], |store| {
         let question = store.question().question.clone();
-        let mut wrong = question.misconceptions.iter();
-        if let Some((_, answer)) = wrong.find(|(it, _)| *it == Misconception::VotesTwice) {
-            store.give(*answer);
+        match store.run.practice.as_ref().unwrap().index {
+            0 => store.give(question.misconceptions[0].1),
+            1 => store.give(question.answer),
+            _ => {}
         }
     });
-    let exam = card(&store).score.unwrap();
-    assert_eq!(exam.count, "0 of 6 correct.");
-    let topics = Vec::from_iter(exam.wrong.iter().map(|(topic, _)| topic.as_str()));
-    assert!(
-        topics.iter().any(|it| it.starts_with("You already voted")),
-        "{topics:?}"
+    let result = card(&store);
+    assert_eq!(result.missed_cards, [0, 2]);
+    let labels = Vec::from_iter(result.misses.iter().map(|it| it.label.as_str()));
+    assert_eq!(labels, ["Question 1", "Question 3"]);
+    store.reduce(result.misses[0].action.clone());
+    assert_eq!(
+        (card(&store).number, &*card(&store).title),
+        (1, "Not quite")
     );
-    assert_eq!(topics.last(), Some(&"The RejectHint"));
+    store.reduce(Study::TurnCard(Direction::Next));
+    assert_eq!(card(&store), result);
+}
+
+#[test]
+fn every_wrong_answer_is_told_what_is_wrong_with_it() {
+    each_question(&[("practice", "4"), ("v", "2")], |store| {
+        let wording = super::Wording::new(store.scene(), store.question());
+        let question = &store.question().question;
+        let choices = question.options().into_iter().map(|it| it.choice);
+        let with_each_index = |choice| {
+            (0..12).map(move |index| Answer {
+                choice,
+                index: Some(index),
+            })
+        };
+        for given in choices.flat_map(with_each_index).chain(question.options()) {
+            let is_offered = given.index.is_none()
+                || question.answer.index.is_some()
+                || question.options().contains(&given);
+            if is_offered && !question.is_right(given) {
+                let text = Block::Paragraph(wording.mistake(given).expect("it has a text")).text();
+                assert!(!text.contains("%{"), "{text}");
+            }
+        }
+    });
+}
+
+#[test]
+fn a_hint_that_goes_back_too_far_is_not_told_to_go_further() {
+    let mut store = Store::with_options(&[("practice", "39904"), ("answers", "-,-")]);
+    store.reduce(Study::Answer("2".to_owned()));
+    let explanation = card(&store).question.unwrap().explanation.unwrap();
+    let texts = Vec::from_iter(explanation.iter().map(Block::text));
+    expect_test::expect![[r#"
+        Your entry 3 has term 2, which is at most LogTerm 3, so the hint is 3.
+        One entry back? That is too far. The leader uses your entry’s term to go back.
+        The hint is the last entry up to Index whose term is at most LogTerm. When logs disagree"#]]
+    .assert_eq(&texts.join("\n"));
+}
+
+#[test]
+fn the_diagram_shows_the_outcome_but_not_that_of_a_later_question() {
+    let mut store = Store::with_options(&[("depth", "etcd"), ("predict", "append,commit")]);
+    store.open_script_text("cluster nodes=3 clock=off\ncampaign 1\nstabilize\n");
+    store.reduce(Time::End);
+    let shown = |store: &Store| {
+        let (context, node) = (
+            DiagramContext::from_store(store),
+            store.question().question.node,
+        );
+        context.nodes[node as usize - 1].log.committed
+    };
+    // The last MsgApp has no entries, and announces the commit index 1.
+    let is_last_append = |store: &Store| {
+        let questions = predict::questions(&store.run.timeline, predict::Depth::Etcd);
+        questions.len() == 2 && questions[1].answer.index == Some(1)
+    };
+    while !is_last_append(&store) {
+        store.reduce(Time::Seek(store.position() - 1));
+    }
+    store.reduce(Time::Seek(store.position() - 1));
+    store.reduce(Predict::SeekQuestion);
+    store.reduce(Study::ShowSolution);
+    assert_eq!(shown(&store), 0);
+    store.reduce(Study::TurnCard(Direction::Next));
+    store.reduce(Study::ShowSolution);
+    assert_eq!(shown(&store), 1);
+}
+
+#[test]
+fn the_narration_does_not_foretell_the_next_decision() {
+    let foretells = |predict| {
+        let mut store = Store::with_options(&[("scenario", "stale-tail"), ("predict", predict)]);
+        store.reduce(Command::Heal);
+        (0..40).any(|_| {
+            store.reduce(Time::Step);
+            let (scene, screen) = (store.scene(), store.screen());
+            let vm = narration(scene, screen, &store.playback, &store.selection);
+            story::rich_text::plain(&vm.explanation).contains("accepts the message only if")
+        })
+    };
+    assert!(foretells("off") && !foretells("on"));
 }

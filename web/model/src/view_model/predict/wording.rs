@@ -1,5 +1,5 @@
 //! The texts of a question, in the vocabulary of its view. Their keys are derived from the names of
-//! kinds, choices and misconceptions.
+//! kinds, choices, facts, rules and misconceptions.
 use crate::i18n::{Locale, args, keys};
 use crate::store::predict::QuestionCard;
 use crate::store::prefs::Depth;
@@ -7,7 +7,7 @@ use crate::view_model::lesson::{Block, Inline};
 use crate::view_model::{Scene, labels};
 use cluster::view::LogView;
 use i18n::rich_text::{self, OptionalParts, Segment, ValueKind};
-use predict::{Answer, Kind, Misconception, Question};
+use predict::{Answer, Choice, Fact, Kind, Question, Slip, Value};
 
 /// Words one question.
 pub(super) struct Wording<'a> {
@@ -30,10 +30,11 @@ impl Texts {
         let paper = paper.filter(|_| self.depth == Depth::Paper);
         let template = paper.or_else(|| self.locale.lookup(&format!("{group}.{name}")))?;
         let names = [
-            ("committed", "committed", "commitIndex"),
-            ("applied", "applied", "lastApplied"),
-            ("match", "Match", "matchIndex"),
-            ("next", "Next", "nextIndex"),
+            ("committed_name", "committed", "commitIndex"),
+            ("next_name", "Next", "nextIndex"),
+            ("index_name", "Index", "prevLogIndex"),
+            ("term_name", "LogTerm", "prevLogTerm"),
+            ("commit_name", "Commit", "leaderCommit"),
         ];
         let names = names.map(|(placeholder, etcd, paper)| match self.depth {
             Depth::Etcd => (placeholder, etcd.to_owned()),
@@ -65,10 +66,18 @@ impl<'a> Wording<'a> {
         }
     }
 
+    /// Words a question that is not on screen. Only its title and its mistakes are then right.
+    pub(super) fn of_item(locale: Locale, depth: Depth, question: &'a Question) -> Self {
+        Wording {
+            texts: Texts { locale, depth },
+            question,
+            log: LogView::default(),
+        }
+    }
+
     /// Returns the question's text of a group.
     fn of_kind(&self, group: &str) -> Option<Vec<Inline>> {
-        let peer = self.question.peer.map(labels::node).unwrap_or_default();
-        let args = args![peer, new = self.log.last + 1];
+        let args = args![peer = self.peer(), new = self.log.last + 1];
         self.texts.get(group, self.question.kind.name(), args)
     }
 
@@ -89,8 +98,38 @@ impl<'a> Wording<'a> {
         plain(self.of_kind("predict_field"))
     }
 
-    pub(super) fn rule(&self) -> Block {
-        Block::Paragraph(self.of_kind("predict_rule").unwrap_or_default())
+    /// Returns the facts of this case. The first one decides, so it is emphasized.
+    pub(super) fn facts(&self) -> Block {
+        let locale = self.texts.locale;
+        let sentence = |fact: &Fact| {
+            let values = fact.values.iter().map(|(name, value)| {
+                let text = match value {
+                    Value::Number(number) => number.to_string(),
+                    Value::Entries(first, last) => story::format::entries(locale, *first, *last),
+                    Value::Nodes(nodes) => story::format::nodes(locale, nodes),
+                };
+                (*name, text)
+            });
+            let args = Vec::from_iter(values.chain([("peer", self.peer())]));
+            plain(self.texts.get("predict_fact", fact.name, &args)).unwrap_or_default()
+        };
+        let mut sentences = self.question.explanation.facts.iter().map(sentence);
+        let first = sentences.next().map(Inline::Strong);
+        let space = rich_text::plain(&vec![rich_text::space(locale)]);
+        let rest = sentences.map(|text| Inline::Text(format!("{space}{text}")));
+        Block::Paragraph(first.into_iter().chain(rest).collect())
+    }
+
+    /// Returns the part of the rule that applies to this case.
+    pub(super) fn rule(&self) -> Vec<Inline> {
+        let name = self.question.explanation.rule;
+        (self.texts.get("predict_rule", name, &[])).unwrap_or_default()
+    }
+
+    /// Returns the label of a button for a choice that an index will complete.
+    pub(super) fn choice(&self, choice: Choice) -> String {
+        let name = format!("{}_alone", choice.name());
+        plain(self.texts.get("predict_answer", &name, &[])).unwrap_or_default()
     }
 
     pub(super) fn answer(&self, answer: Answer) -> String {
@@ -104,23 +143,30 @@ impl<'a> Wording<'a> {
         plain(self.texts.get("predict_answer", name, args![index])).unwrap_or(index)
     }
 
-    pub(super) fn misconception(&self, misconception: Misconception) -> Vec<Inline> {
-        let text = self.texts.get("misconception", misconception.name(), &[]);
-        text.unwrap_or_default()
+    /// Says in one line what is wrong with `given`. Returns `None` if it is right.
+    pub(super) fn mistake(&self, given: Answer) -> Option<Vec<Inline>> {
+        let (slip, kind) = (self.question.slip(given)?, self.question.kind.name());
+        let index = given.index.unwrap_or(0);
+        let args = args![
+            peer = self.peer(),
+            given = index,
+            after = index.saturating_add(1)
+        ];
+        let text = |group, name: &str| self.texts.get(group, name, args);
+        let diagnosis = self.question.diagnose(given).and_then(|misconception| {
+            // A misconception that can err in both directions has a text for each.
+            let name = misconception.name();
+            let low = text("misconception", &format!("{name}_low"));
+            (low.filter(|_| slip == Slip::TooLow)).or_else(|| text("misconception", name))
+        });
+        diagnosis.or_else(|| match slip {
+            Slip::Choice(choice) => text("predict_slip", choice.name()),
+            Slip::TooHigh => text("predict_slip", &format!("{kind}_high")),
+            Slip::TooLow => text("predict_slip", &format!("{kind}_low")),
+        })
     }
-}
 
-/// Returns the sentences about a misconception, without their markup.
-pub(super) fn misconception_name(scene: Scene, misconception: Misconception) -> String {
-    lookup(scene, "misconception", misconception.name())
-}
-
-/// Returns the topic of a kind of question.
-pub(super) fn kind_name(scene: Scene, kind: Kind) -> String {
-    lookup(scene, "predict_kind", kind.name())
-}
-
-fn lookup(scene: Scene, group: &str, name: &str) -> String {
-    let (locale, depth) = (scene.locale, scene.depth);
-    plain(Texts { locale, depth }.get(group, name, &[])).unwrap_or_default()
+    fn peer(&self) -> String {
+        self.question.peer.map(labels::node).unwrap_or_default()
+    }
 }

@@ -37,7 +37,7 @@ pub fn package(store: &Store) -> Option<String> {
     let (options, seeded) = match (&store.run.practice, &store.study.lesson) {
         (Some(practice), _) => {
             let mut options = json!({ "practice": practice.set.seed.to_string() });
-            options["v"] = predict::VERSION.to_string().into();
+            options["v"] = practice.link.version.to_string().into();
             if practice.set.kinds != Kinds::ALL {
                 options["predict"] = practice.set.kinds.to_string().into();
             }
