@@ -4,7 +4,10 @@ use crate::arg::{Arg, MAX_VALUE_CHARS};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent};
 use cluster::view::EntryView;
-use i18n::keys::*;
+use i18n::keys::{
+    Key, REPORT_NAME_WITH_BOTH, REPORT_NAME_WITH_INDEX, REPORT_NAME_WITH_TERM, TOLD_TAKES,
+    TOLD_TAKES_ALONE,
+};
 use raft_core::Index;
 
 /// How far from an entry to look for its namesakes. The limit keeps each step cheap.

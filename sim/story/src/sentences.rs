@@ -1,5 +1,6 @@
 //! What the narration needs to know about a sentence besides its text.
 
+#[allow(clippy::wildcard_imports, reason = "the table names every sentence")]
 mod table;
 
 use crate::claims::Claim;

@@ -113,8 +113,8 @@ impl Row {
         Some(CallRef { position, index })
     }
 
-    /// Returns the index of the call that decided on the effect. For a `send`, that is the outermost
-    /// function of etcd around it that is not a dispatcher.
+    /// Returns the index of the call that decided on the effect. For a `send`, that is the
+    /// outermost function of etcd around it that is not a dispatcher.
     fn named_index(&self) -> Option<usize> {
         let (calls, index) = (&self.step.calls, self.effect.call?);
         if self.message.is_none() {

@@ -265,12 +265,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     let draft = |headline| draft(step, headline, args);
     let is_replicating = *state == ProgressState::Replicate;
     if *stale {
-        let reason = match state {
-            ProgressState::Probe => TOLD_BACK_STALE_WHY,
-            ProgressState::Replicate => TOLD_BACK_STALE_MATCHED,
-            ProgressState::Snapshot => REPORT_STALE_DURING_SNAPSHOT,
-        };
-        return Some(draft(TOLD_BACK_STALE).reason(reason));
+        return Some(draft(TOLD_BACK_STALE).reason(why_stale(*state)));
     }
     let headline = match next_before.saturating_sub(*next_after) {
         0 => TOLD_BACK_NONE,
@@ -317,4 +312,13 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
             .reason_if(is_late, REPORT_LATE_REJECTION)
             .suggest_step(TOLD_BACK_NEXT),
     )
+}
+
+/// Returns the reason why a leader ignores a rejection while the `Progress` is in `state`.
+fn why_stale(state: ProgressState) -> Key {
+    match state {
+        ProgressState::Probe => TOLD_BACK_STALE_WHY,
+        ProgressState::Replicate => TOLD_BACK_STALE_MATCHED,
+        ProgressState::Snapshot => REPORT_STALE_DURING_SNAPSHOT,
+    }
 }

@@ -192,7 +192,7 @@ impl Change<'_> {
             Variable::Applied => (before.applied, after.applied),
             _ => (before.machine, after.machine),
         };
-        // A node compacts only what it has applied, so a later start comes from a leader's snapshot.
+        // A node compacts only what it has applied, so a later start is a leader's snapshot.
         let is_snapshot = matches!(event, Event::Log(LogEvent::SnapshotInstalled { .. }))
             || variable == Variable::Applied && before.snapshot.0 == last;
         let args = typed_args![old, last, commit = after.committed];

@@ -126,7 +126,7 @@ pub(super) const CHECKS: Checks = &[
     (
         &[TOLD_DONE_WHY, TOLD_NOT_SWAPPED_WHY, TOLD_GAVE_UP_COMMITTED],
         |j| {
-            // With a rule off, a node can apply an entry that another node has committed differently.
+            // With a rule off, a node can apply an entry other than the committed one.
             j.is_committed_write()
                 || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
         },

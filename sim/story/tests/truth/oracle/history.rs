@@ -81,9 +81,8 @@ impl NodeHistory {
             message.kind,
             MessageType::MsgAppResp | MessageType::MsgHeartbeatResp
         );
-        if !(is_response && self.leads() && message.term == self.term)
-            || !self.has_member(message.from)
-        {
+        let is_current = self.leads() && message.term == self.term;
+        if !(is_response && is_current && self.has_member(message.from)) {
             return;
         }
         self.last_responses.insert(message.from, self.ticks_in_role);
