@@ -38,17 +38,6 @@ impl Kind {
     pub fn name(self) -> &'static str {
         ["vote", "append", "hint", "next", "commit", "crash", "send"][self as usize]
     }
-
-    /// Returns the number of the lesson that teaches the rule.
-    pub fn lesson(self) -> u32 {
-        match self {
-            Self::Vote => 27,
-            Self::Append | Self::Hint => 7,
-            Self::Next | Self::Send => 6,
-            Self::Commit => 8,
-            Self::Crash => 13,
-        }
-    }
 }
 
 /// A set of kinds, written as `hint,next`.

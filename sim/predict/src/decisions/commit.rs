@@ -38,8 +38,12 @@ pub(super) fn question(step: &Step<'_>, response: &MessageView) -> Option<Questi
 fn explain(step: &Step<'_>, response: &MessageView, on_majority: Index) -> Explanation {
     let leader = &step.after;
     let (committed, term) = (step.before.log.committed, leader.term);
-    // If no new entry is on a majority, the first uncommitted one shows what is missing.
-    let index = on_majority.max(committed + 1);
+    // If no new entry is on a majority, the entry in the response shows what is missing.
+    let index = if on_majority > committed {
+        on_majority
+    } else {
+        response.index
+    };
     if on_majority <= committed && response.index <= committed {
         let fact = fact!("already-committed", index = response.index, committed);
         return Explanation::new("never-back", [fact]).about(response.index);

@@ -8,6 +8,9 @@ use puzzle::exercise::{Random, random_logs};
 /// The most entries on a disk. An ending adds up to four, and ten still fit the diagram.
 const LONGEST_LOG: usize = 6;
 
+/// The last term in which `random_logs` can have had a leader.
+const LAST_TERM: Term = 5;
+
 /// Returns a scenario with an ending that can reveal `wanted`.
 pub(super) fn draw(random: &mut Random, wanted: Misconception, is_varied: bool) -> String {
     let nodes = if random.one_in(3) { 5 } else { 3 };
@@ -17,7 +20,13 @@ pub(super) fn draw(random: &mut Random, wanted: Misconception, is_varied: bool) 
         "cluster nodes={nodes} seed=1 simulator=3 clock=off inflight=2 \
          max-size-per-msg={size_limit}\n"
     );
-    let term = logs.iter().map(|log| rank(log).0).max().unwrap_or(0);
+    // Some logs need a term after that of their last entry, which version 1 does not allow for.
+    let last_entry_term = logs.iter().map(|log| rank(log).0).max().unwrap_or(0);
+    let term = if is_varied {
+        LAST_TERM
+    } else {
+        last_entry_term
+    };
     for (node, log) in logs.iter().enumerate() {
         script += &format!("disk {}{} term={term}\n", node + 1, entries(log));
     }

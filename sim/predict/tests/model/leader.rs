@@ -190,7 +190,7 @@ fn commit(node: &Node, m: &Message, progress: &ProgressView) -> Option<Decision>
             count(index),
             node.terms[&index]
         ),
-        _ if m.index > old => format!("minority {}", count(old + 1)),
+        _ if m.index > old => format!("minority {}", count(m.index)),
         _ => format!("already-committed index={} committed={old}", m.index),
     });
     if committed > old + 1 {

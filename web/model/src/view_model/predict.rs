@@ -214,7 +214,7 @@ fn feedback(
     let mistake = mistake.and_then(|given| wording.mistake(given));
     let link = [
         Inline::Text(" ".to_owned()),
-        lesson_link(scene, view, question.kind),
+        lesson_link(scene, view, question.lesson()),
     ];
     let rule = Block::Paragraph(wording.rule().into_iter().chain(link).collect());
     let explanation = [
@@ -252,8 +252,8 @@ fn offer(scene: Scene, view: &ViewState, card: &QuestionCard, reply: Reply) -> O
     })
 }
 
-fn lesson_link(scene: Scene, view: &ViewState, kind: Kind) -> Inline {
-    let lesson = &LESSONS[kind.lesson() as usize - 1];
+fn lesson_link(scene: Scene, view: &ViewState, number: usize) -> Inline {
+    let lesson = &LESSONS[number - 1];
     let (id, summary) = (lesson.id, lesson.summary(scene.locale));
     Inline::Link {
         text: summary.map_or(id, |it| it.title).to_owned(),

@@ -32,7 +32,8 @@ pub fn warning(scene: Scene, study: &StudyState, view: &ViewState) -> Option<War
     let check = &scene.run.log_check;
     let has_violation = !scene.lab().violations().is_empty();
     // A lesson can ask whether its logs are possible, and the warning would give the answer away.
-    if study.lesson.is_some() && !has_violation {
+    // In a practice set, the learner has not chosen the logs.
+    if (study.lesson.is_some() || scene.run.practice.is_some()) && !has_violation {
         return None;
     }
     let (mut text, url) = match &check.logs {

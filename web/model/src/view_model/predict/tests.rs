@@ -39,7 +39,7 @@ fn every_misconception_is_named_in_both_languages_with_both_answers_and_a_lesson
                 panic!("{misconception:?} is not diagnosed");
             };
             assert!(sentences.insert(diagnosis.text()) && !diagnosis.text().is_empty());
-            let number = format!("lesson={:02}-", misconception.kind().lesson());
+            let number = format!("lesson={:02}-", store.question().question.lesson());
             assert!(matches!(rule.link(), Some(Inline::Link { to, .. }) if to.contains(&number)));
             assert!(!format!("{vm:?}").contains("%{"), "{vm:?}");
         }
@@ -174,7 +174,7 @@ fn a_hint_that_goes_back_too_far_is_not_told_to_go_further() {
     let texts = Vec::from_iter(explanation.iter().map(Block::text));
     expect_test::expect![[r#"
         Your entry 3 has term 2, which is at most LogTerm 3, so the hint is 3.
-        One entry back? That is too far. The leader uses your entry’s term to go back.
+        One entry back? That is too far: the hint stays at an entry whose term is low enough.
         The hint is the last entry up to Index whose term is at most LogTerm. When logs disagree"#]]
     .assert_eq(&texts.join("\n"));
 }

@@ -115,7 +115,7 @@ impl<'a> Wording<'a> {
         };
         let mut sentences = self.question.explanation.facts.iter().map(sentence);
         let first = sentences.next().map(Inline::Strong);
-        let space = rich_text::plain(&vec![rich_text::space(locale)]);
+        let space = rich_text::plain(&[rich_text::space(locale)]);
         let rest = sentences.map(|text| Inline::Text(format!("{space}{text}")));
         Block::Paragraph(first.into_iter().chain(rest).collect())
     }
@@ -150,6 +150,7 @@ impl<'a> Wording<'a> {
         let args = args![
             peer = self.peer(),
             given = index,
+            right = self.question.answer.index.unwrap_or(0),
             after = index.saturating_add(1)
         ];
         let text = |group, name: &str| self.texts.get(group, name, args);
