@@ -42,10 +42,14 @@ fn key_constants(texts: &Texts) -> String {
         code += &format!("{attributes}\npub const {name}: Key = Key {{ start: {start} }};\n");
         list += &format!("{key} ");
     }
+    let count = texts.len();
     let released = Vec::from_iter(RELEASED_KEYS.lines().map(constant_name)).join(", ");
     format!(
         r#"{code}
 const LIST: &str = {list:?};
+
+/// The number of keys that have a text. They come first in the list.
+pub(crate) const TEXT_COUNT: usize = {count};
 
 /// The keys of the released texts. A constant's name is its key in upper case, with `_` for every
 /// character that is not a letter or a digit: `app.name` is `APP_NAME`.

@@ -21,6 +21,7 @@ mod released_sources;
 mod report;
 mod scorm_files;
 mod serve;
+mod short_imports;
 mod similar_order;
 mod single_file;
 mod suite;

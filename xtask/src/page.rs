@@ -2,6 +2,7 @@
 //! they load is in [`APP`]: the compiled modules with their JavaScript, styles, translations,
 //! scenarios, lessons and challenges.
 
+use std::collections::BTreeMap;
 use std::{
     env, fs,
     path::{MAIN_SEPARATOR, Path, PathBuf},
@@ -172,10 +173,12 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
         dir.join(format!("{name}.js")),
         dir.join(format!("{name}_bg.wasm")),
     );
-    let text = fs::read_to_string(&script)?;
+    let mut text = fs::read_to_string(&script)?;
     // Rewriting an unoptimized module takes seconds, and its size does not matter.
     if profile == Profile::Page {
-        fs::write(&module, compressible::rewrite(&fs::read(&module)?)?)?;
+        let renamed;
+        (renamed, text) = crate::short_imports::rewrite(&fs::read(&module)?, &text)?;
+        fs::write(&module, compressible::rewrite(&renamed)?)?;
     }
     // The progress bar needs the length, which a compressed response does not contain.
     let length = fs::metadata(module)?.len();
@@ -195,12 +198,7 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
             format!("{APP}/{name}")
         }
     })?;
-    for name in [
-        "lessons",
-        "challenges",
-        "sim/scenarios",
-        "text/i18n/locales",
-    ] {
+    for name in ["lessons", "challenges", "sim/scenarios"] {
         let (_, last) = name.rsplit_once('/').unwrap_or(("", name));
         copy(name, &dir.join(APP).join(last), |name| {
             name.replace(".md", ".txt")
@@ -216,11 +214,22 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     let names = serde_json::to_string(&etcd_names::collect(&root())?)?;
     fs::write(dir.join(APP).join("inspector/names.json"), names)?;
     for language in ["en", "zh"] {
+        write_locale(language, dir)?;
         let texts = site_sources::library_texts::collect(&root(), language)?;
         let file = format!("inspector/library.{language}.json");
         fs::write(dir.join(APP).join(file), serde_json::to_string(&texts)?)?;
     }
     Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
+}
+
+/// Writes the texts of a language in the order of their keys. The module has the keys already.
+fn write_locale(language: &str, dir: &Path) -> Result<()> {
+    let name = format!("locales/{language}.json");
+    let json = fs::read_to_string(root().join("text/i18n").join(&name))?;
+    let texts: BTreeMap<String, String> = serde_json::from_str(&json).context(name.clone())?;
+    let list = serde_json::to_string(&Vec::from_iter(texts.values()))?;
+    fs::create_dir_all(dir.join(APP).join("locales"))?;
+    Ok(fs::write(dir.join(APP).join(name), list)?)
 }
 
 /// Whether a file in `static/` needs a stable URL because users or browsers request it directly.

@@ -31,12 +31,24 @@ impl fmt::Debug for Key {
     }
 }
 
+/// Iterates over the keys that have a text, in ascending order.
+pub(crate) fn with_text() -> impl Iterator<Item = &'static str> {
+    LIST.split(' ').take(TEXT_COUNT)
+}
+
 include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::Locale;
+
+    #[test]
+    fn the_list_has_the_keys_of_each_language_in_their_order() {
+        for locale in [Locale::EN, Locale::ZH] {
+            assert!(with_text().eq(locale.texts().keys()));
+        }
+    }
 
     #[test]
     fn constants_are_named_after_their_keys() {

@@ -121,9 +121,16 @@ impl Locale {
     }
 
     /// Parses `json`, the contents of the locale file, and keeps its texts unless some are loaded
-    /// already. Returns `false` if the JSON is invalid.
+    /// already. The site's files have no keys: they list the texts in the order of the keys.
+    /// Returns `false` if the JSON is invalid.
     pub fn load(self, json: &str) -> bool {
-        serde_json::from_str(json).is_ok_and(|texts| {
+        let listed = || {
+            let list: Vec<String> = serde_json::from_str(json).ok()?;
+            let keys = crate::keys::with_text().map(str::to_owned);
+            (list.len() == crate::keys::TEXT_COUNT).then(|| keys.zip(list).collect())
+        };
+        let texts = serde_json::from_str(json).ok().or_else(listed);
+        texts.is_some_and(|texts| {
             self.language().texts.get_or_init(|| texts);
             true
         })
