@@ -22,7 +22,7 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
             }
             { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
             if !vm.rules.is_empty() {
-                <details class="why rules" data-name="rules"><summary>{ props.text(keys::STORY_RULE) }</summary>{ rich_text(&vm.rules) }</details>
+                <details class="why rules" data-name="rules"><summary>{ props.text(keys::STORY_RULE) }</summary><p>{ rich_text(&vm.rules) }</p></details>
             }
             if let Some(caption) = &vm.caption { <p class="why scenario-caption" data-name="caption">{ caption.clone() }</p> }
             if !vm.next.is_empty() {

@@ -84,8 +84,7 @@ impl Reader {
 
     /// Reads the card from its heading to its last button.
     async fn card(&self) -> Result<Vec<String>> {
-        self.read("separator, Side panel", "Playback and timeline")
-            .await
+        self.read("separator, Side panel", "end of region").await
     }
 
     /// Goes to the next card, whose heading must be announced, and returns that announcement.
