@@ -123,6 +123,7 @@ fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
             <span class="source__number">{ line.number }</span>
             <span class="source__text">
                 <code>{ str::repeat("  ", line.level) }{ for line.pieces.iter().map(|it| piece(it, dispatch)) }</code>
+                { for line.collapsed.iter().map(|text| html! { <i class="source__collapsed">{ text.clone() }</i> }) }
                 { for line.values.iter().map(value) }
             </span>
         </div>

@@ -1,5 +1,6 @@
 //! The source pane: a function with the lines that ran, or the `select` of `node.run`.
 
+mod collapse;
 mod lines;
 mod select;
 pub mod syntax;
@@ -141,14 +142,19 @@ fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> So
         return vm;
     };
     let listing = Listing::new(scene.locale, step, cursor, text);
-    let count = listing.folded_count();
+    let (short, collapsed) = collapse::collapse(scene.locale, listing.lines(false));
+    let count = listing.folded_count() + collapsed;
     let key = if view.shows_folds {
         keys::SOURCE_HIDE_FOLDS
     } else {
         keys::SOURCE_SHOW_FOLDS
     };
     vm.folds = (count > 0).then(|| scene.fill(key, args![count]));
-    let lines = listing.lines(view.shows_folds);
+    let lines = if view.shows_folds {
+        listing.lines(true)
+    } else {
+        short
+    };
     if let Some(current) = lines.iter().find(|line| line.is_cursor) {
         let (line, code) = (current.number, current.text());
         vm.announcement = scene.fill(keys::SOURCE_AT, args![name, line, code]);

@@ -29,6 +29,8 @@ pub struct LineVm {
     /// Whether folded lines are hidden directly above this one.
     pub follows_fold: bool,
     pub values: Vec<ValueVm>,
+    /// If this stands for lines that did not run, the text that says so.
+    pub collapsed: Option<String>,
 }
 
 /// A token of a line.
@@ -50,7 +52,7 @@ impl LineVm {
             .values
             .iter()
             .map(|value| format!(" «{}»", value.full_text()));
-        code.chain(values).collect()
+        code.chain(self.collapsed.clone()).chain(values).collect()
     }
 }
 
@@ -169,6 +171,7 @@ impl<'a> Listing<'a> {
                 is_cursor: number == self.cursor_line,
                 follows_fold: std::mem::take(&mut follows_fold),
                 values: self.values(number, code),
+                collapsed: None,
             });
         }
         lines
@@ -201,10 +204,12 @@ impl<'a> Listing<'a> {
         let piece = |token: (TokenKind, &'static str)| {
             let (start, is_folded) = (column, self.call.is_folded(number));
             column += token.1.len() as u32;
-            let callee = self
-                .callees
-                .iter()
-                .find(|(_, place)| (place.line, place.column) == (number, start));
+            // A call through an untraced helper has the helper's place.
+            let callee = self.callees.iter().find(|(index, place)| {
+                let function = self.step.calls[*index].function.name;
+                (place.line, place.column) == (number, start)
+                    && function.rsplit("::").next() == Some(token.1)
+            });
             PieceVm {
                 is_extra: is_folded
                     || extras

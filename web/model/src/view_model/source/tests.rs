@@ -326,3 +326,38 @@ fn highlighting_classifies_tokens_and_loses_no_text() {
         );
     }
 }
+
+#[test]
+fn a_long_function_collapses_what_did_not_run_until_the_folds_are_shown() {
+    let mut store = Store::fresh();
+    store.choose_result("handleAppendEntries");
+    let short = lines(&store);
+    let is_collapsed = |line: &LineVm| line.collapsed.is_some();
+    assert!(
+        short.iter().any(is_collapsed) && short.len() <= 22,
+        "{}",
+        listing(&store)
+    );
+    store.reduce(Code::ToggleFolds);
+    let (whole, ran) = (lines(&store), |line: &&LineVm| line.ran == Some(true));
+    assert!(!whole.iter().any(is_collapsed));
+    let has_number = |line: &LineVm| whole.iter().any(|it| it.number == line.number);
+    assert!(short.iter().filter(ran).all(has_number));
+}
+
+#[test]
+fn a_name_is_a_link_only_if_it_opens_that_function() {
+    for call in ["startRaft", "newRaft"] {
+        let store =
+            Store::with_options(&[("scenario", "restart"), ("step", "157"), ("call", call)]);
+        let pieces = lines(&store).into_iter().flat_map(|line| line.pieces);
+        let links = Vec::from_iter(pieces.filter_map(|it| Some((it.text, it.link?.0))));
+        assert!(!links.is_empty(), "{call}");
+        for (text, name) in links {
+            let opened = FunctionText::named(name)
+                .expect("the source is loaded")
+                .name;
+            assert!(opened.ends_with(&*text), "{text} opens {opened}");
+        }
+    }
+}
