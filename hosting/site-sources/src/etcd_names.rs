@@ -5,7 +5,8 @@ use std::{collections::BTreeMap, fs, io, path::Path};
 
 const PAGE: &str = "docs/etcd-map.md";
 
-/// Returns items with the keys `function NAME`, `field PATH` and `alias ALIAS NAME`.
+/// Returns items with the keys `function NAME`, `field PATH`, `alias ALIAS NAME` and
+/// `case NAME TYPE`. The value of a case is the query of the link for that type of message.
 ///
 /// The value of an alias is `older`, `message` or `unported`. Any other value has the name in etcd,
 /// the name in Rust and the query of the row's link, separated by tabs.
@@ -26,7 +27,10 @@ pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
         match section {
             "Functions" => {
                 let call = parameter(query, "call").and_then(|call| call.split(':').next());
-                let name = call.unwrap_or(name);
+                let (function, name) = (name, call.unwrap_or(name));
+                for kind in code_spans(first).filter(|it| it.starts_with("Msg")) {
+                    names.insert(format!("case {function} {kind}"), query.to_owned());
+                }
                 let types = code_spans(first).filter(|it| it.starts_with("Msg"));
                 names.extend(types.map(|it| alias(it, name, "message")));
                 names.insert(

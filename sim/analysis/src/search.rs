@@ -31,12 +31,18 @@ impl Search {
         let word = words.next().unwrap_or_default();
         let matching = names::matching(word);
         let are_suggestions = matching.is_empty();
-        let names = if are_suggestions {
+        let mut names = if are_suggestions {
             names::suggestions(word)
         } else {
             matching
         };
-        let filters = words.map(scan::filter).collect();
+        let filters = Vec::from_iter(words.map(scan::filter));
+        for name in &mut names {
+            let mut examples = filters
+                .iter()
+                .filter_map(|it| names::example_for(name.etcd, it));
+            name.example = examples.next().unwrap_or(name.example);
+        }
         Search {
             scan: Scan::new(timeline, &names, filters, starts_clock),
             names,

@@ -179,6 +179,14 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         .collect()
 }
 
+/// Returns the example in which the function `name` handles the type of message in `filter`.
+pub(super) fn example_for(name: &str, filter: &str) -> Option<&'static str> {
+    items("case ").find_map(|(key, query)| {
+        let (function, kind) = key.split_once(' ')?;
+        (function == name && kind.eq_ignore_ascii_case(filter)).then_some(query)
+    })
+}
+
 /// Returns names to offer if `word` matches none: those that match the longest start of it, or else
 /// some good starting points.
 pub(super) fn suggestions(word: &str) -> Vec<Name> {

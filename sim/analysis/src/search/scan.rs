@@ -5,7 +5,8 @@ use super::names::{Kind, Name};
 use crate::calls::{Calls, Channel, Subject, call_name};
 use cluster::input::Input;
 use inspector::text;
-use raft_core::calls::Call;
+use raft_core::MessageType;
+use raft_core::calls::{Call, Value};
 use timeline::lab::Lab;
 use timeline::{INPUT_LIMIT, SEARCH_LIMIT, Timeline};
 
@@ -27,6 +28,26 @@ pub struct Hit {
     pub call: Call,
 }
 
+impl Hit {
+    /// Returns whether the call shows little of what its function is for: it returns `false`, gets
+    /// no entries, or only passes on a response from the node's own storage.
+    pub fn is_idle(&self) -> bool {
+        is_idle(&self.call)
+    }
+}
+
+fn is_idle(call: &Call) -> bool {
+    let is_trivial = |argument: &Value| match argument {
+        Value::Entries(entries) => entries.is_empty(),
+        Value::Message(message) => matches!(
+            message.msg_type,
+            MessageType::MsgStorageAppendResp | MessageType::MsgStorageApplyResp
+        ),
+        _ => false,
+    };
+    call.result() == Some(&Value::Bool(false)) || call.arguments().any(is_trivial)
+}
+
 /// What has been found for one name.
 #[derive(Clone, Debug)]
 pub struct Tally {
@@ -38,7 +59,7 @@ pub struct Tally {
     pub hits: usize,
     /// How many of the hits are in the current step or before it.
     pub past_hits: usize,
-    /// The hits nearest to the current step, the nearest first.
+    /// The hits nearest to the current step, the nearest first, but idle ones after all others.
     pub nearest: Vec<Hit>,
     /// The first hit after the current step, which can be in a step that is not recorded yet.
     pub next: Option<Hit>,
@@ -192,10 +213,10 @@ impl Scan {
             if is_recorded {
                 tally.hits += 1;
                 tally.past_hits += usize::from(position <= origin);
-                let key = distance(origin, position, index);
-                let place = tally
-                    .nearest
-                    .partition_point(|it| distance(origin, it.position, it.index) < key);
+                let key = (is_idle(call), distance(origin, position, index));
+                let place = tally.nearest.partition_point(|it| {
+                    (it.is_idle(), distance(origin, it.position, it.index)) < key
+                });
                 if place < MAX_HITS {
                     tally.nearest.insert(place, hit());
                     tally.nearest.truncate(MAX_HITS);

@@ -87,7 +87,9 @@ pub fn search(scene: Scene, screen: Screen, view: &SourceView) -> SearchVm {
         expanded
             .rows
             .extend(offer(scene, screen, search, name, tally));
+        let prefers_example = needs_example(search, name, tally);
         let (name, count) = (search.expanded, expanded.rows.len());
+        let default = if prefers_example { count } else { default };
         let selected = search.row.unwrap_or(default).min(count.saturating_sub(1));
         if let Some(row) = expanded.rows.get_mut(selected) {
             row.is_selected = true;
@@ -200,6 +202,16 @@ fn open(hit: &Hit) -> Action {
     .into()
 }
 
+/// Returns whether the run has only idle calls of a function that does its work in an example.
+fn needs_example(search: &Search, name: &Name, tally: &Tally) -> bool {
+    let mut hits = tally.nearest.iter().chain(&tally.next);
+    search.is_finished()
+        && !search.has_filter()
+        && !name.example.is_empty()
+        && tally.hits > 0
+        && hits.all(Hit::is_idle)
+}
+
 /// Returns the row after the hits. A name without hits always gets one once the search has ended.
 fn offer(
     scene: Scene,
@@ -218,14 +230,16 @@ fn offer(
         Kind::Field(path) => find_field(scene, screen, path),
         _ => None,
     };
+    let needs_example = needs_example(search, name, tally);
+    let next = (tally.next.as_ref()).filter(|next| !is_listed(next) && !needs_example);
     let (text, action) = if let Some(field) = field {
         (
             scene.text(keys::SEARCH_SHOW_FIELD),
             Code::OpenField(field).into(),
         )
-    } else if let Some(next) = tally.next.as_ref().filter(|next| !is_listed(next)) {
+    } else if let Some(next) = next {
         (scene.text(keys::SEARCH_CONTINUE), open(next))
-    } else if tally.hits > 0 || !search.is_finished() {
+    } else if tally.hits > 0 && !needs_example || !search.is_finished() {
         return None;
     } else if name.example.is_empty() {
         let (position, subject) = (scene.position(), Subject::Function(name.etcd));

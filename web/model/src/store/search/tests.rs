@@ -39,9 +39,9 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
     expect![[r#"
         findConflict (find_conflict): 4 calls
         1 earlier
-        | event 41 n2 []
-        | 0.074 s n2 [7]
-        > 0.144 s n2 []
+        | event 28 n2 [6]
+        > 0.074 s n2 [7]
+        | 0.144 s n2 []
         | Continue to the next call
         findConflictByTerm (find_conflict_by_term): 2 calls
     "#]]
@@ -156,4 +156,29 @@ fn a_channel_opens_the_select_of_node_run() {
 fn lookups_by_the_simulator_are_not_hits() {
     let text = results(&mut at_backoff(), "firstIndex");
     assert!(text.contains(" n1 ") && !text.contains(" n0 "), "{text}");
+}
+
+#[test]
+fn the_search_opens_a_call_that_does_the_work_of_its_function() {
+    let opened = |query| {
+        let mut store = Store::fresh();
+        store.choose_result(query);
+        let selected = store.playback.selected_call(&store.run);
+        let call = selected.expect("a call is open");
+        format!("{query}: {}\n", inspector::text::signature(call.call()))
+    };
+    let queries = [
+        "raft.Step",
+        "maybeSendAppend",
+        "maybeAppend",
+        "maybeTriggerSnapshot",
+        "stepFollower MsgProp",
+    ];
+    expect![[r#"
+        raft.Step: Step(MsgAppResp from n1 to n3 Index 1)
+        maybeSendAppend: maybeSendAppend(n1, true) = true
+        maybeAppend: maybeAppend({index 0, term 0}, [1..1], 0) = 1
+        maybeTriggerSnapshot: maybeTriggerSnapshot = true
+        stepFollower MsgProp: forward_proposal(MsgProp from n2 1 entry)
+    "#]].assert_eq(&queries.map(opened).concat());
 }
