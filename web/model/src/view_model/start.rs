@@ -3,7 +3,7 @@
 
 use super::labels::Choice;
 use super::library;
-use crate::action::{Action, Client, Command, Panel, Predict, Run, StartAction, Study, View};
+use crate::action::{Action, Client, Code, Command, Panel, Predict, Run, StartAction, Study, View};
 use crate::i18n::{Key, args, keys};
 use crate::store::catalogue;
 use crate::store::lesson::StudyState;
@@ -162,8 +162,8 @@ fn propose_action(scene: Scene) -> StartActionVm {
     }
 }
 
-/// Returns the links to the last saved run, to a lesson, to Predict, and to the panel that opens
-/// traces.
+/// Returns the links to the last saved run, to a lesson, to Predict, to the search in the source,
+/// and to the panel that opens traces.
 fn links(
     scene: Scene,
     screen: Screen,
@@ -191,7 +191,20 @@ fn links(
         details: None,
         action: Predict::Start.into(),
     });
-    let links = [run, Some(lesson_link(scene, study)), predict, Some(trace)];
+    let source = StartLinkVm {
+        name: "begin-source",
+        question: Some(scene.text(keys::START_ASK_SOURCE)),
+        label: scene.text(keys::SEARCH_LABEL),
+        details: None,
+        action: Code::Search(Some(String::new())).into(),
+    };
+    let links = [
+        run,
+        Some(lesson_link(scene, study)),
+        predict,
+        Some(source),
+        Some(trace),
+    ];
     links.into_iter().flatten().collect()
 }
 
