@@ -16,7 +16,7 @@ use syn::{Arm, BinOp, Block, Expr, ExprIf, Ident, Local, Member, Pat, Stmt, UnOp
 use tokens::{Extent, Token};
 
 /// The fields and variables that etcd does not have.
-const OWN_STATE: [&str; 3] = ["events", "rules", "probe_strategy"];
+const OWN_STATE: [&str; 4] = ["events", "rules", "probe_strategy", "appends_no_op"];
 /// The methods of `Rules` that return true unless a rule is off.
 const RULE_TESTS: [&str; 2] = ["holds", "all_hold"];
 /// The variant of `ProbeStrategy` that is etcd's behaviour.

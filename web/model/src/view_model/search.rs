@@ -119,7 +119,7 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
     let (start, matched) = if matched.is_empty() {
         (start, start..start)
     } else {
-        (start.min(matched.start), matched)
+        (if matched.start < start { 0 } else { start }, matched)
     };
     let prefix = match (name.alias.relation, name.kind) {
         (Relation::Older, _) => scene.text(keys::SEARCH_FORMERLY) + " ",

@@ -180,5 +180,12 @@ fn the_search_opens_a_call_that_does_the_work_of_its_function() {
         maybeAppend: maybeAppend({index 0, term 0}, [1..1], 0) = 1
         maybeTriggerSnapshot: maybeTriggerSnapshot = true
         stepFollower MsgProp: forward_proposal(MsgProp from n2 1 entry)
-    "#]].assert_eq(&queries.map(opened).concat());
+    "#]]
+    .assert_eq(&queries.map(opened).concat());
+}
+
+#[test]
+fn a_type_that_matches_in_part_is_shown_whole() {
+    let names = Store::fresh().search_for("node.Propose").names;
+    assert_eq!(names[0].alias.concat(), "RawNode::propose");
 }
