@@ -43,7 +43,7 @@ const UNUSED: [&str; 8] = [
 ];
 
 /// The numbers of the lessons that Predict links to. A student can switch it on in any free run.
-const PREDICT_LESSONS: [u32; 5] = [6, 7, 8, 13, 27];
+const PREDICT_LESSONS: [u32; 6] = [6, 7, 8, 10, 13, 27];
 
 /// Files that a package contains either all or none of.
 #[derive(Debug, Default)]
@@ -183,7 +183,8 @@ mod tests {
 
     #[test]
     fn every_package_has_the_lessons_that_predict_links_to() {
-        let linked = BTreeSet::from(predict::Kind::ALL.map(predict::Kind::lesson));
+        let lessons = |kind: predict::Kind| [kind.lesson(true), kind.lesson(false)];
+        let linked = BTreeSet::from_iter(predict::Kind::ALL.into_iter().flat_map(lessons));
         assert_eq!(linked, PREDICT_LESSONS.into());
     }
 }

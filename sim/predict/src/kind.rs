@@ -38,6 +38,18 @@ impl Kind {
     pub fn name(self) -> &'static str {
         ["vote", "append", "hint", "next", "commit", "crash", "send"][self as usize]
     }
+
+    /// Returns the number of the lesson that teaches the rule for a leader or for another node.
+    pub fn lesson(self, is_leader: bool) -> u32 {
+        match self {
+            Self::Vote => 27,
+            Self::Append | Self::Hint => 7,
+            Self::Next | Self::Send => 6,
+            Self::Commit if is_leader => 8,
+            Self::Commit => 10,
+            Self::Crash => 13,
+        }
+    }
 }
 
 /// A set of kinds, written as `hint,next`.

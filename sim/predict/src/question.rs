@@ -70,15 +70,8 @@ impl Question {
     }
 
     /// Returns the number of the lesson that teaches the rule.
-    pub fn lesson(&self) -> usize {
-        match self.kind {
-            Kind::Vote => 27,
-            Kind::Append | Kind::Hint => 7,
-            Kind::Next | Kind::Send => 6,
-            Kind::Commit if self.is_leader => 8,
-            Kind::Commit => 10,
-            Kind::Crash => 13,
-        }
+    pub fn lesson(&self) -> u32 {
+        self.kind.lesson(self.is_leader)
     }
 
     /// Returns the options for a show of hands, sorted by choice and index. There are at least two,

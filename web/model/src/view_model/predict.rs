@@ -252,8 +252,8 @@ fn offer(scene: Scene, view: &ViewState, card: &QuestionCard, reply: Reply) -> O
     })
 }
 
-fn lesson_link(scene: Scene, view: &ViewState, number: usize) -> Inline {
-    let lesson = &LESSONS[number - 1];
+fn lesson_link(scene: Scene, view: &ViewState, number: u32) -> Inline {
+    let lesson = &LESSONS[number as usize - 1];
     let (id, summary) = (lesson.id, lesson.summary(scene.locale));
     Inline::Link {
         text: summary.map_or(id, |it| it.title).to_owned(),
