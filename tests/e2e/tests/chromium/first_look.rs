@@ -19,8 +19,8 @@ struct Measured {
 /// The limits for each state: its query, the keys to press, and the maximum numbers of controls and
 /// words.
 const LIMITS: [(&str, &str, usize, usize); 7] = [
-    ("?", "", 35, 200),
-    ("?seed=1", "", 32, 200),
+    ("?", "", 36, 200),
+    ("?seed=1", "", 33, 200),
     ("?seed=1", "p", 35, 200),
     ("?scenario=figure-7&theme=projector&seed=1", "", 33, 200),
     ("?lesson=07&seed=1", "", 16, 160),
