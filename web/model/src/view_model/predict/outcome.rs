@@ -9,7 +9,7 @@ use timeline::lab::Lab;
 pub(crate) struct Outcome<'a> {
     pub lab: &'a Lab,
     pub nodes: Vec<NodeView>,
-    /// The events that the diagram shows as changes from the old values to the new ones.
+    /// The events whose changes the diagram highlights.
     pub events: &'a [Event],
 }
 
