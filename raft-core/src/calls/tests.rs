@@ -336,15 +336,44 @@ fn switched(mut to: u64, rules: &Switches, events: &mut Vec<u64>) -> u64 {
     to
 }
 
+/// Returns the lines of a call's body that are not folded and satisfy `is_wanted`.
+fn unfolded_lines(call: &Call, is_wanted: impl Fn(u32) -> bool) -> String {
+    let body = call.function.first_line + 1..call.function.last_line;
+    let lines = (1..)
+        .zip(SOURCE.lines())
+        .filter(|(n, _)| body.contains(n) && !call.is_folded(*n) && is_wanted(*n));
+    Vec::from_iter(lines.map(|(_, text)| text.trim())).join(" ")
+}
+
+#[test]
+fn a_staged_function_shows_every_stage_and_marks_the_one_that_ran() {
+    #[traced(fold(is_even))]
+    fn staged(mut total: u64, stage: u64) -> u64 {
+        if is_even(total) {
+            return 0;
+        }
+        if matches!(stage, 1) {
+            total += 1;
+        }
+        if matches!(stage, 2 | 3) {
+            total += 2;
+        }
+        total
+    }
+    let call = |total| record(|| staged(total, 2)).1.remove(0);
+    let (odd, even) = (call(1), call(2));
+    let all = "total += 1; total += 2; total";
+    assert_eq!(unfolded_lines(&odd, |_| true), all);
+    assert_eq!(unfolded_lines(&odd, |n| odd.ran(n)), "total += 2; total");
+    let early_exit = "if is_even(total) { return 0;";
+    assert_eq!(unfolded_lines(&even, |n| even.ran(n)), early_exit);
+}
+
 #[test]
 fn events_and_switches_are_folded_unless_a_disabled_rule_took_effect() {
     let unfolded = |holds| {
         let (_, calls) = record(|| switched(0, &Switches(holds), &mut Vec::new()));
-        let body = calls[0].function.first_line + 1..calls[0].function.last_line;
-        let lines = (1..)
-            .zip(SOURCE.lines())
-            .filter(|(n, _)| body.contains(n) && !calls[0].is_folded(*n));
-        Vec::from_iter(lines.map(|(_, text)| text.trim())).join(" ")
+        unfolded_lines(&calls[0], |_| true)
     };
     assert_eq!(unfolded(true), "to += 1; to");
     assert_eq!(

@@ -1,7 +1,7 @@
 //! Finds the code that only Raftglass needs, so that the rest can be read like etcd's.
 //!
-//! That code records events, recycles buffers, or runs only if a rule is off or the probe strategy
-//! is not etcd's.
+//! That code records events, recycles buffers, selects the stage of the Ready loop that runs in
+//! this step, or runs only if a rule is off or the probe strategy is not etcd's.
 
 mod read_only;
 mod tokens;
@@ -16,7 +16,16 @@ use syn::{Arm, BinOp, Block, Expr, ExprIf, Ident, Local, Member, Pat, Stmt, UnOp
 use tokens::{Extent, Token};
 
 /// The fields and variables that etcd does not have.
-const OWN_STATE: [&str; 4] = ["events", "rules", "probe_strategy", "appends_no_op"];
+const OWN_STATE: [&str; 6] = [
+    "events",
+    "rules",
+    "probe_strategy",
+    "appends_no_op",
+    "all_vote",
+    STAGE,
+];
+/// The variable that holds the stage of the Ready loop that runs in this step.
+const STAGE: &str = "stage";
 /// The methods of `Rules` that return true unless a rule is off.
 const RULE_TESTS: [&str; 2] = ["holds", "all_hold"];
 /// The variant of `ProbeStrategy` that is etcd's behaviour.
@@ -32,7 +41,7 @@ struct Switch {
 pub(crate) struct Folds {
     origin: Origin,
     tokens: Vec<Token>,
-    /// The statements that are always folded.
+    /// The statements that are always folded, and the two ends of each stage guard.
     statements: Vec<Extent>,
     switches: Vec<Switch>,
     /// The places of Raftglass's expressions in lines that also have etcd's code.
@@ -195,13 +204,17 @@ impl VisitMut for Finder<'_> {
 
     fn visit_expr_if_mut(&mut self, branch: &mut ExprIf) {
         let braces = branch.then_branch.brace_token.span;
+        let head = Extent::between(branch.if_token.span, braces.open());
         match &branch.else_branch {
+            None if is_stage_guard(branch) => {
+                let tail = Extent::between(braces.close(), braces.close());
+                self.folds.statements.extend([head, tail]);
+            }
             Some((keyword, otherwise)) if tests_rule(&branch.cond) => {
-                let head = Extent::between(branch.if_token.span, braces.open());
                 let tail = Extent::starting_at(braces.close(), otherwise);
                 self.add_switch(vec![head, tail], &quote!(#keyword #otherwise));
             }
-            None if needs_disabled_rule(&branch.cond) => {
+            None if needs_disabled_rule(&branch.cond) || self.calls_own_function(&branch.cond) => {
                 let statements = &branch.then_branch.stmts;
                 self.add_switch(vec![Extent::of(branch)], &quote!(#(#statements)*));
             }
@@ -227,6 +240,17 @@ impl VisitMut for Finder<'_> {
             visit_mut::visit_expr_mut(self, expression);
         }
     }
+}
+
+/// Returns whether an `if` has the form `if matches!(stage, …) { … }`.
+pub(crate) fn is_stage_guard(branch: &ExprIf) -> bool {
+    let Expr::Macro(condition) = &*branch.cond else {
+        return false;
+    };
+    let subject = condition.mac.tokens.clone().into_iter().next();
+    branch.else_branch.is_none()
+        && condition.mac.path.is_ident("matches")
+        && subject.is_some_and(|it| it.to_string() == STAGE)
 }
 
 fn tests_rule(condition: &Expr) -> bool {

@@ -1,6 +1,6 @@
 //! Rewrites a function's body so that it marks the lines that run and notes values.
 
-use crate::fold::{Folds, callee};
+use crate::fold::{Folds, callee, is_stage_guard};
 use crate::site::{Lines, NoteKind, Origin, Unit, line_of};
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
@@ -206,6 +206,9 @@ impl VisitMut for Instrumenter<'_> {
 
     /// Notes the outcome in the branches, which also works for `if let`.
     fn visit_expr_if_mut(&mut self, branch: &mut ExprIf) {
+        if is_stage_guard(branch) {
+            return self.visit_block_mut(&mut branch.then_branch);
+        }
         let keyword = branch.if_token;
         let site = self
             .origin

@@ -23,7 +23,10 @@ use syn::{FnArg, Ident, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote}
 /// - `result = out` records the output parameter `out` as the result instead of as an argument.
 /// - `lookup` marks a function that only reads the log, which `calls::record` leaves out.
 /// - `fold(recycle, release_each)` names functions that etcd does not have. A statement that only
-///   calls one is folded. A name that the function does not call is an error.
+///   calls one is folded. So is an `if` that only tests one, unless its branch runs. A name that
+///   the function does not call is an error.
+/// - Of `if matches!(stage, …) { … }`, only the statements inside are shown. A function that runs
+///   one stage per step therefore reads as if it ran them all.
 /// - `events.push(..)` is folded, so its argument can call only the read-only functions that
 ///   `fold/read_only.rs` lists.
 /// - A value is recorded only if its type implements `calls::ToValue`.
