@@ -95,8 +95,7 @@ impl Ready {
         }
     }
 
-    /// Clears the contents but keeps the allocations. `must_sync` is left as it is, because it is
-    /// overwritten for every `Ready`.
+    /// Clears the contents but keeps the allocations.
     pub(crate) fn clear(&mut self) {
         self.soft_state = None;
         self.hard_state = None;
@@ -105,6 +104,7 @@ impl Ready {
         self.snapshot = None;
         self.committed_entries.clear();
         self.messages.clear();
+        self.must_sync = false;
     }
 
     /// Returns whether there is nothing to do.
