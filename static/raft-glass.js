@@ -4,7 +4,7 @@
 // out of view. Until it has loaded, it shows its own child nodes, if any.
 import { BASE, keepKeys, load, poster, trouble } from './load.js';
 
-const STYLES = ['tokens.css', 'base.css', 'components.css', 'panels.css', 'calls.css', 'source.css', 'why.css', 'pictures.css', 'lessons.css', 'element.css'];
+const STYLES = ['app.css', 'element.css'];
 // Style sheets in a shadow tree cannot define fonts. Browsers load these on first use.
 for (const [family, file] of [['Raftglass Sans', 'inter'], ['Raftglass Mono', 'jetbrains-mono']]) {
   document.fonts.add(new FontFace(family, `url("${BASE}fonts/${file}.woff2")`, { weight: '400 720', display: 'swap' }));

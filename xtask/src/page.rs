@@ -45,6 +45,20 @@ pub(crate) const APP: &str = "app";
 /// parallel.
 const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.js';\n";
 
+/// The style sheets of the app in the order of the cascade, each with whether another page loads it
+/// too. The app loads them as the one file `app.css`, which compresses better.
+const STYLE_SHEETS: [(&str, bool); 9] = [
+    ("tokens.css", true),
+    ("base.css", true),
+    ("components.css", true),
+    ("panels.css", true),
+    ("calls.css", false),
+    ("source.css", false),
+    ("why.css", false),
+    ("pictures.css", true),
+    ("lessons.css", false),
+];
+
 /// Compiler options that make a module compress better. The first three turn off optimizations that
 /// keep values in extra locals, which the browser's compiler redoes anyway. The fourth inlines no
 /// function that has a stack frame, so that the same short offsets recur. The others copy or fill a
@@ -198,6 +212,7 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
             format!("{APP}/{name}")
         }
     })?;
+    join_style_sheets(&dir.join(APP))?;
     for name in ["lessons", "challenges", "sim/scenarios"] {
         let (_, last) = name.rsplit_once('/').unwrap_or(("", name));
         copy(name, &dir.join(APP).join(last), |name| {
@@ -220,6 +235,17 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
         fs::write(dir.join(APP).join(file), serde_json::to_string(&texts)?)?;
     }
     Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
+}
+
+fn join_style_sheets(dir: &Path) -> Result<()> {
+    let mut joined = String::new();
+    for (name, is_shared) in STYLE_SHEETS {
+        joined += &fs::read_to_string(dir.join(name))?;
+        if !is_shared {
+            fs::remove_file(dir.join(name))?;
+        }
+    }
+    Ok(fs::write(dir.join("app.css"), joined)?)
 }
 
 /// Writes the texts of a language in the order of their keys. The module has the keys already.
