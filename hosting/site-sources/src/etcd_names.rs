@@ -5,11 +5,12 @@ use std::{collections::BTreeMap, fs, io, path::Path};
 
 const PAGE: &str = "docs/etcd-map.md";
 
-/// Returns items with the keys `function NAME`, `field PATH`, `alias ALIAS NAME` and
-/// `case NAME TYPE`. The value of a case is the query of the link for that type of message.
+/// Returns items with the keys `function NAME`, `channel NAME`, `field PATH`, `alias ALIAS NAME`
+/// and `case NAME TYPE`. The value of a case is the query of the link for that type of message.
 ///
-/// The value of an alias is `older`, `message` or `unported`. Any other value has the name in etcd,
-/// the name in Rust and the query of the row's link, separated by tabs.
+/// The value of an alias is `older`, `message` or, for code that is not shown, the place of `NAME`
+/// among its nearest names. Any other value has the names in the row's first two columns and the
+/// query of its link, separated by tabs.
 pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
     let page = fs::read_to_string(root.join(PAGE))?;
     let (mut names, mut section) = (BTreeMap::new(), "");
@@ -38,15 +39,20 @@ pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
                     format!("{name}\t{other}\t{query}"),
                 );
             }
+            "Channels" => {
+                let row = format!("{name}\t{other}\t{query}");
+                names.insert(format!("channel {name}"), row);
+            }
             "Fields" => {
                 let field = parameter(query, "field").and_then(|field| field.split_once('.'));
                 let path = field.map_or(name, |(_node, path)| path);
                 names.insert(format!("field {path}"), format!("{name}\t{other}\t{query}"));
             }
             "Older names" => names.extend(code_spans(first).map(|it| alias(it, other, "older"))),
-            "Code without a port" => {
-                for name in code_spans(second) {
-                    names.extend(code_spans(first).map(|it| alias(it, name, "unported")));
+            "Code that is not shown" => {
+                for (place, name) in code_spans(second).enumerate() {
+                    let place = place.to_string();
+                    names.extend(code_spans(first).map(|it| alias(it, name, &place)));
                 }
             }
             _ => {}

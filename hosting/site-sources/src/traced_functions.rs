@@ -38,7 +38,7 @@ fn cut(file: &str, source: &str) -> Vec<(String, String)> {
             owner = None;
         }
         if code.starts_with("traced") || code.starts_with("#[") && code.contains("traced") {
-            attribute = Some(code);
+            attribute = Some(at);
         }
         let Some(name) = function_name(code) else {
             continue;
@@ -46,10 +46,9 @@ fn cut(file: &str, source: &str) -> Vec<(String, String)> {
         let Some(attribute) = attribute.take() else {
             continue;
         };
-        let etcd_name = attribute
-            .split("etcd = \"")
-            .nth(1)
-            .and_then(|it| it.split('"').next());
+        let etcd_name = lines[attribute..at]
+            .iter()
+            .find_map(|line| line.split_once("etcd = \"")?.1.split('"').next());
         let qualified = match owner.and_then(|owner| owner.split('<').next()) {
             Some(owner) => format!("{owner}::{name}"),
             None => name.to_owned(),

@@ -10,6 +10,10 @@ use crate::{
     Snapshot, StateType, StorageError, Term, conf_changes_to_string,
 };
 use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+/// The number of characters of a key, a value or a command that are recorded.
+const MAX_TEXT_CHARS: usize = 40;
 
 /// A recorded value. `Some(x)` and `Ok(x)` are recorded as `x`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +44,8 @@ pub enum Value {
     List(Vec<Value>),
     /// The main fields of a struct, under etcd's names.
     Struct(Vec<(&'static str, Value)>),
-    /// The name of an enum variant, a configuration or a membership change, as etcd prints it.
+    /// The name of an enum variant, a configuration or a membership change, as etcd prints it, or
+    /// an application's text in quotes.
     Text(String),
     /// An `Option` without a value.
     None,
@@ -171,6 +176,15 @@ borrowed!(ConfChangeV2 => |change| Value::Text(conf_changes_to_string(&change.ch
 borrowed!(Malformed, ConfChangeError, ConfigError, StorageError => |error| {
     Value::Error(error.to_string())
 });
+
+impl ToValue for Arc<str> {
+    fn to_value(&self) -> Value {
+        Value::Text(match self.char_indices().nth(MAX_TEXT_CHARS) {
+            Some((end, _)) => format!("\"{}…\"", &self[..end]),
+            None => format!("\"{self}\""),
+        })
+    }
+}
 
 impl ToValue for () {
     fn to_value(&self) -> Value {

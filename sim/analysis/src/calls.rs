@@ -4,25 +4,24 @@ mod changes;
 mod channel;
 mod cursor;
 mod ranking;
+pub mod released;
 mod text;
 
-pub use changes::{Change, main_change};
-pub use channel::Channel;
+pub use changes::{Change, NetChange, main_change};
+pub use channel::{Channel, NODE_RUN};
 pub use cursor::{Cursor, Stride};
 pub use inspector::text::name as call_name;
 pub use ranking::is_dispatcher;
 pub use text::FunctionText;
 
 use inspector::catalogue::{self, Group};
-use raft_core::calls::{self, Call};
+use raft_core::calls::{self, Call, NoteKind, Value};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// What the source pane shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// The row `node.run` above the outermost call with this index.
-    Root(usize),
     /// The call with this index, at the line that says most about it.
     Call(usize),
     Line(Cursor),
@@ -30,27 +29,37 @@ pub enum Subject {
     Function(&'static str),
 }
 
-/// Returns whether a function is simulator code in place of raftexample's.
-pub fn is_stand_in(name: &str) -> bool {
+/// Returns whether a function is the simulator's version of one in `node.go` or raftexample.
+pub fn is_host_function(name: &str) -> bool {
     catalogue::find(name).is_some_and(|function| function.group == Group::Host)
 }
 
-/// The stand-ins that have a port in raft-core, each with the name of that port.
-const PORTED_STAND_INS: [(&str, &str); 4] = [
+/// The host's functions that also have a port in raft-core, each with the name of that port.
+const PORTED: [(&str, &str); 4] = [
     ("raftStorage.Append", "MemoryStorage.Append"),
     ("raftStorage.ApplySnapshot", "MemoryStorage.ApplySnapshot"),
     ("raftStorage.Compact", "MemoryStorage.Compact"),
     ("raftStorage.CreateSnapshot", "MemoryStorage.CreateSnapshot"),
 ];
 
-pub fn port_of(stand_in: &str) -> Option<&'static str> {
-    let mut pairs = PORTED_STAND_INS.into_iter();
-    pairs.find_map(|(name, port)| (name == stand_in).then_some(port))
+pub fn port_of(host_function: &str) -> Option<&'static str> {
+    let mut pairs = PORTED.into_iter();
+    pairs.find_map(|(name, port)| (name == host_function).then_some(port))
 }
 
-pub fn stand_in_for(port: &str) -> Option<&'static str> {
-    let mut pairs = PORTED_STAND_INS.into_iter();
-    pairs.find_map(|(stand_in, name)| (name == port).then_some(stand_in))
+pub fn host_version_of(port: &str) -> Option<&'static str> {
+    let mut pairs = PORTED.into_iter();
+    pairs.find_map(|(host_function, name)| (name == port).then_some(host_function))
+}
+
+/// Returns the stage that a call ran, if its function runs one stage of the Ready loop per step.
+pub fn stage_of(call: &Call) -> Option<&str> {
+    match (call_name(call), call.arguments().last()) {
+        ("serveChannels" | "saveSnap" | "maybeTriggerSnapshot", Some(Value::Text(stage))) => {
+            Some(stage)
+        }
+        _ => None,
+    }
 }
 
 /// The calls of one step in order of entry, including lookups.
@@ -71,6 +80,10 @@ impl Calls {
         let (result, mut calls) = calls::record_with_lookups(work);
         // The simulator also reads the log, to describe and check the step.
         calls.retain(|call| call.depth > 0 || !call.details().is_lookup());
+        // The application has emptied the Ready that it passes to `Advance` for recycling.
+        for call in calls.iter_mut().filter(|it| it.function.etcd == "Advance") {
+            call.notes.retain(|note| note.kind != NoteKind::Argument);
+        }
         (result, Calls(calls))
     }
 
@@ -83,6 +96,29 @@ impl Calls {
             has_caller.then_some(encloses.then_some(at))
         });
         before.flatten()
+    }
+
+    /// Returns the callers of a call that would run in its goroutine in etcd, innermost first.
+    pub fn callers_in_goroutine(&self, index: usize) -> impl Iterator<Item = usize> {
+        let mut callee = index;
+        self.callers(index).take_while(move |caller| {
+            Channel::of(&self[std::mem::replace(&mut callee, *caller)]).is_none()
+        })
+    }
+
+    /// Returns the outermost call in the goroutine of a call.
+    pub fn root(&self, index: usize) -> usize {
+        self.callers_in_goroutine(index).last().unwrap_or(index)
+    }
+
+    /// Sorts calls as a tree lists them: one goroutine after the other, each in order of entry.
+    pub fn in_tree_order(&self, indexes: impl Iterator<Item = usize>) -> Vec<usize> {
+        let mut sorted: Vec<(usize, usize)> = Vec::new();
+        for key in indexes.map(|at| (self.root(at), at)) {
+            // Most calls belong at the end, and a general sort would add to the download.
+            sorted.insert(sorted.partition_point(|it| *it < key), key);
+        }
+        sorted.into_iter().map(|(_, at)| at).collect()
     }
 
     /// Returns the calls that a call made itself.
@@ -127,15 +163,14 @@ impl StepCalls {
         }
     }
 
-    /// Returns whether the calls are shown under `node.run`. etcd's test scripts use `RawNode`.
-    pub fn has_root(&self) -> bool {
-        self.before.as_ref().is_some_and(Lab::is_interactive)
+    /// Returns whether no function of the raft library ran.
+    pub fn is_host_only(&self) -> bool {
+        ranking::default_call(&self.calls).is_none()
     }
 
     /// Returns what the source pane shows unless the user chooses something else.
     pub fn default_subject(&self) -> Option<Subject> {
-        let root = self.calls.listed().next().filter(|_| self.has_root());
-        let call = ranking::default_call(&self.calls);
-        call.map(Subject::Call).or(root.map(Subject::Root))
+        let call = ranking::default_call(&self.calls).or_else(|| self.calls.listed().next());
+        call.map(Subject::Call)
     }
 }

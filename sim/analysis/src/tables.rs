@@ -14,7 +14,9 @@ pub enum Table {
     Source,
     /// The names that the search knows. The site's build takes them from the etcd map.
     Names,
-    /// The explanation of each traced function, by its name in the catalogue.
+    /// The explanation of each traced function, by its name in the catalogue. The key `NAME at
+    /// CODE` says how the line with that code differs from etcd's, and `about NAME` explains a name
+    /// whose code is not shown.
     Functions,
     /// The explanation of each field in the Node tab.
     Fields,

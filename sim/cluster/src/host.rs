@@ -1,26 +1,32 @@
 //! A host is one simulated machine. It has a disk, which survives crashes, and a process (raft, the
 //! state machine and the current Ready), which does not.
 //!
-//! The host drives raft as etcd's raftexample does, in the order described in [`stages`]. Ticks and
-//! messages can reach raft between any two stages, as in etcd's `node`, but the next Ready is taken
-//! only after the previous one was advanced. A long wait for the disk also delays ticks.
+//! The host drives raft as etcd's raftexample does; see [`raft_node`]. Ticks and messages can reach
+//! raft between any two [`stages`], as in etcd's `node`, but the next Ready is taken only after the
+//! previous one was advanced. A long wait for the disk also delays ticks.
 //!
-//! With asynchronous storage writes, an append thread and
-//! an apply thread run alongside the main loop. Each has its own queue and schedule, and the main
-//! loop takes the next Ready while they work.
+//! With asynchronous storage writes, an append thread and an apply thread run alongside the main
+//! loop. Each has its own queue and schedule, and the main loop takes the next Ready while they
+//! work.
 mod applying;
 mod calls;
 mod faults;
+mod http_api;
 mod internals;
 mod job;
+mod node;
+mod raft_node;
+mod ready_loop;
 mod snapshots;
 mod stages;
+mod startup;
 #[cfg(feature = "calls")]
 mod traced_values;
 mod views;
 
 use crate::input::Request;
 use crate::input::RequestId;
+pub(crate) use http_api::{HttpRequest, Response, Write};
 pub(crate) use stages::Actor;
 pub(crate) use views::Detail;
 
@@ -38,10 +44,8 @@ use crate::view::{HostStage, MessageView, ReplayView};
 use crate::wal::Wal;
 use imbl::Vector;
 use job::Job;
-use raft_core::{
-    ConfState, Config, Entry, Index, Message, NodeId, RaftEvent, RawNode, Snapshot,
-    SnapshotMetadata, Term,
-};
+use raft_core::{ConfState, Entry, Index, Message, NodeId, RawNode, Snapshot, Term};
+use snapshots::Compaction;
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -97,7 +101,7 @@ struct Process {
     observer: Observer,
     kv: Kv,
     /// The membership as of the last entry that `kv` applied. Snapshots of `kv` include it.
-    config: ConfState,
+    membership: Membership,
     /// Whether separate threads append and apply.
     async_writes: bool,
     /// The node's term after the last `MsgTimeoutNow` that it received, or 0 if there was none.
@@ -105,14 +109,15 @@ struct Process {
     /// The job queue of each actor, current job first. The main loop has at most one job, the
     /// current Ready.
     jobs: [VecDeque<Job>; Actor::COUNT],
-    /// The index up to which the log is compacted once raft knows that it is applied, if any.
-    pending_compaction: Option<Index>,
-    /// The first index of the log when the last compaction started. Only views use it.
-    compaction_start: Index,
+    compaction: Compaction,
     /// The data that the process read from the disk, if it started after a crash.
     replayed: Option<ReplayView>,
     leader_memory: LeaderMemory,
 }
+
+/// A `ConfState` that recorded calls show. They leave out those of raft itself.
+#[derive(Clone, Debug, PartialEq)]
+struct Membership(ConfState);
 
 /// What has become of the last `ForgetLeader` call. Only views use it.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -189,70 +194,6 @@ impl Host {
             self.snapshots.save(snapshot);
         }
         self.start_process();
-    }
-
-    /// Returns the snapshot that a new process starts from: the newest valid one in the WAL, or
-    /// else an empty one with the initial membership.
-    #[cfg_attr(feature = "calls", traced(etcd = "loadSnapshot"))]
-    fn newest_snapshot(&self) -> Snapshot {
-        let id = self.wal.snapshot();
-        if id.index == 0 {
-            let mut empty = Snapshot::default();
-            empty.metadata.conf_state = self.config.members.clone();
-            return empty;
-        }
-        let file = self.snapshots.get(id);
-        let file =
-            file.unwrap_or_else(|| panic!("n{}: the file of snapshot {id:?} is missing", self.id));
-        Snapshot::clone(file)
-    }
-
-    /// Rebuilds raft's storage from the newest snapshot and the WAL records after it.
-    #[cfg_attr(feature = "calls", traced(etcd = "replayWAL"))]
-    fn replay_wal(&self) -> HostStorage {
-        let snapshot = self.newest_snapshot();
-        let (hard_state, log) = self.wal.read_all();
-        HostStorage {
-            hard_state,
-            snapshot,
-            log,
-        }
-    }
-
-    /// Starts a process from the contents of the disk, and returns the events that raft logged.
-    #[cfg_attr(feature = "calls", traced(etcd = "startRaft"))]
-    fn start_process(&mut self) -> Vec<RaftEvent> {
-        let storage = self.replay_wal();
-        let SnapshotMetadata {
-            conf_state, index, ..
-        } = storage.snapshot.metadata.clone();
-        let kv = restore_kv(&storage.snapshot);
-        let kv = kv.unwrap_or_else(|| panic!("n{}: the snapshot at {index} is malformed", self.id));
-        let raft = Config {
-            election_seed: self.rng.draw(),
-            ..self.config.raft.clone()
-        };
-        let async_writes = raft.async_storage_writes;
-        let mut raw = RawNode::new(raft, storage).unwrap_or_else(|error| {
-            panic!("n{}: raft rejects a validated config: {error}", self.id)
-        });
-        raw.raft_mut().set_appends_no_op(self.config.appends_no_op);
-        let raft_events = raw.take_events();
-        let observer = Observer::new(&raw);
-        self.process = Some(Process {
-            raw,
-            observer,
-            kv,
-            config: conf_state,
-            async_writes,
-            transfer_term: 0,
-            jobs: Default::default(),
-            pending_compaction: None,
-            compaction_start: 0,
-            replayed: self.next_replay(),
-            leader_memory: LeaderMemory::Unaffected,
-        });
-        raft_events
     }
 
     pub(crate) fn id(&self) -> NodeId {
@@ -364,35 +305,6 @@ impl Host {
         }
         for event in raft_events {
             events.push(Event::Node(NodeEvent::Raft { node, event }));
-        }
-    }
-
-    /// Returns the raft node, unless the process is down or has panicked.
-    fn raw_mut(&mut self) -> Option<&mut RawNode<HostStorage>> {
-        let process = self.process.as_mut().filter(|_| self.panic.is_none())?;
-        Some(&mut process.raw)
-    }
-
-    /// Runs `action` on the raft node and emits the resulting events. Returns `None` if the process
-    /// is down or has panicked.
-    fn with_raft<T>(
-        &mut self,
-        events: &mut Vec<Event>,
-        action: impl FnOnce(&mut RawNode<HostStorage>) -> T,
-    ) -> Option<T> {
-        let result = action(self.raw_mut()?);
-        self.observe(None, events);
-        Some(result)
-    }
-
-    /// Emits the events of the last call to raft, and notes whether raft panicked. See
-    /// [`Observer::observe`].
-    fn observe(&mut self, heartbeat_from: Option<NodeId>, events: &mut Vec<Event>) {
-        if let Some(Process { raw, observer, .. }) = &mut self.process {
-            let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
-            let raft_events = raw.take_events();
-            self.panic = raft_events.iter().find_map(RaftEvent::panic).map(Arc::from);
-            observer.observe(raw, raft_events, heartbeat_from, durability, events);
         }
     }
 

@@ -11,6 +11,8 @@ mod bytes;
 mod command;
 mod sessions;
 mod snapshot;
+#[cfg(feature = "calls")]
+mod traced_values;
 
 pub use command::{Command, Tag};
 pub use sessions::{Reply, WINDOW};
@@ -27,7 +29,33 @@ use std::sync::Arc;
 pub struct Kv {
     map: OrdMap<Arc<[u8]>, Value>,
     sessions: Sessions,
-    applied: Index,
+    pub(crate) applied: Index,
+}
+
+/// The committed entries that hold a command, which the state machine gets together (raftexample's
+/// `commit`).
+#[derive(Clone, Copy)]
+pub(crate) struct Commit<'a>(pub(crate) &'a [&'a Entry]);
+
+/// The encoded state machine in a snapshot.
+pub(crate) struct SnapshotData(pub(crate) Vec<u8>);
+
+/// The key and the value of a plain proposal.
+struct Pair {
+    key: Arc<[u8]>,
+    value: Value,
+}
+
+impl Pair {
+    fn parse(data: &Payload) -> Self {
+        let (key, value) = split_key_value(data.as_slice());
+        let value = Value {
+            command: data.clone(),
+            offset: (data.len() - value.len()) as u32,
+        };
+        let key = Arc::from(key);
+        Self { key, value }
+    }
 }
 
 /// A value, stored as a suffix of the command that set it so that all nodes share the bytes.
@@ -108,23 +136,26 @@ impl Kv {
             "entries are applied in order, without gaps"
         );
         self.applied = entry.index;
-        if entry.entry_type != EntryType::EntryNormal || entry.data.is_empty() {
-            return;
+        if entry.entry_type == EntryType::EntryNormal && !entry.data.is_empty() {
+            // No node calls this: the simulator keeps a store of its own to check reads.
+            crate::unrecorded(|| self.read_commits(Commit(&[entry])));
         }
-        match Command::decode(entry.data.as_slice()) {
-            Some((tag, command)) if self.sessions.is_new(tag) => {
+    }
+
+    /// Applies commands. The caller advances the applied index.
+    #[cfg_attr(feature = "calls", traced(etcd = "readCommits"))]
+    pub(crate) fn read_commits(&mut self, commit: Commit) {
+        for entry in commit.0 {
+            let data = entry.data.as_slice();
+            let Some((tag, command)) = Command::decode(data) else {
+                // A plain proposal such as x=1.
+                let pair = Pair::parse(&entry.data);
+                self.map.insert(pair.key, pair.value);
+                continue;
+            };
+            if self.sessions.is_new(tag) {
                 let reply = self.execute(&command);
                 self.sessions.remember(tag, entry.index, reply);
-            }
-            Some(_) => {}
-            None => {
-                let command = entry.data.as_slice();
-                let (key, value) = split_key_value(command);
-                let value = Value {
-                    command: entry.data.clone(),
-                    offset: (command.len() - value.len()) as u32,
-                };
-                self.map.insert(Arc::from(key), value);
             }
         }
     }

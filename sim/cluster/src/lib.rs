@@ -14,7 +14,13 @@
 extern crate traced;
 // The expansion of `#[traced]` refers to `crate::calls`.
 #[cfg(feature = "calls")]
-use raft_core::calls;
+use raft_core::calls::{self, unrecorded};
+
+/// Runs `work`. Without the feature `calls`, there is no recording to suspend.
+#[cfg(not(feature = "calls"))]
+fn unrecorded<T>(work: impl FnOnce() -> T) -> T {
+    work()
+}
 
 pub mod event;
 pub mod input;

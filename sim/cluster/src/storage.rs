@@ -1,7 +1,11 @@
 //! The `Storage` that a host gives to raft. It behaves like `MemoryStorage` in etcd's raftexample,
 //! but clones share their entries, because every checkpoint is a clone.
+use crate::kv::SnapshotData;
 use crate::log_tail::LogTail;
-use raft_core::{Entry, HardState, Index, InitialState, Snapshot, Storage, StorageError, Term};
+use raft_core::{
+    ConfState, Entry, HardState, Index, InitialState, Snapshot, SnapshotMetadata, Storage,
+    StorageError, Term,
+};
 use std::borrow::Cow;
 
 /// The most entries for which a read reserves memory, because `max_size` may end it much earlier.
@@ -19,6 +23,28 @@ pub(crate) struct HostStorage {
 }
 
 impl HostStorage {
+    /// Creates the empty storage of a node whose initial membership is `members`.
+    pub(crate) fn new(members: &ConfState) -> Self {
+        let mut snapshot = Snapshot::default();
+        snapshot.metadata.conf_state = members.clone();
+        Self {
+            hard_state: HardState::default(),
+            snapshot,
+            log: LogTail::default(),
+        }
+    }
+
+    /// Sets the HardState that raft starts from.
+    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.SetHardState"))]
+    pub(crate) fn set_hard_state(&mut self, st: HardState) {
+        self.hard_state = st;
+    }
+
+    /// Fills an empty log with the entries that follow the snapshot, without copying them.
+    pub(crate) fn append_shared(&mut self, log: LogTail) {
+        self.log = log;
+    }
+
     /// Appends entries, replacing any stored entries at or after the first new index.
     #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.Append"))]
     pub(crate) fn append(&mut self, entries: &[Entry]) {
@@ -38,22 +64,45 @@ impl HostStorage {
         self.snapshot.metadata.index
     }
 
-    /// Stores a snapshot of the applied state, for followers that need compacted entries. A
-    /// snapshot that is not newer than the current one is ignored (etcd's `CreateSnapshot`).
-    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.CreateSnapshot"))]
-    pub(crate) fn set_snapshot(&mut self, snapshot: Snapshot) {
-        if snapshot.metadata.index > self.snapshot_index() {
-            self.snapshot = snapshot;
-        }
+    /// Returns a snapshot of the state at `index`, or `None` if the log lacks that entry.
+    pub(crate) fn snapshot_at(
+        &self,
+        index: Index,
+        conf_state: &ConfState,
+        data: SnapshotData,
+    ) -> Option<Snapshot> {
+        Some(Snapshot {
+            data: data.0.into(),
+            metadata: SnapshotMetadata {
+                conf_state: conf_state.clone(),
+                index,
+                term: self.log.term(index)?,
+            },
+        })
     }
 
-    /// Replaces the log with a received snapshot, if it is newer than the current one (etcd's
-    /// `ApplySnapshot`).
+    /// Stores and returns a snapshot of the state at `index`, for followers that need compacted
+    /// entries. Returns `None` unless the log has that entry and the current snapshot is older.
+    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.CreateSnapshot"))]
+    pub(crate) fn create_snapshot(
+        &mut self,
+        index: Index,
+        cs: &ConfState,
+        data: SnapshotData,
+    ) -> Option<Snapshot> {
+        if index <= self.snapshot_index() {
+            return None;
+        }
+        self.snapshot = self.snapshot_at(index, cs, data)?;
+        Some(self.snapshot.clone())
+    }
+
+    /// Replaces the log with a snapshot, if it is newer than the current one.
     #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.ApplySnapshot"))]
-    pub(crate) fn install(&mut self, snapshot: Snapshot) {
-        if snapshot.metadata.index > self.snapshot_index() {
-            self.log = LogTail::starting_after(snapshot.id());
-            self.snapshot = snapshot;
+    pub(crate) fn apply_snapshot(&mut self, snap: Snapshot) {
+        if snap.metadata.index > self.snapshot_index() {
+            self.snapshot = snap;
+            self.log = LogTail::starting_after(self.snapshot.id());
         }
     }
 }
@@ -117,7 +166,7 @@ impl Storage for HostStorage {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_core::{ConfState, MemoryStorage, NO_LIMIT, SnapshotMetadata};
+    use raft_core::{MemoryStorage, NO_LIMIT};
 
     fn entry(index: Index, term: Term) -> Entry {
         Entry {
@@ -145,11 +194,7 @@ mod tests {
 
     /// Appends the same batches to a `HostStorage` and to a `MemoryStorage`.
     fn both_storages(batches: &[&[Entry]]) -> (HostStorage, MemoryStorage) {
-        let mut shared = HostStorage {
-            hard_state: HardState::default(),
-            snapshot: snapshot(0, 0),
-            log: LogTail::default(),
-        };
+        let mut shared = HostStorage::new(&ConfState::from_voters([1, 2, 3]));
         let mut memory = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2, 3]));
         for batch in batches {
             shared.append(batch);
@@ -185,7 +230,8 @@ mod tests {
     #[test]
     fn compaction_matches_memory_storage() {
         let (mut shared, mut memory) = both_storages(&[&entries_in(1..=200, 1)]);
-        shared.set_snapshot(snapshot(150, 1));
+        let members = ConfState::from_voters([1, 2, 3]);
+        shared.create_snapshot(150, &members, SnapshotData(b"state".into()));
         let created = memory
             .create_snapshot(snapshot(150, 1).metadata, "state")
             .cloned();
@@ -207,12 +253,12 @@ mod tests {
     #[test]
     fn a_received_snapshot_replaces_the_log() {
         let (mut shared, mut memory) = both_storages(&[&entries_in(1..=100, 1)]);
-        shared.install(snapshot(140, 3));
+        shared.apply_snapshot(snapshot(140, 3));
         memory
             .apply_snapshot(snapshot(140, 3))
             .expect("there is no newer snapshot");
         assert_same(&shared, &memory);
-        shared.install(snapshot(120, 3));
+        shared.apply_snapshot(snapshot(120, 3));
         assert_same(&shared, &memory);
         shared.append(&entries_in(141..=200, 3));
         memory

@@ -77,18 +77,23 @@ impl Wal {
 
     /// Writes the entries and then the HardState, in the order of etcd's `wal.Save`. They are not
     /// durable until [`sync`](Self::sync). Panics if an entry would leave a gap.
-    #[cfg_attr(feature = "calls", traced(etcd = "wal.Save"))]
-    pub(crate) fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) {
-        for entry in entries {
-            let last = self.last_index();
-            assert!(
-                (1..=last + 1).contains(&entry.index),
-                "entry {} would leave a gap after {last}",
-                entry.index
-            );
+    #[cfg_attr(feature = "calls", traced(etcd = "wal.Save", fold(check_no_gap)))]
+    pub(crate) fn save(&mut self, st: Option<HardState>, ents: &[Entry]) {
+        for entry in ents {
+            self.check_no_gap(entry.index);
             self.unsynced.push(Record::Entry(entry.clone()));
         }
-        self.unsynced.extend(hard_state.map(Record::HardState));
+        if let Some(state) = st {
+            self.unsynced.push(Record::HardState(state));
+        }
+    }
+
+    fn check_no_gap(&self, index: Index) {
+        let last = self.last_index();
+        assert!(
+            (1..=last + 1).contains(&index),
+            "entry {index} would leave a gap after {last}"
+        );
     }
 
     /// Makes all written records durable.

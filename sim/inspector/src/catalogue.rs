@@ -17,7 +17,10 @@ const READ_ONLY: &str = "read_only.go";
 const STORAGE: &str = "storage.go";
 const BOOTSTRAP: &str = "bootstrap.go";
 const CONFCHANGE: &str = "confchange/confchange.go";
+const NODE: &str = "node.go";
 const RAFTEXAMPLE: &str = "raftexample/raft.go";
+const KVSTORE: &str = "raftexample/kvstore.go";
+const HTTP_API: &str = "raftexample/httpapi.go";
 
 /// The topic of a function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +43,7 @@ pub enum Group {
     Read,
     /// Starting a node, and raft's side of the Ready loop.
     Ready,
-    /// The host's side of the Ready loop, under raftexample's names.
+    /// The simulator's versions of `node.go` and raftexample.
     Host,
 }
 
@@ -60,8 +63,8 @@ pub struct GoFunction {
 impl GoFunction {
     /// Returns the URL of the Go source on GitHub.
     pub fn url(&self) -> String {
-        let root = match self.group {
-            Group::Host => CONTRIB_URL,
+        let root = match self.file {
+            RAFTEXAMPLE | KVSTORE | HTTP_API => CONTRIB_URL,
             _ => RAFT_URL,
         };
         format!("{root}/{}#L{}", self.file, self.line)
@@ -203,6 +206,18 @@ pub const FUNCTIONS: &[GoFunction] = &[
     function("startRaft", Group::Host, RAFTEXAMPLE, 275),
     function("loadSnapshot", Group::Host, RAFTEXAMPLE, 204),
     function("wal.ReadAll", Group::Host, RAFTEXAMPLE, 251),
+    function("raftStorage.SetHardState", Group::Host, RAFTEXAMPLE, 259),
+    function("Process", Group::Host, RAFTEXAMPLE, 519),
+    function("ServeHTTP", Group::Host, HTTP_API, 32),
+    function("kvstore.Propose", Group::Host, KVSTORE, 67),
+    function("readCommits", Group::Host, KVSTORE, 75),
+    function("Lookup", Group::Host, KVSTORE, 60),
+    function("RestartNode", Group::Host, NODE, 281),
+    function("node.run", Group::Host, NODE, 343),
+    function("node.Propose", Group::Host, NODE, 471),
+    function("node.Step", Group::Host, NODE, 475),
+    function("stepWait", Group::Host, NODE, 508),
+    function("stepWithWaitOption", Group::Host, NODE, 514),
 ];
 
 /// The Rust functions that are parts of a longer function in etcd, such as a case of `stepLeader`.
@@ -226,6 +241,7 @@ pub const PARTS: &[GoFunction] = &[
     function("forget_leader", Group::Election, RAFT, 1749),
     function("step_read_index_resp", Group::Read, RAFT, 1771),
     function("snapshot_now", Group::Host, RAFTEXAMPLE, 383),
+    function("compact_to", Group::Host, RAFTEXAMPLE, 395),
 ];
 
 /// Returns the function with this etcd name, or the part with this Rust name.

@@ -12,22 +12,23 @@ use raft_core::calls::{self, Call};
 #[derive(Clone, Copy)]
 struct Target<'a> {
     name: &'a str,
-    node: Option<NodeId>,
+    /// Tests a call, given the calls of its step up to and including it.
+    accepts: &'a dyn Fn(&[Call]) -> bool,
 }
 
 impl Target<'_> {
     /// Applies `input`, and returns the index of the first matching call that it makes.
     fn find_in_step(self, lab: &mut Lab, input: &Input) -> Option<usize> {
-        let is_target = |call: &Call| {
-            let name = match call.function.etcd {
-                "" => call.function.name,
+        let (_, calls) = calls::record_with_lookups(|| lab.apply(input));
+        let is_target = |at: &usize| {
+            let name = match calls[*at].function.etcd {
+                "" => calls[*at].function.name,
                 name => name,
             };
-            name == self.name && self.node.is_none_or(|id| id == call.node)
+            name == self.name && (self.accepts)(&calls[..=*at])
         };
-        let (_, calls) = calls::record_with_lookups(|| lab.apply(input));
         // The index refers to `Timeline::calls`, where the call before a lookup stands for it.
-        let until_target = &calls[..=calls.iter().position(is_target)?];
+        let until_target = &calls[..=(0..calls.len()).find(is_target)?];
         let listed = until_target.iter().filter(|it| !it.details().is_lookup());
         listed.count().checked_sub(1)
     }
@@ -72,10 +73,25 @@ impl Timeline {
         direction: Direction,
         limit: usize,
     ) -> Option<usize> {
+        let is_on_node = |call: &Call| node.is_none_or(|id| id == call.node);
+        let accepts = |calls: &[Call]| calls.last().is_some_and(is_on_node);
+        self.find_call_where(name, &accepts, direction, limit)
+    }
+
+    /// Works like [`find_call`](Self::find_call), but tests each call of the function with
+    /// `accepts`, which gets the calls of the step up to and including that one.
+    #[doc(hidden)]
+    pub fn find_call_where(
+        &mut self,
+        name: &str,
+        accepts: &dyn Fn(&[Call]) -> bool,
+        direction: Direction,
+        limit: usize,
+    ) -> Option<usize> {
         if self.lab().recording().is_some() {
             return None;
         }
-        let target = Target { name, node };
+        let target = Target { name, accepts };
         let found = match direction {
             Direction::Next => self.find_later_call(target, limit),
             Direction::Previous => self.find_earlier_call(target, limit),

@@ -133,7 +133,7 @@ pub enum Code {
         position: usize,
         subject: Subject,
     },
-    /// Shows the stand-in for a stage of the Ready loop that the current step belongs to.
+    /// Shows the source of a stage of the Ready loop that the current step belongs to.
     OpenStage {
         stage: HostStage,
         direction: Option<Direction>,

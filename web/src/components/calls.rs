@@ -7,7 +7,7 @@ use super::props::Props;
 use super::scroller::{Target, use_scroller};
 use model::action::{Action, Hover, Select, Table};
 use model::i18n::{Locale, keys};
-use model::view_model::calls::{CallRowVm, CallsVm, ChannelVm, StageRowVm, TreeSize};
+use model::view_model::calls::{CallRowVm, CallsVm, StageRowVm, TreeSize};
 use model::view_model::style::{hue, hue_class};
 use std::sync::atomic::{AtomicU32, Ordering};
 use web_sys::Element;
@@ -140,11 +140,11 @@ fn call_item(row: &CallRowVm, locale: Locale) -> Item {
                 if let Some((node, term)) = &row.node { <b class={hue_class(hue(*term))}>{ node.clone() }</b> }
             </span>
             <span class="call__indent">{ str::repeat(" ", row.depth.min(MAX_INDENT).saturating_sub(1)) }</span>
-            <span class={classes!("call__text", (!row.channels.is_empty()).then_some("has-channels"))}>
+            <span class="call__text">
                 <b class={classes!(row.is_part.then_some("is-part"))}>{ row.name.clone() }</b>{ row.arguments.clone() }
-                { for row.channels.iter().map(channel) }
             </span>
-            if row.is_stand_in { { stand_in_tag(locale) } }
+            if let Some(channel) = row.channel { <mark class="channel">{ channel }</mark> }
+            if row.is_host { { host_tag(locale) } }
             if let Some(result) = &row.result { <span class="call__result">{ format!("→\u{a0}{result}") }</span> }
             if let Some(change) = &row.change { <span class="call__result code-value is-change">{ change.clone() }</span> }
         </>
@@ -155,7 +155,7 @@ fn call_item(row: &CallRowVm, locale: Locale) -> Item {
         name: row.name.clone(),
         depth: row.depth,
         title: row.explanation,
-        call: row.call,
+        call: Some(row.call),
         is_selected: row.is_selected,
         action: Some(row.action.clone()),
     }
@@ -181,21 +181,7 @@ fn stage_item(row: &StageRowVm) -> Item {
     }
 }
 
-fn channel(vm: &ChannelVm) -> Html {
-    let text = format!(
-        "{}{}",
-        vm.channel.name(),
-        if vm.is_nil { "=nil" } else { "" }
-    );
-    html! {
-        <>
-            { " " }
-            if vm.is_taken { <mark class="channel">{ text }</mark> } else { <span class="channel">{ text }</span> }
-        </>
-    }
-}
-
-/// Renders the tag that marks simulator code.
-pub(super) fn stand_in_tag(locale: Locale) -> Html {
-    html! { <span class="stand-in">{ locale.get(keys::SOURCE_STAND_IN).into_owned() }</span> }
+/// Renders the tag that marks the simulator's version of a function.
+pub(super) fn host_tag(locale: Locale) -> Html {
+    html! { <span class="host-tag">{ locale.get(keys::SOURCE_SIMULATOR).into_owned() }</span> }
 }

@@ -1,7 +1,7 @@
 //! The search field with its list of results.
 
 use super::button::on_click;
-use super::calls::{stand_in_tag, use_id_prefix};
+use super::calls::{host_tag, use_id_prefix};
 use super::focus::{focus_without_scrolling, reveal_in};
 use super::handlers::{filter_map_event, input_value};
 use super::load_texts::LoadTexts;
@@ -93,7 +93,8 @@ fn name(props: &Props<SearchVm>, vm: &NameVm, id: &str) -> Html {
     let head = html! {
         <>
             <b>{ vm.name }</b>
-            if vm.is_stand_in { { stand_in_tag(props.locale) } } else { <span class="search__text">{ before }<u>{ matched }</u>{ after }</span> }
+            if vm.is_host { { host_tag(props.locale) } }
+            <span class="search__text">{ before }<u>{ matched }</u>{ after }</span>
             <span class="search__count">{ vm.count.clone() }</span>
         </>
     };

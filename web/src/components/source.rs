@@ -1,7 +1,7 @@
 //! The source pane and its toolbar.
 
 use super::button::{Button, on_click};
-use super::calls::stand_in_tag;
+use super::calls::host_tag;
 use super::focus::use_focus_while_shown;
 use super::load_texts::LoadTexts;
 use super::props::Props;
@@ -10,7 +10,7 @@ use model::action::Stride;
 use model::action::{Action, Code, Direction, Table, View};
 use model::i18n::{Locale, keys};
 use model::view_model::source::syntax::TokenKind;
-use model::view_model::source::{Body, CaseVm, LineVm, PieceVm, SelectVm, SourceVm, ValueVm};
+use model::view_model::source::{Body, LineVm, PieceVm, SourceVm, ValueVm};
 use yew::prelude::*;
 
 /// The margin keeps the line clear of the sticky signature.
@@ -64,7 +64,6 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
         Body::Lines(lines) => {
             html! { <div class="source__code">{ for lines.iter().map(|it| line(it, dispatch)) }</div> }
         }
-        Body::Select(select) => select_table(select, props.locale),
         Body::Note(note) => html! { <p class="note">{ note.clone() }</p> },
         Body::Missing => Button::new(
             "load-source",
@@ -84,8 +83,8 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
             </div>
             <p class="source__about" data-name="call-explanation">
                 { vm.footer.clone() }
-                if let Some((label, action)) = &vm.port {
-                    { " " }<button type="button" class="source__link" data-name="show-port" onclick={on_click(dispatch, action.clone())}>{ label.clone() }</button>
+                if let Some((label, action)) = &vm.related {
+                    { " " }<button type="button" class="source__link" data-name="related" onclick={on_click(dispatch, action.clone())}>{ label.clone() }</button>
                 }
             </p>
             <p class="hidden" role="status">{ vm.announcement.clone() }</p>
@@ -98,7 +97,7 @@ fn head(props: &Props<SourceVm>) -> Html {
     html! {
         <p class="source__head">
             <b data-name="source-title">{ vm.title }</b>
-            if vm.is_stand_in { { stand_in_tag(props.locale) } }
+            if vm.is_host { { host_tag(props.locale) } }
             <span class="source__file" title={vm.file}>{ vm.file.rsplit('/').next().unwrap_or_default() }</span>
             if let Some(label) = &vm.folds {
                 <button type="button" class="source__link source__folds" data-name="folds" onclick={on_click(&props.dispatch, Code::ToggleFolds)}>{ label.clone() }</button>
@@ -125,6 +124,10 @@ fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
                 <code>{ str::repeat("  ", line.level) }{ for line.pieces.iter().map(|it| piece(it, dispatch)) }</code>
                 { for line.collapsed.iter().map(|text| html! { <i class="source__collapsed">{ text.clone() }</i> }) }
                 { for line.values.iter().map(value) }
+                if let Some((text, action)) = &line.channel {
+                    <button type="button" class="token--link source__channel" data-name="channel" onclick={on_click(dispatch, action.clone())}>{ format!("{text} ›") }</button>
+                }
+                if let Some(text) = line.difference { <span class="source__difference">{ text }</span> }
             </span>
         </div>
     }
@@ -148,32 +151,4 @@ fn piece(piece: &PieceVm, dispatch: &Callback<Action>) -> Html {
         TokenKind::Comment => "token--comment",
     };
     html! { <span {class}>{ text }</span> }
-}
-
-fn select_table(vm: &SelectVm, locale: Locale) -> Html {
-    let text = |key| locale.get(key).into_owned();
-    let case = |case: &CaseVm| {
-        html! {
-            <tr class={classes!(case.is_taken.then_some("is-taken"))}>
-                <th scope="row"><code>{ case.channel }</code></th>
-                <td>{ case.state.clone() }</td><td>{ case.calls.clone() }</td><td>{ case.nil_condition.clone() }</td>
-            </tr>
-        }
-    };
-    let headings = [
-        keys::SELECT_CASE,
-        keys::SELECT_STATE,
-        keys::SELECT_CALLS,
-        keys::SELECT_NIL,
-    ];
-    html! {
-        <div class="select-cases" data-name="select-cases">
-            <table>
-                <thead><tr>{ for headings.map(|key| html! { <th scope="col">{ text(key) }</th> }) }</tr></thead>
-                <tbody>{ for vm.cases.iter().map(case) }</tbody>
-            </table>
-            <p><b>{ text(keys::SELECT_DIFFERS) }</b></p>
-            <ul>{ for vm.differences.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ul>
-        </div>
-    }
 }

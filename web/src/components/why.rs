@@ -1,7 +1,7 @@
 //! The Why panel: the step that set a value, and the chain of its causes.
 
 use super::button::{Button, on_click};
-use super::calls::stand_in_tag;
+use super::calls::host_tag;
 use super::focus::with_focus;
 use super::load_texts::LoadTexts;
 use super::message_layer::style_class;
@@ -81,7 +81,7 @@ fn row(props: &Props, vm: &RowVm, class: Option<&'static str>) -> Html {
                     if let Some(function) = vm.function {
                         <span class="cause__function">
                             <code>{ function }</code>{ " " }
-                            if vm.is_stand_in { { stand_in_tag(props.locale) } }
+                            if vm.is_host { { host_tag(props.locale) } }
                             if let Some(line) = &vm.line { { line.place.clone() } }
                         </span>
                     }

@@ -1,6 +1,6 @@
 //! The assignments that changed a value in a call.
 
-use raft_core::calls::{Call, Note, NoteKind};
+use raft_core::calls::{Call, Note, NoteKind, Value};
 
 /// An assignment, as the notes of its target before and after it.
 #[derive(Clone, Copy)]
@@ -31,4 +31,40 @@ pub fn main_change(call: &Call) -> Option<Change<'_>> {
     let is_other = |note: &Note| !matches!(note.kind, NoteKind::Before | NoteKind::After);
     let mut runs = call.notes.rsplit(is_other);
     runs.find_map(|run| Change::among(run).next())
+}
+
+/// The [main change](main_change) of a call, as its caller sees it.
+pub struct NetChange<'a> {
+    /// The target in the source, such as `self.next`.
+    pub target: &'static str,
+    pub before: &'a Value,
+    pub after: &'a Value,
+}
+
+impl<'a> NetChange<'a> {
+    /// Returns `None` if the call changed nothing, or only restored what it had overwritten.
+    /// `field_name` gives the name of a target's field in a recorded struct.
+    pub fn of(call: &'a Call, field_name: impl Fn(&str) -> String) -> Option<Self> {
+        let Change { before, after } = main_change(call)?;
+        let target = call.target(after)?;
+        let (owner, field) = target.rsplit_once('.')?;
+        let changes = Change::all(&call.notes);
+        let earlier = changes.take_while(|it| !std::ptr::eq(it.after, after));
+        let overwritten =
+            earlier.filter_map(
+                |change| match (call.target(change.after)?, &change.before.value) {
+                    (whole, Value::Struct(fields)) if whole.strip_prefix('*') == Some(owner) => {
+                        let name = field_name(field);
+                        fields.iter().find(|it| it.0 == name).map(|it| &it.1)
+                    }
+                    _ => None,
+                },
+            );
+        let (before, after) = (overwritten.last().unwrap_or(&before.value), &after.value);
+        (before != after).then_some(NetChange {
+            target,
+            before,
+            after,
+        })
+    }
 }

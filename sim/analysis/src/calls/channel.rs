@@ -1,12 +1,15 @@
-//! The cases of the `select` in etcd's `node.run`. The simulator calls `RawNode` directly, so each
-//! case is derived from the call that it would make.
+//! The channels between etcd's goroutines. The simulator has no goroutines, so it calls the code at
+//! the other end of a channel directly.
 
-use super::{Calls, call_name, is_stand_in};
-use raft_core::calls::Value;
-use raft_core::{MessageType, NONE, NodeId};
+use super::call_name;
+use raft_core::calls::{Call, Value};
+use raft_core::{NONE, NodeId};
 use timeline::lab::Lab;
 
-/// A channel of `node.run`.
+/// The name of the goroutine that owns raft's state.
+pub const NODE_RUN: &str = "node.run";
+
+/// A channel of `node.run` or of raftexample.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Channel {
     Prop,
@@ -15,10 +18,15 @@ pub enum Channel {
     Tick,
     Ready,
     Advance,
+    /// From the key-value store to `raftNode`.
+    Propose,
+    /// From `raftNode` to the key-value store.
+    Commit,
 }
 
 impl Channel {
-    pub const ALL: [Self; 6] = [
+    /// The channels of `node.run`, in the order of its `select`.
+    pub const OF_NODE: [Self; 6] = [
         Self::Prop,
         Self::Recv,
         Self::Conf,
@@ -28,47 +36,29 @@ impl Channel {
     ];
 
     pub fn name(self) -> &'static str {
-        ["propc", "recvc", "confc", "tickc", "readyc", "advancec"][self as usize]
+        [
+            "propc", "recvc", "confc", "tickc", "readyc", "advancec", "proposeC", "commitC",
+        ][self as usize]
     }
 
-    /// Returns the functions that the simulator calls in place of this case.
-    pub fn functions(self) -> &'static [&'static str] {
-        match self {
-            Self::Prop => &["Propose", "ProposeConfChange"],
-            Self::Recv => &[
-                "Step",
-                "Campaign",
-                "ReadIndex",
-                "TransferLeader",
-                "ForgetLeader",
-                "ReportUnreachable",
-                "ReportSnapshot",
-            ],
-            Self::Conf => &["applyConfChange"],
-            Self::Tick => &["tickElection", "tickHeartbeat"],
-            Self::Ready => &["Ready"],
-            Self::Advance => &["Advance"],
+    /// Returns the channel through which etcd would reach a call, which then runs in another
+    /// goroutine than its caller.
+    pub fn of(call: &Call) -> Option<Self> {
+        match (call_name(call), call.arguments().next()) {
+            (NODE_RUN, Some(Value::Text(case))) => {
+                Self::OF_NODE.into_iter().find(|it| it.name() == case)
+            }
+            ("node.Propose", _) => Some(Self::Propose),
+            ("readCommits", _) => Some(Self::Commit),
+            _ => None,
         }
     }
 
-    /// Returns the case that would make a call, or `None` if raft makes that call itself.
-    pub fn for_call(calls: &Calls, index: usize) -> Option<Self> {
-        let (call, name) = (&calls[index], call_name(&calls[index]));
-        let channel = Self::ALL
-            .into_iter()
-            .find(|it| it.functions().contains(&name))?;
-        let is_proposal = matches!(call.arguments().next(), Some(Value::Message(message)) if message.msg_type == MessageType::MsgProp);
-        let is_outermost = calls
-            .callers(index)
-            .all(|at| is_stand_in(call_name(&calls[at])));
-        is_outermost.then_some(if is_proposal { Self::Prop } else { channel })
-    }
-
-    /// Returns each channel of a node, and whether it is nil. A node that is down has none.
+    /// Returns the channels that `node.run` would have set to nil on a node.
     ///
     /// A removed node's `propc` stays nil until the leader changes, which the state does not show,
-    /// so a node that is not a member has no `propc` here.
-    pub fn states(lab: &Lab, node: NodeId) -> Vec<(Self, bool)> {
+    /// so `propc` is left out for a node that is not a member.
+    pub fn nil_on(lab: &Lab, node: NodeId) -> Vec<Self> {
         let view = lab
             .node_summaries()
             .into_iter()
@@ -80,15 +70,12 @@ impl Channel {
         let is_taken = internals.ready.as_ref().map(|ready| ready.stages_done > 0);
         let has_messages = !internals.msgs.is_empty() || !internals.msgs_after_append.is_empty();
         let is_member = internals.tracker.progress().get(node).is_some();
-        let is_nil = |channel| match channel {
-            Self::Prop => view.lead == NONE,
+        let is_nil = |channel: &Self| match channel {
+            Self::Prop => is_member && view.lead == NONE,
             Self::Ready => is_taken != Some(false) && !(is_async && has_messages),
             Self::Advance => is_async || is_taken != Some(true),
-            Self::Recv | Self::Conf | Self::Tick => false,
+            _ => false,
         };
-        let channels = Self::ALL
-            .into_iter()
-            .filter(|it| is_member || *it != Self::Prop);
-        channels.map(|channel| (channel, is_nil(channel))).collect()
+        Self::OF_NODE.into_iter().filter(is_nil).collect()
     }
 }

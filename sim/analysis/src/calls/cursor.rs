@@ -153,6 +153,11 @@ impl Calls {
         }
     }
 
+    /// Returns the calling line just before a call, or `None` for an outermost call.
+    pub fn calling_line(&self, index: usize) -> Option<Cursor> {
+        (self[index].depth > 0).then(|| self.leave(index, Direction::Previous))?
+    }
+
     /// Returns the calling line after or before a call. An outermost call has none, so it is left
     /// for the adjacent one.
     fn leave(&self, index: usize, direction: Direction) -> Option<Cursor> {

@@ -1,6 +1,6 @@
 //! Chooses the call that says most about a step.
 
-use super::{Calls, call_name, is_stand_in};
+use super::{Calls, call_name, is_host_function};
 use raft_core::calls::{Call, Value};
 
 /// The functions that decide what a step is about, most important first.
@@ -44,7 +44,7 @@ pub fn is_dispatcher(name: &str) -> bool {
 }
 
 /// Returns the index of the call that is selected unless the user chooses another, or `None` if
-/// only simulator code ran.
+/// only the host's functions ran.
 pub(super) fn default_call(calls: &Calls) -> Option<usize> {
     let rank = |call: &Call| {
         let name = call_name(call);
@@ -55,7 +55,7 @@ pub(super) fn default_call(calls: &Calls) -> Option<usize> {
     };
     let ported = calls
         .listed()
-        .filter(|at| !is_stand_in(call_name(&calls[*at])));
+        .filter(|at| !is_host_function(call_name(&calls[*at])));
     ported.min_by_key(|index| rank(&calls[*index]))
 }
 

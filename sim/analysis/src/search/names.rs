@@ -30,8 +30,9 @@ pub enum Relation {
     Older,
     /// A type of message that the function handles or builds.
     Message,
-    /// Code of etcd that has no port.
-    Unported,
+    /// Code of etcd that the source view does not show. The name is the one at this place in the
+    /// list of the nearest names.
+    Unshown(usize),
 }
 
 /// Another word that leads to a name.
@@ -48,7 +49,8 @@ pub struct Alias {
 pub struct Name {
     pub etcd: &'static str,
     pub kind: Kind,
-    /// The alias that the word matched, or else the name in Rust.
+    /// The alias that the word matched, or else the name in Rust or the function that a channel
+    /// leads to.
     pub alias: Alias,
     /// The query of a link to a step that shows it. Empty if the simulator never calls it.
     pub example: &'static str,
@@ -80,19 +82,10 @@ fn all() -> Vec<Name> {
         }
     };
     let mut names = Vec::from_iter(items("function ").map(|(_, row)| name(Kind::Function, row)));
-    for channel in Channel::ALL {
-        let function = names
-            .iter()
-            .find(|name| name.etcd == channel.functions()[0]);
-        names.extend(function.cloned().map(|function| Name {
-            etcd: channel.name(),
-            kind: Kind::Channel(channel),
-            alias: Alias {
-                text: "node.run",
-                ..function.alias
-            },
-            example: function.example,
-        }));
+    let others = [Channel::Propose, Channel::Commit];
+    for channel in Channel::OF_NODE.into_iter().chain(others) {
+        let row = items("channel ").find(|(name, _)| *name == channel.name());
+        names.extend(row.map(|(_, row)| name(Kind::Channel(channel), row)));
     }
     names.extend(items("field ").map(|(path, row)| name(Kind::Field(path), row)));
     names
@@ -138,7 +131,7 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         let relation = match relation {
             "older" => Relation::Older,
             "message" => Relation::Message,
-            _ => Relation::Unported,
+            place => Relation::Unshown(place.parse().ok()?),
         };
         let alias = Alias {
             text,
@@ -167,8 +160,12 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         }
         let is_field = matches!(name.kind, Kind::Field(_));
         // Go has pairs such as `Campaign` and `campaign`.
-        let differs = name.etcd != word;
-        Some(((rank?, differs, is_field, name.etcd.len()), name))
+        let (spelling, place) = match name.alias.relation {
+            Relation::Unshown(place) => (name.alias.text, place),
+            _ => (name.etcd, 0),
+        };
+        let differs = spelling != word;
+        Some(((rank?, differs, is_field, place, name.etcd.len()), name))
     };
     let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
     ranked.sort_by_key(|(rank, _)| *rank);

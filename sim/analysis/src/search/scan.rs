@@ -2,7 +2,7 @@
 //! step in both directions, so the nearest hits come first.
 
 use super::names::{Kind, Name};
-use crate::calls::{Calls, Channel, Subject, call_name};
+use crate::calls::{Calls, Channel, NODE_RUN, call_name, stage_of};
 use cluster::input::Input;
 use inspector::text;
 use raft_core::MessageType;
@@ -22,21 +22,17 @@ pub struct Hit {
     pub position: usize,
     /// Its index among the calls of that step.
     pub index: usize,
-    /// What shows it: the call itself or, for a channel, the `select` of `node.run`.
-    pub subject: Subject,
     pub at_ms: u64,
+    /// The call that describes it. For a channel of `node.run`, that is the call of its case.
     pub call: Call,
+    /// Whether the call shows little of what its function is for.
+    pub is_idle: bool,
 }
 
-impl Hit {
-    /// Returns whether the call shows little of what its function is for: it returns `false`, gets
-    /// no entries, or only passes on a response from the node's own storage.
-    pub fn is_idle(&self) -> bool {
-        is_idle(&self.call)
-    }
-}
-
-fn is_idle(call: &Call) -> bool {
+/// Returns whether a call returns `false`, gets no entries, only passes on a response from the
+/// node's own storage, or leaves out the work that its function is known for.
+fn is_idle(calls: &Calls, index: usize) -> bool {
+    let call = &calls[index];
     let is_trivial = |argument: &Value| match argument {
         Value::Entries(entries) => entries.is_empty(),
         Value::Message(message) => matches!(
@@ -45,7 +41,13 @@ fn is_idle(call: &Call) -> bool {
         ),
         _ => false,
     };
-    call.result() == Some(&Value::Bool(false)) || call.arguments().any(is_trivial)
+    match call_name(call) {
+        "publishEntries" => calls.callees(index).next().is_none(),
+        "serveChannels" => !matches!(stage_of(call), Some("WalSave" | "Apply")),
+        "maybeTriggerSnapshot" => stage_of(call) != Some("SnapTake"),
+        "stepWithWaitOption" => call.arguments().last() == Some(&Value::Bool(false)),
+        _ => call.result() == Some(&Value::Bool(false)) || call.arguments().any(is_trivial),
+    }
 }
 
 /// What has been found for one name.
@@ -186,22 +188,22 @@ impl Scan {
         let (call, position, origin) = (&calls[index], replay.position, self.origin);
         let is_recorded = position <= self.recorded;
         for tally in &mut self.tallies {
+            let (is_named, described) = match tally.kind {
+                Kind::Function => (call_name(call) == tally.name, index),
+                Kind::Channel(channel) if call_name(call) == NODE_RUN => {
+                    let case = calls.callees(index).next();
+                    (Channel::of(call) == Some(channel), case.unwrap_or(index))
+                }
+                Kind::Channel(channel) => (Channel::of(call) == Some(channel), index),
+                Kind::Field(_) => (false, index),
+            };
+            let call = &calls[described];
             let hit = || Hit {
                 position,
                 index,
-                subject: match tally.kind {
-                    Kind::Channel(_) => Subject::Root(calls.callers(index).last().unwrap_or(index)),
-                    _ => Subject::Call(index),
-                },
                 at_ms: replay.lab.now_ms(),
                 call: call.clone(),
-            };
-            let is_named = match tally.kind {
-                Kind::Function => call_name(call) == tally.name,
-                Kind::Channel(channel) => {
-                    replay.lab.is_interactive() && Channel::for_call(calls, index) == Some(channel)
-                }
-                Kind::Field(_) => false,
+                is_idle: is_idle(calls, described),
             };
             tally.calls += usize::from(is_named && is_recorded);
             if !is_named || !passes(&self.filters, call) {
@@ -213,9 +215,9 @@ impl Scan {
             if is_recorded {
                 tally.hits += 1;
                 tally.past_hits += usize::from(position <= origin);
-                let key = (is_idle(call), distance(origin, position, index));
+                let key = (is_idle(calls, described), distance(origin, position, index));
                 let place = tally.nearest.partition_point(|it| {
-                    (it.is_idle(), distance(origin, it.position, it.index)) < key
+                    (it.is_idle, distance(origin, it.position, it.index)) < key
                 });
                 if place < MAX_HITS {
                     tally.nearest.insert(place, hit());

@@ -1,7 +1,7 @@
 //! The cause of a call. It is the trigger and not every input: the cause of a commit is the
 //! response that completed the quorum.
 
-use crate::calls::{Calls, call_name, is_stand_in};
+use crate::calls::{Calls, call_name, is_host_function};
 use crate::origin::{CallRef, Item, completed_stage, count_queued, message_argument, send_of};
 use crate::past::{Past, Step};
 use crate::route::crashes;
@@ -35,7 +35,7 @@ pub(super) enum Cause {
 pub(super) fn entry_point(calls: &Calls, index: usize) -> usize {
     let is_raft = |at: &usize| {
         let name = call_name(&calls[*at]);
-        name != "Advance" && !is_stand_in(name)
+        name != "Advance" && !is_host_function(name)
     };
     calls.callers(index).filter(is_raft).last().unwrap_or(index)
 }
@@ -47,7 +47,7 @@ impl Effect {
         }
         let step = past.step(self.position);
         let entry = self.call.map(|call| entry_point(&step.calls, call));
-        let Some(entry) = entry.filter(|at| !is_stand_in(call_name(&step.calls[*at]))) else {
+        let Some(entry) = entry.filter(|at| !is_host_function(call_name(&step.calls[*at]))) else {
             return self.cause_of_stage(past, &step);
         };
         if let Some(message) = message_argument(&step.calls[entry], "Step") {

@@ -3,6 +3,7 @@
 use super::{Cluster, Step};
 use crate::clients::{Clients, Wait};
 use crate::event::{ClientEvent, Event, MachineEvent, RetryReason, UnknownReason};
+use crate::host::{HttpRequest, Response, Write};
 use crate::input::{InputError, ReadMode, Request, RequestId};
 use crate::kv::Reply;
 use crate::options::SimulatorVersion;
@@ -114,8 +115,8 @@ impl Cluster {
             let open = self.clients.get(id);
             if open.is_some_and(|open| open.view.node == node && open.wait == Wait::ReadState) {
                 self.handle_request(node, id, &request, None, step);
-            } else {
-                self.propose_write(node, id, &request, step);
+            } else if let put @ HttpRequest::Put(_) = http_request(id, &request) {
+                self.host_mut(node).serve(put, &mut step.events);
             }
         }
     }
@@ -130,36 +131,21 @@ impl Cluster {
         sent_ms: Option<u64>,
         step: &mut Step,
     ) {
-        let accepted = match self.propose_write(node, id, request, step) {
-            Some(accepted) => accepted.then_some(Wait::Entry),
-            None if request.is_local_read() => {
-                let host = self.host_mut(node);
-                let (value, index) = (host.value(request.key()), host.applied());
-                return self.answer_request(id, Reply::Value(value), index, step);
-            }
-            None => (self.host_mut(node))
-                .read_index(read_context(id), &mut step.events)
-                .then_some(Wait::ReadState),
+        let request = http_request(id, request);
+        let wait = match request {
+            HttpRequest::Put(_) => Wait::Entry,
+            HttpRequest::Get(_) | HttpRequest::ReadIndex(_) => Wait::ReadState,
         };
-        match (accepted, sent_ms) {
-            (Some(wait), Some(sent_ms)) => self.clients.set_wait(id, wait, sent_ms),
-            (Some(wait), None) => self.clients.change_wait(id, wait),
-            (None, _) => self.retry_or_give_up(id, RetryReason::Dropped, step),
+        let host = self.host_mut(node);
+        match (host.serve(request, &mut step.events), sent_ms) {
+            (Response::Value(value), _) => {
+                let index = host.applied();
+                self.answer_request(id, Reply::Value(value), index, step);
+            }
+            (Response::Accepted, Some(sent_ms)) => self.clients.set_wait(id, wait, sent_ms),
+            (Response::Accepted, None) => self.clients.change_wait(id, wait),
+            (Response::Dropped, _) => self.retry_or_give_up(id, RetryReason::Dropped, step),
         }
-    }
-
-    /// Proposes a request, and returns whether raft accepted it. Returns `None` for a read.
-    fn propose_write(
-        &mut self,
-        node: NodeId,
-        id: RequestId,
-        request: &Request,
-        step: &mut Step,
-    ) -> Option<bool> {
-        let command = request.command()?;
-        let payload = command.encode(Clients::tag(id)).into();
-        let text = Arc::from(command.to_string());
-        Some(self.host_mut(node).propose(payload, text, &mut step.events))
     }
 
     /// Handles a request that raft dropped or whose node is down: schedules a retry if one is left,
@@ -244,13 +230,13 @@ impl Cluster {
         let Some(open) = self.clients.get(id) else {
             return;
         };
-        let host = &self.hosts[open.view.node as usize - 1];
+        let host = &mut self.hosts[open.view.node as usize - 1];
         let answer = match open.wait {
             Wait::Retry(_) => return,
             _ if !host.is_up() => return self.retry_or_give_up(id, RetryReason::Crashed, step),
             Wait::Entry => host.reply(Clients::tag(id)).cloned(),
             Wait::Applied(index) if host.applied() >= index => {
-                let value = host.value(open.view.request.key());
+                let value = host.finish_read(open.view.request.key());
                 Some((host.applied(), Reply::Value(value)))
             }
             Wait::Applied(_) | Wait::ReadState => None,
@@ -268,6 +254,14 @@ impl Cluster {
             stale: None,
         };
         self.finish_request(id, outcome, step);
+    }
+}
+
+fn http_request(id: RequestId, request: &Request) -> HttpRequest {
+    match request.command() {
+        Some(command) => HttpRequest::Put(Write::Tagged(command, Clients::tag(id))),
+        None if request.is_local_read() => HttpRequest::Get(request.key().clone()),
+        None => HttpRequest::ReadIndex(read_context(id)),
     }
 }
 

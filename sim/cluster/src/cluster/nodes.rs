@@ -2,9 +2,9 @@
 use super::{Cluster, Step};
 use crate::config::MAX_NODES;
 use crate::event::{Event, MachineEvent};
-use crate::host::{Actor, Host};
+use crate::host::{Actor, Host, HttpRequest, Write};
 use crate::input::{InputError, NodeInput, PROPOSAL_LIMIT};
-use raft_core::{ConfChangeV2, NodeId, Payload};
+use raft_core::{ConfChangeV2, NodeId};
 
 impl Cluster {
     /// Checks that an input can be applied to a node in its current state.
@@ -56,7 +56,7 @@ impl Cluster {
             NodeInput::ThreadStage { thread } => self.run_stage(node, Actor::Thread(*thread), step),
             NodeInput::Campaign => host.campaign(events),
             NodeInput::Propose { data } => {
-                host.propose(Payload::from(&**data), data.clone(), events);
+                host.serve(HttpRequest::Put(Write::Plain(data.clone())), events);
             }
             NodeInput::ProposeConfChange { change } => host.propose_change(change, events),
             NodeInput::Ask { request } => self.submit_request(node, request, step),
@@ -76,7 +76,7 @@ impl Cluster {
             NodeInput::TransferLeader { to } => host.transfer_leader(*to, events),
             NodeInput::ForgetLeader => host.forget_leader(events),
             NodeInput::ReportUnreachable { peer } => host.report_unreachable(*peer, events),
-            NodeInput::TakeSnapshot => host.snapshot_now(events),
+            NodeInput::TakeSnapshot => host.take_snapshot(events),
         }
     }
 
@@ -138,10 +138,8 @@ impl Cluster {
         if host.is_disk_stalled() {
             return Err(InputError::DiskStalled { node });
         }
-        match host.check_new_snapshot() {
-            Ok(_) => Ok(()),
-            Err(index) => Err(InputError::NothingToSnapshot { node, index }),
-        }
+        let error = |index| InputError::NothingToSnapshot { node, index };
+        host.check_new_snapshot().map_err(error)
     }
 
     /// Starts a host with the next free id and an empty disk. It is not a member yet.

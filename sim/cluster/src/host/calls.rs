@@ -1,101 +1,73 @@
-//! Forwards ticks, messages, proposals, transport reports and settings to a host's raft.
+//! Forwards ticks, messages, membership changes, transport reports and settings to a host's raft.
+use super::node::Case::{self, Propc, Recvc, Tickc};
+use super::node::{Answer, Msg};
 use super::{Host, LeaderMemory};
 use crate::event::{Event, LogEvent, NodeEvent};
 use crate::input::{MessageId, Setting};
 use crate::observe::heartbeat_responder;
-use crate::storage::HostStorage;
 use crate::transport_report::TransportReport;
-use raft_core::{
-    ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, NONE, NodeId, Payload,
-    Raft, ReadOnlyOption, SnapshotStatus,
-};
-use std::sync::Arc;
+use raft_core::{ConfChangeV2, Message, MessageType, NONE, NodeId, ReadOnlyOption, SnapshotStatus};
 
 impl Host {
+    /// Runs a case of `node.run` and emits the resulting events. Does nothing if the process is
+    /// down or has panicked.
+    fn run_node(&mut self, case: Case, events: &mut Vec<Event>) -> Answer {
+        let Some(mut rc) = self.raft_node(events) else {
+            return Answer::None;
+        };
+        let answer = rc.node.run(case);
+        rc.observe(None);
+        answer
+    }
+
     /// Advances raft's logical clock by one tick, and records `now_ms` as the time of the last
     /// tick.
     pub(crate) fn tick(&mut self, now_ms: u64, events: &mut Vec<Event>) {
         self.last_tick_ms = now_ms;
         events.push(Event::Node(NodeEvent::Ticked { node: self.id }));
-        self.with_raft(events, |raw| raw.tick());
+        self.run_node(Tickc, events);
     }
 
     /// Starts an election, as if the election timer had expired.
     pub(crate) fn campaign(&mut self, events: &mut Vec<Event>) {
-        self.with_raft(events, |raw| raw.campaign());
+        self.run_node(Recvc(Msg::Hup), events);
     }
 
     /// Passes a message to raft. After a `MsgTimeoutNow`, records the term as that of a leadership
     /// transfer. Errors are ignored, because raft logs the messages that it drops and the host does
     /// not depend on them.
-    pub(crate) fn step(&mut self, message: Message, events: &mut Vec<Event>) {
+    fn step(&mut self, message: Message, events: &mut Vec<Event>) {
         let is_timeout_now = message.msg_type == MessageType::MsgTimeoutNow;
         let heartbeat_from = heartbeat_responder(&message);
-        if let Some(raw) = self.raw_mut() {
-            let _ = raw.step(message);
-            self.observe(heartbeat_from, events);
+        if let Some(mut rc) = self.raft_node(events) {
+            rc.process(message);
+            rc.observe(heartbeat_from);
         }
         if let Some(process) = self.process.as_mut().filter(|_| is_timeout_now) {
             process.transfer_term = process.raw.raft().term();
         }
     }
 
-    /// Proposes `payload` and returns whether raft accepted it. `data` is the text shown in the
-    /// event.
-    pub(crate) fn propose(
-        &mut self,
-        payload: Payload,
-        data: Arc<str>,
-        events: &mut Vec<Event>,
-    ) -> bool {
-        let node = self.id;
-        let position = events.len();
-        let result = self.with_raft(events, |raw| raw.propose(payload));
-        let accepted = matches!(result, Some(Ok(())));
-        let event = if accepted {
-            NodeEvent::Proposed { node, data }
-        } else {
-            NodeEvent::ProposalDropped { node, data }
-        };
-        events.insert(position, Event::Node(event));
-        accepted
-    }
-
-    /// Requests a read index from raft. Returns `false` if the node cannot serve reads now, as
-    /// decided by [`can_answer_reads`].
-    pub(crate) fn read_index(&mut self, context: String, events: &mut Vec<Event>) -> bool {
-        self.raw().is_some_and(|raw| can_answer_reads(raw.raft()))
-            && self
-                .with_raft(events, |raw| raw.read_index(context))
-                .is_some()
-    }
-
-    /// Proposes a membership change. As in raftexample, a single operation with the automatic
-    /// transition uses the V1 format.
     pub(crate) fn propose_change(&mut self, change: &ConfChangeV2, events: &mut Vec<Event>) {
-        let node = self.id;
-        let position = events.len();
-        let change = change.clone();
-        let accepted = self.with_raft(events, |raw| match as_v1(&change) {
-            Some(single) => raw.propose_conf_change(single),
-            None => raw.propose_conf_change(change.clone()),
-        });
-        let event = match accepted {
-            Some(Ok(())) => LogEvent::ConfChangeProposed { node, change },
-            _ => LogEvent::ConfChangeDropped { node, change },
+        let (node, position, change) = (self.id, events.len(), change.clone());
+        let proposal = Msg::PropConfChange(Box::new(change.clone()));
+        let event = if self.run_node(Propc(proposal), events).is_ok() {
+            LogEvent::ConfChangeProposed { node, change }
+        } else {
+            LogEvent::ConfChangeDropped { node, change }
         };
         events.insert(position, Event::Log(event));
     }
 
     pub(crate) fn transfer_leader(&mut self, to: NodeId, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::TransferAsked { node: self.id, to }));
-        self.with_raft(events, |raw| raw.transfer_leader(to));
+        self.run_node(Recvc(Msg::TransferLeader(to)), events);
     }
 
     pub(crate) fn forget_leader(&mut self, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::ForgetAsked { node: self.id }));
         let knew_leader = self.lead() != NONE;
-        self.with_raft(events, |raw| raw.forget_leader());
+        self.run_node(Recvc(Msg::ForgetLeader), events);
         if knew_leader
             && self.lead() == NONE
             && let Some(process) = &mut self.process
@@ -134,7 +106,7 @@ impl Host {
     pub(crate) fn report_unreachable(&mut self, peer: NodeId, events: &mut Vec<Event>) {
         let node = self.id;
         events.push(Event::Node(NodeEvent::UnreachableReported { node, peer }));
-        self.with_raft(events, |raw| raw.report_unreachable(peer));
+        self.run_node(Recvc(Msg::Unreachable(peer)), events);
     }
 
     /// Passes a transport report to raft, or queues it while the process is paused.
@@ -161,7 +133,7 @@ impl Host {
         } else {
             SnapshotStatus::Failure
         };
-        self.with_raft(events, |raw| raw.report_snapshot(peer, status));
+        self.run_node(Recvc(Msg::SnapStatus(peer, status)), events);
     }
 
     /// Applies a setting to future processes, and to the running process where raft allows it.
@@ -202,32 +174,4 @@ impl Host {
         }
         changed
     }
-}
-
-/// Converts a change to the V1 format, if that format can express it.
-fn as_v1(change: &ConfChangeV2) -> Option<ConfChange> {
-    let auto = change.transition == ConfChangeTransition::ConfChangeTransitionAuto;
-    match change.changes[..] {
-        [single] if auto => Some(ConfChange {
-            change_type: single.change_type,
-            node_id: single.node_id,
-            context: change.context.clone(),
-            ..ConfChange::default()
-        }),
-        _ => None,
-    }
-}
-
-/// Returns whether raft can serve a read now. It cannot if the node knows no leader.
-///
-/// A sole voter responds to `MsgReadIndex` immediately with its commit index (etcd's `stepLeader`),
-/// even before it has committed an entry in its term. After a restart that is the commit index of
-/// the last fsynced HardState, which may be older than what clients read before the crash. In
-/// larger clusters raft itself waits for the first commit of the term. With a sole voter, the
-/// application has to wait.
-fn can_answer_reads(raft: &Raft<HostStorage>) -> bool {
-    let is_sole_voter = raft.lead() == raft.id() && raft.trk().is_singleton();
-    let committed = raft.log().committed();
-    let committed_in_term = raft.log().term(committed) == Ok(raft.term());
-    raft.lead() != NONE && (committed_in_term || !is_sole_voter)
 }

@@ -22,7 +22,7 @@ impl Host {
             let jobs = process.jobs[Actor::Thread(thread).index()].iter();
             let messages = jobs.filter_map(|job| match &job.source {
                 Source::Message(message) => Some(MessageFields::from(&**message)),
-                Source::Ready(_) => None,
+                Source::Ready(_) | Source::Empty => None,
             });
             messages.collect()
         };
@@ -41,7 +41,9 @@ impl Host {
             // Taking a Ready changes the node, so it is taken from a copy.
             None if process.raw.has_ready() => {
                 let options = ReadyOptions::new(process.async_writes, self.config.rules);
-                Job::from_ready(process.raw.clone().ready(), options).ready_view()
+                let mut job = Job::new(Source::Ready(process.raw.clone().ready()));
+                job.plan_ready(options);
+                job.ready_view()
             }
             None => None,
         }

@@ -1,5 +1,6 @@
 //! Jobs, the units of work of a host's main loop and storage threads, and the stages that each job
 //! needs.
+use super::node::{Answer, HandledReady};
 use crate::event::StageWork;
 use crate::rule::{Rule, Rules};
 use crate::view::HostStage::{self, *};
@@ -7,26 +8,29 @@ use crate::view::{MessageFields, ReadyView, index_range};
 use raft_core::{Entry, HardState, Index, Message, MessageType, ReadState, Ready, Snapshot};
 
 /// A Ready, or the part of a Ready that a storage thread handles.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Job {
     pub(super) source: Source,
     /// The stages that the job needs, in order.
     pub(super) stages: Vec<HostStage>,
     /// The index in `stages` of the next stage to run.
     pub(super) stage_position: usize,
-    /// A snapshot that was taken but is not recorded in the WAL yet.
+    /// The snapshot that the job took, which a later stage records in the WAL.
     pub(super) taken_snapshot: Option<Box<Snapshot>>,
     /// Whether the job contains only heartbeats and heartbeat responses.
     heartbeats_only: bool,
     /// The messages that were moved out of the Ready, so that views can still show them.
-    sent: Vec<MessageFields>,
+    pub(super) sent: Vec<MessageFields>,
     /// The first and last index of the committed entries that were moved out of the Ready.
-    applied: Option<(Index, Index)>,
+    pub(super) applied: Option<(Index, Index)>,
 }
 
 /// The data that a job works on.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Source {
+    /// The Ready is not taken yet, or is advanced.
+    #[default]
+    Empty,
     Ready(Box<Ready>),
     /// A `MsgStorageAppend` or `MsgStorageApply` for a storage thread.
     Message(Box<Message>),
@@ -50,25 +54,33 @@ impl ReadyOptions {
     }
 }
 
+impl From<Answer> for Job {
+    /// Creates the job for the Ready in an answer. It has no stages until they are planned.
+    fn from(answer: Answer) -> Self {
+        match answer {
+            Answer::Ready(ready) => Self::new(Source::Ready(ready)),
+            _ => Self::default(),
+        }
+    }
+}
+
 impl Job {
-    /// Creates the job for a Ready. With asynchronous writes the job only sends messages, and the
+    /// Adds the stages of a Ready. With asynchronous writes the job only sends messages, and the
     /// storage threads do the rest.
-    pub(super) fn from_ready(ready: Box<Ready>, options: ReadyOptions) -> Self {
+    pub(super) fn plan_ready(&mut self, options: ReadyOptions) {
         let ReadyOptions {
             async_writes,
             send_first,
         } = options;
-        let (must_sync, has_messages) = (ready.must_sync, !ready.messages.is_empty());
-        let mut job = Self::new(Source::Ready(ready));
-        job.stages.push(TakeReady);
-        job.push_stage_if(Send, has_messages && send_first);
+        let has_messages = !self.messages().is_empty();
+        self.stages.push(TakeReady);
+        self.push_stage_if(Send, has_messages && send_first);
         if !async_writes {
-            job.push_write_stages(must_sync);
+            self.push_write_stages(self.must_sync());
         }
-        job.push_stage_if(Send, has_messages && !send_first);
-        job.push_stage_if(Apply, !async_writes && !job.committed_entries().is_empty());
-        job.push_stage_if(Advance, !async_writes);
-        job
+        self.push_stage_if(Send, has_messages && !send_first);
+        self.push_stage_if(Apply, !async_writes && !self.committed_entries().is_empty());
+        self.push_stage_if(Advance, !async_writes);
     }
 
     /// Creates the job for a storage thread. `must_sync` comes from the Ready that contained the
@@ -82,23 +94,19 @@ impl Job {
     }
 
     /// Creates a job without stages.
-    fn new(source: Source) -> Self {
+    pub(super) fn new(source: Source) -> Self {
         let heartbeats_only = match &source {
             Source::Ready(ready) => {
                 ready.soft_state.is_none()
                     && ready.read_states.is_empty()
                     && ready.messages.iter().all(|m| m.msg_type.is_heartbeat())
             }
-            Source::Message(_) => true,
+            Source::Message(_) | Source::Empty => true,
         };
         let mut job = Self {
             source,
-            stages: Vec::new(),
-            stage_position: 0,
-            taken_snapshot: None,
             heartbeats_only,
-            sent: Vec::new(),
-            applied: None,
+            ..Self::default()
         };
         job.heartbeats_only &= !job.has_wal_records()
             && job.snapshot().is_none()
@@ -143,7 +151,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => &ready.entries,
             Source::Message(m) if m.msg_type == MessageType::MsgStorageAppend => &m.entries,
-            Source::Message(_) => &[],
+            _ => &[],
         }
     }
 
@@ -157,6 +165,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => ready.hard_state,
             Source::Message(m) => m.hard_state(),
+            Source::Empty => None,
         }
     }
 
@@ -165,6 +174,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => ready.snapshot.as_deref(),
             Source::Message(m) => m.snapshot.as_deref(),
+            Source::Empty => None,
         }
     }
 
@@ -173,7 +183,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => &ready.committed_entries,
             Source::Message(m) if m.msg_type == MessageType::MsgStorageApply => &m.entries,
-            Source::Message(_) => &[],
+            _ => &[],
         }
     }
 
@@ -188,7 +198,7 @@ impl Job {
                 self.applied = index_range(&ready.committed_entries);
                 std::mem::take(&mut ready.committed_entries)
             }
-            Source::Message(_) => self.committed_entries().to_vec(),
+            _ => self.committed_entries().to_vec(),
         }
     }
 
@@ -197,6 +207,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => &ready.messages,
             Source::Message(m) => &m.responses,
+            Source::Empty => &[],
         }
     }
 
@@ -207,6 +218,15 @@ impl Job {
                 std::mem::take(&mut ready.messages)
             }
             Source::Message(m) => std::mem::take(&mut m.responses).into_iter().collect(),
+            Source::Empty => Vec::new(),
+        }
+    }
+
+    /// Takes the Ready out of the job, for `Advance`. Panics in the job of a storage thread.
+    pub(super) fn take_ready(&mut self) -> HandledReady {
+        match std::mem::take(&mut self.source) {
+            Source::Ready(ready) => HandledReady(ready),
+            _ => panic!("only a Ready is advanced"),
         }
     }
 
@@ -214,7 +234,7 @@ impl Job {
     pub(super) fn reads(&self) -> Vec<ReadState> {
         match &self.source {
             Source::Ready(ready) => ready.read_states.clone(),
-            Source::Message(_) => Vec::new(),
+            _ => Vec::new(),
         }
     }
 

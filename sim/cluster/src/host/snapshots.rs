@@ -1,211 +1,275 @@
 //! Takes, saves, installs and sends snapshots, and compacts the log afterwards.
 use super::job::Job;
-use super::{Host, Process, restore_kv};
+use super::raft_node::RaftNode;
+use super::{Host, Membership, restore_kv};
 use crate::event::{Event, LogEvent};
+use crate::kv::SnapshotData;
 use crate::options::SimulatorVersion;
+use crate::storage::HostStorage;
+use crate::view::HostStage::{self, Apply, Compact, SnapMark, SnapRecord, SnapSave, SnapTake};
 use crate::wal::SnapshotOrigin;
-use raft_core::{Index, Message, MessageType, Snapshot, SnapshotMetadata, Storage};
+use raft_core::MessageType::MsgSnap;
+use raft_core::{Index, Message, RawNode, Snapshot, SnapshotMetadata};
 
-impl Process {
-    /// Replaces the state machine with a received snapshot, unless it is already as recent.
-    #[cfg_attr(feature = "calls", traced(etcd = "publishSnapshot"))]
-    fn publish_snapshot(&mut self, snapshot: &Snapshot) {
-        let applied = self.kv.applied();
-        if snapshot.metadata.index > applied
-            && let Some(kv) = restore_kv(snapshot)
-        {
-            self.kv = kv;
-            self.config = snapshot.metadata.conf_state.clone();
-        }
-    }
+/// The progress of the last compaction.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Compaction {
+    /// The index up to which the log is compacted once raft knows that it is applied, if any.
+    pending: Option<Index>,
+    /// The first index of the log when the compaction started. Only views use it.
+    start: Index,
 }
 
-impl Host {
-    /// Saves a received snapshot to its own file. This comes before the WAL record, because
-    /// otherwise a crash could leave a record without a file (raftexample's `saveSnap`).
-    #[cfg_attr(feature = "calls", traced(etcd = "saveSnap"))]
-    pub(super) fn save_received_snapshot(&mut self, job: &Job) {
-        if let Some(snapshot) = job.snapshot() {
-            self.snapshots.save(snapshot.clone());
+impl RaftNode<'_> {
+    /// Saves a received or a taken snapshot, in two stages.
+    #[cfg_attr(feature = "calls", traced(etcd = "saveSnap", fold(origin)))]
+    pub(super) fn save_snap(&mut self, snap: &Snapshot, stage: HostStage) {
+        let wal_snap = snap.id();
+        if matches!(stage, SnapSave | SnapTake) {
+            // The file comes first, so that a crash cannot
+            // leave a WAL record without a file.
+            self.snapshotter.save(snap.clone());
+        }
+        if matches!(stage, SnapMark | SnapRecord) {
+            self.wal.record_snapshot(wal_snap, origin(stage));
         }
     }
 
-    /// Writes the WAL record for a received snapshot.
-    pub(super) fn record_received_snapshot(&mut self, job: &Job) {
-        if let Some(snapshot) = job.snapshot() {
-            self.wal
-                .record_snapshot(snapshot.id(), SnapshotOrigin::Received);
-        }
-    }
-
-    /// Replaces raft's storage and the state machine with the received snapshot, unless they are
-    /// already as recent. Also deletes the snapshot files that a restart no longer needs.
-    pub(super) fn install_snapshot(&mut self, job: &Job, events: &mut Vec<Event>) {
-        let (Some(snapshot), Some(process)) = (job.snapshot(), &mut self.process) else {
+    /// Replaces the state machine with a received snapshot, unless it is already as recent.
+    #[cfg_attr(feature = "calls", traced(etcd = "publishSnapshot"))]
+    pub(super) fn publish_snapshot(&mut self, snap: &Snapshot) {
+        if snap.metadata.index <= self.kv.applied {
             return;
-        };
+        }
+        if let Some(kv) = restore_kv(snap) {
+            *self.kv = kv;
+            let conf_state = snap.metadata.conf_state.clone();
+            *self.conf_state = Membership(conf_state);
+        }
+    }
+
+    /// Emits the event for an installed snapshot, and deletes the files that it supersedes.
+    pub(super) fn report_installed(&mut self, snapshot: &Snapshot) {
+        self.purge_snapshots();
         let SnapshotMetadata { index, term, .. } = snapshot.metadata;
-        process.raw.storage_mut().install(snapshot.clone());
-        process.publish_snapshot(snapshot);
-        self.snapshots.purge(self.wal.snapshot().index);
-        let node = self.id;
-        events.push(Event::Log(LogEvent::SnapshotInstalled {
-            node,
+        self.events.push(Event::Log(LogEvent::SnapshotInstalled {
+            node: self.id,
             index,
             term,
         }));
     }
 
-    /// Returns whether enough entries were applied for the next automatic snapshot (raftexample's
-    /// `maybeTriggerSnapshot`).
-    #[cfg_attr(feature = "calls", traced(etcd = "maybeTriggerSnapshot"))]
-    pub(super) fn should_snapshot(&self) -> bool {
-        let every = self.config.snapshot_every;
-        if every == 0 {
-            return false; // Automatic snapshots are off.
+    /// Decides in the stage `Apply` whether a snapshot is due. If it is, three more stages take it,
+    /// record it and compact the log.
+    #[cfg_attr(
+        feature = "calls",
+        traced(
+            etcd = "maybeTriggerSnapshot",
+            fold(
+                cannot_snapshot,
+                is_undecided,
+                insert_snapshot_stages,
+                keep_taken,
+                purge_snapshots
+            )
+        )
+    )]
+    #[expect(
+        clippy::collapsible_if,
+        reason = "a stage guard is folded only if it stands alone"
+    )]
+    pub(super) fn maybe_trigger_snapshot(&mut self, rd: &mut Job, stage: HostStage) {
+        if matches!(stage, Apply | SnapTake) {
+            if self.cannot_snapshot(stage) {
+                // Automatic snapshots are off, nothing new is
+                // applied, or a snapshot is being received.
+                return;
+            }
+            let applied = self.kv.applied;
+            let snapshot_index = self.node.storage().snapshot_index();
+            let snap_count = self.config.snapshot_every;
+            if applied - snapshot_index < snap_count && is_undecided(stage) {
+                return;
+            }
+            if matches!(stage, Apply) {
+                rd.insert_snapshot_stages();
+            }
+            if matches!(stage, SnapTake) {
+                let data = self.get_snapshot();
+                let cs = &*self.conf_state;
+                let snap = self.node.storage().create_snapshot(applied, &cs.0, data);
+                self.keep_taken(rd, snap);
+            }
         }
-        let Ok(snapshot_index) = self.check_new_snapshot() else {
-            return false;
-        };
-        let applied = self.applied();
-        applied - snapshot_index >= every
+        if matches!(stage, SnapTake | SnapRecord) {
+            if let Some(snap) = &rd.taken_snapshot {
+                self.save_snap(snap, stage);
+            }
+        }
+        if matches!(stage, SnapTake | SnapRecord | Compact) {
+            // Lagging followers can catch up from the rest.
+            let keep = self.config.snapshot_keep;
+            let newest = self.node.storage().snapshot_index();
+            let compact_index = newest.saturating_sub(keep);
+            if matches!(stage, Compact) {
+                self.compact_to(compact_index);
+                self.purge_snapshots();
+            }
+        }
     }
 
-    /// Checks that entries were applied since the last snapshot, and returns that snapshot's index.
-    ///
-    /// The error holds the index of the snapshot that rules out a new one: either the last snapshot
-    /// or the one that is being received.
-    pub(crate) fn check_new_snapshot(&self) -> Result<Index, Index> {
-        let Some(process) = &self.process else {
-            return Err(0);
-        };
-        if let Some(received) = process.raw.raft().log().unstable().snapshot() {
-            return Err(received.metadata.index);
-        }
-        let last = process.raw.storage().snapshot_index();
-        if process.kv.applied() > last {
-            Ok(last)
-        } else {
-            Err(last)
+    /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.
+    #[cfg_attr(feature = "calls", traced(fold(report_taken, purge_snapshots)))]
+    fn snapshot_now(&mut self) {
+        let (applied, data) = (self.kv.applied, self.get_snapshot());
+        let cs = &*self.conf_state;
+        if let Some(snap) = self.node.storage().create_snapshot(applied, &cs.0, data) {
+            self.report_taken(&snap);
+            self.save_snap(&snap, SnapTake);
+            self.save_snap(&snap, SnapRecord);
+            let keep = self.config.snapshot_keep;
+            self.compact_to(applied.saturating_sub(keep));
+            self.purge_snapshots();
         }
     }
 
-    /// Builds a snapshot of the applied state, without saving it.
-    fn build_snapshot(&self) -> Option<Snapshot> {
-        let process = self.process.as_ref()?;
-        let index = process.kv.applied();
-        let term = process.raw.storage().term(index).ok()?;
-        Some(Snapshot {
-            data: process.kv.encode().into(),
-            metadata: SnapshotMetadata {
-                conf_state: process.config.clone(),
-                index,
-                term,
-            },
-        })
+    fn cannot_snapshot(&self, stage: HostStage) -> bool {
+        is_undecided(stage) && self.config.snapshot_every == 0
+            || check_new_snapshot(self.node.raw, self.kv.applied).is_err()
     }
 
-    /// Takes a snapshot, writes its file and gives it to raft's storage. Returns `None` if there is
-    /// nothing new to snapshot.
-    pub(super) fn take_snapshot(&mut self, events: &mut Vec<Event>) -> Option<Snapshot> {
-        self.check_new_snapshot().ok()?;
-        let snapshot = self.build_snapshot()?;
-        self.snapshots.save(snapshot.clone());
-        if let Some(process) = &mut self.process {
-            process.raw.storage_mut().set_snapshot(snapshot.clone());
+    fn get_snapshot(&self) -> SnapshotData {
+        SnapshotData(self.kv.encode())
+    }
+
+    /// Keeps a new snapshot for the stages that save it.
+    fn keep_taken(&mut self, job: &mut Job, snapshot: Option<Snapshot>) {
+        if let Some(snapshot) = snapshot {
+            self.report_taken(&snapshot);
+            job.taken_snapshot = Some(Box::new(snapshot));
         }
-        events.push(Event::Log(LogEvent::SnapshotTaken {
+    }
+
+    fn report_taken(&mut self, snapshot: &Snapshot) {
+        self.events.push(Event::Log(LogEvent::SnapshotTaken {
             node: self.id,
             index: snapshot.metadata.index,
             term: snapshot.metadata.term,
             bytes: snapshot.data.len(),
         }));
-        Some(snapshot)
     }
 
-    /// Writes the WAL record for the snapshot that this job took.
-    pub(super) fn record_taken_snapshot(&mut self, job: &mut Job) {
-        if let Some(snapshot) = job.taken_snapshot.take() {
-            self.wal
-                .record_snapshot(snapshot.id(), SnapshotOrigin::Taken);
+    /// Deletes the snapshot files that a restart no longer needs.
+    fn purge_snapshots(&mut self) {
+        self.snapshotter.purge(self.wal.snapshot().index);
+    }
+
+    /// Discards the entries up to `compact_index` from raft's storage and the WAL. Raft may still
+    /// read the entries that it does not know to be applied, so those are left to
+    /// [`finish_compaction`](Self::finish_compaction).
+    #[cfg_attr(feature = "calls", traced(fold(report_compaction)))]
+    fn compact_to(&mut self, compact_index: Index) {
+        let applied = self.node.raw.raft().log().applied();
+        let index = compact_index.min(applied);
+        self.report_compaction(compact_index, index);
+        self.node.storage().compact(index);
+        self.wal.compact(index);
+    }
+
+    /// Reports a compaction up to `target` that is about to discard the entries up to `last`.
+    fn report_compaction(&mut self, target: Index, last: Index) {
+        let log = &self.node.raw.storage().log;
+        let first = log.first();
+        if self.compaction.pending.is_none() {
+            self.compaction.start = first;
         }
-    }
-
-    /// Discards from raft's storage and the WAL the entries that the snapshot covers, except for
-    /// the last `snapshot_keep`. Also deletes the snapshot files that a restart no longer needs.
-    pub(super) fn compact(&mut self, events: &mut Vec<Event>) {
-        if let Some(raw) = self.raw() {
-            let snapshot = raw.storage().snapshot_index();
-            self.compact_to(snapshot.saturating_sub(self.config.snapshot_keep), events);
-            self.snapshots.purge(self.wal.snapshot().index);
+        let is_pending = last < target && self.config.version != SimulatorVersion::V1;
+        self.compaction.pending = is_pending.then_some(target);
+        if first <= last.min(log.last()) {
+            let node = self.id;
+            (self.events).push(Event::Log(LogEvent::Compacted { node, first, last }));
         }
     }
 
     /// Discards the entries that the last compaction had to keep, as far as raft now knows that
     /// they are applied.
-    pub(super) fn finish_compaction(&mut self, events: &mut Vec<Event>) {
-        if let Some(index) = self.process.as_ref().and_then(|it| it.pending_compaction) {
-            self.compact_to(index, events);
+    pub(super) fn finish_compaction(&mut self) {
+        if let Some(index) = self.compaction.pending {
+            self.compact_to(index);
         }
     }
 
-    /// Discards the entries up to `index`. Raft may still read the entries that it does not know to
-    /// be applied, so those are left to [`finish_compaction`](Self::finish_compaction).
-    fn compact_to(&mut self, index: Index, events: &mut Vec<Event>) {
-        let Some(process) = &mut self.process else {
-            return;
-        };
-        let last = index.min(process.raw.raft().log().applied());
-        let is_pending = last < index && self.config.version != SimulatorVersion::V1;
-        let storage = process.raw.storage_mut();
-        let first = storage.log.first();
-        if process.pending_compaction.is_none() {
-            process.compaction_start = first;
-        }
-        process.pending_compaction = is_pending.then_some(index);
-        if storage.compact(last) {
-            let node = self.id;
-            events.push(Event::Log(LogEvent::Compacted { node, first, last }));
-        }
-        self.wal.compact(last);
-    }
-
-    /// Returns the first index that the last compaction discarded, once it has no entries left to
-    /// discard.
-    pub(crate) fn finished_compaction_start(&self) -> Option<Index> {
-        let process = self.process.as_ref()?;
-        let is_finished = process.pending_compaction.is_none();
-        is_finished.then_some(process.compaction_start)
-    }
-
-    /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.
-    #[cfg_attr(feature = "calls", traced)]
-    pub(crate) fn snapshot_now(&mut self, events: &mut Vec<Event>) {
-        if let Some(snapshot) = self.take_snapshot(events) {
-            self.wal
-                .record_snapshot(snapshot.id(), SnapshotOrigin::Taken);
-            self.compact(events);
-        }
-    }
-
-    /// Returns a fresh snapshot to replace the one in a `MsgSnap`, if the membership has changed
-    /// since that one was taken.
+    /// Gives each `MsgSnap` a new snapshot, if the membership has changed since its own was taken.
     ///
     /// A member that joined after the stored snapshot would reject it. raftexample combines the new
     /// configuration with the old state, which applies the changes in between twice. etcd's server
     /// sends the current state instead, and so does this host.
     #[cfg_attr(feature = "calls", traced(etcd = "processMessages"))]
-    pub(super) fn snapshot_to_send(&self, messages: &[Message]) -> Option<Box<Snapshot>> {
-        let process = self.process.as_ref()?;
-        let sent = messages
-            .iter()
-            .find(|message| message.msg_type == MessageType::MsgSnap)?;
+    pub(super) fn process_messages(&self, mut ms: Vec<Message>) -> Vec<Message> {
+        if let Some(snap) = self.snapshot_with_new_members(&ms) {
+            for m in &mut ms {
+                if m.msg_type == MsgSnap {
+                    m.snapshot = Some(Box::new(snap.clone()));
+                }
+            }
+        }
+        ms
+    }
+
+    /// Returns a snapshot of the applied state if the first `MsgSnap` has an outdated membership.
+    fn snapshot_with_new_members(&self, messages: &[Message]) -> Option<Snapshot> {
+        let sent = messages.iter().find(|it| it.msg_type == MsgSnap)?;
         let sent = &sent.snapshot.as_ref()?.metadata;
-        let newer = process.kv.applied() > sent.index;
-        let pending = process.raw.raft().log().unstable().snapshot().is_some();
-        if !newer || pending || sent.conf_state.is_equivalent(&process.config) {
+        let (raw, applied, members) = (&*self.node.raw, self.kv.applied, &self.conf_state.0);
+        let is_receiving = raw.raft().log().unstable().snapshot().is_some();
+        if applied <= sent.index || is_receiving || sent.conf_state.is_equivalent(members) {
             return None;
         }
-        self.build_snapshot().map(Box::new)
+        (raw.storage()).snapshot_at(applied, members, self.get_snapshot())
+    }
+}
+
+impl Host {
+    /// Checks that a snapshot can be taken now; see [`check_new_snapshot`].
+    pub(crate) fn check_new_snapshot(&self) -> Result<(), Index> {
+        check_new_snapshot(self.raw().ok_or(0_u64)?, self.applied())
+    }
+
+    /// Takes a snapshot that [`check_new_snapshot`](Self::check_new_snapshot) has allowed.
+    pub(crate) fn take_snapshot(&mut self, events: &mut Vec<Event>) {
+        if let Some(mut rc) = self.raft_node(events) {
+            rc.snapshot_now();
+        }
+    }
+
+    /// Returns the first index that the last compaction discarded, once it has no entries left to
+    /// discard.
+    pub(crate) fn finished_compaction_start(&self) -> Option<Index> {
+        let compaction = &self.process.as_ref()?.compaction;
+        compaction.pending.is_none().then_some(compaction.start)
+    }
+}
+
+/// Checks that entries were applied since the last snapshot.
+///
+/// The error holds the index of the snapshot that rules out a new one: either the last snapshot or
+/// the one that is being received.
+fn check_new_snapshot(raw: &RawNode<HostStorage>, applied: Index) -> Result<(), Index> {
+    if let Some(received) = raw.raft().log().unstable().snapshot() {
+        return Err(received.metadata.index);
+    }
+    let last = raw.storage().snapshot_index();
+    if applied > last { Ok(()) } else { Err(last) }
+}
+
+/// Returns whether this stage decides that a snapshot is due. A later stage does not ask again.
+fn is_undecided(stage: HostStage) -> bool {
+    stage == Apply
+}
+
+fn origin(stage: HostStage) -> SnapshotOrigin {
+    match stage {
+        SnapMark => SnapshotOrigin::Received,
+        _ => SnapshotOrigin::Taken,
     }
 }

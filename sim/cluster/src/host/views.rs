@@ -78,7 +78,7 @@ impl Host {
             self.wal.synced_log().prev_id(),
             self.wal.synced_log().last_id(),
         );
-        let config = self.newest_snapshot().metadata.conf_state;
+        let config = self.stored_membership();
         NodeView {
             id: self.id,
             up: false,

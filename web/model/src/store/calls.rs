@@ -84,7 +84,7 @@ impl Playback {
     pub(crate) fn selected_call(&self, run: &RunState) -> Option<SelectedCall> {
         let index = match self.subject(run)? {
             Subject::Call(index) | Subject::Line(Cursor { call: index, .. }) => index,
-            Subject::Root(_) | Subject::Function(_) => return None,
+            Subject::Function(_) => return None,
         };
         Some(SelectedCall {
             step: self.shown_calls(run)?,

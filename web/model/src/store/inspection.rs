@@ -10,9 +10,10 @@ use crate::action::Direction;
 use crate::i18n::keys;
 use crate::store::player::Player;
 use crate::store::{Playback, Prefs, RunState, Selection};
-use analysis::calls::{Subject, call_name, stand_in_for};
+use analysis::calls::{Subject, call_name, host_version_of, released};
 use inspector::{catalogue, fields};
 use raft_core::NodeId;
+use raft_core::calls::Call;
 use script::{CallSelector, InspectorCue};
 
 /// The maximum number of steps in each direction that are searched for the call of a link.
@@ -84,27 +85,40 @@ impl Inspector<'_> {
         };
         let known = catalogue::resolve(&call.function).ok_or_else(|| warning(keys::OPTION_CALL))?;
         // A simulated host calls its own storage in place of `MemoryStorage`.
-        let stand_in = stand_in_for(known.name).filter(|_| self.player.run.lab().is_interactive());
-        let name = stand_in.unwrap_or(known.name);
+        let is_simulated = self.player.run.lab().is_interactive();
+        let name = (host_version_of(known.name).filter(|_| is_simulated)).unwrap_or(known.name);
         name.clone_into(&mut self.selection.source.query);
-        if self.select_named_call(name, call.occurrence) {
-            return Ok(());
+        let names = [name, released::meaning(name)];
+        if may_move && !self.move_to_call(names[1], call.occurrence, &released::has_last) {
+            self.move_to_call(name, call.occurrence, &|_| true);
+        }
+        let is_open = names
+            .iter()
+            .any(|it| self.select_named_call(it, call.occurrence));
+        is_open
+            .then_some(())
+            .ok_or_else(|| warning(keys::OPTION_CALL_NOT_RUN))
+    }
+
+    /// Moves to the next step with a call of `name` that `accepts` takes, or else to the previous
+    /// one. Stays if the current step has the wanted occurrence. Returns whether there is a step.
+    fn move_to_call(
+        &mut self,
+        name: &str,
+        occurrence: usize,
+        accepts: &dyn Fn(&[Call]) -> bool,
+    ) -> bool {
+        let step = self.player.run.step_calls();
+        let wanted = step.calls.named(name).nth(occurrence);
+        if wanted.is_some_and(|at| accepts(&step.calls[..=at])) {
+            return true;
         }
         let timeline = &mut self.player.run.timeline;
-        let mut moves = [Direction::Next, Direction::Previous].into_iter();
-        if may_move
-            && moves.any(|to| {
-                timeline
-                    .find_call(name, None, to, MAX_SEARCHED_STEPS)
-                    .is_some()
-            })
-        {
-            self.player.show_position();
-            if self.select_named_call(name, call.occurrence) {
-                return Ok(());
-            }
-        }
-        Err(warning(keys::OPTION_CALL_NOT_RUN))
+        let find = |to| timeline.find_call_where(name, accepts, to, MAX_SEARCHED_STEPS);
+        let found = [Direction::Next, Direction::Previous]
+            .into_iter()
+            .find_map(find);
+        found.map(|_| self.player.show_position()).is_some()
     }
 
     /// Selects a node, a field or both. Outside a lesson, switches to the view that has the field.

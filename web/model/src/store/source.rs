@@ -3,7 +3,7 @@
 use super::inspection::Inspector;
 use super::prefs::{StopAt, Tab};
 use crate::action::Direction;
-use analysis::calls::{Cursor, Stride, Subject, call_name, is_stand_in};
+use analysis::calls::{Cursor, Stride, Subject};
 use analysis::origin::{CallRef, Item, completed_stage};
 use analysis::past::Past;
 use cluster::view::HostStage;
@@ -65,8 +65,8 @@ impl Inspector<'_> {
         }
     }
 
-    /// Moves to a stage of the current step's node, unless `direction` is `None`, and shows the
-    /// function that performs it.
+    /// Moves to a stage of the current step's node, unless `direction` is `None`, and shows its
+    /// line of the Ready loop.
     pub(super) fn open_stage(&mut self, stage: HostStage, direction: Option<Direction>) {
         let timeline = &self.player.run.timeline;
         let Some((node, _)) = completed_stage(timeline.events()) else {
@@ -84,14 +84,10 @@ impl Inspector<'_> {
             }
             None => {}
         }
-        let step = self.player.run.step_calls();
-        let Some(outermost) = step.calls.listed().next() else {
-            return;
-        };
-        // The stand-in for the loop only dispatches to that of the stage.
-        let mut stand_ins = step.calls.callees(outermost);
-        let own = stand_ins.find(|at| is_stand_in(call_name(&step.calls[*at])));
-        self.show_source(Subject::Call(own.unwrap_or(outermost)));
+        let outermost = self.player.run.step_calls().calls.listed().next();
+        if let Some(index) = outermost {
+            self.show_source(Subject::Call(index));
+        }
     }
 
     /// Moves the cursor. Past the outermost calls, it moves to the nearest step that has calls.
@@ -100,17 +96,11 @@ impl Inspector<'_> {
         let step = self.player.run.step_calls();
         let calls = &step.calls;
         let enter = |call: Option<usize>| Some(calls.entrance(call?, direction));
-        let within_step = match (self.player.playback.subject(self.player.run), direction) {
-            (Some(Subject::Line(cursor)), _) => calls.advance(cursor, stride, direction),
-            (Some(Subject::Call(call)), _) => calls.advance(calls.opening(call), stride, direction),
-            (Some(Subject::Root(call)), Direction::Next) if stride == Stride::Into => {
-                enter(Some(call))
-            }
-            (Some(Subject::Root(call)), _) => {
-                enter(calls.adjacent_outermost(Some(call), direction))
-            }
-            (Some(Subject::Function(_)), _) => enter(calls.adjacent_outermost(None, direction)),
-            (None, _) => None,
+        let within_step = match self.player.playback.subject(self.player.run) {
+            Some(Subject::Line(cursor)) => calls.advance(cursor, stride, direction),
+            Some(Subject::Call(call)) => calls.advance(calls.opening(call), stride, direction),
+            Some(Subject::Function(_)) => enter(calls.adjacent_outermost(None, direction)),
+            None => None,
         };
         if let Some(cursor) = within_step.or_else(|| self.enter_adjacent_step(direction)) {
             self.player.run.calls.chosen = Some(Subject::Line(cursor));

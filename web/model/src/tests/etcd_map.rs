@@ -6,7 +6,7 @@ use crate::store::Store;
 use crate::store::fields::vocabulary;
 use crate::store::prefs::Tab;
 use crate::view_model::node_tree::node_tree;
-use analysis::calls::call_name;
+use analysis::calls::{Channel, call_name};
 use analysis::tables;
 use inspector::catalogue::{self, PARTS};
 use inspector::fields::{self, Change, Field};
@@ -204,7 +204,8 @@ fn check_field(row: &Row) -> Result<String, String> {
 fn check_section(section: &str, table: Table, check: fn(&Row) -> Result<String, String>) {
     let texts = tables::texts(table, Locale::EN).expect("the table exists");
     let mut missing = BTreeSet::from_iter(texts.keys().map(String::as_str));
-    missing.remove(OMITTED_ELEMENTS);
+    // A key with a space is about one line, or about code that is not shown.
+    missing.retain(|key| *key != OMITTED_ELEMENTS && !key.contains(' '));
     let mut problems = Vec::new();
     for row in rows(section) {
         let result = check(&row).and_then(|key| ensure(missing.remove(&*key), "it is a duplicate"));
@@ -224,4 +225,16 @@ fn every_function_has_a_link_to_a_step_that_calls_it() {
 #[test]
 fn every_field_has_a_link_to_a_step_that_changes_it() {
     check_section("## Fields", Table::Fields, check_field);
+}
+
+#[test]
+fn every_channel_has_a_link_to_its_receiver() {
+    let rows = rows("## Channels");
+    assert_eq!(rows.len(), Channel::OF_NODE.len() + 2);
+    for row in rows {
+        let (store, _) = open(&row, "call").expect("the row has a link");
+        let selected = store.playback.selected_call(&store.run);
+        let channel = selected.and_then(|it| Channel::of(it.call()));
+        assert_eq!(channel.map(Channel::name), Some(&*row.etcd.text));
+    }
 }

@@ -12,15 +12,16 @@ use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
 use crate::store::playback::Playback;
-use analysis::calls::{Channel, Cursor, StepCalls, Subject, call_name, is_stand_in};
+use analysis::calls::{
+    Calls, Channel, Cursor, NODE_RUN, StepCalls, Subject, call_name, is_host_function,
+};
 use analysis::tables;
 use raft_core::NONE;
+use raft_core::calls::{Call, Value};
 use values::value_text;
 
 /// The maximum number of calls in the full tree. A step with more calls is shown in pages.
 const MAX_ROWS: usize = 200;
-/// The name of the root row.
-pub(crate) const ROOT: &str = "node.run";
 
 /// How much of a step's calls the tab shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,7 +42,7 @@ pub struct CallsVm {
     /// Says why there are no calls, or that the rows are not all calls of the current step.
     pub note: Option<String>,
     pub rows: Vec<CallRowVm>,
-    /// The stages of the Ready loop, which replace the rows if only simulator code ran.
+    /// The stages of the Ready loop, which replace the rows if only the host's functions ran.
     pub stages: Vec<StageRowVm>,
     pub button: Option<SourceButtonVm>,
 }
@@ -55,37 +56,30 @@ pub struct SourceButtonVm {
     pub action: Action,
 }
 
-/// A call in the tree, or the row `node.run` above the outermost calls.
+/// A call in the tree. The outermost call of each goroutine is a root.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CallRowVm {
-    /// The index among the calls of the step. `None` for a root row.
-    pub call: Option<usize>,
+    /// The index among the calls of the step.
+    pub call: usize,
     pub depth: usize,
-    /// The node's name and term in the first row of each node's calls.
+    /// The node's name and term, in a root.
     pub node: Option<(String, u64)>,
     pub name: String,
     /// Whether this is part of a longer function in etcd, and therefore has a Rust name.
     pub is_part: bool,
-    pub is_stand_in: bool,
+    /// Whether this is the simulator's version of a function of `node.go` or raftexample.
+    pub is_host: bool,
     /// The arguments in parentheses, or empty.
     pub arguments: String,
     pub result: Option<String>,
     /// The main change that the call made, such as `Next 6 → 3`.
     pub change: Option<String>,
-    pub channels: Vec<ChannelVm>,
+    /// The name of the channel that leads to a root.
+    pub channel: Option<&'static str>,
     pub explanation: Option<&'static str>,
     pub is_selected: bool,
     /// Opens the source.
     pub action: Action,
-}
-
-/// A channel of `node.run`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ChannelVm {
-    pub channel: Channel,
-    /// Whether this is the case of the `select` that ran.
-    pub is_taken: bool,
-    pub is_nil: bool,
 }
 
 impl CallsVm {
@@ -113,10 +107,11 @@ pub fn calls(scene: Scene, playback: &Playback, size: TreeSize) -> CallsVm {
         subject,
     };
     if size == TreeSize::Full {
-        let listed = Vec::from_iter(step.calls.listed());
+        let listed = step.calls.in_tree_order(step.calls.listed());
         let place = listed
-            .partition_point(|at| *at < tree.anchor())
-            .min(listed.len().saturating_sub(1));
+            .iter()
+            .position(|at| *at == tree.anchor())
+            .unwrap_or(0);
         let start = place / MAX_ROWS * MAX_ROWS;
         let page = &listed[start..listed.len().min(start + MAX_ROWS)];
         let (first, last, count) = (start + 1, start + page.len(), listed.len());
@@ -124,7 +119,7 @@ pub fn calls(scene: Scene, playback: &Playback, size: TreeSize) -> CallsVm {
             (count > MAX_ROWS).then(|| scene.fill(keys::CALLS_PAGE, args![first, last, count]));
         vm.rows = tree.full(page);
     } else {
-        if size == TreeSize::Summary && matches!(subject, Subject::Root(_)) {
+        if size == TreeSize::Summary && step.is_host_only() {
             vm.stages = stages::rows(scene, &step);
         }
         if vm.stages.is_empty() {
@@ -151,30 +146,6 @@ pub(crate) fn empty_note(scene: Scene, playback: &Playback) -> Option<String> {
     Some(scene.text(key))
 }
 
-/// Returns the channels of the node that made an outermost call, as they were before the step.
-pub(crate) fn channels(step: &StepCalls, outermost: usize) -> Vec<ChannelVm> {
-    let taken = Channel::for_call(&step.calls, outermost);
-    let states =
-        (step.before.iter()).flat_map(|lab| Channel::states(lab, step.calls[outermost].node));
-    let mut channels = Vec::from_iter(states.map(|(channel, is_nil)| ChannelVm {
-        channel,
-        is_taken: taken == Some(channel),
-        is_nil,
-    }));
-    // A node that is not a member has no `propc`, but it can still be sent a proposal.
-    if let Some(channel) = taken.filter(|_| !channels.iter().any(|it| it.is_taken)) {
-        channels.insert(
-            0,
-            ChannelVm {
-                channel,
-                is_taken: true,
-                is_nil: false,
-            },
-        );
-    }
-    channels
-}
-
 /// Builds the rows of one step.
 struct Tree<'a> {
     scene: Scene<'a>,
@@ -187,7 +158,6 @@ impl Tree<'_> {
     fn anchor(&self) -> usize {
         let calls = &self.step.calls;
         match self.subject {
-            Subject::Root(call) => call,
             Subject::Call(call) | Subject::Line(Cursor { call, .. }) => {
                 let caller = calls.callers(call).next();
                 caller
@@ -208,21 +178,13 @@ impl Tree<'_> {
     }
 
     fn button(&self, vm: &CallsVm) -> SourceButtonVm {
-        let (key, function, action) = match self.subject {
-            Subject::Root(_) if !vm.stages.is_empty() => (
-                stages::origin_key(self.scene, self.step),
-                "",
-                Code::OpenOrigin.into(),
-            ),
-            Subject::Root(_) => (keys::SOURCE_SHOW, ROOT, self.open(self.subject)),
-            _ => {
-                let selected = vm
-                    .rows
-                    .iter()
-                    .find_map(|row| row.call.filter(|_| row.is_selected));
-                let name = call_name(&self.step.calls[selected.unwrap_or(self.anchor())]);
-                (keys::SOURCE_SHOW, name, self.open(self.subject))
-            }
+        let (key, function, action) = if vm.stages.is_empty() {
+            let selected = vm.rows.iter().find(|row| row.is_selected);
+            let call = &self.step.calls[selected.map_or(self.anchor(), |row| row.call)];
+            (keys::SOURCE_SHOW, call_name(call), self.open(self.subject))
+        } else {
+            let key = stages::origin_key(self.scene, self.step);
+            (key, "", Code::OpenOrigin.into())
         };
         SourceButtonVm {
             label: self.scene.text(key),
@@ -231,39 +193,16 @@ impl Tree<'_> {
         }
     }
 
-    /// Returns a row for each call, with a root row whenever the node or the case changes.
     fn full(&self, page: &[usize]) -> Vec<CallRowVm> {
         let calls = &self.step.calls;
-        let (mut rows, mut group, mut message) = (Vec::new(), None, None);
-        for &index in page {
-            let call = &calls[index];
-            let outermost = calls.callers(index).last().unwrap_or(index);
-            let own_group = (calls[outermost].node, Channel::for_call(calls, outermost));
-            let starts_group = group.replace(own_group) != Some(own_group);
-            let mut row = self.row(
-                index,
-                call.depth + usize::from(self.is_under_root(outermost)),
-            );
-            if starts_group && self.step.has_root() {
-                rows.push(self.root_row(outermost));
-            } else if starts_group {
-                row.node = self.node_label(index);
-            }
-            // `Step` passes its message down unchanged, so only `Step` shows it.
-            let first = call.arguments().next();
-            if call.function.etcd == "Step" {
-                message = first;
-            } else if first.is_some() && first == message {
+        let row = |&index: &usize| {
+            let mut row = self.row(index, calls.callers_in_goroutine(index).count());
+            if repeats_message(calls, index, calls.callers_in_goroutine(index)) {
                 row.arguments.clear();
             }
-            rows.push(row);
-        }
-        rows
-    }
-
-    /// Returns whether `node.run` would make an outermost call. The application makes the others.
-    fn is_under_root(&self, outermost: usize) -> bool {
-        self.step.has_root() && Channel::for_call(&self.step.calls, outermost).is_some()
+            row
+        };
+        page.iter().map(row).collect()
     }
 
     fn node_label(&self, index: usize) -> Option<(String, u64)> {
@@ -276,50 +215,34 @@ impl Tree<'_> {
         (node != NONE).then(|| (labels::node(node), term))
     }
 
-    fn root_row(&self, outermost: usize) -> CallRowVm {
-        CallRowVm {
-            call: None,
-            depth: 0,
-            node: self.node_label(outermost),
-            name: ROOT.to_owned(),
-            is_part: false,
-            is_stand_in: false,
-            arguments: String::new(),
-            result: None,
-            change: None,
-            channels: channels(self.step, outermost),
-            explanation: None,
-            is_selected: self.subject == Subject::Root(outermost),
-            action: self.open(Subject::Root(outermost)),
-        }
-    }
-
     fn row(&self, index: usize, depth: usize) -> CallRowVm {
-        let (calls, call) = (&self.step.calls, &self.step.calls[index]);
+        let call = &self.step.calls[index];
         let name = call_name(call);
-        // A case that a stage of the application triggers has no root row of its own.
-        let case =
-            Channel::for_call(calls, index).filter(|_| call.depth > 0 && self.step.has_root());
+        // The channel and the rows below say what `node.run` did.
+        let described = Some(call).filter(|_| name != NODE_RUN);
         CallRowVm {
-            call: Some(index),
+            call: index,
             depth,
-            node: None,
+            node: (depth == 0).then(|| self.node_label(index)).flatten(),
             name: name.to_owned(),
             is_part: call.function.etcd.is_empty(),
-            is_stand_in: is_stand_in(name),
-            arguments: in_parentheses(values::arguments(call)),
-            result: call.result().map(value_text),
+            is_host: is_host_function(name),
+            arguments: in_parentheses(described.map(values::arguments).unwrap_or_default()),
+            result: described.and_then(Call::result).map(value_text),
             change: None,
-            channels: Vec::from_iter(case.map(|channel| ChannelVm {
-                channel,
-                is_taken: true,
-                is_nil: false,
-            })),
+            channel: Channel::of(call).map(Channel::name),
             explanation: tables::get(Table::Functions, self.scene.locale, name),
             is_selected: self.is_selected(index),
             action: self.open(Subject::Call(index)),
         }
     }
+}
+
+/// Returns whether a call only passes on a message that one of `callers` shows already.
+fn repeats_message(calls: &Calls, index: usize, mut callers: impl Iterator<Item = usize>) -> bool {
+    let first = calls[index].arguments().next();
+    matches!(first, Some(Value::Message(_)))
+        && callers.any(|at| calls[at].arguments().next() == first)
 }
 
 fn in_parentheses(list: String) -> String {

@@ -2,15 +2,16 @@
 
 use super::calls::values::{arguments, value_text};
 use super::{Scene, labels};
-use crate::action::{Action, Code};
+use crate::action::{Action, Code, Table};
 use crate::i18n::{self, args, keys};
 use crate::store::fields::vocabulary;
 use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
 use crate::store::search::example_options;
 use crate::store::source::SourceView;
-use analysis::calls::{Subject, is_stand_in};
+use analysis::calls::{Subject, is_host_function};
 use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
+use analysis::tables;
 use inspector::fields;
 
 /// The search field, with its results while it is open.
@@ -18,7 +19,8 @@ use inspector::fields;
 pub struct SearchVm {
     pub query: String,
     pub is_open: bool,
-    /// Says that no name matches, so that the names are only suggestions.
+    /// Says that no name matches, so that the names are only suggestions, or why the code of the
+    /// typed name is not shown.
     pub note: Option<String>,
     pub names: Vec<NameVm>,
     /// The actions of the up and down arrow keys.
@@ -32,7 +34,7 @@ pub struct SearchVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NameVm {
     pub name: &'static str,
-    pub is_stand_in: bool,
+    pub is_host: bool,
     /// Another spelling: the text before the part that matched, that part, and the text after it.
     pub alias: [String; 3],
     /// The number of calls, or the kind of name.
@@ -83,6 +85,10 @@ pub fn search(scene: Scene, screen: Screen, view: &SourceView) -> SearchVm {
             &search.names[search.expanded],
             &search.tallies()[search.expanded],
         );
+        if vm.note.is_none() && matches!(name.alias.relation, Relation::Unshown(_)) {
+            let key = format!("about {}", name.alias.text);
+            vm.note = tables::get(Table::Functions, scene.locale, &key).map(str::to_owned);
+        }
         let default = add_hits(scene, expanded, tally);
         expanded
             .rows
@@ -124,15 +130,15 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
     let prefix = match (name.alias.relation, name.kind) {
         (Relation::Older, _) => scene.text(keys::SEARCH_FORMERLY) + " ",
         (Relation::Message, _) => scene.text(keys::SEARCH_FOR_MESSAGE) + " ",
-        (Relation::Unported, _) => scene.text(keys::SEARCH_NEAREST_TO) + " ",
-        (Relation::Rust, Kind::Channel(_)) => scene.text(keys::SEARCH_CASE_OF) + " ",
+        (Relation::Unshown(_), _) => scene.text(keys::SEARCH_NEAREST_TO) + " ",
+        (Relation::Rust, Kind::Channel(_)) => scene.text(keys::SEARCH_CHANNEL_TO) + " ",
         (Relation::Rust, _) => String::new(),
     };
     let more = if search.is_counted() { "" } else { "+" };
     let (count, hits) = (tally.calls, tally.hits);
     NameVm {
         name: name.etcd,
-        is_stand_in: name.kind == Kind::Function && is_stand_in(name.etcd),
+        is_host: name.kind == Kind::Function && is_host_function(name.etcd),
         alias: [
             prefix + &text[start..matched.start],
             text[matched.clone()].to_owned(),
@@ -197,7 +203,7 @@ fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
 fn open(hit: &Hit) -> Action {
     Code::Open {
         position: hit.position,
-        subject: hit.subject,
+        subject: Subject::Call(hit.index),
     }
     .into()
 }
@@ -209,7 +215,7 @@ fn needs_example(search: &Search, name: &Name, tally: &Tally) -> bool {
         && !search.has_filter()
         && !name.example.is_empty()
         && tally.hits > 0
-        && hits.all(Hit::is_idle)
+        && hits.all(|hit| hit.is_idle)
 }
 
 /// Returns the row after the hits. A name without hits always gets one once the search has ended.

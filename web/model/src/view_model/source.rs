@@ -1,38 +1,32 @@
-//! The source pane: a function with the lines that ran, or the `select` of `node.run`.
+//! The source pane: a function with the lines that ran.
 
 mod collapse;
 mod lines;
-mod select;
 pub mod syntax;
 #[cfg(test)]
 mod tests;
 mod values;
 
 pub use lines::{LineVm, PieceVm};
-pub use select::{CaseVm, SelectVm};
 pub use values::ValueVm;
 
-use super::calls::{ROOT, empty_note};
+use super::calls::empty_note;
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
 use crate::store::playback::Playback;
+use crate::store::screen::SourceLayout;
 use crate::store::source::SourceView;
-use analysis::calls::{Cursor, FunctionText, StepCalls, Subject, call_name, is_stand_in, port_of};
+use analysis::calls::{
+    Channel, Cursor, FunctionText, NODE_RUN, StepCalls, Subject, call_name, is_host_function,
+    port_of, stage_of,
+};
 use analysis::tables;
 use cluster::event::{Event, NetworkEvent};
-use inspector::catalogue::{self, GoFunction, Group};
+use inspector::catalogue::{self, GoFunction};
 use lines::Listing;
 use raft_core::NodeId;
 use raft_core::calls::Value;
-
-/// The place of `node.run` in etcd.
-const NODE_RUN: GoFunction = GoFunction {
-    name: ROOT,
-    group: Group::Dispatch,
-    file: "node.go",
-    line: 343,
-};
 
 /// The content of the source pane.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,15 +35,16 @@ pub struct SourceVm {
     pub title: &'static str,
     /// The path of the Rust file, or empty.
     pub file: &'static str,
-    pub is_stand_in: bool,
+    pub is_host: bool,
     /// The label of the link that shows or hides the folded lines, if there are any.
     pub folds: Option<String>,
     /// The label and the URL of the link to the Go source.
     pub go_link: Option<(String, String)>,
     pub body: Body,
     pub footer: String,
-    /// The label and the action of the link from a stand-in to the port.
-    pub port: Option<(String, Action)>,
+    /// The label and the action of the link after the footer, which leads to the port of a host's
+    /// function, or to the other end of a channel.
+    pub related: Option<(String, Action)>,
     /// Describes the line at the cursor, for screen readers.
     pub announcement: String,
 }
@@ -59,7 +54,6 @@ pub struct SourceVm {
 pub enum Body {
     /// The lines of a function. The first one is its signature.
     Lines(Vec<LineVm>),
-    Select(SelectVm),
     /// Says why there is no call to show.
     Note(String),
     /// The source has not been fetched yet.
@@ -68,7 +62,12 @@ pub enum Body {
 }
 
 /// Builds the source pane.
-pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm {
+pub fn source(
+    scene: Scene,
+    playback: &Playback,
+    view: &SourceView,
+    layout: Option<SourceLayout>,
+) -> SourceVm {
     let Some((step, subject)) = playback
         .shown_calls(scene.run)
         .zip(playback.subject(scene.run))
@@ -80,16 +79,8 @@ pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm 
         };
     };
     let mut vm = match subject {
-        Subject::Root(outermost) => SourceVm {
-            title: ROOT,
-            go_link: Some(go_link(&NODE_RUN)),
-            body: Body::Select(select::select(scene, &step, outermost)),
-            footer: scene.text(keys::SELECT_ABOUT),
-            announcement: ROOT.to_owned(),
-            ..SourceVm::default()
-        },
-        Subject::Call(index) => call(scene, &step, step.calls.opening(index), view),
-        Subject::Line(cursor) => call(scene, &step, cursor, view),
+        Subject::Call(index) => call(scene, &step, step.calls.opening(index), view, layout),
+        Subject::Line(cursor) => call(scene, &step, cursor, view, layout),
         Subject::Function(name) => {
             let mut vm = frame(scene, name);
             vm.body = FunctionText::named(name)
@@ -110,19 +101,17 @@ fn frame(scene: Scene, name: &'static str) -> SourceVm {
     let mut footer = tables::get(Table::Functions, scene.locale, name)
         .unwrap_or_default()
         .to_owned();
-    if is_stand_in(name) {
-        footer = format!(
-            "{} {footer}",
-            scene.fill(keys::SOURCE_IN_PLACE_OF, args![name])
-        );
+    if is_host_function(name) && !catalogue::PARTS.iter().any(|it| it.name == name) {
+        let version = scene.fill(keys::SOURCE_VERSION_OF, args![name]);
+        footer = format!("{version} {footer}");
     }
     SourceVm {
         title: text.map_or(name, |text| text.name),
         file: text.map_or("", |text| text.file),
-        is_stand_in: is_stand_in(name),
+        is_host: is_host_function(name),
         go_link: catalogue::find(name).map(go_link),
         footer,
-        port: port_of(name).map(|name| {
+        related: port_of(name).map(|name| {
             let (position, subject) = (scene.position(), Subject::Function(name));
             (
                 scene.fill(keys::SOURCE_PORT, args![name]),
@@ -134,15 +123,34 @@ fn frame(scene: Scene, name: &'static str) -> SourceVm {
     }
 }
 
-fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> SourceVm {
+fn call(
+    scene: Scene,
+    step: &StepCalls,
+    cursor: Cursor,
+    view: &SourceView,
+    layout: Option<SourceLayout>,
+) -> SourceVm {
     let call = &step.calls[cursor.call];
     let name = call_name(call);
     let mut vm = frame(scene, name);
     let Some(text) = FunctionText::for_call(call) else {
         return vm;
     };
+    if let Some((channel, line)) = Channel::of(call).zip(step.calls.calling_line(cursor.call)) {
+        let (position, subject) = (step.position, Subject::Line(line));
+        let label = scene.fill(keys::SOURCE_OTHER_END, args![channel = channel.name()]);
+        vm.related = Some((label, Code::Open { position, subject }.into()));
+    }
+    if stage_of(call).is_some() {
+        vm.footer = format!("{} {}", vm.footer, scene.text(keys::SOURCE_ONE_STAGE));
+    }
     let listing = Listing::new(scene.locale, step, cursor, text);
-    let (short, collapsed) = collapse::collapse(scene.locale, listing.lines(false));
+    // The other stages of a function, and the other cases of `node.run`, are its point.
+    let (short, collapsed) = if stage_of(call).is_some() || name == NODE_RUN {
+        (listing.lines(false), 0)
+    } else {
+        collapse::collapse(scene.locale, listing.lines(false), layout)
+    };
     let count = listing.folded_count() + collapsed;
     let key = if view.shows_folds {
         keys::SOURCE_HIDE_FOLDS

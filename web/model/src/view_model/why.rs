@@ -8,7 +8,7 @@ use super::{Scene, labels};
 use crate::action::{Action, Direction, Why};
 use crate::i18n::{args, keys};
 use crate::store::prefs::Depth;
-use analysis::calls::{FunctionText, call_name, is_stand_in};
+use analysis::calls::{FunctionText, call_name, is_host_function};
 use analysis::why::{Answer, Assignment, Ending, Reading, Relevance, Row};
 use cluster::event::{Event, NodeEvent};
 use cluster::view::MessageView;
@@ -69,7 +69,7 @@ pub struct RowVm {
     /// `None` for an action that concerns no single node.
     pub node: Option<DiscVm>,
     pub function: Option<&'static str>,
-    pub is_stand_in: bool,
+    pub is_host: bool,
     pub line: Option<LineVm>,
     /// `None` if the name of the function says all there is to say.
     pub text: Option<ReasonVm>,
@@ -228,7 +228,7 @@ fn row(scene: Scene, answer: &Answer, at: usize) -> RowVm {
     RowVm {
         node: disc(row),
         function,
-        is_stand_in: function.is_some_and(is_stand_in),
+        is_host: function.is_some_and(is_host_function),
         line: line(scene, answer, row),
         text: text(scene, answer, at),
         time: scene.moment(row.effect.position, row.lab.now_ms()),

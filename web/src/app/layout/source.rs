@@ -94,6 +94,6 @@ impl Layout<'_> {
 
     fn source_pane(&self) -> Html {
         let store = self.store;
-        html! { <SourcePane ..self.props(vm::source::source(store.scene(), &store.playback, &store.selection.source)) /> }
+        html! { <SourcePane ..self.props(vm::source::source(store.scene(), &store.playback, &store.selection.source, store.screen().source_layout())) /> }
     }
 }

@@ -164,3 +164,30 @@ fn a_lesson_without_cues_shows_tabs_only_if_the_link_asks() {
     assert!(!lesson_at(id, &[]).screen().shows_tabs());
     assert!(lesson_at(id, &[("tab", "node")]).screen().shows_tabs());
 }
+
+#[test]
+fn a_released_link_keeps_its_step_although_more_calls_are_recorded() {
+    for (scenario, call, position, opened) in [
+        ("life-of-an-entry", "serveChannels", 95, "serveChannels"),
+        ("life-of-an-entry", "kvstore.Propose", 62, "kvstore.Propose"),
+        ("life-of-an-entry", "node.Step", 99, "node.Step"),
+        (
+            "compaction",
+            "maybeTriggerSnapshot",
+            192,
+            "maybeTriggerSnapshot",
+        ),
+        ("follower-into-snapshot", "saveSnap", 129, "saveSnap"),
+    ] {
+        let store = Store::with_options(&[("scenario", scenario), ("call", call)]);
+        let found = (store.position(), store.selected_name());
+        assert_eq!(found, (position, opened), "{scenario}: {call}");
+    }
+    // `Advance` steps a message without `node.Step`.
+    let options = [
+        ("scenario", "life-of-an-entry"),
+        ("step", "68"),
+        ("call", "node.Step"),
+    ];
+    assert_eq!(Store::with_options(&options).selected_name(), "Step");
+}

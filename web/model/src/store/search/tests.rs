@@ -1,10 +1,12 @@
 //! Tests the search as a user sees it: a query, and the rows that it offers.
 
-use crate::action::{Client, Code, Run};
+use crate::action::{Client, Code, Run, Table};
+use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::fixture::at_backoff;
 use crate::store::prefs::Tab;
-use analysis::calls::Subject;
+use analysis::calls::Channel;
+use analysis::tables;
 use expect_test::expect;
 
 /// Returns the results as text. The selected row starts with `>`.
@@ -51,7 +53,7 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
 #[test]
 fn further_words_filter_the_hits_of_a_channel() {
     expect![[r#"
-        readyc (a case of node.run): 3 of 17
+        readyc (a channel to node.run): 3 of 17
         | event 12 n3 CommittedEntries [1–2]
         | 0.276 s n3 HardState {Term 4, Vote None, Commit 2}, Messages 1, MustSync true
         > 0.383 s n3 Messages 1
@@ -69,10 +71,9 @@ fn older_names_message_types_and_unported_code_lead_to_a_name() {
         ("newReady", "readyWithoutAccept"),
         ("ProbeSent", "MsgAppFlowPaused"),
         ("optimisticUpdate", "SentEntries"),
-        ("stepWithWaitOption", "propc"),
         ("MsgAppResp", "handle_append_rejection"),
         ("MsgApp", "handleAppendEntries"),
-        ("kvstore", "publishEntries"),
+        ("kvstore", "kvstore.Propose"),
     ] {
         let names = store.search_for(older).names;
         assert!(names[0].name.ends_with(today), "{older}: {}", names[0].name);
@@ -145,11 +146,81 @@ fn counting_is_spread_over_frames_and_leaves_the_run_unchanged() {
 }
 
 #[test]
-fn a_channel_opens_the_select_of_node_run() {
-    let mut store = at_backoff();
-    store.choose_result("node.run");
-    let subject = store.playback.subject(&store.run);
-    assert!(matches!(subject, Some(Subject::Root(_))), "{subject:?}");
+fn a_channel_opens_its_receiver_in_the_run_or_in_an_example() {
+    for (channel, receiver) in [
+        ("recvc", "node.run"),
+        ("confc", "node.run"),
+        ("proposeC", "node.Propose"),
+        ("commitC", "readCommits"),
+    ] {
+        let mut store = Store::fresh();
+        store.choose_result(channel);
+        let selected = store.playback.selected_call(&store.run);
+        let opened = selected.and_then(|it| Channel::of(it.call()));
+        assert_eq!(opened.map(Channel::name), Some(channel));
+        assert_eq!(store.selected_name(), receiver);
+    }
+}
+
+#[test]
+fn each_name_from_a_walk_through_leads_to_its_function_or_says_why_not() {
+    let names = "maybeFirstIndex maybeLastIndex maybeTerm IsPaused IsLocalMsg IsResponseMsg \
+        newLogWithSize InitialState IsEmptyHardState IsEmptySnap isHardStateEqual \
+        resetRandomizedElectionTimeout zeroTermOnErrCompacted NewMemoryStorage SetHardState \
+        StartNode RestartNode newNode NewServer EtcdServer applyc raftNode newRaftNode \
+        sendMessages openWAL ReleaseLockTo getSnapshot snapshotCatchUpEntriesN newKVStore Lookup \
+        ServeHTTP serveHttpKVAPI serveRaft Process pendingConfIndex alreadyPending kvstore";
+    let mut report = String::new();
+    for name in names.split_whitespace() {
+        let mut store = Store::fresh();
+        let note = store.search_for(name).note;
+        store.choose_result(name);
+        let opened = store.selected_name();
+        let about = tables::get(Table::Functions, Locale::EN, &format!("about {name}"));
+        assert_eq!(note.as_deref(), about, "{name}");
+        assert_ne!(opened.ends_with(name), note.is_some(), "{name}");
+        report += &format!("{name}: {opened}\n");
+    }
+    expect![[r#"
+        maybeFirstIndex: firstIndex
+        maybeLastIndex: lastIndex
+        maybeTerm: term
+        IsPaused: maybeSendAppend
+        IsLocalMsg: node.Step
+        IsResponseMsg: node.run
+        newLogWithSize: newLog
+        InitialState: newRaft
+        IsEmptyHardState: readyWithoutAccept
+        IsEmptySnap: serveChannels
+        isHardStateEqual: readyWithoutAccept
+        resetRandomizedElectionTimeout: reset
+        zeroTermOnErrCompacted: term
+        NewMemoryStorage: replayWAL
+        SetHardState: raftStorage.SetHardState
+        StartNode: startRaft
+        RestartNode: RestartNode
+        newNode: RestartNode
+        NewServer: startRaft
+        EtcdServer: startRaft
+        applyc: readCommits
+        raftNode: serveChannels
+        newRaftNode: startRaft
+        sendMessages: processMessages
+        openWAL: replayWAL
+        ReleaseLockTo: saveSnap
+        getSnapshot: maybeTriggerSnapshot
+        snapshotCatchUpEntriesN: maybeTriggerSnapshot
+        newKVStore: startRaft
+        Lookup: Lookup
+        ServeHTTP: ServeHTTP
+        serveHttpKVAPI: ServeHTTP
+        serveRaft: Process
+        Process: Process
+        pendingConfIndex: check_conf_changes
+        alreadyPending: check_conf_changes
+        kvstore: kvstore.Propose
+    "#]]
+    .assert_eq(&report);
 }
 
 #[test]
@@ -178,7 +249,7 @@ fn the_search_opens_a_call_that_does_the_work_of_its_function() {
         raft.Step: Step(MsgAppResp from n1 to n3 Index 1)
         maybeSendAppend: maybeSendAppend(n1, true) = true
         maybeAppend: maybeAppend({index 0, term 0}, [1..1], 0) = 1
-        maybeTriggerSnapshot: maybeTriggerSnapshot = true
+        maybeTriggerSnapshot: maybeTriggerSnapshot({HardState {Term 1, Vote n1, Commit 4}, CommittedEntries [4..4], Messages 2}, SnapTake)
         stepFollower MsgProp: forward_proposal(MsgProp from n2 1 entry)
     "#]]
     .assert_eq(&queries.map(opened).concat());
@@ -186,6 +257,6 @@ fn the_search_opens_a_call_that_does_the_work_of_its_function() {
 
 #[test]
 fn a_type_that_matches_in_part_is_shown_whole() {
-    let names = Store::fresh().search_for("node.Propose").names;
-    assert_eq!(names[0].alias.concat(), "RawNode::propose");
+    let names = Store::fresh().search_for("Node::campaign").names;
+    assert_eq!(names[0].alias.concat(), "RawNode::campaign");
 }

@@ -1,9 +1,9 @@
-//! Chooses the few rows that sum up a step: the root, the main call with its callers and siblings,
-//! and the messages that were sent.
+//! Chooses the few rows that sum up a step: the main call with its callers and siblings in its
+//! goroutine, and the messages that were sent.
 
 use super::values::{brief_text, change_text};
-use super::{CallRowVm, Tree, in_parentheses};
-use analysis::calls::{Calls, is_dispatcher};
+use super::{CallRowVm, Tree, in_parentheses, repeats_message};
+use analysis::calls::{Calls, call_name, is_dispatcher, is_host_function};
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
 
@@ -17,38 +17,25 @@ pub(super) fn rows(tree: &Tree) -> Vec<CallRowVm> {
         return Vec::new();
     }
     let anchor = tree.anchor();
-    let outermost = calls.callers(anchor).last().unwrap_or(anchor);
     let main = if is_part(&calls[anchor]) {
         go_caller(calls, anchor)
     } else {
         None
     }
     .unwrap_or(anchor);
-    let sends = sends_by_type(calls, anchor, outermost);
-    let shown = choose(
-        calls,
-        anchor,
-        main,
-        &sends,
-        MAX_ROWS - usize::from(tree.step.has_root()),
-    );
-    let indent = usize::from(tree.is_under_root(outermost));
+    let sends = sends_by_type(calls, anchor);
+    let shown = calls.in_tree_order(choose(calls, anchor, main, &sends).into_iter());
     let row = |&index: &usize| {
-        let (call, callers) = (&calls[index], calls.callers(index));
-        let mut row = tree.row(
-            index,
-            indent + callers.filter(|at| shown.contains(at)).count(),
-        );
+        let callers = || {
+            calls
+                .callers_in_goroutine(index)
+                .filter(|at| shown.contains(at))
+        };
+        let mut row = tree.row(index, callers().count());
         row.is_selected = index == main && tree.is_selected(anchor);
-        // `Step` passes its message down unchanged, so only `Step` shows it.
-        let step = shown
-            .iter()
-            .rfind(|at| **at < index && calls[**at].function.etcd == "Step");
-        let repeats = step.is_some_and(|at| {
-            call.depth > calls[*at].depth && calls[*at].arguments().eq(call.arguments())
-        });
-        let arguments = call.arguments().filter(|_| !repeats).map(brief_text);
-        row.arguments = in_parentheses(Vec::from_iter(arguments).join(", "));
+        let has_arguments = !row.arguments.is_empty() && !repeats_message(calls, index, callers());
+        let arguments = calls[index].arguments().filter(|_| has_arguments);
+        row.arguments = in_parentheses(Vec::from_iter(arguments.map(brief_text)).join(", "));
         row.change = change_text(&calls[anchor]).filter(|_| row.is_selected);
         row.result = row
             .result
@@ -61,26 +48,19 @@ pub(super) fn rows(tree: &Tree) -> Vec<CallRowVm> {
         }
         row
     };
-    let mut rows = Vec::from_iter(shown.iter().map(row));
-    if tree.step.has_root() {
-        let mut root = tree.root_row(outermost);
-        root.channels.retain(|channel| channel.is_taken);
-        rows.insert(0, root);
-    } else {
-        rows[0].node = tree.node_label(outermost);
-    }
-    rows
+    shown.iter().map(row).collect()
 }
 
-/// Returns up to `limit` calls in order of entry. The nearest siblings fill the rows that are left.
+/// Returns up to [`MAX_ROWS`] calls. The nearest siblings fill the rows that are left.
 fn choose(
     calls: &Calls,
     anchor: usize,
     main: usize,
     sends: &[(MessageType, Vec<usize>)],
-    limit: usize,
 ) -> Vec<usize> {
-    let callers = calls.callers(main).filter(|at| !is_part(&calls[*at]));
+    let callers = calls
+        .callers_in_goroutine(main)
+        .filter(|at| !is_part(&calls[*at]));
     // The calls that a part makes belong to the Go function that contains it.
     let parent = if main == anchor {
         go_caller(calls, main)
@@ -97,6 +77,11 @@ fn choose(
     let callees = calls.listed().filter(|at| {
         parent.is_none() && !is_part(&calls[*at]) && go_caller(calls, *at) == Some(main)
     });
+    // They show where the host's work comes from and goes to.
+    let is_host = is_host_function(call_name(&calls[main]));
+    let other_roots = calls
+        .listed()
+        .filter(|at| is_host && calls.root(*at) == *at);
     let sends = sends.iter().take(MAX_SEND_ROWS).map(|(_, all)| all[0]);
     let mut shown = Vec::new();
     for index in [main]
@@ -105,9 +90,10 @@ fn choose(
         .chain(sends)
         .chain(siblings)
         .chain(callees)
+        .chain(other_roots)
     {
-        if shown.len() < limit && !shown.contains(&index) {
-            shown.insert(shown.partition_point(|at| *at < index), index);
+        if shown.len() < MAX_ROWS && !shown.contains(&index) {
+            shown.push(index);
         }
     }
     shown
@@ -117,17 +103,20 @@ fn is_part(call: &Call) -> bool {
     call.function.etcd.is_empty()
 }
 
-/// Returns the innermost caller that is a function in etcd.
+/// Returns the innermost caller in the same goroutine that is a function in etcd.
 fn go_caller(calls: &Calls, index: usize) -> Option<usize> {
-    calls.callers(index).find(|at| !is_part(&calls[*at]))
+    calls
+        .callers_in_goroutine(index)
+        .find(|at| !is_part(&calls[*at]))
 }
 
-/// Groups the `send` calls of one node by message type. A selected one keeps a row of its own.
-fn sends_by_type(calls: &Calls, anchor: usize, outermost: usize) -> Vec<(MessageType, Vec<usize>)> {
+/// Groups the `send` calls in the goroutine of `anchor` by message type. A selected one keeps a row
+/// of its own.
+fn sends_by_type(calls: &Calls, anchor: usize) -> Vec<(MessageType, Vec<usize>)> {
     let mut groups: Vec<(MessageType, Vec<usize>)> = Vec::new();
     let own = calls
         .named("send")
-        .filter(|at| *at != anchor && calls[*at].node == calls[outermost].node);
+        .filter(|at| *at != anchor && calls.root(*at) == calls.root(anchor));
     for index in own {
         let Some(Value::Message(message)) = calls[index].arguments().next() else {
             continue;

@@ -16,7 +16,7 @@ pub struct StageRowVm {
     /// The CSS class of the ring before the name.
     pub class: &'static str,
     pub is_current: bool,
-    /// Opens the stage's stand-in. `None` if this Ready skips the stage.
+    /// Opens the stage's line of `serveChannels`. `None` if this Ready skips the stage.
     pub action: Option<Action>,
 }
 

@@ -15,11 +15,6 @@ fn tab(store: &Store, size: TreeSize) -> CallsVm {
 }
 
 fn tree(store: &Store, size: TreeSize) -> String {
-    let channel = |it: &ChannelVm| match (it.is_taken, it.is_nil) {
-        (true, _) => format!(" [{}]", it.channel.name()),
-        (false, true) => format!(" {}=nil", it.channel.name()),
-        (false, false) => format!(" {}", it.channel.name()),
-    };
     let line = |row: &CallRowVm| {
         let mut line = format!(
             "{}{}{}{}",
@@ -28,7 +23,7 @@ fn tree(store: &Store, size: TreeSize) -> String {
             row.name,
             row.arguments
         );
-        line.extend(row.channels.iter().map(channel));
+        line.extend(row.channel.map(|it| format!(" [{it}]")));
         line.extend(row.result.iter().map(|it| format!(" → {it}")));
         line.extend(row.change.iter().map(|it| format!(" «{it}»")));
         line + "\n"
@@ -61,7 +56,10 @@ fn a_backoff_is_summed_up_by_maybe_decr_to_under_node_run() {
     "#]]
     .assert_eq(&tree(&store, TreeSize::Summary));
     expect![[r#"
-        |node.run propc [recvc] confc tickc readyc=nil advancec=nil
+        |Process(MsgAppResp from n3 to n1 Reject Index 5 RejectHint 4 LogTerm 2)
+        | node.Step
+        |  stepWithWaitOption
+        |node.run [recvc]
         | Step(MsgAppResp from n3 to n1 Reject Index 5 RejectHint 4 LogTerm 2)
         |  stepLeader
         |   handle_append_rejection
@@ -73,6 +71,47 @@ fn a_backoff_is_summed_up_by_maybe_decr_to_under_node_run() {
         |      SentEntries(entries 5, bytes 9)
     "#]]
     .assert_eq(&tree(&store, TreeSize::Full));
+}
+
+#[test]
+fn each_goroutine_is_a_root_and_has_its_own_callees_below_it() {
+    let host_rows = |scenario, step| {
+        let store = Store::with_options(&[("scenario", scenario), ("step", step)]);
+        let rows = tab(&store, TreeSize::Full).rows;
+        let rows = rows.iter().filter(|row| row.is_host || row.depth == 0);
+        String::from_iter(rows.map(|row| {
+            let channel = row.channel.unwrap_or_default();
+            let line = format!("|{}{} {channel}", " ".repeat(row.depth), row.name);
+            line.trim_end().to_owned() + "\n"
+        }))
+    };
+    expect![[r#"
+        |ServeHTTP
+        | kvstore.Propose
+        |node.Propose proposeC
+        | stepWait
+        |  stepWithWaitOption
+        |node.run propc
+    "#]]
+    .assert_eq(&host_rows("life-of-an-entry", "62"));
+    expect![[r#"
+        |serveChannels
+        | entriesToApply
+        | publishEntries
+        | maybeTriggerSnapshot
+        |readCommits commitC
+    "#]]
+    .assert_eq(&host_rows("life-of-an-entry", "80"));
+    expect![[r#"
+        |startRaft
+        | replayWAL
+        |  loadSnapshot
+        |  wal.ReadAll
+        |  raftStorage.ApplySnapshot
+        |  raftStorage.SetHardState
+        | RestartNode
+    "#]]
+    .assert_eq(&host_rows("restart", "157"));
 }
 
 #[test]
@@ -93,7 +132,7 @@ fn messages_of_one_type_share_a_row() {
 }
 
 #[test]
-fn every_summary_has_at_most_eight_rows_and_never_selects_a_stand_in() {
+fn every_summary_has_at_most_eight_rows_and_selects_the_library_if_it_ran() {
     for scenario in [
         "election",
         "follower-into-snapshot",
@@ -104,8 +143,9 @@ fn every_summary_has_at_most_eight_rows_and_never_selects_a_stand_in() {
         each_step(&mut Store::with_scenario(scenario), |store| {
             let (rows, position) = (tab(store, TreeSize::Summary).rows, store.position());
             assert!(rows.len() <= 8, "{scenario} at {position}");
+            let is_host_only = store.run.step_calls().is_host_only();
             assert!(
-                !rows.iter().any(|row| row.is_selected && row.is_stand_in),
+                is_host_only || !rows.iter().any(|row| row.is_selected && row.is_host),
                 "{scenario} at {position}"
             );
         });
@@ -116,16 +156,12 @@ fn every_summary_has_at_most_eight_rows_and_never_selects_a_stand_in() {
 fn node_run_never_takes_a_case_of_the_ready_loop_whose_channel_is_nil() {
     for scenario in ["election", "async-writes", "restart"] {
         each_step(&mut Store::with_scenario(scenario), |store| {
-            let rows = tab(store, TreeSize::Full).rows;
-            let mut channels = rows.iter().take(1).flat_map(|row| &row.channels);
-            let is_wrong =
-                |it: &&ChannelVm| it.is_taken && it.is_nil && it.channel != Channel::Prop;
-            assert_eq!(
-                channels.find(is_wrong),
-                None,
-                "{scenario} at {}",
-                store.position()
-            );
+            let step = store.run.step_calls();
+            for (call, lab) in step.calls.iter().zip(step.before.iter().cycle()) {
+                let taken = Channel::of(call).filter(|it| *it != Channel::Prop);
+                let is_nil = taken.is_some_and(|it| Channel::nil_on(lab, call.node).contains(&it));
+                assert!(!is_nil, "{scenario} at {}", step.position);
+            }
         });
     }
 }
@@ -234,7 +270,7 @@ fn an_etcd_script_has_calls_without_node_run_and_a_trace_has_none() {
     });
     let has = |name| names.iter().any(|it| it == name);
     assert!(
-        has("newRaft") && has("becomeCandidate") && !has(ROOT),
+        has("newRaft") && has("becomeCandidate") && !has(NODE_RUN),
         "{names:?}"
     );
 

@@ -1,7 +1,7 @@
 //! Formats recorded values for the trees, the source and the search.
 
 use crate::view_model::labels;
-use analysis::calls::{FunctionText, main_change};
+use analysis::calls::{FunctionText, NetChange};
 use raft_core::calls::{Call, NoteKind, ToValue, Value};
 use raft_core::{Message, NONE};
 
@@ -15,7 +15,8 @@ const MIN_NAME_CHARS: usize = 4;
 /// Rust source, `3..7` would seem to exclude 7.
 pub(crate) fn value_text(value: &Value) -> String {
     let mut text = inspector::text::value(value);
-    while let Some(at) = text.find("..") {
+    // Quotes enclose the user's own text.
+    while let Some(at) = text.find("..").filter(|_| !text.contains('"')) {
         let first = text[..at].rsplit('[').next().unwrap_or_default();
         let rest = text[at + 2..].strip_prefix(first);
         if rest.is_some_and(|rest| rest.starts_with(']')) {
@@ -80,13 +81,11 @@ pub(crate) fn arguments(call: &Call) -> String {
 
 /// Describes the main change that a call made to a field, such as `Next 6 → 3`.
 pub(crate) fn change_text(call: &Call) -> Option<String> {
-    let change = main_change(call)?;
-    let (owner, field) = FunctionText::for_call(call)?
-        .place(change.after)
-        .rsplit_once('.')?;
+    let change = NetChange::of(call, |field| etcd_field_name(field, true))?;
+    let (owner, field) = change.target.rsplit_once('.')?;
     let is_progress = owner == "pr" || call.function.file.ends_with("progress.rs");
     let name = etcd_field_name(field, is_progress);
-    let [before, after] = [change.before, change.after].map(|note| brief_text(&note.value));
+    let [before, after] = [change.before, change.after].map(brief_text);
     (is_progress || owner.starts_with("self")).then(|| format!("{name} {before} → {after}"))
 }
 

@@ -1,16 +1,27 @@
 //! Shortens a long function by collapsing the branches that did not run.
 use super::LineVm;
 use crate::i18n::{Locale, args, keys};
+use crate::store::screen::SourceLayout;
 
 /// The number of lines that the pane shows on a laptop. A shorter function stays whole.
-const MAX_WHOLE_LINES: usize = 22;
+const LINES_IN_COLUMN: usize = 22;
+/// The same for a pane that shares its height with the tree, a card or a diagram.
+const LINES_IN_STACK: usize = 14;
 /// The fewest lines that are worth replacing by one.
 const MIN_COLLAPSED_LINES: usize = 3;
 
 /// Replaces each stretch of lines that did not run by one line that says so. Also returns the
 /// number of replaced lines.
-pub(super) fn collapse(locale: Locale, lines: Vec<LineVm>) -> (Vec<LineVm>, usize) {
-    if lines.len() <= MAX_WHOLE_LINES {
+pub(super) fn collapse(
+    locale: Locale,
+    lines: Vec<LineVm>,
+    layout: Option<SourceLayout>,
+) -> (Vec<LineVm>, usize) {
+    let room = match layout {
+        Some(SourceLayout::Columns) | None => LINES_IN_COLUMN,
+        Some(_) => LINES_IN_STACK,
+    };
+    if lines.len() <= room {
         return (lines, 0);
     }
     let is_skipped = |line: &LineVm| line.ran == Some(false) && !line.is_cursor;

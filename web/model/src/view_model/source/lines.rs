@@ -2,9 +2,11 @@
 
 use super::syntax::{TokenKind, tokens};
 use super::values::{self, ValueVm};
-use crate::action::{Action, Code};
+use crate::action::{Action, Code, Table};
 use crate::i18n::Locale;
-use analysis::calls::{Cursor, FunctionText, StepCalls, Subject, call_name};
+use crate::view_model::calls::values::arguments;
+use analysis::calls::{Channel, Cursor, FunctionText, NODE_RUN, StepCalls, Subject, call_name};
+use analysis::tables;
 use raft_core::calls::Call;
 use raft_core::calls::source::Place;
 use std::borrow::Cow;
@@ -29,6 +31,10 @@ pub struct LineVm {
     /// Whether folded lines are hidden directly above this one.
     pub follows_fold: bool,
     pub values: Vec<ValueVm>,
+    /// The channel that the line uses, and the action that opens its other end.
+    pub channel: Option<(String, Action)>,
+    /// Says how the line differs from etcd's.
+    pub difference: Option<&'static str>,
     /// If this stands for lines that did not run, the text that says so.
     pub collapsed: Option<String>,
 }
@@ -52,7 +58,9 @@ impl LineVm {
             .values
             .iter()
             .map(|value| format!(" «{}»", value.full_text()));
-        code.chain(self.collapsed.clone()).chain(values).collect()
+        let channel = self.channel.iter().map(|(text, _)| format!(" [{text}]"));
+        let code = code.chain(self.collapsed.clone());
+        code.chain(values).chain(channel).collect()
     }
 }
 
@@ -81,6 +89,15 @@ pub(super) fn unexecuted(text: FunctionText) -> Vec<LineVm> {
     text.lines().map(line).collect()
 }
 
+/// Returns the differences between a function and etcd's, each with a piece of its line.
+pub(super) fn differences(locale: Locale, name: &str) -> Vec<(&'static str, &'static str)> {
+    let texts = tables::texts(Table::Functions, locale)
+        .into_iter()
+        .flatten();
+    let code = |key: &'static str| key.strip_prefix(name)?.strip_prefix(" at ");
+    Vec::from_iter(texts.filter_map(|(key, text)| Some((code(key)?, text.as_str()))))
+}
+
 /// Builds the lines of one call.
 pub(super) struct Listing<'a> {
     locale: Locale,
@@ -91,6 +108,8 @@ pub(super) struct Listing<'a> {
     /// The callees with their places. Those at the cursor come first, so that in a loop a link
     /// opens the current round.
     callees: Vec<(usize, Place)>,
+    /// For `node.run`, the channels that etcd would have set to nil before this step.
+    nil_channels: Vec<Channel>,
 }
 
 impl<'a> Listing<'a> {
@@ -105,10 +124,13 @@ impl<'a> Listing<'a> {
             .callees(cursor.call)
             .filter(|at| !stop.callees.contains(at));
         let callees = stop.callees.iter().copied().chain(others);
+        let call = &calls[cursor.call];
+        let before = step.before.as_ref().filter(|_| call_name(call) == NODE_RUN);
         Listing {
+            nil_channels: before.map_or_else(Vec::new, |lab| Channel::nil_on(lab, call.node)),
             locale,
             step,
-            call: &calls[cursor.call],
+            call,
             text,
             cursor_line: stop.line,
             callees: callees
@@ -132,6 +154,7 @@ impl<'a> Listing<'a> {
 
     pub(super) fn lines(&self, shows_folds: bool) -> Vec<LineVm> {
         let margin = self.text.lines().next().map_or(0, |(_, line)| indent(line));
+        let differences = differences(self.locale, call_name(self.call));
         let (mut lines, mut follows_fold) = (Vec::new(), false);
         // The levels of the folded lines whose blocks are open. What they enclose moves to the
         // left.
@@ -171,6 +194,11 @@ impl<'a> Listing<'a> {
                 is_cursor: number == self.cursor_line,
                 follows_fold: std::mem::take(&mut follows_fold),
                 values: self.values(number, code),
+                channel: self.channel(number),
+                difference: differences
+                    .iter()
+                    .find(|it| code.contains(it.0))
+                    .map(|it| it.1),
                 collapsed: None,
             });
         }
@@ -228,6 +256,20 @@ impl<'a> Listing<'a> {
         tokens(line.trim_start()).into_iter().map(piece).collect()
     }
 
+    /// Returns the link to the first call that a line reaches through a channel.
+    fn channel(&self, number: u32) -> Option<(String, Action)> {
+        let mut on_line = self.callees.iter().filter(|(_, it)| it.line == number);
+        let (index, channel) =
+            on_line.find_map(|&(at, _)| Some((at, Channel::of(&self.step.calls[at])?)))?;
+        let receiver = &self.step.calls[index];
+        let text = match channel {
+            Channel::Commit => format!("{} ← {}", channel.name(), arguments(receiver)),
+            _ => channel.name().to_owned(),
+        };
+        let (position, subject) = (self.step.position, Subject::Call(index));
+        Some((text, Code::Open { position, subject }.into()))
+    }
+
     fn values(&self, number: u32, code: &str) -> Vec<ValueVm> {
         let on_line = self
             .callees
@@ -243,6 +285,11 @@ impl<'a> Listing<'a> {
             code,
             callees: &callees,
         };
-        line.values(self.locale)
+        let mut values = line.values(self.locale);
+        // A case of `node.run` is named after its channel.
+        let is_case = |it: &&Channel| code.to_ascii_lowercase().starts_with(it.name());
+        let nil = self.nil_channels.iter().find(is_case);
+        values.extend(nil.map(|it| ValueVm::plain(format!("{} = nil", it.name()))));
+        values
     }
 }

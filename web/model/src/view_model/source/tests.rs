@@ -1,5 +1,7 @@
 //! Tests the source pane, its cursor and its folds on real runs.
 
+mod host;
+
 use super::syntax::{TokenKind, tokens};
 use super::*;
 use crate::action::{Client, Direction};
@@ -12,7 +14,8 @@ use raft_core::calls::{Call, NoteKind};
 use std::collections::BTreeSet;
 
 fn pane(store: &Store) -> SourceVm {
-    source(store.scene(), &store.playback, &store.selection.source)
+    let (view, layout) = (&store.selection.source, store.screen().source_layout());
+    source(store.scene(), &store.playback, view, layout)
 }
 
 fn lines(store: &Store) -> Vec<LineVm> {
@@ -158,11 +161,11 @@ fn a_link_opens_a_lookup_that_says_which_part_of_the_log_answered() {
 fn stepping_into_visits_a_write_in_order_and_retraces_it_backward() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    let (position, subject) = (store.position(), Subject::Root(0));
+    let (position, subject) = (store.position(), Subject::Call(0));
     store.reduce(Code::Open { position, subject });
     let place = |store: &Store| (store.position(), store.playback.subject(&store.run));
     let (mut visited, mut names) = (Vec::new(), Vec::new());
-    while names.last() != Some(&"stableTo") {
+    while names.last() != Some(&"readCommits") {
         move_cursor(&mut store, Stride::Into, Direction::Next);
         assert!(!visited.contains(&place(&store)), "the cursor is stuck");
         assert!(
@@ -174,11 +177,21 @@ fn stepping_into_visits_a_write_in_order_and_retraces_it_backward() {
     }
     let mut names = names.into_iter();
     for name in [
+        "kvstore.Propose",
+        "node.Propose",
+        "stepWithWaitOption",
+        "node.run",
         "appendEntry",
+        "serveChannels",
         "Ready",
         "wal.Save",
         "transport.Send",
         "Advance",
+        "Process",
+        "maybeAppend",
+        "commitTo",
+        "publishEntries",
+        "readCommits",
     ] {
         assert!(
             names.any(|it| it == name),
@@ -294,7 +307,8 @@ fn the_source_matches_the_places_that_the_calls_recorded() {
 fn the_catalogue_and_the_explanations_cover_exactly_the_traced_functions() {
     let names = |table, locale| {
         let texts = tables::texts(table, locale).expect("the table is loaded");
-        BTreeSet::from_iter(texts.keys().map(String::as_str))
+        let keys = texts.keys().map(String::as_str);
+        BTreeSet::from_iter(keys.filter(|key| !key.contains(' ')))
     };
     let traced = names(Table::Source, Locale::EN);
     let catalogued = catalogue::FUNCTIONS.iter().chain(catalogue::PARTS);

@@ -21,7 +21,7 @@ pub struct ValueVm {
 }
 
 impl ValueVm {
-    fn plain(text: String) -> Self {
+    pub(super) fn plain(text: String) -> Self {
         ValueVm {
             text,
             ..ValueVm::default()

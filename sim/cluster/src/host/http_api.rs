@@ -1,0 +1,139 @@
+//! Serves clients, as raftexample's httpapi.go and kvstore.go do.
+use super::Host;
+use super::node::Case::Recvc;
+use super::node::{Data, Msg};
+use super::raft_node::RaftNode;
+use crate::event::{Event, NodeEvent};
+use crate::kv::{Command, Tag};
+use crate::storage::HostStorage;
+use raft_core::{NONE, Payload, Raft};
+use std::sync::Arc;
+
+/// A request as it arrives at a node.
+pub(crate) enum HttpRequest {
+    Put(Write),
+    /// A local read of a key.
+    Get(Arc<str>),
+    /// The start of a read that needs a read index, with the context that raft echoes.
+    ReadIndex(String),
+}
+
+/// A change to the state machine.
+pub(crate) enum Write {
+    /// A proposal such as `x=1`, for which nobody waits.
+    Plain(Arc<str>),
+    /// The command of a client request, which is applied at most once.
+    Tagged(Command, Tag),
+}
+
+/// The immediate outcome of a request.
+pub(crate) enum Response {
+    /// Raft has the request. A client gets its reply once the node has applied enough entries.
+    Accepted,
+    Dropped,
+    /// The value that a local read found.
+    Value(Option<Arc<str>>),
+}
+
+impl Write {
+    fn encode(&self) -> Data {
+        Data(match self {
+            Self::Plain(text) => Payload::from(&**text),
+            Self::Tagged(command, tag) => command.encode(*tag).into(),
+        })
+    }
+
+    pub(super) fn text(&self) -> Arc<str> {
+        match self {
+            Self::Plain(text) => text.clone(),
+            Self::Tagged(command, _) => command.to_string().into(),
+        }
+    }
+}
+
+impl Host {
+    /// Passes a request to the running process.
+    pub(crate) fn serve(&mut self, request: HttpRequest, events: &mut Vec<Event>) -> Response {
+        let rc = self.raft_node(events);
+        rc.map_or(Response::Dropped, |mut rc| rc.serve_http(request))
+    }
+
+    /// Reads a key for a client whose read index the node has applied.
+    pub(crate) fn finish_read(&mut self, key: &Arc<str>) -> Option<Arc<str>> {
+        self.raft_node(&mut Vec::new())?.lookup(key)
+    }
+}
+
+impl RaftNode<'_> {
+    #[cfg_attr(feature = "calls", traced(etcd = "ServeHTTP"))]
+    fn serve_http(&mut self, r: HttpRequest) -> Response {
+        match r {
+            HttpRequest::Put(write) => self.propose_write(&write),
+            HttpRequest::Get(key) => {
+                let value = self.lookup(&key);
+                Response::Value(value)
+            }
+            HttpRequest::ReadIndex(ctx) => self.read_index(ctx),
+        }
+    }
+
+    #[cfg_attr(
+        feature = "calls",
+        traced(etcd = "kvstore.Propose", fold(report_proposal))
+    )]
+    fn propose_write(&mut self, write: &Write) -> Response {
+        let data = write.encode();
+        let result = self.node.propose(data);
+        self.report_proposal(write, result.is_ok());
+        Response::of(result.is_ok())
+    }
+
+    fn report_proposal(&mut self, write: &Write, is_accepted: bool) {
+        let (node, data) = (self.id, write.text());
+        self.events.push(Event::Node(if is_accepted {
+            NodeEvent::Proposed { node, data }
+        } else {
+            NodeEvent::ProposalDropped { node, data }
+        }));
+        self.observe(None);
+    }
+
+    /// Requests a read index from raft, if the node [can answer reads](can_answer_reads).
+    fn read_index(&mut self, context: String) -> Response {
+        if !crate::unrecorded(|| can_answer_reads(self.node.raw.raft())) {
+            return Response::Dropped;
+        }
+        self.node.run(Recvc(Msg::ReadIndex(context)));
+        crate::unrecorded(|| self.observe(None));
+        Response::Accepted
+    }
+
+    #[cfg_attr(feature = "calls", traced(etcd = "Lookup"))]
+    fn lookup(&self, key: &Arc<str>) -> Option<Arc<str>> {
+        self.kv.text(key)
+    }
+}
+
+impl Response {
+    fn of(is_accepted: bool) -> Self {
+        if is_accepted {
+            Self::Accepted
+        } else {
+            Self::Dropped
+        }
+    }
+}
+
+/// Returns whether raft can serve a read now. It cannot if the node knows no leader.
+///
+/// A sole voter responds to `MsgReadIndex` immediately with its commit index (etcd's `stepLeader`),
+/// even before it has committed an entry in its term. After a restart that is the commit index of
+/// the last fsynced HardState, which may be older than what clients read before the crash. In
+/// larger clusters raft itself waits for the first commit of the term. With a sole voter, the
+/// application has to wait.
+fn can_answer_reads(raft: &Raft<HostStorage>) -> bool {
+    let is_sole_voter = raft.lead() == raft.id() && raft.trk().is_singleton();
+    let committed = raft.log().committed();
+    let committed_in_term = raft.log().term(committed) == Ok(raft.term());
+    raft.lead() != NONE && (committed_in_term || !is_sole_voter)
+}

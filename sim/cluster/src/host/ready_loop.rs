@@ -1,0 +1,138 @@
+//! Handles a Ready in the order of raftexample's `serveChannels`, one stage per step.
+//!
+//! Where raftexample differs from etcd's server, the host follows the server. It fsyncs the WAL
+//! before it installs a received snapshot, even if only the commit index changed (etcd issue
+//! 10219). If the membership has changed since the last snapshot, a `MsgSnap` carries the current
+//! state and configuration.
+use super::Actor;
+use super::job::Job;
+use super::node::Case::{Advancec, Readyc};
+use super::raft_node::RaftNode;
+use crate::rule::Rule;
+use crate::view::HostStage::{
+    self, Advance, Apply, Compact, Respond, Send, SnapInstall, SnapMark, SnapRecord, SnapSave,
+    SnapTake, StorageAppend, TakeReady, WalSave, WalSync,
+};
+use crate::view::HostThread;
+use raft_core::{HardState, LOCAL_APPEND_THREAD, Message, NONE, is_local_msg_target};
+
+impl RaftNode<'_> {
+    /// Runs one stage of a Ready or of a storage thread's job. `rd` is empty until its Ready is
+    /// taken, and after it is advanced.
+    #[cfg_attr(
+        feature = "calls",
+        traced(
+            etcd = "serveChannels",
+            fold(report_applied, report_installed, is_response)
+        )
+    )]
+    #[expect(
+        clippy::collapsible_if,
+        reason = "a stage guard is folded only if it stands alone"
+    )]
+    pub(super) fn serve_channels(&mut self, rd: &mut Job, stage: HostStage) {
+        if matches!(stage, TakeReady) {
+            *rd = self.node.run(Readyc).into();
+        }
+        if matches!(stage, SnapSave | SnapMark) {
+            if let Some(snap) = rd.snapshot() {
+                self.save_snap(snap, stage);
+            }
+        }
+        if matches!(stage, WalSave) {
+            let mut st = rd.hard_state();
+            if !self.config.rules.holds(Rule::PersistVote) {
+                st = st.map(|st| HardState { vote: NONE, ..st });
+            }
+            self.wal.save(st, rd.entries());
+        }
+        if matches!(stage, WalSync) {
+            self.wal.sync();
+        }
+        if matches!(stage, SnapInstall) {
+            if let Some(snap) = rd.snapshot() {
+                self.node.storage().apply_snapshot(snap.clone());
+                self.publish_snapshot(snap);
+                self.report_installed(snap);
+            }
+        }
+        if matches!(stage, StorageAppend) {
+            self.node.storage().append(rd.entries());
+        }
+        if matches!(stage, Send) {
+            let ms = self.process_messages(rd.take_messages());
+            self.send(ms, rd.must_sync());
+        }
+        if matches!(stage, Apply) {
+            let ents = self.entries_to_apply(rd.take_committed());
+            self.publish_entries(&ents);
+            self.report_applied(ents);
+        }
+        if matches!(stage, Apply | SnapTake | SnapRecord | Compact) {
+            self.maybe_trigger_snapshot(rd, stage);
+        }
+        if is_response(stage) {
+            self.respond(rd.take_messages());
+        }
+        if matches!(stage, Advance) {
+            self.node.run(Advancec(rd.take_ready()));
+        }
+    }
+
+    /// Passes messages to the network, or to the storage thread that they are addressed to.
+    #[cfg_attr(feature = "calls", traced(etcd = "transport.Send"))]
+    fn send(&mut self, ms: Vec<Message>, must_sync: bool) {
+        for m in ms {
+            if is_local_msg_target(m.to) {
+                self.pass_to_thread(m, must_sync);
+            } else {
+                self.outcome.sent.push(m);
+            }
+        }
+    }
+
+    /// Queues a storage message as a job. If `persist-before-send` is off, the append thread's
+    /// responses to other nodes are sent now.
+    fn pass_to_thread(&mut self, mut message: Message, must_sync: bool) {
+        let thread = match message.to {
+            LOCAL_APPEND_THREAD => HostThread::Append,
+            _ => HostThread::Apply,
+        };
+        if thread == HostThread::Append && !self.config.rules.holds(Rule::PersistBeforeSend) {
+            self.outcome.sent.extend(take_peer_responses(&mut message));
+        }
+        let job = Job::from_storage_message(message, must_sync);
+        self.jobs[Actor::Thread(thread).index()].push_back(job);
+    }
+
+    /// Sends the responses of a storage thread, now that the data they acknowledge is persisted.
+    /// Local responses go straight to raft, and the others go to the network.
+    fn respond(&mut self, responses: Vec<Message>) {
+        for message in responses {
+            if self.has_panicked() {
+                break;
+            }
+            if message.to == self.id || is_local_msg_target(message.to) {
+                self.node.step(message);
+                self.observe(None);
+            } else {
+                self.outcome.sent.push(message);
+            }
+        }
+    }
+}
+
+/// Returns whether a storage thread responds in this stage. raftexample has no such threads.
+fn is_response(stage: HostStage) -> bool {
+    stage == Respond
+}
+
+/// Removes and returns the responses in a `MsgStorageAppend` that are addressed to other nodes.
+fn take_peer_responses(append: &mut Message) -> Vec<Message> {
+    let node = append.from;
+    let responses = std::mem::take(&mut append.responses);
+    let own = |response: &Message| response.to == node || is_local_msg_target(response.to);
+    let (own, others): (Vec<_>, Vec<_>) = responses.into_iter().partition(own);
+    append.responses = own.into();
+    others
+}

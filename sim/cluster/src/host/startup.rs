@@ -1,0 +1,91 @@
+//! Starts a process from the contents of the disk, as raftexample's `startRaft` does.
+use super::{Host, LeaderMemory, Membership, Process, restore_kv};
+use crate::kv::Kv;
+use crate::observe::Observer;
+use crate::storage::HostStorage;
+use raft_core::{ConfState, Config, RaftEvent, RawNode, Snapshot};
+
+/// A `Config` that recorded calls show. They leave out those of raft itself.
+pub(super) struct NodeConfig(pub(super) Config);
+
+impl Host {
+    /// Starts a process, and returns the events that raft logged.
+    pub(super) fn start_process(&mut self) -> Vec<RaftEvent> {
+        let (mut raw, kv) = self.start_raft();
+        raw.raft_mut().set_appends_no_op(self.config.appends_no_op);
+        let raft_events = raw.take_events();
+        self.process = Some(Process {
+            observer: Observer::new(&raw),
+            membership: Membership(raw.storage().snapshot.metadata.conf_state.clone()),
+            raw,
+            kv,
+            async_writes: self.config.raft.async_storage_writes,
+            transfer_term: 0,
+            jobs: Default::default(),
+            compaction: Default::default(),
+            replayed: self.next_replay(),
+            leader_memory: LeaderMemory::Unaffected,
+        });
+        raft_events
+    }
+
+    /// Rebuilds the raft node and the state machine.
+    #[cfg_attr(feature = "calls", traced(etcd = "startRaft"))]
+    fn start_raft(&mut self) -> (RawNode<HostStorage>, Kv) {
+        let storage = self.replay_wal();
+        let kv = new_kv_store(&storage.snapshot);
+        let c = self.raft_config();
+        let node = restart_node(c, storage);
+        (node, kv)
+    }
+
+    /// Rebuilds raft's storage from the newest snapshot and the WAL records after it.
+    #[cfg_attr(feature = "calls", traced(etcd = "replayWAL"))]
+    fn replay_wal(&self) -> HostStorage {
+        let snap = self.load_snapshot();
+        let (st, ents) = self.wal.read_all();
+        let mut storage = HostStorage::new(&self.config.members);
+        if !snap.is_empty() {
+            storage.apply_snapshot(snap);
+        }
+        storage.set_hard_state(st);
+        storage.append_shared(ents);
+        storage
+    }
+
+    /// Returns the newest snapshot that has a valid record in the WAL, or else an empty one.
+    #[cfg_attr(feature = "calls", traced(etcd = "loadSnapshot"))]
+    fn load_snapshot(&self) -> Snapshot {
+        let wal_snap = self.wal.snapshot();
+        if wal_snap.index == 0 {
+            return Snapshot::default();
+        }
+        let file = self.snapshots.get(wal_snap);
+        Snapshot::clone(file.expect("the file is saved first"))
+    }
+
+    /// Returns the membership that a new process would start with.
+    pub(super) fn stored_membership(&self) -> ConfState {
+        let file = self.snapshots.get(self.wal.snapshot());
+        (file.map_or(&self.config.members, |it| &it.metadata.conf_state)).clone()
+    }
+
+    /// Returns the configuration of a new process, which has its own election timeouts.
+    fn raft_config(&mut self) -> NodeConfig {
+        NodeConfig(Config {
+            election_seed: self.rng.draw(),
+            ..self.config.raft.clone()
+        })
+    }
+}
+
+fn new_kv_store(snapshot: &Snapshot) -> Kv {
+    restore_kv(snapshot).expect("the snapshot holds a state machine")
+}
+
+/// Creates a raft node that continues from the contents of `storage`.
+#[cfg_attr(feature = "calls", traced(etcd = "RestartNode"))]
+fn restart_node(c: NodeConfig, storage: HostStorage) -> RawNode<HostStorage> {
+    let rn = RawNode::new(c.0, storage);
+    rn.expect("the configuration was validated")
+}
