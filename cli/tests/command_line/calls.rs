@@ -131,19 +131,21 @@ fn a_restart_shows_the_replay_of_the_wal() {
     expect![[r#"
         > step 140 at 1415 ms: restart 2
         n2 startRaft
-        n2   replayWAL
+        n2   replayWAL = {hardState {Term 1, Vote n3, Commit 0}, snapshot 0, ents [1..1]}
         n2     loadSnapshot = Snapshot{index 0, term 0}
         n2     wal.ReadAll = {Term 1, Vote n3, Commit 0}, [1..1]
-        n2   newRaft
-        n2     Simple
-        n2     Simple
-        n2     Simple
-        n2     switchToConfig(voters=(1 2 3))
-        n2     loadState({Term 1, Vote n3, Commit 0})
-        n2     raftLog.appliedTo(0, 0)
-        n2     becomeFollower(1, None)
-        n2       reset(1)
-        n2         abortLeaderTransfer
+        n2     raftStorage.SetHardState({Term 1, Vote n3, Commit 0})
+        n2   RestartNode({ID n2, ElectionTick 10, HeartbeatTick 1, MaxSizePerMsg MaxUint64, MaxInflightMsgs 8}, {hardState {Term 1, Vote n3, Commit 0}, snapshot 0, ents [1..1]})
+        n2     newRaft
+        n2       Simple
+        n2       Simple
+        n2       Simple
+        n2       switchToConfig(voters=(1 2 3))
+        n2       loadState({Term 1, Vote n3, Commit 0})
+        n2       raftLog.appliedTo(0, 0)
+        n2       becomeFollower(1, None)
+        n2         reset(1)
+        n2           abortLeaderTransfer
     "#]]
     .assert_eq(&dir.exits(0, "calls restart.raft --at back").out);
 }
