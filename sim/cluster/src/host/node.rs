@@ -56,6 +56,7 @@ pub(super) enum Answer {
 impl Node<'_> {
     /// Runs one round of the loop in `node.run`.
     #[cfg_attr(feature = "calls", traced(etcd = "node.run"))]
+    #[expect(clippy::unit_arg, reason = "each case reads as one line")]
     pub(super) fn run(&mut self, case: Case) -> Answer {
         let rn = &mut *self.raw;
         match case {

@@ -87,3 +87,28 @@ async fn a_call_that_the_search_finds_can_be_shared_and_shown_by_a_card() -> Res
     app.page.wait_for_text(SELECTED_CALL, "appendEntry").await?;
     app.finish().await
 }
+
+#[tokio::test]
+async fn a_write_is_followed_across_channels_and_the_ready_loop_fits_a_laptop() -> Result {
+    let query = "?scenario=life-of-an-entry&step=62&call=kvstore.Propose";
+    let app = App::open(LAPTOP, query).await?;
+    let page = &app.page;
+    app.wait_for_text("channel", "proposeC").await?;
+    app.click("channel").await?;
+    app.wait_for_text("source-title", "Node::propose").await?;
+    app.click("related").await?;
+    page.wait_for_text(CURSOR, "self.node.propose(").await?;
+    page.wait_for_text(CURSOR, "never learns the result").await?;
+
+    app.keys("/").await?;
+    page.wait_for_element("[data-name=search]:focus").await?;
+    page.type_text("raftNode").await?;
+    app.wait_for_text("search-results", "Its main loop is serveChannels")
+        .await?;
+    app.expect_accessible().await?;
+    app.keys("Enter").await?;
+    app.wait_for_text("source-title", "serve_channels").await?;
+    page.expect(READABLE_LINES, 20).await?;
+    app.expect_accessible().await?;
+    app.finish().await
+}

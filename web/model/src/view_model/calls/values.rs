@@ -38,7 +38,19 @@ pub(crate) fn value_text(value: &Value) -> String {
 pub(crate) fn brief_text(value: &Value) -> String {
     match value {
         Value::Message(message) => brief_message(message),
+        Value::List(items) => value_text(&Value::List(items.iter().map(as_outgoing).collect())),
         value => value_text(value),
+    }
+}
+
+/// Reduces a message in a list to its type and receiver, because all have the same sender.
+fn as_outgoing(item: &Value) -> Value {
+    match item {
+        Value::Message(message) => {
+            let to = value_text(&Value::Node(message.to));
+            Value::Text(format!("{} to {to}", message.msg_type))
+        }
+        other => other.clone(),
     }
 }
 
