@@ -29,11 +29,12 @@ pub struct Hit {
     pub is_idle: bool,
 }
 
-/// Returns whether a call returns `false`, gets no entries, only passes on a response from the
-/// node's own storage, or leaves out the work that its function is known for.
+/// Returns whether a call returns `false`, gets `None` or no entries, only passes on a response
+/// from the node's own storage, or leaves out the work that its function is known for.
 fn is_idle(calls: &Calls, index: usize) -> bool {
     let call = &calls[index];
     let is_trivial = |argument: &Value| match argument {
+        Value::None => true,
         Value::Entries(entries) => entries.is_empty(),
         Value::Message(message) => matches!(
             message.msg_type,

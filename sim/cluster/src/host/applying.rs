@@ -49,6 +49,7 @@ impl RaftNode<'_> {
         if !data.is_empty() {
             self.kv.read_commits(Commit(&data));
         }
+        // Raft's own applied index follows in Advance.
         self.kv.applied = applied;
     }
 

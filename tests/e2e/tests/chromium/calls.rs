@@ -98,7 +98,8 @@ async fn a_write_is_followed_across_channels_and_the_ready_loop_fits_a_laptop() 
     app.wait_for_text("source-title", "Node::propose").await?;
     app.click("related").await?;
     page.wait_for_text(CURSOR, "self.node.propose(").await?;
-    page.wait_for_text(CURSOR, "never learns the result").await?;
+    page.wait_for_text(CURSOR, "raftexample never learns")
+        .await?;
 
     app.keys("/").await?;
     page.wait_for_element("[data-name=search]:focus").await?;

@@ -85,7 +85,7 @@ pub fn source(
             let mut vm = frame(scene, name);
             vm.body = FunctionText::named(name)
                 .map_or(Body::Missing, |text| Body::Lines(lines::unexecuted(text)));
-            vm.footer = format!("{} {}", scene.text(keys::SOURCE_NOT_RUN), vm.footer);
+            vm.footer = join(scene, &scene.text(keys::SOURCE_NOT_RUN), &vm.footer);
             vm
         }
     };
@@ -103,7 +103,7 @@ fn frame(scene: Scene, name: &'static str) -> SourceVm {
         .to_owned();
     if is_host_function(name) && !catalogue::PARTS.iter().any(|it| it.name == name) {
         let version = scene.fill(keys::SOURCE_VERSION_OF, args![name]);
-        footer = format!("{version} {footer}");
+        footer = join(scene, &version, &footer);
     }
     SourceVm {
         title: text.map_or(name, |text| text.name),
@@ -142,10 +142,10 @@ fn call(
         vm.related = Some((label, Code::Open { position, subject }.into()));
     }
     if stage_of(call).is_some() {
-        vm.footer = format!("{} {}", vm.footer, scene.text(keys::SOURCE_ONE_STAGE));
+        vm.footer = join(scene, &vm.footer, &scene.text(keys::SOURCE_ONE_STAGE));
     }
     let listing = Listing::new(scene.locale, step, cursor, text);
-    // The other stages of a function, and the other cases of `node.run`, are its point.
+    // The other stages, and the other cases of `node.run`, are what the reader came to see.
     let (short, collapsed) = if stage_of(call).is_some() || name == NODE_RUN {
         (listing.lines(false), 0)
     } else {
@@ -171,9 +171,17 @@ fn call(
     vm
 }
 
+fn join(scene: Scene, sentence: &str, next: &str) -> String {
+    [sentence, &scene.text(keys::WORD_SPACE), next].concat()
+}
+
 fn go_link(function: &GoFunction) -> (String, String) {
-    // The directory is left out, so that the function's name fits beside the link.
-    let file = function.file.rsplit('/').next().unwrap_or_default();
+    // The directory is left out, so that the function's name fits beside the link. Only
+    // raftexample's raft.go needs it, because the library has a file of that name too.
+    let file = match function.file.rsplit_once('/') {
+        Some((_, name)) if name != "raft.go" => name,
+        _ => function.file,
+    };
     (format!("{file}:{}", function.line), function.url())
 }
 

@@ -90,7 +90,7 @@ pub(super) fn unexecuted(text: FunctionText) -> Vec<LineVm> {
 }
 
 /// Returns the differences between a function and etcd's, each with a piece of its line.
-pub(super) fn differences(locale: Locale, name: &str) -> Vec<(&'static str, &'static str)> {
+fn differences(locale: Locale, name: &str) -> Vec<(&'static str, &'static str)> {
     let texts = tables::texts(Table::Functions, locale)
         .into_iter()
         .flatten();

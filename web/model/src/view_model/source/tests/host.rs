@@ -105,6 +105,7 @@ fn the_search_opens_a_snapshot_while_it_is_taken_and_entries_that_reach_the_stor
         |   if !data.is_empty() { «true»
         |     self.kv.read_commits(Commit(&data)); [commitC ← ["x=1"]]
         |   }
+        .   // Raft's own applied index follows in Advance.
         >   self.kv.applied = applied; «1 → 2»
         | }
     "#]]
