@@ -7,7 +7,7 @@ mod tests;
 
 use std::{
     hash::{DefaultHasher, Hasher},
-    io::{self, Cursor},
+    io::{self, Cursor, Write},
     ops::Range,
 };
 
@@ -15,6 +15,11 @@ use percent_encoding::percent_decode_str;
 use tiny_http::{Header, Method, Request};
 
 type Response = tiny_http::Response<Cursor<Vec<u8>>>;
+
+/// Asks the browser to close the connection. If several connections arrive at once, `tiny_http` can
+/// leave some waiting until another one closes, so a page would not load while idle ones stay open.
+/// `tiny_http` drops this header from a `Response`, so it is written separately.
+const CLOSE: &[u8] = b"Connection: close\r\n";
 
 /// Responds to `request`. `read` returns the content of a file, or `None` if it does not exist. It
 /// receives a decoded, relative path that cannot leave the served directory.
@@ -25,7 +30,22 @@ type Response = tiny_http::Response<Cursor<Vec<u8>>>;
 pub fn respond(request: Request, read: impl FnOnce(&str) -> Option<Vec<u8>>) -> io::Result<()> {
     // Always send `Content-Length`, which is all that a HEAD request learns about the size.
     let response = response(&request, read).with_chunked_threshold(usize::MAX);
-    request.respond(response)
+    let (version, is_head) = (request.http_version(), *request.method() == Method::Head);
+    let mut bytes = Vec::new();
+    response.raw_print(
+        &mut bytes,
+        version.clone(),
+        request.headers(),
+        is_head,
+        None,
+    )?;
+    let status_line = bytes.split_inclusive(|byte| *byte == b'\n').next();
+    let (status_line, rest) = bytes.split_at(status_line.map_or(0, <[u8]>::len));
+    let mut connection = request.into_writer();
+    for part in [status_line, CLOSE, rest] {
+        connection.write_all(part)?;
+    }
+    connection.flush()
 }
 
 fn response(request: &Request, read: impl FnOnce(&str) -> Option<Vec<u8>>) -> Response {

@@ -130,3 +130,21 @@ fn a_file_is_compressed_only_for_clients_that_accept_gzip() {
         assert_eq!(get(codings).body, content, "{codings}");
     }
 }
+
+#[test]
+fn a_response_asks_the_browser_to_close_its_connection() -> io::Result<()> {
+    let server = tiny_http::Server::http("127.0.0.1:0").expect("a port is free");
+    let address = server.server_addr().to_ip().expect("it listens on TCP");
+    for (method, body) in [("GET", INDEX), ("HEAD", "")] {
+        let mut client = std::net::TcpStream::connect(address)?;
+        write!(client, "{method} / HTTP/1.1\r\nHost: localhost\r\n\r\n")?;
+        client.shutdown(std::net::Shutdown::Write)?;
+        respond(server.recv()?, |_| Some(INDEX.into()))?;
+        let reply = io::read_to_string(client)?;
+        let (head, rest) = reply.split_once("\r\n\r\n").expect("the head ends");
+        assert!(head.starts_with("HTTP/1.1 200 OK\r\n"), "{head}");
+        assert!(head.lines().any(|it| it == "Connection: close"), "{head}");
+        assert_eq!(rest, body);
+    }
+    Ok(())
+}
