@@ -10,13 +10,14 @@ const tick = () => new Promise((resolve) => { setTimeout(resolve, 5); });
  * Waits until `condition` returns a truthy value, and returns that value.
  * @template T
  * @param {() => T} condition
+ * @param {() => string} [describe] Says what was awaited, if the wait fails.
  */
-export const until = async (condition) => {
+export const until = async (condition, describe = () => `${condition}`) => {
   for (const start = Date.now(); Date.now() - start < TIMEOUT; await tick()) {
     const value = condition();
     if (value) return value;
   }
-  throw new Error(`never true: ${condition}`);
+  throw new Error(`never true: ${describe()}`);
 };
 
 export class Student {
@@ -40,7 +41,8 @@ export class Student {
 
   /** @param {string} css */
   async click(css) {
-    /** @type {HTMLElement} */ (await until(() => this.root.querySelector(css))).click();
+    const describe = () => `${css} is on the card “${this.text('lesson')}”`;
+    /** @type {HTMLElement} */ (await until(() => this.root.querySelector(css), describe)).click();
     await tick();
   }
 
@@ -68,7 +70,11 @@ export class Student {
   async answer(given) {
     while (!this.isAsked()) await this.turnCard();
     /** @type {HTMLElement | null} */ (this.root.querySelector('.card-states input'))?.click();
-    /** @type {HTMLElement | null} */ (this.root.querySelector('.choices .answer'))?.click();
+    if (this.root.querySelector('.choices .answer')) {
+      await this.click('.choices .answer');
+      // A choice either answers the question or adds a field, which a busy page draws late.
+      await until(() => !this.isAsked() || this.root.querySelector('.choices .answer[aria-pressed=true]'));
+    }
     await tick();
     const field = /** @type {HTMLInputElement | null} */ (this.find('answer'));
     if (given === null) {
