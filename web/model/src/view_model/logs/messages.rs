@@ -256,15 +256,32 @@ fn shrink_until_apart(placed: &mut [Placed], obstacles: &[Rect]) -> Vec<Rect> {
     }
 }
 
+/// Returns whether the trail of `behind` would lie under that of a similar message ahead of it.
+fn covers_trail(ahead: &Placed, behind: &Placed) -> bool {
+    let look = |it: &Transit| {
+        let MessageView { from, to, kind, term, reject, .. } = *it.message;
+        (it.state, from, to, kind, term, reject)
+    };
+    let rank = |it: &Transit| (it.progress, it.message.id);
+    let (ahead, behind) = (&ahead.transit, &behind.transit);
+    behind.state == MessageState::InFlight
+        && look(ahead) == look(behind)
+        && rank(ahead) > rank(behind)
+}
+
 fn draw(layout: &Layout, placed: &[Placed]) -> Vec<Rc<MessageVm>> {
     let is_heartbeat = |it: &Placed| it.transit.message.kind.is_heartbeat();
     let is_busy = placed.iter().filter(|it| !is_heartbeat(it)).count() > MAX_MOVING_TRAILS;
     let route = |it: &Placed| (it.transit.message.from, it.transit.message.to);
+    let has_trail = |it: &Placed| match it.transit.schedule {
+        Some(_) => !(is_busy || is_heartbeat(it)),
+        None => it.transit.is_narrated || !placed.iter().any(|other| covers_trail(other, it)),
+    };
     let message = |(at, it): (usize, &Placed)| {
         Rc::new(MessageVm {
             marker: it.markers.last().cloned(),
             has_curve: placed[..at].iter().all(|earlier| route(earlier) != route(it)),
-            has_trail: it.transit.schedule.is_none() || !(is_busy || is_heartbeat(it)),
+            has_trail: has_trail(it),
             cross: it.cross.map(|distance| it.link.curve.point(distance)),
             ..MessageVm::dot(layout.context, &it.transit, it.track())
         })
