@@ -3,7 +3,7 @@
 
 use js_sys::{Array, Object, Reflect};
 use model::view_model::transit::Schedule;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -37,7 +37,6 @@ pub(crate) struct Keyframes {
 /// Elements that move together. Dropping it cancels their animations.
 pub(crate) struct Animation {
     handles: Vec<Handle>,
-    start_ms: f64,
 }
 
 impl Animation {
@@ -51,20 +50,37 @@ impl Animation {
             let _ = Reflect::set(&keyframes, &part.property.into(), &Array::from_iter(values));
             part.element.unchecked_ref::<Animatable>().animate(&keyframes, &options)
         };
-        Animation { handles: parts.iter().map(animate).collect(), start_ms: 0.0 }
-    }
-
-    fn follow(&self, pace: Pace) {
-        for handle in &self.handles {
-            handle.set_playback_rate(pace.rate);
-            handle.set_current_time(pace.now_ms - self.start_ms);
-        }
+        Animation { handles: parts.iter().map(animate).collect() }
     }
 }
 
 impl Drop for Animation {
     fn drop(&mut self) {
         self.handles.iter().for_each(Handle::cancel);
+    }
+}
+
+/// An animation in virtual time. It starts only once that time moves, so that the first paint after
+/// a key does not wait for dozens of animations.
+pub(crate) struct ScheduledAnimation {
+    schedule: Schedule,
+    /// The virtual time that the elements show without the animation.
+    drawn_ms: f64,
+    keyframes: Box<dyn Fn() -> Vec<Keyframes>>,
+    started: OnceCell<Animation>,
+}
+
+impl ScheduledAnimation {
+    fn follow(&self, pace: Pace) {
+        if self.started.get().is_none() && pace.stands_at(self.drawn_ms) {
+            return;
+        }
+        let Schedule { start_ms, duration_ms } = self.schedule;
+        let start = || Animation::start(&(self.keyframes)(), duration_ms as f64);
+        for handle in &self.started.get_or_init(start).handles {
+            handle.set_playback_rate(pace.rate);
+            handle.set_current_time(pace.now_ms - start_ms as f64);
+        }
     }
 }
 
@@ -77,6 +93,11 @@ struct Pace {
 }
 
 impl Pace {
+    /// Returns whether time stands still within the millisecond of `at_ms`.
+    fn stands_at(self, at_ms: f64) -> bool {
+        self.rate == 0.0 && (self.now_ms - at_ms).abs() < 1.0
+    }
+
     /// Records the virtual time after `real_ms` have passed. Returns whether it is not the time
     /// that the old rate leads to.
     fn advance(&mut self, real_ms: f64, now_ms: f64) -> bool {
@@ -92,7 +113,7 @@ impl Pace {
 /// The virtual time on display. Its rate is measured, so the animations follow every way in which
 /// playback speeds up, waits or jumps.
 #[derive(Clone, Default)]
-pub(crate) struct VirtualClock(Rc<RefCell<(Pace, Vec<Weak<Animation>>)>>);
+pub(crate) struct VirtualClock(Rc<RefCell<(Pace, Vec<Weak<ScheduledAnimation>>)>>);
 
 impl PartialEq for VirtualClock {
     fn eq(&self, other: &Self) -> bool {
@@ -110,13 +131,21 @@ impl VirtualClock {
         }
     }
 
-    /// Starts an animation in virtual time.
-    pub(crate) fn animate(&self, parts: &[Keyframes], schedule: Schedule) -> Rc<Animation> {
+    /// Animates elements that are drawn at `progress` of their schedule.
+    pub(crate) fn animate(
+        &self,
+        schedule: Schedule,
+        progress: f64,
+        keyframes: impl Fn() -> Vec<Keyframes> + 'static,
+    ) -> Rc<ScheduledAnimation> {
         let (pace, animations) = &mut *self.0.borrow_mut();
-        let mut animation = Animation::start(parts, schedule.duration_ms as f64);
-        animation.start_ms = schedule.start_ms as f64;
+        let animation = Rc::new(ScheduledAnimation {
+            schedule,
+            drawn_ms: schedule.start_ms as f64 + progress * schedule.duration_ms as f64,
+            keyframes: Box::new(keyframes),
+            started: OnceCell::new(),
+        });
         animation.follow(*pace);
-        let animation = Rc::new(animation);
         animations.push(Rc::downgrade(&animation));
         animation
     }

@@ -3,7 +3,7 @@
 //! security policy forbids `style` attributes.
 
 use super::shapes::{ARROWHEAD, CROSS, PAUSE, marker_svg, style_class};
-use crate::animation::{Animation, Keyframes, VirtualClock};
+use crate::animation::{Animation, Keyframes, ScheduledAnimation, VirtualClock};
 use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use model::action::{Action, Hover, Select};
@@ -27,12 +27,19 @@ pub(super) struct Props {
     pub dispatch: Callback<Action>,
 }
 
-#[derive(Default)]
-pub(super) struct Flight {
+/// The elements that move.
+#[derive(Clone, Default)]
+struct Parts {
     trail: NodeRef,
     nose: NodeRef,
     marker: NodeRef,
-    animation: Option<Rc<Animation>>,
+}
+
+#[derive(Default)]
+pub(super) struct Flight {
+    parts: Parts,
+    flight: Option<Rc<ScheduledAnimation>>,
+    glide: Option<Animation>,
     /// The progress in the previous rendering, or `None` if the clock has moved the marker since.
     still_at: Option<f64>,
 }
@@ -63,9 +70,11 @@ impl Component for Flight {
         let routine = vm.is_routine.then_some("is-routine");
         html! {
             <div class={classes!("flight", state, routine, hue_class(vm.hue), style_class(vm.style))}>
-                { self.lines(vm) }
+                if vm.has_curve || vm.has_trail || vm.cross.is_some() {
+                    { self.lines(vm) }
+                }
                 if let Some(marker) = &vm.marker {
-                    <div ref={&self.marker} class={classes!("message-marker", marker.lines.is_empty().then_some("is-dot"), vm.selected.then_some("is-selected"))} title={vm.title.clone()}
+                    <div ref={&self.parts.marker} class={classes!("message-marker", marker.lines.is_empty().then_some("is-dot"), vm.selected.then_some("is-selected"))} title={vm.title.clone()}
                         onclick={on_click(dispatch, Select::Message((!vm.selected).then_some(vm.id)))}
                         onpointerenter={on_hover(dispatch, Some(Hover::Message(vm.id)))} onpointerleave={on_hover(dispatch, None)}>
                         { marker_svg(marker) }
@@ -77,22 +86,19 @@ impl Component for Flight {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let Props { vm, glides, .. } = ctx.props();
-        if let Some(marker) = self.marker.cast::<HtmlElement>() {
+        if let Some(marker) = self.parts.marker.cast::<HtmlElement>() {
             let _ =
                 marker.style().set_property("transform", &marker_transform(&vm.track, vm.progress));
         }
-        let clock = || Some(ctx.link().context::<VirtualClock>(Callback::noop())?.0);
-        self.animation = match (vm.schedule, self.still_at) {
-            (Some(schedule), _) => {
-                clock().map(|it| it.animate(&self.keyframes(vm, 0.0, 1.0), schedule))
-            }
-            (None, Some(from))
-                if *glides && from < vm.progress && vm.state != MessageState::Delivered =>
-            {
-                Some(Rc::new(Animation::start(&self.keyframes(vm, from, vm.progress), GLIDE_MS)))
-            }
-            (None, _) => None,
-        };
+        self.flight = vm.schedule.and_then(|schedule| {
+            let (clock, _) = ctx.link().context::<VirtualClock>(Callback::noop())?;
+            let (parts, message) = (self.parts.clone(), vm.clone());
+            Some(clock.animate(schedule, vm.progress, move || parts.keyframes(&message, 0.0, 1.0)))
+        });
+        let can_glide = *glides && vm.schedule.is_none() && vm.state != MessageState::Delivered;
+        let from = self.still_at.filter(|from| can_glide && *from < vm.progress);
+        self.glide = from
+            .map(|from| Animation::start(&self.parts.keyframes(vm, from, vm.progress), GLIDE_MS));
         self.still_at = vm.schedule.is_none().then_some(vm.progress);
     }
 }
@@ -115,16 +121,18 @@ impl Flight {
                     <path class="flight__ahead" d={track.curve.path(track.line_end)} />
                 }
                 if vm.has_trail {
-                    <path ref={&self.trail} class="flight__trail" d={track.curve.path(track.line_end)}
+                    <path ref={&self.parts.trail} class="flight__trail" d={track.curve.path(track.line_end)}
                         stroke-dasharray={(!is_delivered).then(|| trail_dashes(track, vm.progress))} />
                 }
                 if vm.has_trail || vm.cross.is_some() {
-                    <path ref={&self.nose} class="flight__sign" d={sign} transform={format!("translate({} {}) rotate({degrees})", at.x, at.y)} />
+                    <path ref={&self.parts.nose} class="flight__sign" d={sign} transform={format!("translate({} {}) rotate({degrees})", at.x, at.y)} />
                 }
             </svg>
         }
     }
+}
 
+impl Parts {
     /// Returns the keyframes that take the message from one progress to another.
     fn keyframes(&self, vm: &MessageVm, from: f64, to: f64) -> Vec<Keyframes> {
         let track = &vm.track;
