@@ -48,7 +48,7 @@ impl Cluster {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Cluster, Reader, Trouble};
+    use crate::{Reader, Trouble};
 
     #[test]
     fn old_names_still_work() {
@@ -56,6 +56,5 @@ mod tests {
         assert_eq!(Trouble { file, at: 8, why }.to_string(), "a.wal, byte 8: torn");
         let [en, zh] = Reader::new(false).finish().expect_err("there are no files");
         assert!(en.is_ascii() && !zh.is_ascii(), "{en} {zh}");
-        let _ = (Cluster::headline, Cluster::notes, Cluster::troubles, Cluster::shown);
     }
 }

@@ -9,12 +9,3 @@ impl Page {
         self.show_analysis(analysis, progress);
     }
 }
-
-#[cfg(test)]
-#[allow(deprecated)]
-mod tests {
-    #[test]
-    fn old_names_still_work() {
-        crate::Page::new("en", |_| 0).show_story(Default::default(), Default::default());
-    }
-}

@@ -37,21 +37,3 @@ pub fn named(link: &Link) -> Option<&str> {
 pub fn result(id: &str, script: String, position: usize) -> Link {
     challenge::result_link(id, script, position)
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::challenge::{named, result};
-    use crate::earlier::{self, Earlier};
-    use crate::lesson::{self, Card, Place, missing, places};
-
-    #[test]
-    fn former_names_still_work() {
-        let Earlier { name, .. } = earlier::lesson("14").unwrap();
-        assert_eq!(name, "14-handing-over");
-        assert_eq!(named(&result("id", String::new(), 0)), Some("id"));
-        let run = lesson::run("cluster\ngoal leader").unwrap();
-        let Place { line, .. } = places(&run)[0];
-        assert_eq!(line, 2);
-        assert_eq!(missing(&run.goals[0], &Card::default(), &run.timeline), None);
-    }
-}

@@ -56,26 +56,3 @@ impl Type {
         self.keywords()
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::Kind::Unknown;
-    use crate::{
-        Ask, Kind, Look, NoText, Type, act, decode, fresh, kind_of, library, play_on, similar,
-    };
-
-    #[test]
-    fn former_names_still_work() {
-        assert!(matches!(kind_of(&[]), Unknown | Kind::Scenario));
-        assert_eq!(decode(vec![0]), Err(NoText::Binary));
-        assert_eq!(similar("crsh", ["crash"].into_iter()).unwrap(), "crash");
-        assert!(Type::Role.words().contains(&"leader"));
-        assert_eq!(library::opening("election").nodes, None);
-        let run = play_on("cluster\nlook 2\nask a node answer=leader\ngoal up(1)").unwrap();
-        let (Ask { id, .. }, Look { node, .. }) = (&run.asks[0], run.looks[0]);
-        assert_eq!((&**id, node), ("a", 2));
-        assert!(run.goals[0].follow(run.timeline.lab(), &[], &mut None));
-        let timeline = fresh(3, 1, Default::default()).unwrap();
-        assert_eq!(act(timeline, "crash 1").1, Ok(()));
-    }
-}

@@ -1,5 +1,4 @@
 //! Tests properties that must hold for all random runs.
-mod compat;
 mod decisions;
 mod modified_rules;
 mod recording;

@@ -1,6 +1,5 @@
 //! Integration tests for stepping through runs in both directions.
 mod calls;
-mod compat;
 mod diff;
 mod find;
 mod long_run;

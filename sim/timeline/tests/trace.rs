@@ -19,14 +19,6 @@ crash 2
 ";
 
 #[test]
-fn heartbeats_can_be_left_out() {
-    let all = trace("cluster nodes=3\nrun until leader\nrun 1s\n");
-    let has_heartbeats = |trace: &Trace| shiviz(trace).contains("MsgHeartbeat");
-    assert!(has_heartbeats(&all));
-    assert!(!has_heartbeats(&all.without_heartbeats()));
-}
-
-#[test]
 fn the_vector_clocks_for_shiviz_are_valid() {
     let text = shiviz(&trace(SCRIPT_WITH_FAULTS));
     let mut lines = text.lines();

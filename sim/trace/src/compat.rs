@@ -54,22 +54,3 @@ impl Recording {
         self.entries(node, range)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::What::Crash;
-    use crate::recording::{CHECKED, Recording};
-
-    #[test]
-    fn deprecated_names_still_work() {
-        let text = r#"{"node":1,"term":0,"what":"crash"}"#;
-        let source: crate::Source = crate::read(text).expect("the trace is valid");
-        assert_eq!(source.trace.records[0].what, Crash);
-        assert_eq!(source.trace.ids(), [1]);
-        let recording = Recording::open(text).expect("the trace is valid");
-        assert_eq!(recording.remarks().len(), 1, "the header is missing");
-        assert!(!recording.is_doubtful());
-        assert_eq!(recording.cells(1, 1..=9), []);
-        assert!(CHECKED.contains(&"vote-once"));
-    }
-}

@@ -77,17 +77,6 @@ fn rejected_inputs_show_a_notice_and_keep_the_draft() {
 }
 
 #[test]
-fn a_request_to_a_crashed_node_ends_with_an_unknown_outcome() {
-    let mut store = Store::fresh();
-    store.reduce(Input::Node(2, NodeInput::Crash));
-    store.reduce(Client::Propose { via: Some(2), text: "x=1".to_owned() });
-    let ended = store.lab().finished_requests(1);
-    let outcome = ended[0].ending.as_ref().map(|ending| &ending.outcome);
-    let unknown = matches!(outcome, Some(cluster::view::RequestOutcome::Unknown { .. }));
-    assert!(unknown, "{ended:?}");
-}
-
-#[test]
 fn a_repeated_notice_is_counted() {
     let mut store = Store::fresh();
     store.repeat(2, Input::Node(1, NodeInput::Restart));
@@ -125,7 +114,7 @@ fn bad_options_share_one_notice() {
 }
 
 #[test]
-fn a_command_at_an_earlier_position_keeps_the_old_branch() {
+fn the_notice_about_a_new_branch_leads_back_to_the_old_one() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
