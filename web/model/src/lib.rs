@@ -12,6 +12,7 @@ pub mod action;
 pub mod assets;
 pub mod i18n;
 pub mod keyboard;
+pub mod slide_export;
 pub mod store;
 pub mod subject;
 pub mod tenths;

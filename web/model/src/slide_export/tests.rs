@@ -2,8 +2,9 @@ use super::*;
 use crate::action::{Client, Select, Study, View};
 use crate::store::fixture::{at_backoff, lesson_files};
 use crate::store::prefs::StopAt;
-use crate::store::sizes::MeasuredPane;
+use crate::store::sizes::{MeasuredPane, Size};
 use crate::store::slides::SlidesAction;
+use crate::view_model::narration;
 
 fn export(store: &Store) -> (Vec<SlideVm>, Status) {
     let mut slides = Slides::new(store).expect("the part is valid");
