@@ -10,7 +10,7 @@ use js_sys::{Array, Function, Object, Promise, Reflect};
 use model::action::Action;
 use model::assets;
 use model::store::options::{Options, RUN_OPTIONS};
-use model::store::prefs::{Depth, Prefs};
+use model::store::prefs::Prefs;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
@@ -122,13 +122,9 @@ pub fn learn(name: &str, text: &str) -> bool {
 }
 
 /// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
-/// page controls its appearance. Only the start page and a selected call default to the etcd view.
+/// page controls its appearance.
 fn initial_prefs(options: &Options) -> Prefs {
-    let depth = if options.opens_start_page || options.inspection.call.is_some() {
-        Depth::Etcd
-    } else {
-        Depth::Paper
-    };
+    let depth = options.default_depth();
     if options.is_standalone {
         effects::prefs::load(depth)
     } else {

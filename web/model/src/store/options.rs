@@ -124,6 +124,13 @@ impl Default for Options {
 }
 
 impl Options {
+    /// Returns the view of a first visit. Only the start page and a selected call open in the etcd
+    /// view, so that other links keep theirs.
+    pub fn default_depth(&self) -> Depth {
+        let is_about_etcd = self.opens_start_page || self.inspection.call.is_some();
+        if is_about_etcd { Depth::Etcd } else { Depth::Paper }
+    }
+
     /// Parses option names and values. An invalid value or a misspelled name is ignored and
     /// reported in [`Options::notices`]. Other unknown names are ignored silently.
     pub fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
