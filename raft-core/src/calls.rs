@@ -12,6 +12,8 @@
 //! ```
 
 #[doc(hidden)]
+pub mod name;
+#[doc(hidden)]
 pub mod probe;
 #[doc(hidden)]
 pub mod source;

@@ -39,7 +39,7 @@ impl Changer<'_> {
 
     /// Enters a joint configuration: copies the voters to the outgoing half and applies `changes`
     /// to the incoming half (etcd `EnterJoint`).
-    #[cfg_attr(feature = "calls", traced(etcd = "EnterJoint"))]
+    #[cfg_attr(feature = "calls", traced(etcd = EnterJoint))]
     pub fn enter_joint(
         &self,
         auto_leave: bool,
@@ -60,7 +60,7 @@ impl Changer<'_> {
 
     /// Leaves the joint configuration: drops the outgoing half and turns `learners_next` into
     /// learners (etcd `LeaveJoint`).
-    #[cfg_attr(feature = "calls", traced(etcd = "LeaveJoint"))]
+    #[cfg_attr(feature = "calls", traced(etcd = LeaveJoint))]
     pub fn leave_joint(&self) -> Result<Change, ConfChangeError> {
         let mut next = self.check_and_copy()?;
         if !next.config.voters.is_joint() {
@@ -84,7 +84,7 @@ impl Changer<'_> {
 
     /// Applies `changes` without a joint configuration. Fails if they add or remove more than one
     /// voter (etcd `Simple`).
-    #[cfg_attr(feature = "calls", traced(etcd = "Simple"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Simple))]
     pub fn simple(&self, changes: &[ConfChangeSingle]) -> Result<Change, ConfChangeError> {
         let mut next = self.check_and_copy()?;
         if next.config.voters.is_joint() {

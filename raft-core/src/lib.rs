@@ -276,6 +276,9 @@ mod errors;
 mod event;
 #[cfg(all(doc, not(doctest)))]
 pub mod example;
+#[cfg(feature = "calls")]
+#[doc(hidden)]
+pub mod function_names;
 mod log;
 mod prng;
 pub mod quorum;

@@ -34,7 +34,7 @@ pub struct RaftLog<S> {
 
 impl<S: Storage> RaftLog<S> {
     /// Creates a log on top of `storage` (etcd `newLog` and `newLogWithSize`).
-    #[cfg_attr(feature = "calls", traced(etcd = "newLog", lookup))]
+    #[cfg_attr(feature = "calls", traced(etcd = newLog, lookup))]
     pub(crate) fn new(storage: S, max_applying_size: u64) -> Result<Self, StorageError> {
         let first_index = storage.first_index()?;
         let last_index = storage.last_index()?;
@@ -79,7 +79,7 @@ impl<S: Storage> RaftLog<S> {
     }
 
     /// Returns the index of the first entry that is not compacted (etcd `firstIndex`).
-    #[cfg_attr(feature = "calls", traced(etcd = "firstIndex", lookup))]
+    #[cfg_attr(feature = "calls", traced(etcd = firstIndex, lookup))]
     pub fn first_index(&self) -> Index {
         match self.unstable.maybe_first_index() {
             Some(index) => index,
@@ -91,7 +91,7 @@ impl<S: Storage> RaftLog<S> {
     /// an empty log (etcd `lastIndex`). If nothing is unstable, this asks the storage, because with
     /// asynchronous writes the storage might not end at `unstable.offset - 1`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "lastIndex", lookup))]
+    #[cfg_attr(feature = "calls", traced(etcd = lastIndex, lookup))]
     pub fn last_index(&self) -> Index {
         match self.unstable.maybe_last_index() {
             Some(index) => index,
@@ -127,7 +127,7 @@ impl<S: Storage> RaftLog<S> {
     /// Returns the term of the entry at `index`, or `None` if it is compacted or does not exist.
     /// This is a cheaper [`term`](Self::term) for callers that do not need the reason.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "term", lookup))]
+    #[cfg_attr(feature = "calls", traced(etcd = term, lookup))]
     pub(crate) fn known_term(&self, index: Index) -> Option<Term> {
         let unstable = &self.unstable;
         if index >= unstable.offset && !unstable.entries.is_empty() {
@@ -149,7 +149,7 @@ impl<S: Storage> RaftLog<S> {
 
     /// Returns whether the log has an entry with this index and term (etcd `matchTerm`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "matchTerm"))]
+    #[cfg_attr(feature = "calls", traced(etcd = matchTerm))]
     pub(crate) fn match_term(&self, id: EntryId) -> bool {
         let Some(term) = self.known_term(id.index) else {
             // The entry does not exist or is compacted.
@@ -160,7 +160,7 @@ impl<S: Storage> RaftLog<S> {
 
     /// Returns whether a log that ends with `their` is at least as up to date as this one (paper,
     /// section 5.4.1; etcd `isUpToDate`).
-    #[cfg_attr(feature = "calls", traced(etcd = "isUpToDate"))]
+    #[cfg_attr(feature = "calls", traced(etcd = isUpToDate))]
     pub fn is_up_to_date(&self, their: EntryId) -> bool {
         let our = self.last_entry_id();
         if their.term != our.term {
@@ -175,7 +175,7 @@ impl<S: Storage> RaftLog<S> {
     /// `None` if this log does not contain `prev`. Fails if an entry conflicts with a committed
     /// one.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "maybeAppend", fold(skips_check)))]
+    #[cfg_attr(feature = "calls", traced(etcd = maybeAppend, fold(skips_check)))]
     pub(crate) fn maybe_append(
         &mut self,
         prev: EntryId,
@@ -235,7 +235,7 @@ impl<S: Storage> RaftLog<S> {
     /// Appends `ents`, replacing any entries from their first index on, and returns the new last
     /// index (etcd `append`). Panics if that would overwrite a committed entry.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "append"))]
+    #[cfg_attr(feature = "calls", traced(etcd = append))]
     pub(crate) fn append(&mut self, ents: &[Entry], events: &mut EventLog) -> Index {
         if ents.is_empty() {
             return self.last_index();
@@ -253,7 +253,7 @@ impl<S: Storage> RaftLog<S> {
     /// Returns the index of the first of `ents` that is missing from this log or has a different
     /// term in it, or 0 if the log has them all (etcd `findConflict`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "findConflict"))]
+    #[cfg_attr(feature = "calls", traced(etcd = findConflict))]
     fn find_conflict(&self, ents: &[Entry], events: &mut EventLog) -> Index {
         for e in ents {
             let id = e.id();
@@ -277,7 +277,7 @@ impl<S: Storage> RaftLog<S> {
     /// with a higher term cannot match. For example, in a log with terms 1 1 1 4 4 4 4, index 7 and
     /// term 2 give index 3. The search stops at an entry whose term is unknown and returns it with
     /// term 0.
-    #[cfg_attr(feature = "calls", traced(etcd = "findConflictByTerm"))]
+    #[cfg_attr(feature = "calls", traced(etcd = findConflictByTerm))]
     pub fn find_conflict_by_term(&self, index: Index, term: Term) -> EntryId {
         for index in (1..=index).rev() {
             let Some(our_term) = self.known_term(index) else {
@@ -298,7 +298,7 @@ impl<S: Storage> RaftLog<S> {
     /// Advances the commit index to `tocommit` (etcd `commitTo`). Fails if `tocommit` is past the
     /// end of the log.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "commitTo"))]
+    #[cfg_attr(feature = "calls", traced(etcd = commitTo))]
     pub(crate) fn commit_to(&mut self, tocommit: Index) -> Result<(), Malformed> {
         // The commit index never decreases.
         if self.committed < tocommit {
@@ -318,7 +318,7 @@ impl<S: Storage> RaftLog<S> {
     /// whether it advanced (etcd `maybeCommit`). The term check exists because a leader counts
     /// replicas only for entries of its own term (paper, section 5.4.2).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "raftLog.maybeCommit"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftLog::maybeCommit))]
     pub(crate) fn maybe_commit(&mut self, at: EntryId) -> bool {
         if at.term == 0 || at.index <= self.committed {
             return false;
@@ -332,7 +332,7 @@ impl<S: Storage> RaftLog<S> {
 
     /// Replaces the log with a snapshot (etcd `restore`). The snapshot's index is committed at
     /// once, and counts as applied when the application reports it.
-    #[cfg_attr(feature = "calls", traced(etcd = "raftLog.restore"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftLog::restore))]
     pub(crate) fn restore(&mut self, s: Snapshot, events: &mut EventLog) {
         let (log, first_index) = (self.summary(), self.first_index());
         let removed = std::mem::take(&mut self.unstable.entries);
@@ -357,7 +357,7 @@ impl<S: Storage> RaftLog<S> {
     /// Returns whether a membership change is committed but not applied, scanning the log in pages
     /// (etcd `hasUnappliedConfChanges`). Also returns true if unapplied entries were compacted,
     /// because they might include a change. etcd panics in that case.
-    #[cfg_attr(feature = "calls", traced(etcd = "hasUnappliedConfChanges"))]
+    #[cfg_attr(feature = "calls", traced(etcd = hasUnappliedConfChanges))]
     pub(crate) fn has_unapplied_conf_changes(&self) -> bool {
         let mut lo = self.applied + 1;
         let hi = self.committed + 1;

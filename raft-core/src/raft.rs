@@ -98,7 +98,7 @@ pub struct Raft<S> {
 
 impl<S: Storage> Raft<S> {
     /// Creates a follower from the persisted state (etcd `newRaft`).
-    #[cfg_attr(feature = "calls", traced(etcd = "newRaft"))]
+    #[cfg_attr(feature = "calls", traced(etcd = newRaft))]
     pub(crate) fn new(
         config: &Config,
         storage: S,
@@ -174,7 +174,7 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Restores the term, vote and commit index from the persisted hard state (etcd `loadState`).
-    #[cfg_attr(feature = "calls", traced(etcd = "loadState"))]
+    #[cfg_attr(feature = "calls", traced(etcd = loadState))]
     fn load_state(&mut self, state: HardState) -> Result<(), ConfigError> {
         let (commit, last) = (state.commit, self.log.last_index());
         if commit > last {
@@ -222,7 +222,7 @@ impl<S: Storage> Raft<S> {
     /// `MsgAppResp`, including rejections, wait until the unstable state is persisted. All other
     /// messages go out with the next `Ready`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "send"))]
+    #[cfg_attr(feature = "calls", traced(etcd = send))]
     pub(crate) fn send(&mut self, mut m: Message) {
         let msg_type = m.msg_type;
         if m.from == NONE {
@@ -267,7 +267,7 @@ impl<S: Storage> Raft<S> {
     /// `pending_conf_index` and uncommitted size (etcd `reset`). Also aborts any leadership
     /// transfer and picks a new randomized election timeout. The node's own vote is cleared only if
     /// the term changes.
-    #[cfg_attr(feature = "calls", traced(etcd = "reset"))]
+    #[cfg_attr(feature = "calls", traced(etcd = reset))]
     fn reset(&mut self, term: Term) {
         if self.term != term {
             self.term = term;
@@ -303,7 +303,7 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes a follower of `lead` in `term`. `lead` is [`NONE`] if no leader is known (etcd
     /// `becomeFollower`).
-    #[cfg_attr(feature = "calls", traced(etcd = "becomeFollower"))]
+    #[cfg_attr(feature = "calls", traced(etcd = becomeFollower))]
     pub(crate) fn become_follower(&mut self, term: Term, lead: NodeId) {
         self.reset(term);
         self.lead = lead;
@@ -316,7 +316,7 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes a candidate: increments the term and votes for itself (paper, section 5.2; etcd
     /// `becomeCandidate`).
-    #[cfg_attr(feature = "calls", traced(etcd = "becomeCandidate"))]
+    #[cfg_attr(feature = "calls", traced(etcd = becomeCandidate))]
     pub(crate) fn become_candidate(&mut self) {
         assert!(
             self.state != StateType::Leader,
@@ -334,7 +334,7 @@ impl<S: Storage> Raft<S> {
     /// Becomes a pre-candidate, forgetting the leader and the votes received so far. The term, the
     /// node's own vote and the timers are unchanged (thesis, section 9.6; etcd
     /// `becomePreCandidate`).
-    #[cfg_attr(feature = "calls", traced(etcd = "becomePreCandidate"))]
+    #[cfg_attr(feature = "calls", traced(etcd = becomePreCandidate))]
     pub(crate) fn become_pre_candidate(&mut self) {
         assert!(
             self.state != StateType::Leader,
@@ -351,7 +351,7 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes the leader and appends a no-op entry. Committing that entry also commits the entries
     /// of earlier terms (paper, sections 5.4.2 and 8; etcd `becomeLeader`).
-    #[cfg_attr(feature = "calls", traced(etcd = "becomeLeader"))]
+    #[cfg_attr(feature = "calls", traced(etcd = becomeLeader))]
     pub(crate) fn become_leader(&mut self) {
         assert!(
             self.state != StateType::Follower,
@@ -390,7 +390,7 @@ impl<S: Storage> Raft<S> {
 
     /// Ticks a follower or candidate, which campaigns when its election timer expires (etcd
     /// `tickElection`).
-    #[cfg_attr(feature = "calls", traced(etcd = "tickElection"))]
+    #[cfg_attr(feature = "calls", traced(etcd = tickElection))]
     fn tick_election(&mut self) {
         self.election_elapsed += 1;
         let timeout = self.randomized_election_timeout;
@@ -402,7 +402,7 @@ impl<S: Storage> Raft<S> {
 
     /// Ticks a leader (etcd `tickHeartbeat`). Every election timeout, it runs CheckQuorum if
     /// enabled and aborts any leadership transfer. Every heartbeat timeout, it sends heartbeats.
-    #[cfg_attr(feature = "calls", traced(etcd = "tickHeartbeat"))]
+    #[cfg_attr(feature = "calls", traced(etcd = tickHeartbeat))]
     fn tick_heartbeat(&mut self) {
         self.heartbeat_elapsed += 1;
         self.election_elapsed += 1;

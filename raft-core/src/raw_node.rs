@@ -113,7 +113,7 @@ impl<S: Storage> RawNode<S> {
 
     /// Starts an election. Does nothing, and still returns `Ok`, if the node is already the leader
     /// or cannot campaign, for example because it is not a member.
-    #[cfg_attr(feature = "calls", traced(etcd = "Campaign"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Campaign))]
     pub fn campaign(&mut self) -> Result<(), Error> {
         self.step_local(Message::local(MsgHup, NONE))
     }
@@ -131,7 +131,7 @@ impl<S: Storage> RawNode<S> {
     /// Proposes data to append to the log. `Ok` only means that the proposal was submitted; it can
     /// still be lost silently. It is complete when its entry is applied, so the data should
     /// identify the request. A retried proposal can end up in the log twice.
-    #[cfg_attr(feature = "calls", traced(etcd = "Propose"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Propose))]
     pub fn propose(&mut self, data: impl Into<Payload>) -> Result<(), Error> {
         self.step_local(Message {
             entries: Entry::normal(data).into(),
@@ -143,7 +143,7 @@ impl<S: Storage> RawNode<S> {
     /// [`propose`](Self::propose), `Ok` does not guarantee success. The leader also replaces a
     /// change with a no-op entry if it is not valid in the current configuration or another change
     /// is not applied yet. Check [`conf_state`](Self::conf_state) and retry.
-    #[cfg_attr(feature = "calls", traced(etcd = "ProposeConfChange"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ProposeConfChange))]
     pub fn propose_conf_change(&mut self, change: impl IntoConfChangeEntry) -> Result<(), Error> {
         let (entry_type, data) = change.into_entry();
         self.step_local(Message {
@@ -297,7 +297,7 @@ impl<S: Storage> RawNode<S> {
 
     /// Reports that a message to `id` could not be sent. The leader then probes that follower, with
     /// one `MsgApp` at a time, until it responds.
-    #[cfg_attr(feature = "calls", traced(etcd = "ReportUnreachable"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ReportUnreachable))]
     pub fn report_unreachable(&mut self, id: NodeId) {
         let _ = self.step_local(Message::local(MsgUnreachable, id));
     }
@@ -306,7 +306,7 @@ impl<S: Storage> RawNode<S> {
     /// [`MsgSnap`](MessageType::MsgSnap), even a lost one, because the leader pauses replication to
     /// `id` until then. If the outcome is unknown, report [`Failure`](SnapshotStatus::Failure)
     /// after a timeout.
-    #[cfg_attr(feature = "calls", traced(etcd = "ReportSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ReportSnapshot))]
     pub fn report_snapshot(&mut self, id: NodeId, status: SnapshotStatus) {
         let reject = status == SnapshotStatus::Failure;
         let _ = self.step_local(Message {
@@ -317,14 +317,14 @@ impl<S: Storage> RawNode<S> {
 
     /// Requests a leadership transfer to `transferee`. The transfer can fail silently, so watch for
     /// a change of leader.
-    #[cfg_attr(feature = "calls", traced(etcd = "TransferLeader"))]
+    #[cfg_attr(feature = "calls", traced(etcd = TransferLeader))]
     pub fn transfer_leader(&mut self, transferee: NodeId) {
         let m = Message::local(MsgTransferLeader, transferee);
         let _ = self.step_local(m);
     }
 
     /// Makes a follower forget its leader, so that it can vote for another candidate at once.
-    #[cfg_attr(feature = "calls", traced(etcd = "ForgetLeader"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ForgetLeader))]
     pub fn forget_leader(&mut self) -> Result<(), Error> {
         self.step_local(Message::local(MsgForgetLeader, NONE))
     }
@@ -350,7 +350,7 @@ impl<S: Storage> RawNode<S> {
     /// example, start at a random number and count up. Otherwise a late response to an earlier read
     /// is mistaken for the response to this one, and the client reads stale data. Discard responses
     /// that no client is waiting for.
-    #[cfg_attr(feature = "calls", traced(etcd = "ReadIndex"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ReadIndex))]
     pub fn read_index(&mut self, context: impl Into<Payload>) {
         // The read is queued, served or silently dropped.
         let _ = self.step_local(Message {

@@ -49,7 +49,7 @@ impl ReadOnly {
     }
 
     /// Queues a read that arrived when the commit index was `commit_index` (etcd `addRequest`).
-    #[cfg_attr(feature = "calls", traced(etcd = "addRequest"))]
+    #[cfg_attr(feature = "calls", traced(etcd = addRequest))]
     pub(crate) fn add_request(&mut self, commit_index: Index, req: Message) {
         self.unconfirmed.push_back(ReadIndexRequest {
             request: req,
@@ -60,7 +60,7 @@ impl ReadOnly {
     /// Records a heartbeat response from `from` (etcd `recvAck`). A context that is not an 8-byte
     /// read number is ignored. A number that was never sent counts as the latest one, because it
     /// would otherwise confirm reads that arrive later.
-    #[cfg_attr(feature = "calls", traced(etcd = "recvAck"))]
+    #[cfg_attr(feature = "calls", traced(etcd = recvAck))]
     pub(crate) fn recv_ack(&mut self, from: NodeId, ctx: &[u8]) {
         if let Ok(bytes) = <[u8; 8]>::try_from(ctx) {
             let position = u64::from_le_bytes(bytes).min(self.last_number());
@@ -70,7 +70,7 @@ impl ReadOnly {
     }
 
     /// Removes and returns the reads that a quorum has confirmed (etcd `maybeAdvance`).
-    #[cfg_attr(feature = "calls", traced(etcd = "maybeAdvance"))]
+    #[cfg_attr(feature = "calls", traced(etcd = maybeAdvance))]
     pub(crate) fn maybe_advance(&mut self, voters: &JointConfig) -> Vec<ReadIndexRequest> {
         let last = self.last_number();
         // The highest read number that a quorum acknowledged.

@@ -95,7 +95,7 @@ impl ProgressTracker {
 
     /// Counts the granted and rejected votes of the voters, and returns them with the election's
     /// outcome so far (etcd `TallyVotes`).
-    #[cfg_attr(feature = "calls", traced(etcd = "TallyVotes"))]
+    #[cfg_attr(feature = "calls", traced(etcd = TallyVotes))]
     pub fn tally_votes(&self) -> Tally {
         let (mut granted, mut rejected) = (0, 0);
         for (id, pr) in self.progress.iter() {

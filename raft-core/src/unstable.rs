@@ -112,7 +112,7 @@ impl Unstable {
 
     /// Records all entries and the snapshot as being persisted (etcd `acceptInProgress`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "acceptInProgress"))]
+    #[cfg_attr(feature = "calls", traced(etcd = acceptInProgress))]
     pub(crate) fn accept_in_progress(&mut self) {
         self.offset_in_progress = self.end();
         self.snapshot_in_progress = self.snapshot.is_some();
@@ -122,7 +122,7 @@ impl Unstable {
     /// acknowledgement is logged and ignored. That is normal, because entries can be replaced while
     /// they are being written.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "stableTo"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stableTo))]
     pub(crate) fn stable_to(&mut self, id: EntryId, events: &mut EventLog) {
         let index = id.index;
         let Some(term) = self.maybe_term(index) else {
@@ -158,7 +158,7 @@ impl Unstable {
     }
 
     /// Removes the snapshot if its index is `i`, because it is now persisted (etcd `stableSnapTo`).
-    #[cfg_attr(feature = "calls", traced(etcd = "stableSnapTo"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stableSnapTo))]
     pub(crate) fn stable_snap_to(&mut self, i: Index) {
         if self.snapshot().is_some_and(|s| s.metadata.index == i) {
             self.snapshot = None;
@@ -167,7 +167,7 @@ impl Unstable {
     }
 
     /// Replaces all unstable state with a snapshot (etcd `restore`).
-    #[cfg_attr(feature = "calls", traced(etcd = "unstable.restore"))]
+    #[cfg_attr(feature = "calls", traced(etcd = unstable::restore))]
     pub(crate) fn restore(&mut self, s: Snapshot) {
         self.offset = s.metadata.index + 1;
         self.offset_in_progress = self.offset;
@@ -179,7 +179,7 @@ impl Unstable {
     /// Appends `ents`, which must not be empty, replacing any entries from their first index on
     /// (etcd `truncateAndAppend`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "truncateAndAppend"))]
+    #[cfg_attr(feature = "calls", traced(etcd = truncateAndAppend))]
     pub(crate) fn truncate_and_append(&mut self, ents: &[Entry], events: &mut EventLog) {
         let from_index = ents[0].index;
         if from_index == self.end() {

@@ -48,7 +48,7 @@ fn cut(file: &str, source: &str) -> Vec<(String, String)> {
         };
         let etcd_name = lines[attribute..at]
             .iter()
-            .find_map(|line| line.split_once("etcd = \"")?.1.split('"').next());
+            .find_map(|line| line.split_once("etcd = ")?.1.split([',', ')']).next());
         let qualified = match owner.and_then(|owner| owner.split('<').next()) {
             Some(owner) => format!("{owner}::{name}"),
             None => name.to_owned(),
@@ -57,7 +57,7 @@ fn cut(file: &str, source: &str) -> Vec<(String, String)> {
         let length = lines[at..].iter().position(|line| *line == end);
         let body = lines[at..=at + length.unwrap_or(0)].join("\n");
         let text = format!("{qualified} {file} {}\n{body}", at + 1);
-        functions.push((etcd_name.unwrap_or(name).to_owned(), text));
+        functions.push((etcd_name.unwrap_or(name).replace("::", "."), text));
     }
     functions
 }

@@ -347,21 +347,35 @@ fn unfolded_lines(call: &Call, is_wanted: impl Fn(u32) -> bool) -> String {
 
 #[test]
 fn a_staged_function_shows_every_stage_and_marks_the_one_that_ran() {
-    #[traced(fold(is_even))]
-    fn staged(mut total: u64, stage: u64) -> u64 {
+    #[derive(Clone, Copy)]
+    enum Stage {
+        First,
+        Second,
+        Extra,
+    }
+    use Stage::{Extra, First, Second};
+    #[traced(fold(is_even, Extra))]
+    fn staged(mut total: u64, stage: Stage) -> u64 {
         if is_even(total) {
             return 0;
         }
-        if matches!(stage, 1) {
-            total += 1;
-        }
-        if matches!(stage, 2 | 3) {
-            total += 2;
+        match stage {
+            First => {
+                total += 1;
+            }
+            Second => {
+                total += 2;
+            }
+            Extra => {
+                total += 3;
+            }
         }
         total
     }
-    let call = |total| record(|| staged(total, 2)).1.remove(0);
-    let (odd, even) = (call(1), call(2));
+    let call = |total, stage| record(|| staged(total, stage)).1.remove(0);
+    let (odd, even) = (call(1, Second), call(2, First));
+    let with_extra = "total += 1; total += 2; total += 3; total";
+    assert_eq!(unfolded_lines(&call(1, Extra), |_| true), with_extra);
     let all = "total += 1; total += 2; total";
     assert_eq!(unfolded_lines(&odd, |_| true), all);
     assert_eq!(unfolded_lines(&odd, |n| odd.ran(n)), "total += 2; total");

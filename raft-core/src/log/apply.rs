@@ -10,7 +10,7 @@ impl<S: Storage> RaftLog<S> {
     /// `nextCommittedEnts`). Appends nothing while there is an unstable snapshot. Unless
     /// `allow_unstable` is true, only persisted entries qualify.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "nextCommittedEnts", result = out))]
+    #[cfg_attr(feature = "calls", traced(etcd = nextCommittedEnts, result = out))]
     pub(crate) fn next_committed_ents(&self, allow_unstable: bool, out: &mut Vec<Entry>) {
         if self.applying_paused || self.has_unstable_snapshot() {
             return;
@@ -63,7 +63,7 @@ impl<S: Storage> RaftLog<S> {
     /// application (etcd `acceptApplying`). Pauses applying if the size limit is reached or some
     /// committed entries did not fit.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "acceptApplying"))]
+    #[cfg_attr(feature = "calls", traced(etcd = acceptApplying))]
     pub(crate) fn accept_applying(&mut self, index: Index, size: u64, allow_unstable: bool) {
         assert!(
             index <= self.committed,
@@ -81,7 +81,7 @@ impl<S: Storage> RaftLog<S> {
     /// `appliedTo`). Resumes applying if the entries still being applied are now below the size
     /// limit. Panics if `index` is below the applied index or above the commit index.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "raftLog.appliedTo"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftLog::appliedTo))]
     pub(crate) fn applied_to(&mut self, index: Index, size: u64) {
         assert!(
             self.applied <= index && index <= self.committed,

@@ -30,7 +30,7 @@ impl<S: Storage> Raft<S> {
     /// Starts a campaign, unless the node is already the leader, is not promotable, or has an
     /// unapplied membership change (etcd `hup`).
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "hup"))]
+    #[cfg_attr(feature = "calls", traced(etcd = hup))]
     pub(super) fn hup(&mut self, t: CampaignType) {
         let (id, term) = (self.id, self.term);
         if self.state == StateType::Leader {
@@ -59,7 +59,7 @@ impl<S: Storage> Raft<S> {
 
     /// Becomes a candidate or pre-candidate and requests a vote from every voter (etcd `campaign`).
     /// The node's own vote counts only after it is persisted.
-    #[cfg_attr(feature = "calls", traced(etcd = "campaign"))]
+    #[cfg_attr(feature = "calls", traced(etcd = campaign))]
     pub(super) fn campaign(&mut self, t: CampaignType) {
         let id = self.id;
         if !self.promotable() {
@@ -106,7 +106,7 @@ impl<S: Storage> Raft<S> {
 
     /// Records a response of type `t` from voter `id`, who granted the vote if `v` is true, and
     /// returns the new tally (etcd `poll`).
-    #[cfg_attr(feature = "calls", traced(etcd = "poll"))]
+    #[cfg_attr(feature = "calls", traced(etcd = poll))]
     pub(super) fn poll(&mut self, id: NodeId, t: MessageType, v: bool) -> Tally {
         self.events.push(RaftEvent::ReceivedVote {
             id: self.id,
@@ -124,7 +124,7 @@ impl<S: Storage> Raft<S> {
     /// too, because the candidate might know of a promotion that they have not seen yet. Fails if
     /// the request must be rejected while this node is still in term 0.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn step_vote(&mut self, m: &Message) -> Result<(), Malformed> {
         // A node can repeat its vote, cast its first vote of a
         // term without a leader, or pre-vote for a later term.

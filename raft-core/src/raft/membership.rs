@@ -13,7 +13,7 @@ use crate::types::NONE;
 impl<S: Storage> Raft<S> {
     /// Applies a committed membership change (etcd `applyConfChange`). Returns an error for an
     /// invalid change, where etcd panics.
-    #[cfg_attr(feature = "calls", traced(etcd = "applyConfChange"))]
+    #[cfg_attr(feature = "calls", traced(etcd = applyConfChange))]
     pub(crate) fn apply_conf_change(
         &mut self,
         cc: &ConfChangeV2,
@@ -41,7 +41,7 @@ impl<S: Storage> Raft<S> {
     /// replicating to new members, and aborts a leadership transfer to a node that is no longer a
     /// voter. A leader that is itself no longer a voter does none of this, and steps down if
     /// `step_down_on_removal` is set.
-    #[cfg_attr(feature = "calls", traced(etcd = "switchToConfig"))]
+    #[cfg_attr(feature = "calls", traced(etcd = switchToConfig))]
     pub(super) fn switch_to_config(&mut self, cfg: TrackerConfig, trk: ProgressMap) -> ConfState {
         self.trk.set_config(cfg, trk);
         self.events.push(RaftEvent::SwitchedConfig {

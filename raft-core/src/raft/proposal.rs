@@ -14,7 +14,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgProp` on the leader: appends and broadcasts all of its entries, or drops them
     /// all.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn step_proposal(&mut self, m: &mut Message) -> Result<(), StepError> {
         let es = m.entries.make_mut();
         if es.is_empty() {
@@ -46,7 +46,7 @@ impl<S: Storage> Raft<S> {
     /// Replaces each membership change that is not allowed now with a no-op entry, unless
     /// validation is disabled. Records the index of a change that is kept in `pending_conf_index`.
     /// Fails if a change cannot be decoded.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn check_conf_changes(&mut self, es: &mut [Entry]) -> Result<(), Error> {
         let decoded = es.iter().map(Entry::conf_change);
         let ccs: Result<Vec<_>, _> = decoded.collect();
@@ -97,7 +97,7 @@ impl<S: Storage> Raft<S> {
     /// Assigns the current term and the next indexes to `es` and appends them to the log (etcd
     /// `appendEntry`). Returns false if they would exceed the limit on uncommitted entries.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "appendEntry"))]
+    #[cfg_attr(feature = "calls", traced(etcd = appendEntry))]
     pub(super) fn append_entry(&mut self, es: &mut [Entry]) -> bool {
         let li = self.log.last_index();
         for (index, e) in (li + 1..).zip(es.iter_mut()) {
@@ -122,7 +122,7 @@ impl<S: Storage> Raft<S> {
     /// Adds the payload size of `ents` to the uncommitted size, or returns false if that would
     /// exceed the limit (etcd `increaseUncommittedSize`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "increaseUncommittedSize"))]
+    #[cfg_attr(feature = "calls", traced(etcd = increaseUncommittedSize))]
     fn increase_uncommitted_size(&mut self, ents: &[Entry]) -> bool {
         let s = payloads_size(ents);
         let total = self.uncommitted_size.saturating_add(s);
@@ -139,7 +139,7 @@ impl<S: Storage> Raft<S> {
     /// Subtracts the payload size of applied entries from the uncommitted size (etcd
     /// `reduceUncommittedSize`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "reduceUncommittedSize"))]
+    #[cfg_attr(feature = "calls", traced(etcd = reduceUncommittedSize))]
     pub(super) fn reduce_uncommitted_size(&mut self, s: u64) {
         self.uncommitted_size = self.uncommitted_size.saturating_sub(s);
     }

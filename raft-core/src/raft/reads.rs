@@ -16,7 +16,7 @@ impl<S: Storage> Raft<S> {
     /// waits until an entry of the current term is committed, because the commit index might be
     /// stale before that.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn step_read_index(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.entries.len() != 1 {
             return Err(Malformed::EntryCount(m.entries.len()).into());
@@ -39,7 +39,7 @@ impl<S: Storage> Raft<S> {
 
     /// Starts the reads that were waiting for the first commit of the term (etcd
     /// `releasePendingReadIndexMessages`).
-    #[cfg_attr(feature = "calls", traced(etcd = "releasePendingReadIndexMessages"))]
+    #[cfg_attr(feature = "calls", traced(etcd = releasePendingReadIndexMessages))]
     pub(super) fn release_pending_read_index_messages(&mut self) {
         if self.pending_read_index_messages.is_empty() {
             return;
@@ -55,7 +55,7 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Handles `MsgReadIndexResp` on the follower that forwarded the read.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn step_read_index_resp(&mut self, m: &Message) {
         let [entry] = &m.entries[..] else {
             self.events.push(RaftEvent::InvalidReadIndexResp {
@@ -73,7 +73,7 @@ impl<S: Storage> Raft<S> {
 
     /// Starts a heartbeat round to confirm a read, or responds at once if reads are lease-based
     /// (etcd `sendMsgReadIndexResponse`).
-    #[cfg_attr(feature = "calls", traced(etcd = "sendMsgReadIndexResponse"))]
+    #[cfg_attr(feature = "calls", traced(etcd = sendMsgReadIndexResponse))]
     fn send_msg_read_index_response(&mut self, m: Message) {
         let committed = self.log.committed;
         let is_safe = self.read_only.option == ReadOnlyOption::Safe;
@@ -90,7 +90,7 @@ impl<S: Storage> Raft<S> {
 
     /// Adds a local read to the next `Ready`, or sends `MsgReadIndexResp` for a forwarded read
     /// (etcd `responseToReadIndexReq`, whose callers do the sending). `req` has one entry.
-    #[cfg_attr(feature = "calls", traced(etcd = "responseToReadIndexReq"))]
+    #[cfg_attr(feature = "calls", traced(etcd = responseToReadIndexReq))]
     pub(super) fn response_to_read_index_req(&mut self, req: Message, read_index: Index) {
         if req.from == NONE || req.from == self.id {
             self.read_states.push(ReadState {
@@ -108,7 +108,7 @@ impl<S: Storage> Raft<S> {
 
     /// Returns whether an entry of the current term is committed (etcd
     /// `committedEntryInCurrentTerm`).
-    #[cfg_attr(feature = "calls", traced(etcd = "committedEntryInCurrentTerm"))]
+    #[cfg_attr(feature = "calls", traced(etcd = committedEntryInCurrentTerm))]
     fn committed_entry_in_current_term(&self) -> bool {
         let committed = self.log.committed;
         let term = self.log.term_or_zero(committed);

@@ -53,7 +53,7 @@ impl<S: Storage> Raft<S> {
     /// Sends a follower its next entries, a snapshot if they are compacted, or just the commit
     /// index if there are none. Does nothing if the follower is paused (etcd `sendAppend`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "sendAppend"))]
+    #[cfg_attr(feature = "calls", traced(etcd = sendAppend))]
     pub(super) fn send_append(&mut self, to: NodeId) {
         self.maybe_send_append(to, true);
     }
@@ -61,7 +61,7 @@ impl<S: Storage> Raft<S> {
     /// Sends the member `to` its next entries, or a snapshot if they are compacted, and returns
     /// whether a message was sent (etcd `maybeSendAppend`). A `MsgApp` without entries is sent only
     /// if `send_if_empty` is true.
-    #[cfg_attr(feature = "calls", traced(etcd = "maybeSendAppend"))]
+    #[cfg_attr(feature = "calls", traced(etcd = maybeSendAppend))]
     pub(super) fn maybe_send_append(&mut self, to: NodeId, send_if_empty: bool) -> bool {
         let pr = self.trk.progress_mut(to);
         if pr.is_paused() {
@@ -101,7 +101,7 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Sends a `MsgApp` to every peer that is not paused, in id order (etcd `bcastAppend`).
-    #[cfg_attr(feature = "calls", traced(etcd = "bcastAppend"))]
+    #[cfg_attr(feature = "calls", traced(etcd = bcastAppend))]
     pub(super) fn bcast_append(&mut self) {
         for slot in 0..self.trk.progress.len() {
             let id = self.trk.progress.id_at(slot);
@@ -114,7 +114,7 @@ impl<S: Storage> Raft<S> {
     /// Sends a heartbeat to every peer, with the context that confirms the pending reads (etcd
     /// `bcastHeartbeat`).
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "bcastHeartbeat"))]
+    #[cfg_attr(feature = "calls", traced(etcd = bcastHeartbeat))]
     pub(super) fn bcast_heartbeat(&mut self) {
         let ctx = self.read_only.heartbeat_ctx();
         for slot in 0..self.trk.progress.len() {
@@ -126,7 +126,7 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Sends a heartbeat to the member `to` (etcd `sendHeartbeat`).
-    #[cfg_attr(feature = "calls", traced(etcd = "sendHeartbeat"))]
+    #[cfg_attr(feature = "calls", traced(etcd = sendHeartbeat))]
     fn send_heartbeat(&mut self, to: NodeId, ctx: Payload) {
         let pr = self.trk.progress_mut(to);
         let (matched, committed) = (pr.matched, self.log.committed);
@@ -152,7 +152,7 @@ impl<S: Storage> Raft<S> {
     /// from the current term is on a quorum, no node without that entry can win (paper, section
     /// 5.4.2 and Figure 8).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "raft.maybeCommit"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raft::maybeCommit))]
     pub(super) fn maybe_commit(&mut self) -> bool {
         let index = self.trk.committed();
         let term = if self.rules.holds(Rule::OwnTermCommit) {
@@ -166,7 +166,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgApp` on a follower: appends and acknowledges the entries, or rejects them with a
     /// hint at where the logs might match (etcd `handleAppendEntries`).
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "handleAppendEntries"))]
+    #[cfg_attr(feature = "calls", traced(etcd = handleAppendEntries))]
     pub(super) fn handle_append_entries(&mut self, m: &Message) -> Result<(), StepError> {
         let prev = m.entry_id();
         // The logs are known to match up to the commit index.
@@ -223,7 +223,7 @@ impl<S: Storage> Raft<S> {
     /// Handles a rejecting `MsgAppResp`: marks the follower as active, lowers its `Next` and probes
     /// again. A stale rejection, such as one for a duplicated `MsgApp`, only marks it as active.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn handle_append_rejection(&mut self, m: &Message) {
         let pr = self.trk.progress_mut(m.from);
         pr.recent_active = true;
@@ -271,7 +271,7 @@ impl<S: Storage> Raft<S> {
     /// advances its `Match`, tries to commit, sends it further entries, and continues a leadership
     /// transfer to it.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn handle_append_acceptance(&mut self, m: &Message) {
         let pr = self.trk.progress_mut(m.from);
         pr.recent_active = true;
@@ -320,7 +320,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgHeartbeatResp`: marks the follower as active, unpauses it, sends it a `MsgApp`
     /// if it might be missing entries, and responds to the reads that a quorum has now confirmed.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(fold(share_resent_entries)))]
+    #[cfg_attr(feature = "calls", traced(part, fold(share_resent_entries)))]
     pub(super) fn handle_heartbeat_response(&mut self, m: &Message) {
         let pr = self.trk.progress_mut(m.from);
         pr.recent_active = true;
@@ -344,7 +344,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgHeartbeat` on a follower: advances the commit index and responds (etcd
     /// `handleHeartbeat`).
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "handleHeartbeat"))]
+    #[cfg_attr(feature = "calls", traced(etcd = handleHeartbeat))]
     pub(super) fn handle_heartbeat(&mut self, m: &Message) -> Result<(), StepError> {
         self.log.commit_to(m.commit)?;
         self.send(Message {

@@ -16,7 +16,7 @@ impl<S: Storage> Raft<S> {
     /// true (etcd `maybeSendSnapshot`). Returns false instead if the peer is not recently active or
     /// no snapshot is available.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "maybeSendSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = maybeSendSnapshot))]
     pub(super) fn maybe_send_snapshot(&mut self, to: NodeId) -> bool {
         let id = self.id;
         let pr = self.trk.progress_mut(to);
@@ -52,7 +52,7 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgSnapStatus`, the application's report on sending a snapshot. After success or
     /// failure, the follower returns to Probe and stays paused until its next response.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn handle_snap_status(&mut self, m: &Message) {
         let pr = self.trk.progress_mut(m.from);
         if pr.state != ProgressState::Snapshot {
@@ -77,7 +77,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgSnap` on a follower: restores the snapshot if it is needed, and responds with
     /// `MsgAppResp` either way (etcd `handleSnapshot`).
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "handleSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = handleSnapshot))]
     pub(super) fn handle_snapshot(&mut self, m: &mut Message) -> Result<(), StepError> {
         let s = *m.snapshot.take().unwrap_or_default();
         let snapshot = s.id();
@@ -106,7 +106,7 @@ impl<S: Storage> Raft<S> {
     /// Replaces the log and the configuration with the snapshot's (etcd `restore`). Returns false
     /// instead if the snapshot is obsolete, does not include this node, or ends with an entry that
     /// the log already has. In the last case, the commit index advances to that entry.
-    #[cfg_attr(feature = "calls", traced(etcd = "restore"))]
+    #[cfg_attr(feature = "calls", traced(etcd = restore))]
     fn restore(&mut self, s: Snapshot) -> Result<bool, Malformed> {
         let id = s.id();
         if id.index <= self.log.committed {

@@ -18,7 +18,7 @@ impl<S: Storage> Raft<S> {
     /// if this fails, the node may have adopted the message's higher term, or recorded the sender
     /// as the leader and reset its election timer.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "Step"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Step))]
     pub(crate) fn step(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.term == 0 {
             // A local message has no term.
@@ -62,7 +62,7 @@ impl<S: Storage> Raft<S> {
     /// to be handled. The node becomes a follower, except for a pre-vote or a vote request that
     /// arrives during the leader lease.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn step_higher_term(&mut self, m: &Message) -> bool {
         if matches!(m.msg_type, MsgVote | MsgPreVote) {
             let force = m.context.as_slice() == CAMPAIGN_TRANSFER;
@@ -107,7 +107,7 @@ impl<S: Storage> Raft<S> {
     /// and sends a stale leader the current term if CheckQuorum or PreVote is enabled. Any other
     /// message is logged and ignored.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn step_lower_term(&mut self, m: &Message) {
         let must_respond = self.check_quorum || self.pre_vote;
         match m.msg_type {

@@ -17,7 +17,7 @@ impl<S: Storage> Raft<S> {
     /// leader's message without a term, which the interaction test harness can send, takes the node
     /// back to term 0.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "stepCandidate"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stepCandidate))]
     pub(super) fn step_candidate(&mut self, m: &mut Message) -> Result<(), StepError> {
         // A late pre-vote response must not count as a vote.
         let my_vote_resp_type = match self.state {
@@ -61,7 +61,7 @@ impl<S: Storage> Raft<S> {
 
     /// Records a vote response and acts on the outcome: starts the real election after a won
     /// PreVote round, becomes leader after a won election, or becomes a follower after a loss.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn count_vote(&mut self, m: &Message) {
         let tally = self.poll(m.from, m.msg_type, !m.reject);
         self.events.push(RaftEvent::VoteTally {

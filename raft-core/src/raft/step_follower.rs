@@ -15,7 +15,7 @@ use crate::types::NONE;
 impl<S: Storage> Raft<S> {
     /// Handles a message as a follower (etcd `stepFollower`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "stepFollower"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stepFollower))]
     pub(super) fn step_follower(&mut self, m: &mut Message) -> Result<(), StepError> {
         match m.msg_type {
             MsgProp => self.forward_proposal(m)?,
@@ -67,7 +67,7 @@ impl<S: Storage> Raft<S> {
 
     /// Forwards `MsgProp` to the leader, or drops it if no leader is known or forwarding is
     /// disabled.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn forward_proposal(&mut self, m: &mut Message) -> Result<(), StepError> {
         let (id, lead, term) = (self.id, self.lead, self.term);
         if m.entries.is_empty() {
@@ -89,7 +89,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgForgetLeader`: clears the known leader so that the node can grant votes at once.
     /// The vote and the election timer are unchanged. Does nothing with lease-based reads, because
     /// the lease depends on followers remembering their leader.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn forget_leader(&mut self) {
         if self.read_only.option == ReadOnlyOption::LeaseBased {
             self.events.push(RaftEvent::ForgetLeaderRefused);

@@ -14,7 +14,7 @@ use crate::types::{NONE, NodeId};
 impl<S: Storage> Raft<S> {
     /// Handles a message as the leader (etcd `stepLeader`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "stepLeader"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stepLeader))]
     pub(super) fn step_leader(&mut self, m: &mut Message) -> Result<(), StepError> {
         match m.msg_type {
             MsgBeat => self.bcast_heartbeat(),
@@ -42,7 +42,7 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgCheckQuorum`: steps down unless a quorum was active since the last check, and
     /// clears every peer's `recent_active` flag.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn check_quorum(&mut self) {
         if !self.trk.quorum_active() {
             self.events.push(RaftEvent::SteppedDown { id: self.id });
@@ -58,7 +58,7 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgUnreachable`: moves the follower from Replicate to Probe, because the messages
     /// in flight are probably lost.
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     fn handle_unreachable(&mut self, to: NodeId) {
         let pr = self.trk.progress_mut(to);
         if pr.state == ProgressState::Replicate {

@@ -12,7 +12,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgStorageApplyResp`, the report that the message's entries are applied. Fails if
     /// they are not committed.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn step_storage_apply_resp(&mut self, m: &Message) -> Result<(), Malformed> {
         let Some(index) = m.entries.last().map(|e| e.index) else {
             return Ok(());
@@ -33,7 +33,7 @@ impl<S: Storage> Raft<S> {
     /// Removes a persisted snapshot from `unstable` and records it as applied (etcd `appliedSnap`).
     /// Ignores a snapshot beyond the commit index, where etcd panics.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(etcd = "appliedSnap"))]
+    #[cfg_attr(feature = "calls", traced(etcd = appliedSnap))]
     pub(super) fn applied_snap(&mut self, snap: &Snapshot) {
         let index = snap.metadata.index;
         if index > self.log.committed {
@@ -46,7 +46,7 @@ impl<S: Storage> Raft<S> {
     /// Advances the applied index. If that completes a joint configuration with `auto_leave`, the
     /// leader proposes to leave it (etcd `appliedTo`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "appliedTo"))]
+    #[cfg_attr(feature = "calls", traced(etcd = appliedTo))]
     fn applied_to(&mut self, index: Index, size: u64) {
         let old_applied = self.log.applied;
         let new_applied = max(index, old_applied);

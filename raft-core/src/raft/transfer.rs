@@ -13,7 +13,7 @@ impl<S: Storage> Raft<S> {
     /// node. The transfer is aborted after one election timeout, and proposals are dropped while it
     /// is in progress.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced)]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn step_transfer_leader(&mut self, to: NodeId) {
         let (id, term) = (self.id, self.term);
         let pr = self.trk.progress_mut(to);
@@ -55,13 +55,13 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Ends any leadership transfer in progress (etcd `abortLeaderTransfer`).
-    #[cfg_attr(feature = "calls", traced(etcd = "abortLeaderTransfer"))]
+    #[cfg_attr(feature = "calls", traced(etcd = abortLeaderTransfer))]
     pub(super) fn abort_leader_transfer(&mut self) {
         self.lead_transferee = NONE;
     }
 
     /// Tells the transfer target to start an election immediately (etcd `sendTimeoutNow`).
-    #[cfg_attr(feature = "calls", traced(etcd = "sendTimeoutNow"))]
+    #[cfg_attr(feature = "calls", traced(etcd = sendTimeoutNow))]
     pub(super) fn send_timeout_now(&mut self, to: NodeId) {
         self.send(Message::new(MsgTimeoutNow, to));
     }

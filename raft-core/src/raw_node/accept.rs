@@ -25,7 +25,7 @@ impl<S: Storage> RawNode<S> {
     /// fails](Self#when-the-disk-fails).
     #[inline(never)]
     #[must_use = "dropping a Ready loses votes and entries that the node will not return again"]
-    #[cfg_attr(feature = "calls", traced(etcd = "Ready"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Ready))]
     pub fn ready(&mut self) -> Box<Ready> {
         assert!(
             self.steps_on_advance.is_empty(),
@@ -42,7 +42,7 @@ impl<S: Storage> RawNode<S> {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     #[cfg_attr(
         feature = "calls",
-        traced(etcd = "readyWithoutAccept", fold(empty_ready))
+        traced(etcd = readyWithoutAccept, fold(empty_ready))
     )]
     fn ready_without_accept(&mut self) -> Box<Ready> {
         let mut rd = self.empty_ready();
@@ -89,7 +89,7 @@ impl<S: Storage> RawNode<S> {
     /// Records the work of `rd` as in progress and, with synchronous writes, prepares the messages
     /// that `advance` will step (etcd `acceptReady`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "acceptReady"))]
+    #[cfg_attr(feature = "calls", traced(etcd = acceptReady))]
     fn accept_ready(&mut self, rd: &Ready) {
         if let Some(soft_st) = rd.soft_state {
             self.prev_soft_state = soft_st;
@@ -129,7 +129,7 @@ impl<S: Storage> RawNode<S> {
     /// asynchronous storage writes, where the responses of the storage threads replace this call.
     #[cfg_attr(
         feature = "calls",
-        traced(etcd = "Advance", fold(recycle, release_each, may_cause_work))
+        traced(etcd = Advance, fold(recycle, release_each, may_cause_work))
     )]
     pub fn advance(&mut self, ready: Box<Ready>) {
         assert!(
@@ -230,7 +230,7 @@ fn assert_persisted<S: Storage>(log: &RaftLog<S>, m: &Message) {
 /// Returns whether the term, the vote or the log changed. These must be synced before other nodes
 /// learn of them (paper, Figure 2; etcd `MustSync`).
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-#[cfg_attr(feature = "calls", traced(etcd = "MustSync"))]
+#[cfg_attr(feature = "calls", traced(etcd = MustSync))]
 fn must_sync(st: HardState, prevst: HardState, entsnum: usize) -> bool {
     // A lost commit index is learned again from the leader.
     entsnum != 0 || st.vote != prevst.vote || st.term != prevst.term

@@ -33,7 +33,7 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Bootstraps like [`bootstrap`](Self::bootstrap), with application data for each peer.
-    #[cfg_attr(feature = "calls", traced(etcd = "Bootstrap"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Bootstrap))]
     pub fn bootstrap_peers(&mut self, peers: Vec<Peer>) -> Result<(), Error> {
         if peers.is_empty() {
             return Err(Error::NoPeers);

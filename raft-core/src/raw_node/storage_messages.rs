@@ -15,7 +15,7 @@ use std::mem;
 impl<S: Storage> RawNode<S> {
     /// Builds the work for the append thread (etcd `newStorageAppendMsg`). The messages that wait
     /// for the write become its responses, and those to this node are awaited from now on.
-    #[cfg_attr(feature = "calls", traced(etcd = "newStorageAppendMsg"))]
+    #[cfg_attr(feature = "calls", traced(etcd = newStorageAppendMsg))]
     pub(super) fn new_storage_append_msg(&mut self, rd: &Ready) -> Message {
         let r = &mut self.raft;
         let mut responses = mem::take(&mut r.msgs_after_append);
@@ -38,7 +38,7 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Builds the work for the apply thread, and awaits its response (etcd `newStorageApplyMsg`).
-    #[cfg_attr(feature = "calls", traced(etcd = "newStorageApplyMsg"))]
+    #[cfg_attr(feature = "calls", traced(etcd = newStorageApplyMsg))]
     pub(super) fn new_storage_apply_msg(&mut self, rd: &Ready) -> Message {
         let ents = &rd.committed_entries[..];
         let resp = new_storage_apply_resp_msg(&self.raft, ents);
@@ -73,7 +73,7 @@ pub(super) fn need_storage_append_resp_msg<S>(r: &Raft<S>, rd: &Ready) -> bool {
 /// an earlier term are ignored, because a write in progress might overwrite their entries, so a
 /// later report has to cover the same entries again.
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-#[cfg_attr(feature = "calls", traced(etcd = "newStorageAppendRespMsg"))]
+#[cfg_attr(feature = "calls", traced(etcd = newStorageAppendRespMsg))]
 pub(super) fn new_storage_append_resp_msg<S>(r: &Raft<S>, rd: &Ready) -> Message {
     let ents = &r.log.unstable.entries[..];
     let last = ents.last().map(Entry::id).unwrap_or_default();
@@ -89,7 +89,7 @@ pub(super) fn new_storage_append_resp_msg<S>(r: &Raft<S>, rd: &Ready) -> Message
 
 /// Builds the report that `ents` are applied (etcd `newStorageApplyRespMsg`).
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-#[cfg_attr(feature = "calls", traced(etcd = "newStorageApplyRespMsg"))]
+#[cfg_attr(feature = "calls", traced(etcd = newStorageApplyRespMsg))]
 pub(super) fn new_storage_apply_resp_msg<S>(r: &Raft<S>, ents: &[Entry]) -> Message {
     // Committed entries are valid in any term, so the
     // message has none.

@@ -96,7 +96,7 @@ impl MemoryStorage {
 
     /// Appends entries, replacing all stored entries from their first index on (etcd `Append`).
     /// Entries that are already compacted are skipped. Fails if the entries would leave a gap.
-    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.Append"))]
+    #[cfg_attr(feature = "calls", traced(etcd = MemoryStorage::Append))]
     pub fn append(&mut self, entries: &[Entry]) -> Result<(), StorageError> {
         let Some(append_at) = entries.first().map(|e| e.index) else {
             return Ok(());
@@ -161,7 +161,7 @@ impl MemoryStorage {
     }
 
     /// Removes the entries up to and including `index`.
-    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.Compact"))]
+    #[cfg_attr(feature = "calls", traced(etcd = MemoryStorage::Compact))]
     fn discard(&mut self, index: Index) -> Result<(), StorageError> {
         if index <= self.dummy_entry.index {
             return Err(StorageError::Compacted);
@@ -178,7 +178,7 @@ impl MemoryStorage {
     /// `metadata` from [`snapshot_metadata`](crate::RawNode::snapshot_metadata). The log is kept
     /// until it is [compacted](Self::compact). Fails if the stored snapshot is at least as recent,
     /// or if the log does not have the snapshot's last entry.
-    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.CreateSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = MemoryStorage::CreateSnapshot))]
     pub fn create_snapshot(
         &mut self,
         metadata: SnapshotMetadata,
@@ -199,7 +199,7 @@ impl MemoryStorage {
     /// Replaces the whole log with a received snapshot (etcd `ApplySnapshot`). Fails if the stored
     /// snapshot is at least as recent. For a snapshot that is read back from disk, use
     /// [`load_snapshot`](Self::load_snapshot).
-    #[cfg_attr(feature = "calls", traced(etcd = "MemoryStorage.ApplySnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = MemoryStorage::ApplySnapshot))]
     pub fn apply_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let stored = self.snapshot.metadata.index;
         if stored != 0 && stored >= snapshot.metadata.index {

@@ -10,7 +10,7 @@ impl ProgressTracker {
     /// Returns the highest index that a quorum has persisted (paper, section 5.3; etcd
     /// `Committed`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "Committed"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Committed))]
     pub fn committed(&self) -> Index {
         if !self.rules.all_hold() {
             return self.committed_with_rules_disabled();
@@ -36,7 +36,7 @@ impl ProgressTracker {
 
     /// Returns whether the leader has heard from a quorum since the last CheckQuorum (etcd
     /// `QuorumActive`).
-    #[cfg_attr(feature = "calls", traced(etcd = "QuorumActive"))]
+    #[cfg_attr(feature = "calls", traced(etcd = QuorumActive))]
     pub fn quorum_active(&self) -> bool {
         let mut votes = BTreeMap::new();
         for (id, pr) in self.progress.iter() {

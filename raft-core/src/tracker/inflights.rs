@@ -39,7 +39,7 @@ impl Inflights {
 
     /// Adds a message whose last entry has `index`. The window must not be full.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "Inflights.Add"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Inflights::Add))]
     pub fn add(&mut self, index: u64, bytes: u64) {
         assert!(
             !self.full(),
@@ -52,7 +52,7 @@ impl Inflights {
     }
 
     /// Removes the messages whose last entry is at or before `to` (etcd `FreeLE`).
-    #[cfg_attr(feature = "calls", traced(etcd = "Inflights.FreeLE"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Inflights::FreeLE))]
     pub fn free_le(&mut self, to: u64) {
         while let Some(&Inflight { index, bytes }) = self.window.front() {
             if index > to {

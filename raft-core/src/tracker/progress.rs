@@ -36,7 +36,7 @@ pub struct Progress {
 
 impl Progress {
     /// Enters `state` unpaused and with nothing in flight (etcd `ResetState`).
-    #[cfg_attr(feature = "calls", traced(etcd = "ResetState"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ResetState))]
     pub(crate) fn reset_state(&mut self, state: ProgressState) {
         self.msg_app_flow_paused = false;
         self.pending_snapshot = 0;
@@ -46,7 +46,7 @@ impl Progress {
 
     /// Enters Probe, to search for the last matching entry (etcd `BecomeProbe`). Probing starts
     /// after `matched`, or after the pending snapshot if that is later.
-    #[cfg_attr(feature = "calls", traced(etcd = "BecomeProbe"))]
+    #[cfg_attr(feature = "calls", traced(etcd = BecomeProbe))]
     pub fn become_probe(&mut self) {
         if self.state == ProgressState::Snapshot {
             let snapshot = self.pending_snapshot;
@@ -61,7 +61,7 @@ impl Progress {
 
     /// Enters Replicate, to send the entries after `matched` without waiting for responses (etcd
     /// `BecomeReplicate`).
-    #[cfg_attr(feature = "calls", traced(etcd = "BecomeReplicate"))]
+    #[cfg_attr(feature = "calls", traced(etcd = BecomeReplicate))]
     pub fn become_replicate(&mut self) {
         self.reset_state(ProgressState::Replicate);
         self.next = self.matched + 1;
@@ -69,7 +69,7 @@ impl Progress {
 
     /// Enters Snapshot, pausing replication until the snapshot at `snapshoti` is delivered (etcd
     /// `BecomeSnapshot`).
-    #[cfg_attr(feature = "calls", traced(etcd = "BecomeSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = BecomeSnapshot))]
     pub fn become_snapshot(&mut self, snapshoti: Index) {
         self.reset_state(ProgressState::Snapshot);
         self.pending_snapshot = snapshoti;
@@ -82,7 +82,7 @@ impl Progress {
     /// full. In Probe, it pauses sending unless the message was empty. Panics in the Snapshot
     /// state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "SentEntries"))]
+    #[cfg_attr(feature = "calls", traced(etcd = SentEntries))]
     pub fn sent_entries(&mut self, entries: u64, bytes: u64) {
         match self.state {
             ProgressState::Replicate => {
@@ -117,7 +117,7 @@ impl Progress {
     /// `next`, and unpauses sending. Returns false and changes nothing if the acknowledgement is
     /// stale (etcd `MaybeUpdate`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = "MaybeUpdate"))]
+    #[cfg_attr(feature = "calls", traced(etcd = MaybeUpdate))]
     pub fn maybe_update(&mut self, n: Index) -> bool {
         if n <= self.matched {
             return false;
@@ -131,7 +131,7 @@ impl Progress {
     /// Lowers `next` after the follower rejected a `MsgApp` with previous index `rejected`. In
     /// Probe, `match_hint` is the previous index to try next. Returns false if the rejection is
     /// stale (etcd `MaybeDecrTo`).
-    #[cfg_attr(feature = "calls", traced(etcd = "MaybeDecrTo"))]
+    #[cfg_attr(feature = "calls", traced(etcd = MaybeDecrTo))]
     pub fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool {
         if self.state == ProgressState::Replicate {
             // A rejection at or below Match is stale.

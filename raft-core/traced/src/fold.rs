@@ -9,10 +9,12 @@ mod tokens;
 pub(crate) use read_only::callee;
 
 use crate::site::{Lines, Origin};
-use proc_macro2::TokenStream;
+use proc_macro2::{Span, TokenStream};
 use quote::{ToTokens, quote};
+use syn::spanned::Spanned;
+use syn::token::Brace;
 use syn::visit_mut::{self, VisitMut};
-use syn::{Arm, BinOp, Block, Expr, ExprIf, Ident, Local, Member, Pat, Stmt, UnOp};
+use syn::{Arm, BinOp, Block, Expr, ExprIf, ExprMatch, Ident, Local, Member, Pat, Stmt, UnOp};
 use tokens::{Extent, Token};
 
 /// The fields and variables that etcd does not have.
@@ -41,7 +43,7 @@ struct Switch {
 pub(crate) struct Folds {
     origin: Origin,
     tokens: Vec<Token>,
-    /// The statements that are always folded, and the two ends of each stage guard.
+    /// The statements that are always folded, and the frame of a `match stage`.
     statements: Vec<Extent>,
     switches: Vec<Switch>,
     /// The places of Raftglass's expressions in lines that also have etcd's code.
@@ -54,7 +56,7 @@ impl Folds {
         let tokens = tokens::flatten(body);
         let is_called = |name: &&Ident| tokens.iter().any(|token| **name == token.text);
         if let Some(name) = own_functions.iter().find(|name| !is_called(name)) {
-            let text = "the function does not call this; remove it from `fold`";
+            let text = "the function does not use this; remove it from `fold`";
             return Err(syn::Error::new(name.span(), text));
         }
         let mut finder = Finder {
@@ -163,6 +165,30 @@ impl Finder<'_> {
         self.folds.extras.push(self.folds.origin.place(node));
     }
 
+    /// Folds everything in a `match stage` but the statements of its arms. An arm for a stage that
+    /// the attribute names is folded as a whole, unless it runs.
+    fn fold_stage_match(&mut self, choice: &ExprMatch) {
+        self.fold_ends(choice.match_token.span, choice.brace_token);
+        for arm in &choice.arms {
+            let Expr::Block(body) = &*arm.body else {
+                let text = "write the arm of a stage as a block, so that its pattern can be folded";
+                self.error = Some(syn::Error::new_spanned(arm, text));
+                continue;
+            };
+            self.fold_ends(arm.pat.span(), body.block.brace_token);
+            if matches!(&arm.pat, Pat::Ident(it) if self.own_functions.contains(&it.ident)) {
+                self.add_switch(vec![Extent::of(arm)], arm);
+            }
+        }
+    }
+
+    /// Folds the code from `start` to the opening brace, and the closing brace.
+    fn fold_ends(&mut self, start: Span, Brace { span }: Brace) {
+        let head = Extent::between(start, span.open());
+        let tail = Extent::between(span.close(), span.close());
+        self.folds.statements.extend([head, tail]);
+    }
+
     fn add_switch(&mut self, extents: Vec<Extent>, branch: &impl ToTokens) {
         let branch = self.folds.origin.lines(branch);
         self.folds.switches.push(Switch { extents, branch });
@@ -206,10 +232,6 @@ impl VisitMut for Finder<'_> {
         let braces = branch.then_branch.brace_token.span;
         let head = Extent::between(branch.if_token.span, braces.open());
         match &branch.else_branch {
-            None if is_stage_guard(branch) => {
-                let tail = Extent::between(braces.close(), braces.close());
-                self.folds.statements.extend([head, tail]);
-            }
             Some((keyword, otherwise)) if tests_rule(&branch.cond) => {
                 let tail = Extent::starting_at(braces.close(), otherwise);
                 self.add_switch(vec![head, tail], &quote!(#keyword #otherwise));
@@ -221,6 +243,13 @@ impl VisitMut for Finder<'_> {
             _ => {}
         }
         visit_mut::visit_expr_if_mut(self, branch);
+    }
+
+    fn visit_expr_match_mut(&mut self, choice: &mut ExprMatch) {
+        if matches!(&*choice.expr, Expr::Path(it) if it.path.is_ident(STAGE)) {
+            self.fold_stage_match(choice);
+        }
+        visit_mut::visit_expr_match_mut(self, choice);
     }
 
     fn visit_arm_mut(&mut self, arm: &mut Arm) {
@@ -240,17 +269,6 @@ impl VisitMut for Finder<'_> {
             visit_mut::visit_expr_mut(self, expression);
         }
     }
-}
-
-/// Returns whether an `if` has the form `if matches!(stage, …) { … }`.
-pub(crate) fn is_stage_guard(branch: &ExprIf) -> bool {
-    let Expr::Macro(condition) = &*branch.cond else {
-        return false;
-    };
-    let subject = condition.mac.tokens.clone().into_iter().next();
-    branch.else_branch.is_none()
-        && condition.mac.path.is_ident("matches")
-        && subject.is_some_and(|it| it.to_string() == STAGE)
 }
 
 fn tests_rule(condition: &Expr) -> bool {

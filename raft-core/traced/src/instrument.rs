@@ -1,6 +1,6 @@
 //! Rewrites a function's body so that it marks the lines that run and notes values.
 
-use crate::fold::{Folds, callee, is_stage_guard};
+use crate::fold::{Folds, callee};
 use crate::site::{Lines, NoteKind, Origin, Unit, line_of};
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
@@ -206,9 +206,6 @@ impl VisitMut for Instrumenter<'_> {
 
     /// Notes the outcome in the branches, which also works for `if let`.
     fn visit_expr_if_mut(&mut self, branch: &mut ExprIf) {
-        if is_stage_guard(branch) {
-            return self.visit_block_mut(&mut branch.then_branch);
-        }
         let keyword = branch.if_token;
         let site = self
             .origin
@@ -291,7 +288,8 @@ struct BoundNames(Vec<Ident>);
 impl VisitMut for BoundNames {
     fn visit_pat_ident_mut(&mut self, pattern: &mut syn::PatIdent) {
         // `None`, constants and imported variants also parse as names.
-        if pattern.ident.to_string().starts_with(char::is_lowercase) {
+        let name = pattern.ident.to_string();
+        if name.trim_start_matches('_').starts_with(char::is_lowercase) {
             self.0.push(pattern.ident.clone());
         }
     }

@@ -10,23 +10,26 @@ use instrument::Instrumenter;
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
 use site::{MAX_LINES, NoteKind, Origin, Unit, line_of};
-use syn::{FnArg, Ident, ItemFn, LitStr, Pat, ReturnType, Signature, parse_quote};
+use syn::{FnArg, Ident, ItemFn, LitStr, Pat, Path, ReturnType, Signature, parse_quote};
 
 /// Records the function's arguments and result, the lines that ran, the outcome of each condition,
 /// the operands of each comparison, the values of bindings, the values before and after an
 /// assignment, and the place of each call. Also finds the lines that the source view folds.
 ///
-/// Write `#[traced(etcd = "Name")]` on a function that etcd has, and `#[traced]` on a part of a
-/// longer etcd function. The expansion refers to `crate::calls`, so a crate other than raft-core
-/// needs `use raft_core::calls;` at its root.
+/// Write `#[traced(etcd = Name)]` on a function that etcd has, and `#[traced(part)]` on a part of a
+/// longer etcd function. Both refer to a constant in `crate::function_names`: the one at the given
+/// path, or the one with the function's own name. `etcd = "Name"` and a bare `#[traced]` need no
+/// constant. The expansion also refers to `crate::calls`, so a crate other than raft-core needs
+/// `use raft_core::calls;` at its root.
 ///
 /// - `result = out` records the output parameter `out` as the result instead of as an argument.
 /// - `lookup` marks a function that only reads the log, which `calls::record` leaves out.
 /// - `fold(recycle, release_each)` names functions that etcd does not have. A statement that only
 ///   calls one is folded. So is an `if` that only tests one, unless its branch runs. A name that
 ///   the function does not call is an error.
-/// - Of `if matches!(stage, …) { … }`, only the statements inside are shown. A function that runs
-///   one stage per step therefore reads as if it ran them all.
+/// - Of a `match stage`, only the statements in the arms are shown. A function that runs one stage
+///   per step therefore reads as if it ran them all. The arm of a stage that `fold` names is shown
+///   only if it runs.
 /// - `events.push(..)` is folded, so its argument can call only the read-only functions that
 ///   `fold/read_only.rs` lists.
 /// - A value is recorded only if its type implements `calls::ToValue`.
@@ -42,7 +45,14 @@ pub fn traced(
     let mut options = Options::default();
     let parser = syn::meta::parser(|meta| {
         if meta.path.is_ident("etcd") {
-            options.etcd_name = meta.value()?.parse::<LitStr>()?.value();
+            let value = meta.value()?;
+            options.etcd_name = Some(if value.peek(LitStr) {
+                value.parse::<LitStr>()?.into_token_stream()
+            } else {
+                declared_name(&value.parse::<Path>()?)
+            });
+        } else if meta.path.is_ident("part") {
+            options.is_declared_part = true;
         } else if meta.path.is_ident("result") {
             options.output = Some(meta.value()?.parse()?);
         } else if meta.path.is_ident("lookup") {
@@ -55,7 +65,7 @@ pub fn traced(
                 Ok(())
             })?;
         } else {
-            let expected = "`etcd = \"Name\"`, `result = parameter`, `lookup` or `fold(function)`";
+            let expected = "`etcd = Name`, `part`, `result = parameter`, `lookup` or `fold(name)`";
             return Err(meta.error(format!("expected {expected}")));
         }
         Ok(())
@@ -70,16 +80,23 @@ pub fn traced(
 /// The arguments of the attribute.
 #[derive(Default)]
 struct Options {
-    etcd_name: String,
+    /// An expression of type `&str`.
+    etcd_name: Option<TokenStream>,
+    is_declared_part: bool,
     output: Option<Ident>,
     is_lookup: bool,
     own_functions: Vec<Ident>,
 }
 
+fn declared_name(path: &impl ToTokens) -> TokenStream {
+    quote!(crate::function_names::#path.as_str())
+}
+
 /// Inserts an instrumented copy of the body before the original, which stays as it is. The lints
 /// therefore check the code as it was written, and it runs at full speed when nobody records.
 fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
-    let (etcd_name, output) = (&options.etcd_name, options.output.as_ref());
+    let etcd_name = options.etcd_name.clone().unwrap_or(quote!(""));
+    let output = options.output.as_ref();
     let signature = &function.sig;
     let first_line = line_of(signature.fn_token.span);
     let last_line = line_of(function.block.brace_token.span.close());
@@ -108,7 +125,11 @@ fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
     let site = origin.site(NoteKind::Result, unit, &signature.ident);
     let returned = output.map_or(quote!(__result), ToTokens::to_token_stream);
     let result = instrument::note(site, &returned);
-    let name = signature.ident.to_string();
+    let name = if options.is_declared_part {
+        declared_name(&signature.ident)
+    } else {
+        signature.ident.to_string().into_token_stream()
+    };
     let instrumented = parse_quote! {
         if crate::calls::probe::runs_instrumented_copy() {
             #[allow(unused, unreachable_code, clippy::all, clippy::pedantic)]

@@ -109,6 +109,8 @@ struct Process {
     membership: Membership,
     /// Whether separate threads append and apply.
     async_writes: bool,
+    /// Whether `node.run` waits for `Advance`.
+    advancec: bool,
     /// The node's term after the last `MsgTimeoutNow` that it received, or 0 if there was none.
     transfer_term: Term,
     /// The job queue of each actor, current job first. The main loop has at most one job, the
@@ -143,14 +145,15 @@ impl Process {
     }
 }
 
-/// Decodes the state machine in a snapshot, or returns `None` if the data is malformed. An empty
-/// snapshot gives an empty state machine.
-fn restore_kv(snapshot: &Snapshot) -> Option<Kv> {
+/// Decodes the state machine in a snapshot of `node`. An empty snapshot gives an empty one. Panics
+/// if the data is malformed, because only hosts create snapshots.
+fn restore_kv(node: NodeId, snapshot: &Snapshot) -> Kv {
     if snapshot.is_empty() {
-        Some(Kv::default())
-    } else {
-        Kv::decode(snapshot.data.as_slice())
+        return Kv::default();
     }
+    let index = snapshot.metadata.index;
+    Kv::decode(snapshot.data.as_slice())
+        .unwrap_or_else(|| panic!("n{node}: the snapshot at {index} holds no state machine"))
 }
 
 impl Host {

@@ -143,14 +143,14 @@ impl Kv {
     }
 
     /// Applies commands. The caller advances the applied index.
-    #[cfg_attr(feature = "calls", traced(etcd = "readCommits"))]
+    #[cfg_attr(feature = "calls", traced(etcd = readCommits))]
     pub(crate) fn read_commits(&mut self, commit: Commit) {
         for entry in commit.0 {
             let data = entry.data.as_slice();
             let Some((tag, command)) = Command::decode(data) else {
                 // A plain proposal such as x=1.
                 let pair = Pair::parse(&entry.data);
-                self.map.insert(pair.key, pair.value);
+                let _old = self.map.insert(pair.key, pair.value);
                 continue;
             };
             if self.sessions.is_new(tag) {

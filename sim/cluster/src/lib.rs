@@ -31,6 +31,9 @@ mod cluster;
 mod compat;
 mod config;
 mod disk;
+#[cfg(feature = "calls")]
+#[doc(hidden)]
+pub mod function_names;
 mod host;
 pub mod kv;
 mod linearizability;

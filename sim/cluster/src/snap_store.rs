@@ -11,7 +11,7 @@ pub(crate) struct SnapStore {
 
 impl SnapStore {
     /// Saves a snapshot, replacing any file with the same index.
-    #[cfg_attr(feature = "calls", traced(etcd = "snapshotter.SaveSnap"))]
+    #[cfg_attr(feature = "calls", traced(etcd = snapshotter::SaveSnap))]
     pub(crate) fn save(&mut self, snapshot: Snapshot) {
         let index = snapshot.metadata.index;
         let files = &mut self.files;

@@ -35,7 +35,7 @@ impl HostStorage {
     }
 
     /// Sets the HardState that raft starts from.
-    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.SetHardState"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftStorage::SetHardState))]
     pub(crate) fn set_hard_state(&mut self, st: HardState) {
         self.hard_state = st;
     }
@@ -46,7 +46,7 @@ impl HostStorage {
     }
 
     /// Appends entries, replacing any stored entries at or after the first new index.
-    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.Append"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftStorage::Append))]
     pub(crate) fn append(&mut self, entries: &[Entry]) {
         for entry in entries {
             self.log.put(entry);
@@ -54,7 +54,7 @@ impl HostStorage {
     }
 
     /// Discards the entries up to and including `index`. Returns whether there were any.
-    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.Compact"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftStorage::Compact))]
     pub(crate) fn compact(&mut self, index: Index) -> bool {
         self.log.compact(index)
     }
@@ -83,7 +83,7 @@ impl HostStorage {
 
     /// Stores and returns a snapshot of the state at `index`, for followers that need compacted
     /// entries. Returns `None` unless the log has that entry and the current snapshot is older.
-    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.CreateSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftStorage::CreateSnapshot))]
     pub(crate) fn create_snapshot(
         &mut self,
         index: Index,
@@ -98,7 +98,7 @@ impl HostStorage {
     }
 
     /// Replaces the log with a snapshot, if it is newer than the current one.
-    #[cfg_attr(feature = "calls", traced(etcd = "raftStorage.ApplySnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = raftStorage::ApplySnapshot))]
     pub(crate) fn apply_snapshot(&mut self, snap: Snapshot) {
         if snap.metadata.index > self.snapshot_index() {
             self.snapshot = snap;

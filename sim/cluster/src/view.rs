@@ -16,6 +16,7 @@ pub use crate::compat::CellView;
 use crate::event::UnknownReason;
 use crate::input::{LinkSettings, MessageId, Request, RequestId};
 use crate::kv::Reply;
+use crate::kv::{Command, parse_plain_proposal};
 use crate::observe::{describe_readable, entry_view, payload_text};
 use raft_core::{
     ConfState, Index, Message, MessageType, NodeId, Payload, ProgressState, StateType, Term,
@@ -271,6 +272,15 @@ impl EntryText {
     /// Returns whether the entry has no data, as is the case for a no-op entry.
     pub fn is_empty(&self) -> bool {
         self.0.as_slice().is_empty()
+    }
+
+    /// Returns the key that the entry's command works on.
+    #[doc(hidden)]
+    pub fn key(&self) -> Arc<str> {
+        match Command::decode(self.0.as_slice()) {
+            Some((_, command)) => command.key().clone(),
+            None => parse_plain_proposal(self.0.as_slice()).0,
+        }
     }
 }
 

@@ -77,7 +77,7 @@ impl Wal {
 
     /// Writes the entries and then the HardState, in the order of etcd's `wal.Save`. They are not
     /// durable until [`sync`](Self::sync). Panics if an entry would leave a gap.
-    #[cfg_attr(feature = "calls", traced(etcd = "wal.Save", fold(check_no_gap)))]
+    #[cfg_attr(feature = "calls", traced(etcd = wal::Save, fold(check_no_gap)))]
     pub(crate) fn save(&mut self, st: Option<HardState>, ents: &[Entry]) {
         for entry in ents {
             self.check_no_gap(entry.index);
@@ -97,7 +97,7 @@ impl Wal {
     }
 
     /// Makes all written records durable.
-    #[cfg_attr(feature = "calls", traced(etcd = "wal.sync"))]
+    #[cfg_attr(feature = "calls", traced(etcd = wal::sync))]
     pub(crate) fn sync(&mut self) {
         for record in std::mem::take(&mut self.unsynced) {
             self.make_durable(record);
@@ -107,7 +107,7 @@ impl Wal {
     /// Fsyncs all written records, and then durably writes the record for a saved snapshot file, as
     /// etcd's `wal.SaveSnapshot` does. If the snapshot is not newer than the last recorded one,
     /// only the fsync happens.
-    #[cfg_attr(feature = "calls", traced(etcd = "wal.SaveSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = wal::SaveSnapshot))]
     pub(crate) fn record_snapshot(&mut self, id: EntryId, origin: SnapshotOrigin) {
         self.sync();
         let newest = self
@@ -198,7 +198,7 @@ impl Wal {
 
     /// Returns the data that a restart reads: the fsynced HardState, and the fsynced entries after
     /// the newest valid snapshot.
-    #[cfg_attr(feature = "calls", traced(etcd = "wal.ReadAll"))]
+    #[cfg_attr(feature = "calls", traced(etcd = wal::ReadAll))]
     pub(crate) fn read_all(&self) -> (HardState, LogTail) {
         (self.hard_state, self.log_after_snapshot())
     }

@@ -10,10 +10,7 @@ const LIST_LIMIT: usize = 4;
 
 /// Returns the function's etcd name, or its Rust name if it is a part of a longer etcd function.
 pub fn name(call: &Call) -> &'static str {
-    match call.function.etcd {
-        "" => call.function.name,
-        name => name,
-    }
+    call.name().as_str()
 }
 
 /// Returns the arguments, separated by commas.

@@ -20,13 +20,8 @@ impl Target<'_> {
     /// Applies `input`, and returns the index of the first matching call that it makes.
     fn find_in_step(self, lab: &mut Lab, input: &Input) -> Option<usize> {
         let (_, calls) = calls::record_with_lookups(|| lab.apply(input));
-        let is_target = |at: &usize| {
-            let name = match calls[*at].function.etcd {
-                "" => calls[*at].function.name,
-                name => name,
-            };
-            name == self.name && (self.accepts)(&calls[..=*at])
-        };
+        let is_target =
+            |at: &usize| calls[*at].name().as_str() == self.name && (self.accepts)(&calls[..=*at]);
         // The index refers to `Timeline::calls`, where the call before a lookup stands for it.
         let until_target = &calls[..=(0..calls.len()).find(is_target)?];
         let listed = until_target.iter().filter(|it| !it.details().is_lookup());

@@ -11,12 +11,13 @@ use raft_core::{ConfChangeV2, Entry, Index, NodeId};
 
 impl RaftNode<'_> {
     /// Removes the committed entries that an installed snapshot covers.
-    #[cfg_attr(feature = "calls", traced(etcd = "entriesToApply"))]
+    #[cfg_attr(feature = "calls", traced(etcd = entriesToApply))]
     pub(super) fn entries_to_apply(&self, mut ents: Vec<Entry>) -> Vec<Entry> {
         let applied = self.kv.applied;
         ents.retain(|entry| entry.index > applied);
         if let Some(first) = ents.first() {
-            assert_eq!(first.index, applied + 1, "a gap");
+            let (id, index) = (self.id, first.index);
+            assert!(index == applied + 1, "n{id}: entry {index} is not next");
         }
         ents
     }
@@ -25,7 +26,7 @@ impl RaftNode<'_> {
     /// the entries after a membership change that makes raft panic.
     #[cfg_attr(
         feature = "calls",
-        traced(etcd = "publishEntries", fold(applied_event, has_panicked))
+        traced(etcd = publishEntries, fold(applied_event, has_panicked))
     )]
     pub(super) fn publish_entries(&mut self, ents: &[Entry]) {
         let mut data = Vec::new();

@@ -65,7 +65,7 @@ impl Host {
 }
 
 impl RaftNode<'_> {
-    #[cfg_attr(feature = "calls", traced(etcd = "ServeHTTP"))]
+    #[cfg_attr(feature = "calls", traced(etcd = ServeHTTP))]
     fn serve_http(&mut self, r: HttpRequest) -> Response {
         match r {
             HttpRequest::Put(write) => self.propose_write(&write),
@@ -79,7 +79,7 @@ impl RaftNode<'_> {
 
     #[cfg_attr(
         feature = "calls",
-        traced(etcd = "kvstore.Propose", fold(report_proposal))
+        traced(etcd = kvstore::Propose, fold(report_proposal))
     )]
     fn propose_write(&mut self, write: &Write) -> Response {
         let data = write.encode();
@@ -108,7 +108,7 @@ impl RaftNode<'_> {
         Response::Accepted
     }
 
-    #[cfg_attr(feature = "calls", traced(etcd = "Lookup"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Lookup))]
     fn lookup(&self, key: &Arc<str>) -> Option<Arc<str>> {
         self.kv.text(key)
     }

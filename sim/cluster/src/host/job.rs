@@ -146,6 +146,11 @@ impl Job {
             .splice(position..position, [SnapTake, SnapRecord, Compact]);
     }
 
+    /// Keeps a new snapshot for the stage that records it.
+    pub(super) fn keep_snapshot(&mut self, snapshot: Snapshot) {
+        self.taken_snapshot = Some(Box::new(snapshot));
+    }
+
     /// Returns the entries to persist.
     pub(super) fn entries(&self) -> &[Entry] {
         match &self.source {

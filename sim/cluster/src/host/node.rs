@@ -13,6 +13,9 @@ use raft_core::{
 /// A raft node with the interface of etcd's `Node`.
 pub(super) struct Node<'a> {
     pub(super) raw: &'a mut RawNode<HostStorage>,
+    /// Whether the channel is armed. In Go, a channel that is not armed is nil.
+    pub(super) advancec: &'a mut bool,
+    pub(super) async_writes: bool,
 }
 
 /// A case of the `select` in `node.run`, with the value that its channel carries.
@@ -55,18 +58,27 @@ pub(super) enum Answer {
 
 impl Node<'_> {
     /// Runs one round of the loop in `node.run`.
-    #[cfg_attr(feature = "calls", traced(etcd = "node.run"))]
+    #[cfg_attr(feature = "calls", traced(etcd = node::run))]
     #[expect(clippy::unit_arg, reason = "each case reads as one line")]
     pub(super) fn run(&mut self, case: Case) -> Answer {
         let rn = &mut *self.raw;
+        // No Ready is offered until the last one is advanced.
+        let readyc = !*self.advancec && rn.has_ready();
         match case {
             Propc(Msg::Prop(data)) => rn.propose(data.0).into(),
             Propc(m) => step(rn, m).into(),
             Recvc(m) => step(rn, m).into(),
             Confc(cc) => rn.try_apply_conf_change(cc).into(),
             Tickc => rn.tick().into(),
-            Readyc => rn.ready().into(),
-            Advancec(rd) => rn.advance(rd.0).into(),
+            Readyc => {
+                assert!(readyc, "readyc is nil");
+                *self.advancec = !self.async_writes;
+                rn.ready().into()
+            }
+            Advancec(rd) => {
+                *self.advancec = false;
+                rn.advance(rd.0).into()
+            }
         }
     }
 
@@ -76,7 +88,7 @@ impl Node<'_> {
     }
 
     /// Proposes a command.
-    #[cfg_attr(feature = "calls", traced(etcd = "node.Propose"))]
+    #[cfg_attr(feature = "calls", traced(etcd = node::Propose))]
     pub(super) fn propose(&mut self, data: Data) -> Answer {
         let m = Msg::Prop(data);
         // Sends m on propc, and waits for the result.
@@ -84,17 +96,17 @@ impl Node<'_> {
     }
 
     /// Passes on a message from another node or from a storage thread.
-    #[cfg_attr(feature = "calls", traced(etcd = "node.Step"))]
+    #[cfg_attr(feature = "calls", traced(etcd = node::Step))]
     pub(super) fn step(&mut self, m: Message) {
         self.step_with_wait_option(Msg::Received(m), false);
     }
 
-    #[cfg_attr(feature = "calls", traced(etcd = "stepWait"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stepWait))]
     fn step_wait(&mut self, m: Msg) -> Answer {
         self.step_with_wait_option(m, true)
     }
 
-    #[cfg_attr(feature = "calls", traced(etcd = "stepWithWaitOption"))]
+    #[cfg_attr(feature = "calls", traced(etcd = stepWithWaitOption))]
     fn step_with_wait_option(&mut self, m: Msg, wait: bool) -> Answer {
         if m.msg_type() != MessageType::MsgProp {
             self.run(Recvc(m));

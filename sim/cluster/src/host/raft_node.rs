@@ -45,6 +45,8 @@ impl Host {
             config: &self.config,
             node: Node {
                 raw: &mut process.raw,
+                advancec: &mut process.advancec,
+                async_writes: process.async_writes,
             },
             wal: &mut self.wal,
             snapshotter: &mut self.snapshots,
@@ -62,7 +64,7 @@ impl Host {
 
 impl RaftNode<'_> {
     /// Receives a message from the transport.
-    #[cfg_attr(feature = "calls", traced(etcd = "Process"))]
+    #[cfg_attr(feature = "calls", traced(etcd = Process))]
     pub(super) fn process(&mut self, m: Message) {
         self.node.step(m);
     }
@@ -71,13 +73,15 @@ impl RaftNode<'_> {
         self.panic.is_some()
     }
 
-    /// Emits the events of the last call to raft, and notes whether raft panicked. See
+    /// Emits the events of the last call to raft, and keeps raft's first panic. See
     /// [`Observer::observe`].
     pub(super) fn observe(&mut self, heartbeat_from: Option<NodeId>) {
         let raw = &mut *self.node.raw;
         let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
         let raft_events = raw.take_events();
-        *self.panic = raft_events.iter().find_map(RaftEvent::panic).map(Arc::from);
+        if let Some(message) = raft_events.iter().find_map(RaftEvent::panic) {
+            self.panic.get_or_insert(message.into());
+        }
         (self.observer).observe(raw, raft_events, heartbeat_from, durability, self.events);
     }
 }

@@ -8,12 +8,15 @@ use super::Actor;
 use super::job::Job;
 use super::node::Case::{Advancec, Readyc};
 use super::raft_node::RaftNode;
+use super::snapshots::SaveStage::{SaveFile, SaveRecord};
+use super::snapshots::SnapshotStage::{Decide, Discard, Record, Take};
 use crate::rule::Rule;
 use crate::view::HostStage::{
     self, Advance, Apply, Compact, Respond, Send, SnapInstall, SnapMark, SnapRecord, SnapSave,
     SnapTake, StorageAppend, TakeReady, WalSave, WalSync,
 };
 use crate::view::HostThread;
+use crate::wal::SnapshotOrigin::Received;
 use raft_core::{HardState, LOCAL_APPEND_THREAD, Message, NONE, is_local_msg_target};
 
 impl RaftNode<'_> {
@@ -22,72 +25,82 @@ impl RaftNode<'_> {
     #[cfg_attr(
         feature = "calls",
         traced(
-            etcd = "serveChannels",
-            fold(report_applied, report_installed, is_response)
+            etcd = serveChannels,
+            fold(report_applied, report_installed, SnapMark, SnapTake, SnapRecord, Compact, Respond)
         )
     )]
-    #[expect(
-        clippy::collapsible_if,
-        reason = "a stage guard is folded only if it stands alone"
-    )]
     pub(super) fn serve_channels(&mut self, rd: &mut Job, stage: HostStage) {
-        if matches!(stage, TakeReady) {
-            *rd = self.node.run(Readyc).into();
-        }
-        if matches!(stage, SnapSave | SnapMark) {
-            if let Some(snap) = rd.snapshot() {
-                self.save_snap(snap, stage);
+        match stage {
+            TakeReady => {
+                *rd = self.node.run(Readyc).into();
             }
-        }
-        if matches!(stage, WalSave) {
-            let mut st = rd.hard_state();
-            if !self.config.rules.holds(Rule::PersistVote) {
-                st = st.map(|st| HardState { vote: NONE, ..st });
+            SnapSave => {
+                if let Some(snap) = rd.snapshot() {
+                    self.save_snap(snap, SaveFile);
+                }
             }
-            self.wal.save(st, rd.entries());
-        }
-        if matches!(stage, WalSync) {
-            self.wal.sync();
-        }
-        if matches!(stage, SnapInstall) {
-            if let Some(snap) = rd.snapshot() {
-                self.node.storage().apply_snapshot(snap.clone());
-                self.publish_snapshot(snap);
-                self.report_installed(snap);
+            SnapMark => {
+                if let Some(snap) = rd.snapshot() {
+                    self.save_snap(snap, SaveRecord(Received));
+                }
             }
-        }
-        if matches!(stage, StorageAppend) {
-            self.node.storage().append(rd.entries());
-        }
-        if matches!(stage, Send) {
-            let ms = self.process_messages(rd.take_messages());
-            self.send(ms, rd.must_sync());
-        }
-        if matches!(stage, Apply) {
-            let ents = self.entries_to_apply(rd.take_committed());
-            self.publish_entries(&ents);
-            self.report_applied(ents);
-        }
-        if matches!(stage, Apply | SnapTake | SnapRecord | Compact) {
-            self.maybe_trigger_snapshot(rd, stage);
-        }
-        if is_response(stage) {
-            self.respond(rd.take_messages());
-        }
-        if matches!(stage, Advance) {
-            self.node.run(Advancec(rd.take_ready()));
+            WalSave => {
+                let mut st = rd.hard_state();
+                if !self.config.rules.holds(Rule::PersistVote) {
+                    st = st.map(|st| HardState { vote: NONE, ..st });
+                }
+                self.wal.save(st, rd.entries());
+            }
+            WalSync => {
+                self.wal.sync();
+            }
+            SnapInstall => {
+                if let Some(snap) = rd.snapshot() {
+                    self.node.storage().apply_snapshot(snap.clone());
+                    self.publish_snapshot(snap);
+                    self.report_installed(snap);
+                }
+            }
+            StorageAppend => {
+                self.node.storage().append(rd.entries());
+            }
+            Send => {
+                let ms = self.process_messages(rd.take_messages());
+                self.send(ms, rd.must_sync());
+            }
+            Apply => {
+                let ents = self.entries_to_apply(rd.take_committed());
+                self.publish_entries(&ents);
+                self.report_applied(ents);
+                self.maybe_trigger_snapshot(rd, Decide);
+            }
+            SnapTake => {
+                self.maybe_trigger_snapshot(rd, Take);
+            }
+            SnapRecord => {
+                self.maybe_trigger_snapshot(rd, Record);
+            }
+            Compact => {
+                self.maybe_trigger_snapshot(rd, Discard);
+            }
+            Respond => {
+                self.respond(rd.take_messages());
+            }
+            Advance => {
+                self.node.run(Advancec(rd.take_ready()));
+            }
         }
     }
 
     /// Passes messages to the network, or to the storage thread that they are addressed to.
-    #[cfg_attr(feature = "calls", traced(etcd = "transport.Send"))]
+    #[cfg_attr(feature = "calls", traced(etcd = transport::Send, fold(is_local_msg_target)))]
     fn send(&mut self, ms: Vec<Message>, must_sync: bool) {
         for m in ms {
             if is_local_msg_target(m.to) {
                 self.pass_to_thread(m, must_sync);
-            } else {
-                self.outcome.sent.push(m);
+                continue;
             }
+            self.outcome.sent.push(m);
         }
     }
 
@@ -120,11 +133,6 @@ impl RaftNode<'_> {
             }
         }
     }
-}
-
-/// Returns whether a storage thread responds in this stage. raftexample has no such threads.
-fn is_response(stage: HostStage) -> bool {
-    stage == Respond
 }
 
 /// Removes and returns the responses in a `MsgStorageAppend` that are addressed to other nodes.

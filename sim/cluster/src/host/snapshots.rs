@@ -6,8 +6,9 @@ use crate::event::{Event, LogEvent};
 use crate::kv::SnapshotData;
 use crate::options::SimulatorVersion;
 use crate::storage::HostStorage;
-use crate::view::HostStage::{self, Apply, Compact, SnapMark, SnapRecord, SnapSave, SnapTake};
-use crate::wal::SnapshotOrigin;
+use crate::wal::SnapshotOrigin::{self, Taken};
+use SaveStage::{SaveFile, SaveRecord};
+use SnapshotStage::{Decide, Discard, Record, Take};
 use raft_core::MessageType::MsgSnap;
 use raft_core::{Index, Message, RawNode, Snapshot, SnapshotMetadata};
 
@@ -20,32 +21,47 @@ pub(super) struct Compaction {
     start: Index,
 }
 
+/// The stages in which a snapshot is saved.
+#[derive(Clone, Copy)]
+pub(super) enum SaveStage {
+    SaveFile,
+    SaveRecord(SnapshotOrigin),
+}
+
+/// The stages of an automatic snapshot. The later ones run only if the first decides on it.
+#[derive(Clone, Copy)]
+pub(super) enum SnapshotStage {
+    Decide,
+    Take,
+    Record,
+    Discard,
+}
+
 impl RaftNode<'_> {
-    /// Saves a received or a taken snapshot, in two stages.
-    #[cfg_attr(feature = "calls", traced(etcd = "saveSnap", fold(origin)))]
-    pub(super) fn save_snap(&mut self, snap: &Snapshot, stage: HostStage) {
-        let wal_snap = snap.id();
-        if matches!(stage, SnapSave | SnapTake) {
-            // The file comes first, so that a crash cannot
-            // leave a WAL record without a file.
-            self.snapshotter.save(snap.clone());
-        }
-        if matches!(stage, SnapMark | SnapRecord) {
-            self.wal.record_snapshot(wal_snap, origin(stage));
+    /// Saves a received or a taken snapshot.
+    #[cfg_attr(feature = "calls", traced(etcd = saveSnap))]
+    pub(super) fn save_snap(&mut self, snap: &Snapshot, stage: SaveStage) {
+        match stage {
+            SaveFile => {
+                // The file comes first, so that a crash cannot
+                // leave a WAL record without a file.
+                self.snapshotter.save(snap.clone());
+            }
+            SaveRecord(origin) => {
+                self.wal.record_snapshot(snap.id(), origin);
+            }
         }
     }
 
     /// Replaces the state machine with a received snapshot, unless it is already as recent.
-    #[cfg_attr(feature = "calls", traced(etcd = "publishSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = publishSnapshot))]
     pub(super) fn publish_snapshot(&mut self, snap: &Snapshot) {
         if snap.metadata.index <= self.kv.applied {
             return;
         }
-        if let Some(kv) = restore_kv(snap) {
-            *self.kv = kv;
-            let conf_state = snap.metadata.conf_state.clone();
-            *self.conf_state = Membership(conf_state);
-        }
+        *self.kv = restore_kv(self.id, snap);
+        let conf_state = snap.metadata.conf_state.clone();
+        *self.conf_state = Membership(conf_state);
     }
 
     /// Emits the event for an installed snapshot, and deletes the files that it supersedes.
@@ -59,59 +75,59 @@ impl RaftNode<'_> {
         }));
     }
 
-    /// Decides in the stage `Apply` whether a snapshot is due. If it is, three more stages take it,
-    /// record it and compact the log.
+    /// Takes a snapshot and compacts the log, if enough entries were applied since the last one.
     #[cfg_attr(
         feature = "calls",
         traced(
-            etcd = "maybeTriggerSnapshot",
+            etcd = maybeTriggerSnapshot,
             fold(
                 cannot_snapshot,
-                is_undecided,
                 insert_snapshot_stages,
-                keep_taken,
-                purge_snapshots
+                report_taken,
+                keep_snapshot,
+                purge_snapshots,
+                Record
             )
         )
     )]
-    #[expect(
-        clippy::collapsible_if,
-        reason = "a stage guard is folded only if it stands alone"
-    )]
-    pub(super) fn maybe_trigger_snapshot(&mut self, rd: &mut Job, stage: HostStage) {
-        if matches!(stage, Apply | SnapTake) {
-            if self.cannot_snapshot(stage) {
-                // Automatic snapshots are off, nothing new is
-                // applied, or a snapshot is being received.
-                return;
-            }
-            let applied = self.kv.applied;
-            let snapshot_index = self.node.storage().snapshot_index();
-            let snap_count = self.config.snapshot_every;
-            if applied - snapshot_index < snap_count && is_undecided(stage) {
-                return;
-            }
-            if matches!(stage, Apply) {
+    pub(super) fn maybe_trigger_snapshot(&mut self, rd: &mut Job, stage: SnapshotStage) {
+        match stage {
+            Decide => {
+                let snap_count = self.config.snapshot_every;
+                if snap_count == 0 || self.cannot_snapshot() {
+                    return;
+                }
+                let snapshot_index = self.node.storage().snapshot_index();
+                if self.kv.applied - snapshot_index < snap_count {
+                    return;
+                }
                 rd.insert_snapshot_stages();
             }
-            if matches!(stage, SnapTake) {
+            Take => {
+                if self.cannot_snapshot() {
+                    // Since the decision, a snapshot was
+                    // received or taken on request.
+                    return;
+                }
                 let data = self.get_snapshot();
-                let cs = &*self.conf_state;
-                let snap = self.node.storage().create_snapshot(applied, &cs.0, data);
-                self.keep_taken(rd, snap);
+                let (applied, cs) = (self.kv.applied, &*self.conf_state);
+                let storage = self.node.storage();
+                if let Some(snap) = storage.create_snapshot(applied, &cs.0, data) {
+                    self.report_taken(&snap);
+                    self.save_snap(&snap, SaveFile);
+                    rd.keep_snapshot(snap);
+                }
             }
-        }
-        if matches!(stage, SnapTake | SnapRecord) {
-            if let Some(snap) = &rd.taken_snapshot {
-                self.save_snap(snap, stage);
+            Record => {
+                if let Some(snap) = &rd.taken_snapshot {
+                    self.save_snap(snap, SaveRecord(Taken));
+                }
             }
-        }
-        if matches!(stage, SnapTake | SnapRecord | Compact) {
-            // Lagging followers can catch up from the rest.
-            let keep = self.config.snapshot_keep;
-            let newest = self.node.storage().snapshot_index();
-            let compact_index = newest.saturating_sub(keep);
-            if matches!(stage, Compact) {
+            Discard => {
+                // Lagging followers can catch up from the rest.
+                let keep = self.config.snapshot_keep;
+                let newest = self.node.storage().snapshot_index();
+                let compact_index = newest.saturating_sub(keep);
                 self.compact_to(compact_index);
                 self.purge_snapshots();
             }
@@ -119,35 +135,26 @@ impl RaftNode<'_> {
     }
 
     /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.
-    #[cfg_attr(feature = "calls", traced(fold(report_taken, purge_snapshots)))]
+    #[cfg_attr(feature = "calls", traced(part, fold(report_taken, purge_snapshots)))]
     fn snapshot_now(&mut self) {
         let (applied, data) = (self.kv.applied, self.get_snapshot());
         let cs = &*self.conf_state;
         if let Some(snap) = self.node.storage().create_snapshot(applied, &cs.0, data) {
             self.report_taken(&snap);
-            self.save_snap(&snap, SnapTake);
-            self.save_snap(&snap, SnapRecord);
+            self.save_snap(&snap, SaveFile);
+            self.save_snap(&snap, SaveRecord(Taken));
             let keep = self.config.snapshot_keep;
             self.compact_to(applied.saturating_sub(keep));
             self.purge_snapshots();
         }
     }
 
-    fn cannot_snapshot(&self, stage: HostStage) -> bool {
-        is_undecided(stage) && self.config.snapshot_every == 0
-            || check_new_snapshot(self.node.raw, self.kv.applied).is_err()
+    fn cannot_snapshot(&self) -> bool {
+        check_new_snapshot(self.node.raw, self.kv.applied).is_err()
     }
 
     fn get_snapshot(&self) -> SnapshotData {
         SnapshotData(self.kv.encode())
-    }
-
-    /// Keeps a new snapshot for the stages that save it.
-    fn keep_taken(&mut self, job: &mut Job, snapshot: Option<Snapshot>) {
-        if let Some(snapshot) = snapshot {
-            self.report_taken(&snapshot);
-            job.taken_snapshot = Some(Box::new(snapshot));
-        }
     }
 
     fn report_taken(&mut self, snapshot: &Snapshot) {
@@ -167,7 +174,7 @@ impl RaftNode<'_> {
     /// Discards the entries up to `compact_index` from raft's storage and the WAL. Raft may still
     /// read the entries that it does not know to be applied, so those are left to
     /// [`finish_compaction`](Self::finish_compaction).
-    #[cfg_attr(feature = "calls", traced(fold(report_compaction)))]
+    #[cfg_attr(feature = "calls", traced(part, fold(report_compaction)))]
     fn compact_to(&mut self, compact_index: Index) {
         let applied = self.node.raw.raft().log().applied();
         let index = compact_index.min(applied);
@@ -204,7 +211,7 @@ impl RaftNode<'_> {
     /// A member that joined after the stored snapshot would reject it. raftexample combines the new
     /// configuration with the old state, which applies the changes in between twice. etcd's server
     /// sends the current state instead, and so does this host.
-    #[cfg_attr(feature = "calls", traced(etcd = "processMessages"))]
+    #[cfg_attr(feature = "calls", traced(etcd = processMessages))]
     pub(super) fn process_messages(&self, mut ms: Vec<Message>) -> Vec<Message> {
         if let Some(snap) = self.snapshot_with_new_members(&ms) {
             for m in &mut ms {
@@ -260,16 +267,4 @@ fn check_new_snapshot(raw: &RawNode<HostStorage>, applied: Index) -> Result<(), 
     }
     let last = raw.storage().snapshot_index();
     if applied > last { Ok(()) } else { Err(last) }
-}
-
-/// Returns whether this stage decides that a snapshot is due. A later stage does not ask again.
-fn is_undecided(stage: HostStage) -> bool {
-    stage == Apply
-}
-
-fn origin(stage: HostStage) -> SnapshotOrigin {
-    match stage {
-        SnapMark => SnapshotOrigin::Received,
-        _ => SnapshotOrigin::Taken,
-    }
 }

@@ -106,7 +106,6 @@ impl Host {
     pub(crate) fn run_stage(&mut self, actor: Actor, events: &mut Vec<Event>) -> StageOutcome {
         self.stage_due_ms[actor.index()] = None;
         let stage = self.next_stage(actor).filter(|it| self.disk_allows(*it));
-        let async_writes = self.process.as_ref().is_some_and(|it| it.async_writes);
         let (Some(stage), Some(mut rc)) = (stage, self.raft_node(events)) else {
             return StageOutcome::default();
         };
@@ -116,7 +115,7 @@ impl Host {
                 rc.continue_job(&mut job, stage);
                 job
             }
-            None => rc.start_job(ReadyOptions::new(async_writes, rc.config.rules)),
+            None => rc.start_job(ReadyOptions::new(rc.node.async_writes, rc.config.rules)),
         };
         if job.next_stage().is_some() {
             rc.jobs[actor.index()].push_front(job);

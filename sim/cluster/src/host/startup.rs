@@ -20,6 +20,7 @@ impl Host {
             raw,
             kv,
             async_writes: self.config.raft.async_storage_writes,
+            advancec: false,
             transfer_term: 0,
             jobs: Default::default(),
             compaction: Default::default(),
@@ -30,17 +31,17 @@ impl Host {
     }
 
     /// Rebuilds the raft node and the state machine.
-    #[cfg_attr(feature = "calls", traced(etcd = "startRaft"))]
+    #[cfg_attr(feature = "calls", traced(etcd = startRaft))]
     fn start_raft(&mut self) -> (RawNode<HostStorage>, Kv) {
         let storage = self.replay_wal();
-        let kv = new_kv_store(&storage.snapshot);
+        let kv = restore_kv(self.id, &storage.snapshot);
         let c = self.raft_config();
         let node = restart_node(c, storage);
         (node, kv)
     }
 
     /// Rebuilds raft's storage from the newest snapshot and the WAL records after it.
-    #[cfg_attr(feature = "calls", traced(etcd = "replayWAL"))]
+    #[cfg_attr(feature = "calls", traced(etcd = replayWAL))]
     fn replay_wal(&self) -> HostStorage {
         let snap = self.load_snapshot();
         let (st, ents) = self.wal.read_all();
@@ -54,14 +55,16 @@ impl Host {
     }
 
     /// Returns the newest snapshot that has a valid record in the WAL, or else an empty one.
-    #[cfg_attr(feature = "calls", traced(etcd = "loadSnapshot"))]
+    #[cfg_attr(feature = "calls", traced(etcd = loadSnapshot))]
     fn load_snapshot(&self) -> Snapshot {
         let wal_snap = self.wal.snapshot();
         if wal_snap.index == 0 {
             return Snapshot::default();
         }
-        let file = self.snapshots.get(wal_snap);
-        Snapshot::clone(file.expect("the file is saved first"))
+        let Some(file) = self.snapshots.get(wal_snap) else {
+            panic!("n{}: a WAL record has no snapshot file", self.id);
+        };
+        Snapshot::clone(file)
     }
 
     /// Returns the membership that a new process would start with.
@@ -79,13 +82,10 @@ impl Host {
     }
 }
 
-fn new_kv_store(snapshot: &Snapshot) -> Kv {
-    restore_kv(snapshot).expect("the snapshot holds a state machine")
-}
-
 /// Creates a raft node that continues from the contents of `storage`.
-#[cfg_attr(feature = "calls", traced(etcd = "RestartNode"))]
+#[cfg_attr(feature = "calls", traced(etcd = RestartNode))]
 fn restart_node(c: NodeConfig, storage: HostStorage) -> RawNode<HostStorage> {
+    let id = c.0.id;
     let rn = RawNode::new(c.0, storage);
-    rn.expect("the configuration was validated")
+    rn.unwrap_or_else(|error| panic!("n{id}: {error}"))
 }

@@ -18,6 +18,12 @@ impl ToValue for Pair {
     }
 }
 
+impl ToValue for super::Value {
+    fn to_value(&self) -> Value {
+        text(self.bytes())
+    }
+}
+
 impl ToValue for Command {
     fn to_value(&self) -> Value {
         match self {
