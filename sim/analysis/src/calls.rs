@@ -8,14 +8,16 @@ pub mod released;
 mod text;
 
 pub use changes::{Change, NetChange, main_change};
-pub use channel::{Channel, NODE_RUN};
+pub use channel::Channel;
 pub use cursor::{Cursor, Stride};
 pub use inspector::text::name as call_name;
 pub use ranking::is_dispatcher;
 pub use text::FunctionText;
 
+use crate::function::{self, Name};
+use cluster::view::HostStage;
 use inspector::catalogue::{self, Group};
-use raft_core::calls::{self, Call, NoteKind, Value};
+use raft_core::calls::{self, Call, NoteKind, ToValue};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -35,31 +37,38 @@ pub fn is_host_function(name: &str) -> bool {
 }
 
 /// The host's functions that also have a port in raft-core, each with the name of that port.
-const PORTED: [(&str, &str); 4] = [
-    ("raftStorage.Append", "MemoryStorage.Append"),
-    ("raftStorage.ApplySnapshot", "MemoryStorage.ApplySnapshot"),
-    ("raftStorage.Compact", "MemoryStorage.Compact"),
-    ("raftStorage.CreateSnapshot", "MemoryStorage.CreateSnapshot"),
+const PORTED: [(Name, Name); 4] = [
+    (function::raftStorage::Append, function::MemoryStorage::Append),
+    (function::raftStorage::ApplySnapshot, function::MemoryStorage::ApplySnapshot),
+    (function::raftStorage::Compact, function::MemoryStorage::Compact),
+    (function::raftStorage::CreateSnapshot, function::MemoryStorage::CreateSnapshot),
 ];
 
 pub fn port_of(host_function: &str) -> Option<&'static str> {
     let mut pairs = PORTED.into_iter();
-    pairs.find_map(|(name, port)| (name == host_function).then_some(port))
+    pairs.find_map(|(name, port)| (name.as_str() == host_function).then_some(port.as_str()))
 }
 
 pub fn host_version_of(port: &str) -> Option<&'static str> {
     let mut pairs = PORTED.into_iter();
-    pairs.find_map(|(host_function, name)| (name == port).then_some(host_function))
+    pairs
+        .find_map(|(host_function, name)| (name.as_str() == port).then_some(host_function.as_str()))
 }
 
-/// Returns the stage that a call ran, if its function runs one stage of the Ready loop per step.
-pub fn stage_of(call: &Call) -> Option<&str> {
-    match (call_name(call), call.arguments().last()) {
-        ("serveChannels" | "saveSnap" | "maybeTriggerSnapshot", Some(Value::Text(stage))) => {
-            Some(stage)
-        }
-        _ => None,
-    }
+/// Returns whether a call belongs to the simulator's version of `node.go` or raftexample.
+pub fn is_host_call(call: &Call) -> bool {
+    is_host_function(call_name(call))
+}
+
+/// Returns whether a function runs only one stage of the Ready loop in each call.
+pub fn is_staged(name: Name) -> bool {
+    matches!(name, function::serveChannels | function::saveSnap | function::maybeTriggerSnapshot)
+}
+
+/// Returns the stage that a call of `serveChannels` ran.
+pub fn stage_of(call: &Call) -> Option<HostStage> {
+    let argument = call.arguments().last().filter(|_| call.name() == function::serveChannels)?;
+    HostStage::ALL.into_iter().find(|stage| stage.to_value() == *argument)
 }
 
 /// The calls of one step in order of entry, including lookups.
@@ -81,7 +90,7 @@ impl Calls {
         // The simulator also reads the log, to describe and check the step.
         calls.retain(|call| call.depth > 0 || !call.details().is_lookup());
         // The application has emptied the Ready that it passes to `Advance` for recycling.
-        for call in calls.iter_mut().filter(|it| it.function.etcd == "Advance") {
+        for call in calls.iter_mut().filter(|it| it.name() == function::Advance) {
             call.notes.retain(|note| note.kind != NoteKind::Argument);
         }
         (result, Calls(calls))
@@ -123,9 +132,12 @@ impl Calls {
 
     /// Returns the calls that a call made itself.
     pub fn callees(&self, index: usize) -> impl Iterator<Item = usize> {
-        let depth = self[index].depth;
-        let inside = (index + 1..self.len()).take_while(move |at| self[*at].depth > depth);
-        inside.filter(move |at| self[*at].depth == depth + 1)
+        self.inside(index).filter(move |at| self[*at].depth == self[index].depth + 1)
+    }
+
+    /// Returns the calls that a call made, directly or not.
+    pub(crate) fn inside(&self, index: usize) -> impl Iterator<Item = usize> {
+        (index + 1..self.len()).take_while(move |at| self[*at].depth > self[index].depth)
     }
 
     /// Returns the calls that trees list, which are all but the lookups.
@@ -134,7 +146,12 @@ impl Calls {
     }
 
     /// Returns the calls of the function with this name.
-    pub fn named(&self, name: &str) -> impl DoubleEndedIterator<Item = usize> {
+    pub fn named(&self, name: Name) -> impl DoubleEndedIterator<Item = usize> {
+        self.spelled(name.as_str())
+    }
+
+    /// Works like [`named`](Self::named), for a name from a link or a script.
+    pub fn spelled(&self, name: &str) -> impl DoubleEndedIterator<Item = usize> {
         (0..self.len()).filter(move |at| call_name(&self[*at]) == name)
     }
 }
@@ -166,7 +183,9 @@ impl StepCalls {
 
     /// Returns what the source pane shows unless the user chooses something else.
     pub fn default_subject(&self) -> Option<Subject> {
-        let call = ranking::default_call(&self.calls).or_else(|| self.calls.listed().next());
+        let calls = &self.calls;
+        let of_host = || calls.named(function::readCommits).next().or(calls.listed().next());
+        let call = ranking::default_call(calls).or_else(of_host);
         call.map(Subject::Call)
     }
 }

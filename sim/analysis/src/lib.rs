@@ -1,5 +1,5 @@
 //! Explains a run in terms of etcd's code: the [calls] of a step, the causes of a value ([why]),
-//! the [route] of a message, and the [search] for a name.
+//! the [route] of a message, the calls that [follow] an entry, and the [search] for a name.
 //!
 //! A timeline stores only inputs, so everything here replays steps on a copy of it.
 //!
@@ -8,6 +8,8 @@
 #![forbid(unsafe_code)]
 
 pub mod calls;
+pub mod follow;
+pub mod function;
 pub mod origin;
 pub mod past;
 pub mod role;

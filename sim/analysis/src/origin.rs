@@ -1,8 +1,9 @@
 //! Follows a message, an entry or a snapshot from the queue in which it waited back to the call
 //! that put it there.
 
-use super::calls::{Change, call_name};
+use super::calls::Change;
 use super::past::{Past, Step};
+use crate::function;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::view::{HostStage, MessageFields, MessageView};
@@ -55,17 +56,17 @@ pub(crate) fn sent_messages(events: &[Event]) -> impl Iterator<Item = (NodeId, &
     })
 }
 
-/// Returns the message that a call of `function` got as its first argument.
-pub(crate) fn message_argument<'a>(call: &'a Call, function: &str) -> Option<&'a Message> {
+/// Returns the message that a call of the function `name` got as its first argument.
+pub(crate) fn message_argument(call: &Call, name: function::Name) -> Option<&Message> {
     match call.arguments().next() {
-        Some(Value::Message(message)) if call_name(call) == function => Some(message),
+        Some(Value::Message(message)) if call.name() == name => Some(message),
         _ => None,
     }
 }
 
 /// Returns the fields of the message that a call queued, if it is a call of `send`.
 pub(crate) fn queued_by(call: &Call) -> Option<MessageFields> {
-    let mut fields = MessageFields::from(message_argument(call, "send")?);
+    let mut fields = MessageFields::from(message_argument(call, function::send)?);
     // `send` fills in the sender after the argument was recorded.
     if fields.from == NONE {
         fields.from = call.node;
@@ -181,16 +182,20 @@ impl Item {
     }
 
     fn is_queued_by(&self, call: &Call) -> bool {
-        match (self, call_name(call), call.arguments().next()) {
+        match (self, call.name(), call.arguments().next()) {
             (Item::Message(fields, _), ..) => queued_by(call).as_ref() == Some(fields),
-            (Item::Entry(index), "append", Some(Value::Entries(range))) => range.contains(index),
-            (Item::Committed(index), "commitTo" | "loadState", _) => Change::among(&call.notes)
-                .any(|change| {
+            (Item::Entry(index), function::append, Some(Value::Entries(range))) => {
+                range.contains(index)
+            }
+            (Item::Committed(index), function::commitTo | function::loadState, _) => {
+                Change::among(&call.notes).any(|change| {
                     call.target(change.after).is_some_and(|it| it.ends_with(".committed"))
                         && change.before.value.number() < Some(*index)
                         && Some(*index) <= change.after.value.number()
-                }),
-            (Item::Snapshot, "raftLog.restore", _) | (Item::HardState, "Ready", _) => true,
+                })
+            }
+            (Item::Snapshot, function::raftLog::restore, _)
+            | (Item::HardState, function::Ready, _) => true,
             _ => false,
         }
     }

@@ -3,8 +3,8 @@
 use super::calls::Calls;
 use cluster::event::Event;
 use cluster::input::{Input, MessageId};
+use litemap::LiteMap;
 use raft_core::NodeId;
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 use timeline::lab::Lab;
@@ -31,19 +31,21 @@ pub struct Step {
 /// A copy of a timeline, for a caller that walks backward.
 pub struct Past {
     timeline: Timeline,
-    steps: BTreeMap<usize, Rc<Step>>,
-    states: BTreeMap<usize, Lab>,
+    steps: LiteMap<usize, Rc<Step>>,
+    states: LiteMap<usize, Lab>,
     window: usize,
 }
 
 impl Past {
     pub fn new(timeline: &Timeline) -> Self {
-        Past {
+        let mut past = Past {
             timeline: timeline.clone(),
-            steps: BTreeMap::new(),
-            states: BTreeMap::from([(timeline.position(), timeline.lab().clone())]),
+            steps: LiteMap::new(),
+            states: LiteMap::new(),
             window: FIRST_WINDOW,
-        }
+        };
+        past.states.insert(timeline.position(), timeline.lab().clone());
+        past
     }
 
     pub(crate) fn timeline(&self) -> &Timeline {
@@ -61,7 +63,7 @@ impl Past {
     /// Returns the simulator at `position`.
     pub(crate) fn lab(&mut self, position: usize) -> Lab {
         let (checkpoint, lab) = self.timeline.checkpoint(position);
-        let kept = self.states.range(checkpoint..=position).next_back();
+        let kept = self.states.iter().rfind(|(at, _)| (checkpoint..=position).contains(at));
         let (start, lab) = kept.map_or((checkpoint, lab), |(at, lab)| (*at, lab));
         let mut lab = lab.clone();
         if self.states.len() > MAX_STATES {

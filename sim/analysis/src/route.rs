@@ -3,6 +3,7 @@
 use super::calls::Calls;
 use super::origin::{CallRef, count_queued, message_argument, queued_by, send_of, sent_messages};
 use super::past::Past;
+use crate::function;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::observe::message_view;
@@ -42,7 +43,7 @@ pub struct Route {
 /// Returns the message that a call of `send` queued.
 pub(crate) fn sent_message(past: &mut Past, send: CallRef) -> Option<MessageView> {
     let call = &past.step(send.position).calls[send.index];
-    let (from, recorded) = (queued_by(call)?.from, message_argument(call, "send")?);
+    let (from, recorded) = (queued_by(call)?.from, message_argument(call, function::send)?);
     let spans = past.timeline().chronicle().spans(call.node);
     let span = spans.iter().rfind(|span| span.from <= send.position);
     let message = Message {
@@ -135,7 +136,7 @@ impl Route {
                 self.add(past, Place::Ready, node, position);
             }
             let own = calls.iter().filter(|call| call.node == node);
-            let mut stepped = own.filter_map(|call| message_argument(call, "Step"));
+            let mut stepped = own.filter_map(|call| message_argument(call, function::Step));
             if stepped.any(|it| MessageFields::from(it) == fields && is_next()) {
                 self.add(past, Place::Step, node, position);
                 return None;

@@ -29,6 +29,8 @@ type Texts = BTreeMap<String, String>;
 thread_local! {
     /// The fetched tables with their paths. They are kept for as long as the page is open.
     static TABLES: RefCell<Vec<(String, &'static Texts)>> = const { RefCell::new(Vec::new()) };
+    #[cfg(any(test, feature = "fixtures"))]
+    static IS_UNFETCHED: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
 }
 
 /// Returns the path of a table, relative to the app's assets.
@@ -68,7 +70,9 @@ pub fn texts(table: Table, locale: Locale) -> Option<&'static Texts> {
         tables.find_map(|(name, texts)| (*name == file).then_some(*texts))
     });
     #[cfg(any(test, feature = "fixtures"))]
-    let found = found.or_else(|| Some(insert(&file, read_from_repository(table, locale, &file))));
+    let found = (!IS_UNFETCHED.get()).then(|| {
+        found.unwrap_or_else(|| insert(&file, read_from_repository(table, locale, &file)))
+    });
     found
 }
 
@@ -80,6 +84,15 @@ pub fn is_loaded(table: Table, locale: Locale) -> bool {
 /// Returns a text, or `None` if the key is unknown or the table has not been fetched yet.
 pub fn get(table: Table, locale: Locale, key: &str) -> Option<&'static str> {
     texts(table, locale)?.get(key).map(String::as_str)
+}
+
+/// Runs a test as on a page that has fetched no table yet.
+#[cfg(any(test, feature = "fixtures"))]
+pub fn while_unfetched<T>(test: impl FnOnce() -> T) -> T {
+    IS_UNFETCHED.set(true);
+    let result = test();
+    IS_UNFETCHED.set(false);
+    result
 }
 
 /// Returns a table as the site's build would write it.

@@ -2,8 +2,8 @@
 
 mod answer;
 mod assignment;
-mod cause;
-mod conditions;
+pub(crate) mod cause;
+pub(crate) mod conditions;
 #[cfg(test)]
 mod oracle;
 mod row;

@@ -147,6 +147,8 @@ pub enum Code {
     Close,
     /// Moves the cursor.
     Move(Stride, Direction),
+    /// Moves to the adjacent call that handles the same entry.
+    Follow(Direction),
     /// Shows or hides the folded lines.
     ToggleFolds,
     /// Opens the source and its search. With `None`, the search keeps its last query.

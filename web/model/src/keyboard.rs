@@ -125,6 +125,8 @@ fn source_bindings() -> Vec<Binding> {
         bind(keys::SOURCE_OVER_BACK, &["Shift+ArrowUp"], Code::Move(Stride::Over, Previous)),
         bind(keys::SOURCE_OUT_NEXT, &["Shift+ArrowRight"], Code::Move(Stride::Out, Next)),
         bind(keys::SOURCE_OUT_BACK, &["Shift+ArrowLeft"], Code::Move(Stride::Out, Previous)),
+        bind(keys::FOLLOW_NEXT, &["y"], Code::Follow(Next)),
+        bind(keys::FOLLOW_BACK, &[","], Code::Follow(Previous)),
     ]
 }
 

@@ -21,6 +21,7 @@ mod explanation;
 pub mod fields;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
+pub mod follow;
 pub mod history;
 pub mod inspection;
 pub mod lesson;

@@ -3,7 +3,6 @@
 use crate::components::measured::SizeObserver;
 use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -56,17 +55,6 @@ impl Scroller {
         if inner.bottom() > outer.bottom() {
             scroll_by(inner.top() - outer.top());
         }
-        Some(())
-    }
-
-    /// Scrolls just far enough from the top to show the last row that matches `selector`.
-    pub(super) fn scroll_to_last(&self, selector: &str) -> Option<()> {
-        let pane = self.pane.cast::<Element>()?;
-        pane.set_scroll_top(0);
-        let rows = pane.query_selector_all(selector).ok()?;
-        let last: Element = rows.get(rows.length().checked_sub(1)?)?.unchecked_into();
-        let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
-        pane.set_scroll_top((bottom(&last) - bottom(&pane)).ceil() as i32);
         Some(())
     }
 

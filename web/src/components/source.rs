@@ -1,5 +1,7 @@
 //! The source pane and its toolbar.
 
+mod fit;
+
 use super::button::{Button, on_click};
 use super::calls::host_tag;
 use super::load_texts::LoadTexts;
@@ -7,9 +9,12 @@ use super::props::Props;
 use super::scroller::{Target, use_scroller};
 use model::action::Stride;
 use model::action::{Action, Code, Direction, Table, View};
-use model::i18n::{Locale, keys};
+use model::i18n::{Locale, args, keys};
+use model::view_model::source::follow::FollowVm;
 use model::view_model::source::syntax::TokenKind;
 use model::view_model::source::{Body, LineVm, PieceVm, SourceVm, ValueVm};
+use std::ops::Range;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The margin keeps the line clear of the sticky signature.
@@ -41,24 +46,46 @@ pub(crate) fn strides(locale: Locale, dispatch: &Callback<Action>) -> Html {
     }
 }
 
+/// Renders the pair of buttons that follow an entry. One that leads nowhere keeps the focus.
+pub(crate) fn follow(props: &Props<FollowVm>) -> Html {
+    let (vm, back) = (&*props.vm, props.text(keys::FOLLOW_BACK));
+    let onclick = |direction| on_click(&props.dispatch, Code::Follow(direction));
+    html! {
+        <span class="stride is-follow">
+            <button type="button" data-name="follow-back" aria-label={back.clone()} title={format!("{back} (,)")} aria-disabled={vm.is_at_first.then_some("true")} onclick={onclick(Direction::Previous)}>{ "‹" }</button>
+            <button type="button" data-name="follow-next" title={format!("{} (Y)", props.text(keys::FOLLOW_NEXT))} aria-disabled={vm.is_at_last.then_some("true")} onclick={onclick(Direction::Next)}>
+                { vm.label.clone() }<span aria-hidden="true">{ "›" }</span>
+            </button>
+        </span>
+    }
+}
+
 /// Renders the source pane, and keeps the cursor in view.
 #[component]
 pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let scroller = use_scroller();
-    // A long function shows as much as possible of what ran after the cursor.
+    let lines_above = use_state_eq(|| 0);
     use_effect_with(vm.title, {
-        let scroller = scroller.clone();
-        move |_| scroller.scroll_to_last(".has-run").unwrap_or_default()
+        let pane = scroller.pane.clone();
+        move |_| pane.cast::<Element>().iter().for_each(fit::start_over)
     });
-    use_effect({
-        let scroller = scroller.clone();
-        move || scroller.reveal(CURSOR).unwrap_or_default()
+    let count_above = {
+        let (pane, lines_above) = (scroller.pane.clone(), lines_above.setter());
+        Callback::from(move |()| lines_above.set(fit::count_above(&pane).unwrap_or(0)))
+    };
+    // A change of `lines_above` must not scroll back to the cursor.
+    use_effect_with(props.vm.clone(), {
+        let (scroller, count_above) = (scroller.clone(), count_above.clone());
+        move |_| {
+            let observer = fit::keep_fitted(&scroller.pane);
+            scroller.reveal(CURSOR);
+            count_above.emit(());
+            move || drop(observer)
+        }
     });
     let body = match &vm.body {
-        Body::Lines(lines) => {
-            html! { <div class="source__code">{ for lines.iter().map(|it| line(it, dispatch)) }</div> }
-        }
+        Body::Lines(lines) => code(props, lines, *lines_above, &scroller.pane),
         Body::Note(note) => html! { <p class="note">{ note.clone() }</p> },
         Body::Missing => Button::new(
             "load-source",
@@ -69,11 +96,16 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
         .render(dispatch),
     };
     html! {
-        <section class="source" data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
+        <section class={classes!("source", vm.stop.is_some().then_some("has-stop"))} data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
             <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
             <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
             { head(props) }
-            <div ref={scroller.pane} class="source__lines" data-name="source-lines" tabindex="0" role="group" aria-label={props.text(keys::CALLS_SOURCE)}>
+            <div role="status">
+                if let Some(stop) = &vm.stop {
+                    <p class="source__stop" data-name="follow-stop"><b>{ stop.count.clone() }</b>{ " " }{ stop.reason.clone() }</p>
+                }
+            </div>
+            <div ref={scroller.pane} onscroll={count_above.reform(drop)} class="source__lines" data-name="source-lines" tabindex="0" role="group" aria-label={props.text(keys::CALLS_SOURCE)}>
                 <div>{ body }</div>
             </div>
             <p class="source__about" data-name="call-explanation">
@@ -104,6 +136,45 @@ fn head(props: &Props<SourceVm>) -> Html {
     }
 }
 
+/// Renders the lines. Each stretch has its summary too, and [`fit`] decides which of the two shows.
+fn code(props: &Props<SourceVm>, lines: &[LineVm], above: usize, pane: &NodeRef) -> Html {
+    let plain = |range: Range<usize>| {
+        Html::from_iter(lines[range].iter().map(|it| line(it, &props.dispatch)))
+    };
+    let (mut rows, mut next) = (Vec::new(), 1);
+    for stretch in &props.vm.stretches {
+        let first = &lines[stretch.lines.start];
+        rows.push(html! {
+            <>
+                { plain(next..stretch.lines.start) }
+                <div class="source__stretch">
+                    <div class="source__line is-skipped is-summary">
+                        <span class="source__number">{ first.number }</span>
+                        <code>{ str::repeat("  ", first.level) }</code>
+                        <button type="button" class="source__collapsed" data-name="collapsed" onclick={fit::expand}>{ stretch.summary.clone() }</button>
+                    </div>
+                    { plain(stretch.lines.clone()) }
+                </div>
+            </>
+        });
+        next = stretch.lines.end;
+    }
+    let pane = pane.clone();
+    let to_top = move |_| pane.cast::<Element>().iter().for_each(|it| it.set_scroll_top(0));
+    html! {
+        <div class="source__code">
+            <div class="source__signature">
+                { plain(0..1) }
+                if above > 0 {
+                    <button type="button" class="source__above" data-name="lines-above" onclick={to_top}>{ props.locale.format(keys::SOURCE_ABOVE, args![count = above]) }</button>
+                }
+            </div>
+            { for rows }
+            { plain(next..lines.len()) }
+        </div>
+    }
+}
+
 fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
     let class = classes!(
         "source__line",
@@ -116,12 +187,12 @@ fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
             <span class="source__number">{ line.number }</span>
             <span class="source__text">
                 <code>{ str::repeat("  ", line.level) }{ for line.pieces.iter().map(|it| piece(it, dispatch)) }</code>
-                { for line.collapsed.iter().map(|text| html! { <i class="source__collapsed">{ text.clone() }</i> }) }
                 { for line.values.iter().map(value) }
                 if let Some((text, action)) = &line.channel {
                     <button type="button" class="token--link source__channel" data-name="channel" onclick={on_click(dispatch, action.clone())}>{ format!("{text} ›") }</button>
                 }
                 if let Some(text) = line.difference { <span class="source__difference">{ text }</span> }
+                if let Some(text) = line.history { <span class="source__difference is-history">{ text }</span> }
             </span>
         </div>
     }

@@ -1,11 +1,11 @@
 //! The start page, and the actions that stay below the narration afterwards.
 
-use super::button::on_click;
+use super::button::{Button, on_click};
 use super::props::Props;
 use super::segmented_control::segmented_control;
-use model::action::Run;
+use model::action::{Code, Direction, Run};
 use model::i18n::keys;
-use model::view_model::start::{PreparationVm, StartActionVm, StartLinkVm, StartVm};
+use model::view_model::start::{OutcomeVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
 
 /// Renders the start page, which introduces Raftglass and offers a few ways to start.
@@ -56,6 +56,13 @@ pub(crate) fn preparation(props: &Props<PreparationVm>) -> Html {
 }
 
 /// Renders the result of a start action or a caused rejection.
-pub(crate) fn outcome(text: String) -> Html {
-    html! { <p class="start-outcome" data-name="start-outcome">{ text }</p> }
+pub(crate) fn outcome(props: &Props<OutcomeVm>) -> Html {
+    let label = props.text(keys::FOLLOW_THROUGH_SOURCE);
+    let follow = Button::new("follow-next", label, "", Code::Follow(Direction::Next));
+    html! {
+        <>
+            <p class="start-outcome" data-name="start-outcome">{ props.vm.text.clone() }</p>
+            if props.vm.offers_source { <p class="start-outcome">{ follow.render(&props.dispatch) }</p> }
+        </>
+    }
 }

@@ -103,7 +103,8 @@ fn find_diagrams(root: &Element) -> Vec<Element> {
     });
     // As on the screen, the markers are in front of all lines, and the dots behind the others.
     let matches = |svg: &Element, selector| svg.matches(selector).unwrap_or(false);
-    diagrams.sort_by_key(|svg| matches(svg, ".marker").then(|| !matches(svg, ".is-dot > *")));
+    diagrams
+        .sort_by_cached_key(|svg| matches(svg, ".marker").then(|| !matches(svg, ".is-dot > *")));
     diagrams
 }
 

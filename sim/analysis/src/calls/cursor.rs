@@ -1,6 +1,6 @@
 //! The cursor of the source view, and how it steps into, over and out of the calls of one step.
 
-use super::{Calls, FunctionText, call_name, is_dispatcher, main_change};
+use super::{Calls, FunctionText, is_dispatcher, main_change};
 use raft_core::calls::NoteKind;
 use timeline::Direction;
 
@@ -78,7 +78,7 @@ impl Calls {
         let mut conditions = call.notes.iter().filter(|note| note.kind == NoteKind::Condition);
         let note = main_change(call).map(|change| change.after);
         let note = note.or_else(|| conditions.rfind(|note| !call.is_folded(note.line)));
-        let note = note.filter(|_| !is_dispatcher(call_name(call)));
+        let note = note.filter(|_| !is_dispatcher(call.name()));
         self.at_line(index, note.map(|note| note.line))
     }
 

@@ -1,6 +1,7 @@
 //! The names that the search knows, and which of them a word matches.
 
 use crate::calls::Channel;
+use crate::function;
 use crate::tables::{self, Table};
 use i18n::Locale;
 use inspector::catalogue;
@@ -9,7 +10,12 @@ use std::ops::Range;
 /// The maximum number of names in the results.
 const MAX_NAMES: usize = 6;
 /// The names that are offered before anything is typed.
-const STARTING_POINTS: [&str; 4] = ["MaybeDecrTo", "maybeAppend", "becomeLeader", "readyc"];
+const STARTING_POINTS: [&str; 4] = [
+    function::MaybeDecrTo.as_str(),
+    function::maybeAppend.as_str(),
+    function::becomeLeader.as_str(),
+    "readyc",
+];
 /// The shortest start of a misspelled word that is still searched for.
 const MIN_STEM_CHARS: usize = 3;
 
@@ -141,7 +147,7 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         Some(((rank?, differs, is_field, place, name.etcd.len()), name))
     };
     let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
-    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.sort_by_cached_key(|(rank, _)| *rank);
     ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
 }
 
@@ -153,13 +159,14 @@ pub(super) fn example_for(name: &str, filter: &str) -> Option<&'static str> {
     })
 }
 
-/// Returns names to offer if `word` matches none: those that match the longest start of it, or else
-/// some good starting points.
+/// Returns names to offer if `word` matches none: those that match the longest start of it, or some
+/// good starting points if nothing is typed yet.
 pub(super) fn suggestions(word: &str) -> Vec<Name> {
+    if word.is_empty() {
+        let first = |word| matching(word).into_iter().next();
+        return STARTING_POINTS.into_iter().filter_map(first).collect();
+    }
     let ends = word.char_indices().skip(MIN_STEM_CHARS).map(|(at, _)| at);
     let mut similar = Vec::from_iter(ends).into_iter().rev().map(|end| matching(&word[..end]));
-    similar.find(|names| !names.is_empty()).unwrap_or_else(|| {
-        let first = |word| matching(word).into_iter().next();
-        STARTING_POINTS.into_iter().filter_map(first).collect()
-    })
+    similar.find(|names| !names.is_empty()).unwrap_or_default()
 }

@@ -2,8 +2,10 @@
 //! step in both directions, so the nearest hits come first.
 
 use super::names::{Kind, Name};
-use crate::calls::{Calls, Channel, NODE_RUN, call_name, stage_of};
+use crate::calls::{Calls, Channel, stage_of};
+use crate::function;
 use cluster::input::Input;
+use cluster::view::HostStage;
 use inspector::text;
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
@@ -42,11 +44,16 @@ fn is_idle(calls: &Calls, index: usize) -> bool {
         ),
         _ => false,
     };
-    match call_name(call) {
-        "publishEntries" => calls.callees(index).next().is_none(),
-        "serveChannels" => !matches!(stage_of(call), Some("WalSave" | "Apply")),
-        "maybeTriggerSnapshot" => stage_of(call) != Some("SnapTake"),
-        "stepWithWaitOption" => call.arguments().last() == Some(&Value::Bool(false)),
+    match call.name() {
+        function::publishEntries => calls.callees(index).next().is_none(),
+        function::serveChannels => {
+            !matches!(stage_of(call), Some(HostStage::WalSave | HostStage::Apply))
+        }
+        function::maybeTriggerSnapshot => {
+            let mut callees = calls.callees(index);
+            !callees.any(|at| calls[at].name() == function::raftStorage::CreateSnapshot)
+        }
+        function::stepWithWaitOption => call.arguments().last() == Some(&Value::Bool(false)),
         _ => call.result() == Some(&Value::Bool(false)) || call.arguments().any(is_trivial),
     }
 }
@@ -193,8 +200,8 @@ impl Scan {
         let is_recorded = position <= self.recorded;
         for tally in &mut self.tallies {
             let (is_named, described) = match tally.kind {
-                Kind::Function => (call_name(call) == tally.name, index),
-                Kind::Channel(channel) if call_name(call) == NODE_RUN => {
+                Kind::Function => (call.name().as_str() == tally.name, index),
+                Kind::Channel(channel) if call.name() == function::node::run => {
                     let case = calls.callees(index).next();
                     (Channel::of(call) == Some(channel), case.unwrap_or(index))
                 }

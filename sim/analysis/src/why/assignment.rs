@@ -1,7 +1,8 @@
 //! Finds the call and the line that changed a variable in a step.
 
 use super::watch::{Reading, Watch};
-use crate::calls::{Calls, Change, call_name};
+use crate::calls::{Calls, Change};
+use crate::function;
 use i18n::keys;
 use raft_core::NodeId;
 use raft_core::calls::{Call, Value};
@@ -11,23 +12,23 @@ use timeline::Variable;
 const WHOLE_PROGRESS: &str = "*pr";
 
 /// The functions that do what their caller has decided, without a condition of their own.
-const SETTERS: [&str; 16] = [
-    "append",
-    "appliedTo",
-    "BecomeProbe",
-    "BecomeReplicate",
-    "BecomeSnapshot",
-    "becomeCandidate",
-    "becomeFollower",
-    "becomeLeader",
-    "becomePreCandidate",
-    "commitTo",
-    "raftLog.appliedTo",
-    "raftLog.restore",
-    "reset",
-    "ResetState",
-    "SentEntries",
-    "truncateAndAppend",
+const SETTERS: [function::Name; 16] = [
+    function::append,
+    function::appliedTo,
+    function::BecomeProbe,
+    function::BecomeReplicate,
+    function::BecomeSnapshot,
+    function::becomeCandidate,
+    function::becomeFollower,
+    function::becomeLeader,
+    function::becomePreCandidate,
+    function::commitTo,
+    function::raftLog::appliedTo,
+    function::raftLog::restore,
+    function::reset,
+    function::ResetState,
+    function::SentEntries,
+    function::truncateAndAppend,
 ];
 
 /// A line that assigned a variable.
@@ -55,8 +56,8 @@ pub(super) fn writer(
 pub(super) fn deciding_call(calls: &Calls, writer: usize) -> (usize, Option<u32>) {
     let mut line = None;
     for at in std::iter::once(writer).chain(calls.callers(writer)) {
-        match call_name(&calls[at]) {
-            "newRaft" => break,
+        match calls[at].name() {
+            function::newRaft => break,
             name if SETTERS.contains(&name) => {
                 line = calls[at].details().site.map(|it| it.name.line)
             }
@@ -109,7 +110,7 @@ fn is(value: &Value, reading: &Reading) -> bool {
 /// Returns the node whose `Progress` a call works on, which only its callers name.
 fn progress_owner(calls: &Calls, index: usize) -> Option<NodeId> {
     calls.callers(index).find_map(|at| match calls[at].arguments().next() {
-        _ if call_name(&calls[at]) == "becomeLeader" => Some(calls[at].node),
+        _ if calls[at].name() == function::becomeLeader => Some(calls[at].node),
         Some(Value::Node(node)) => Some(*node),
         Some(Value::Message(message)) => Some(message.from),
         _ => None,
@@ -118,24 +119,30 @@ fn progress_owner(calls: &Calls, index: usize) -> Option<NodeId> {
 
 /// Returns whether a call changes a variable by other means than a recorded assignment.
 fn writes_otherwise(call: &Call, watch: Watch, new: &Reading) -> bool {
-    match (watch.variable, call_name(call), call.arguments().next()) {
-        (Variable::Entry(index), "truncateAndAppend", Some(Value::Entries(range))) => {
+    match (watch.variable, call.name(), call.arguments().next()) {
+        (Variable::Entry(index), function::truncateAndAppend, Some(Value::Entries(range))) => {
             *range.start() <= index
         }
-        (Variable::Entry(_), "raftLog.restore" | "raftStorage.Compact", _)
+        (Variable::Entry(_), function::raftLog::restore | function::raftStorage::Compact, _)
         | (
             Variable::LastApplied,
-            "publishEntries" | "publishSnapshot" | "MemoryStorage.ApplySnapshot",
+            function::publishEntries
+            | function::publishSnapshot
+            | function::MemoryStorage::ApplySnapshot,
             _,
         ) => true,
         // A restart can read the value that a new node has anyway.
-        (Variable::Term | Variable::Committed, "loadState", _)
-        | (Variable::Entry(_) | Variable::Applied | Variable::LastApplied, "replayWAL", _)
-        | (Variable::Role, "switchToConfig", _) => true,
+        (Variable::Term | Variable::Committed, function::loadState, _)
+        | (
+            Variable::Entry(_) | Variable::Applied | Variable::LastApplied,
+            function::replayWAL,
+            _,
+        )
+        | (Variable::Role, function::switchToConfig, _) => true,
         // A node starts as a follower, so its restart assigns the role that it already has.
-        (Variable::Role, "becomeFollower", _) => *new == Reading::Role(keys::ROLE_FOLLOWER),
-        (_, "switchToConfig", _) => watch.follower().is_some(),
-        (_, "becomeFollower", _) => watch.follower().is_some() && *new == Reading::Absent,
+        (Variable::Role, function::becomeFollower, _) => *new == Reading::Role(keys::ROLE_FOLLOWER),
+        (_, function::switchToConfig, _) => watch.follower().is_some(),
+        (_, function::becomeFollower, _) => watch.follower().is_some() && *new == Reading::Absent,
         _ => false,
     }
 }

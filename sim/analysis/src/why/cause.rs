@@ -1,7 +1,8 @@
 //! The cause of a call. It is the trigger and not every input: the cause of a commit is the
 //! response that completed the quorum.
 
-use crate::calls::{Calls, call_name, is_host_function};
+use crate::calls::{Calls, is_host_call};
+use crate::function;
 use crate::origin::{CallRef, Item, completed_stage, count_queued, message_argument, send_of};
 use crate::past::{Past, Step};
 use crate::route::crashes;
@@ -22,7 +23,7 @@ pub struct Effect {
 
 /// What led to an effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Cause {
+pub(crate) enum Cause {
     /// The effect is that of a tick, an action, a client request, a restart or step 0.
     None,
     Unrecorded,
@@ -33,33 +34,32 @@ pub(super) enum Cause {
 /// Returns the call that the application made in order to reach a call. In `Advance` and in a
 /// storage thread's response, each `Step` counts as such a call.
 pub(super) fn entry_point(calls: &Calls, index: usize) -> usize {
-    let is_raft = |at: &usize| {
-        let name = call_name(&calls[*at]);
-        name != "Advance" && !is_host_function(name)
-    };
+    let is_raft = |at: &usize| calls[*at].name() != function::Advance && !is_host_call(&calls[*at]);
     calls.callers(index).filter(is_raft).last().unwrap_or(index)
 }
 
 impl Effect {
-    pub(super) fn cause(self, past: &mut Past) -> Cause {
+    pub(crate) fn cause(self, past: &mut Past) -> Cause {
         if past.timeline().lab().recording().is_some() {
             return Cause::Unrecorded;
         }
         let step = past.step(self.position);
         let entry = self.call.map(|call| entry_point(&step.calls, call));
-        let Some(entry) = entry.filter(|at| !is_host_function(call_name(&step.calls[*at]))) else {
+        let Some(entry) = entry.filter(|at| !is_host_call(&step.calls[*at])) else {
             return self.cause_of_stage(past, &step);
         };
-        if let Some(message) = message_argument(&step.calls[entry], "Step") {
+        if let Some(message) = message_argument(&step.calls[entry], function::Step) {
             return self.cause_of_step(past, &step, entry, message);
         }
-        match call_name(&step.calls[entry]) {
-            "ReportUnreachable" | "ReportSnapshot" => self.cause_of_report(past, &step, entry),
+        match step.calls[entry].name() {
+            function::ReportUnreachable | function::ReportSnapshot => {
+                self.cause_of_report(past, &step, entry)
+            }
             // An etcd test script also calls this to create a node.
-            "MemoryStorage.ApplySnapshot" if completed_stage(&step.events).is_some() => {
+            function::MemoryStorage::ApplySnapshot if completed_stage(&step.events).is_some() => {
                 self.follow(past, &Item::Snapshot, self.position)
             }
-            "applyConfChange" => match self.applied_change(past, &step, entry) {
+            function::applyConfChange => match self.applied_change(past, &step, entry) {
                 Some(index) => self.follow(past, &Item::Committed(index), self.position),
                 None => Cause::Unrecorded,
             },
@@ -95,7 +95,7 @@ impl Effect {
             if is_requested(past, position)
                 || completed_stage(&step.events) == Some((self.node, HostStage::Apply))
             {
-                let call = step.calls.named("publishEntries").next();
+                let call = step.calls.named(function::publishEntries).next();
                 return Cause::Earlier(Effect { position, call, ..self }, None);
             }
         }
@@ -108,7 +108,7 @@ impl Effect {
             MessageType::MsgStorageAppendResp if message.snapshot.is_some() => Item::Snapshot,
             MessageType::MsgStorageAppendResp => Item::Entry(message.index),
             MessageType::MsgStorageApplyResp => {
-                let applied = step.calls.named("appliedTo").find(|at| *at > entry);
+                let applied = step.calls.named(function::appliedTo).find(|at| *at > entry);
                 let index = applied.and_then(|at| step.calls[at].arguments().next()?.number());
                 index.map_or(Item::HardState, Item::Committed)
             }
@@ -126,8 +126,8 @@ impl Effect {
     ) -> Cause {
         let fields = MessageFields::from(message);
         let is_same = |other: &Message| MessageFields::from(other) == fields;
-        let stepped = step.calls.named("Step").filter(|at| {
-            let other = message_argument(&step.calls[*at], "Step");
+        let stepped = step.calls.named(function::Step).filter(|at| {
+            let other = message_argument(&step.calls[*at], function::Step);
             entry_point(&step.calls, *at) == *at && other.is_some_and(is_same)
         });
         let earlier = stepped.filter(|at| *at < entry).count();
@@ -153,7 +153,7 @@ impl Effect {
     /// step, an action made the report or resumed the node that it waited for.
     fn cause_of_report(self, past: &mut Past, step: &Step, entry: usize) -> Cause {
         let call = &step.calls[entry];
-        let is_about_snapshot = call_name(call) == "ReportSnapshot";
+        let is_about_snapshot = call.name() == function::ReportSnapshot;
         let id = step.events.iter().find_map(|event| match event {
             Event::Network(
                 NetworkEvent::Lost { message, .. } | NetworkEvent::Delivered { message },
@@ -178,7 +178,7 @@ impl Effect {
             }
             _ => None,
         });
-        changes.nth(step.calls.named("applyConfChange").position(|at| at == entry)?)
+        changes.nth(step.calls.named(function::applyConfChange).position(|at| at == entry)?)
     }
 
     fn follow(self, past: &mut Past, item: &Item, position: usize) -> Cause {

@@ -2,6 +2,7 @@
 
 use super::cause::Effect;
 use super::watch::{Reading, Scan, Watch};
+use crate::function;
 use crate::past::Past;
 use cluster::event::LossReason;
 use cluster::input::{Input, MessageId};
@@ -60,7 +61,7 @@ pub(super) fn entry_of(past: &mut Past, watch: Watch, position: usize) -> Option
 }
 
 /// Returns the step in which the leader of an entry's term appended it, up to `position`.
-pub(super) fn first_append(
+pub(crate) fn first_append(
     past: &mut Past,
     (index, term): (Index, Term),
     position: usize,
@@ -86,7 +87,7 @@ pub(super) fn first_append(
             }
         };
         let is_created = change.after == Reading::Entry(term);
-        let call = past.step(change.position).calls.named("appendEntry").next_back();
+        let call = past.step(change.position).calls.named(function::appendEntry).next_back();
         is_created.then_some(Effect { position: change.position, node, call })
     })
 }

@@ -2,7 +2,7 @@
 
 use super::assignment::{Assignment, deciding_call};
 use super::cause::{Effect, entry_point};
-use crate::calls::{Subject, call_name, is_dispatcher};
+use crate::calls::{Subject, is_dispatcher};
 use crate::origin::{CallRef, queued_by};
 use crate::past::{Past, Step};
 use crate::route::sent_message;
@@ -99,9 +99,8 @@ impl Row {
     pub(super) fn first_send(&self) -> Option<CallRef> {
         let (calls, Effect { position, node, call }) = (&self.step.calls, self.effect);
         let entry = entry_point(calls, call?);
-        let inside =
-            (entry + 1..calls.len()).take_while(|at| calls[*at].depth > calls[entry].depth);
-        let sends = inside.filter_map(|at| Some((queued_by(&calls[at])?.to == node, at)));
+        let sends =
+            calls.inside(entry).filter_map(|at| Some((queued_by(&calls[at])?.to == node, at)));
         let (_, index) = sends.min()?;
         Some(CallRef { position, index })
     }
@@ -116,7 +115,7 @@ impl Row {
         let entry = entry_point(calls, index);
         let around = || calls.callers(index).take_while(|at| *at >= entry);
         let is_etcd = |at: &usize| !calls[*at].function.etcd.is_empty();
-        let decides = |at: &usize| !is_dispatcher(call_name(&calls[*at]));
+        let decides = |at: &usize| !is_dispatcher(calls[*at].name());
         let outermost = around().filter(is_etcd).filter(decides).last();
         outermost.or_else(|| around().next())
     }

@@ -103,3 +103,44 @@ async fn a_write_is_followed_across_channels_and_the_ready_loop_fits_a_laptop() 
     app.expect_accessible().await?;
     app.finish().await
 }
+
+#[tokio::test]
+async fn one_button_follows_the_write_of_the_start_page_to_a_followers_store() -> Result {
+    let app = App::open(LAPTOP, "").await?;
+    app.click("start-follow").await?;
+    app.page.wait_for_element("[data-name=start-outcome]").await?;
+    app.focus("follow-next").await?;
+    app.keys("Enter").await?;
+    app.wait_for_text("follow-stop", "1 of 18").await?;
+    app.expect_accessible().await?;
+    for number in 2..=18 {
+        // The focus stays on the button, although the first press has changed the layout.
+        app.keys("Enter").await?;
+        app.wait_for_text("follow-stop", &format!("{number} of 18")).await?;
+    }
+    app.wait_for_text("follow-stop", "n2’s store").await?;
+    app.page.wait_for_text(CURSOR, "self.map.insert").await?;
+    app.click("follow-back").await?;
+    app.wait_for_text("source-title", "RaftLog::commit_to").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_function_collapses_only_as_far_as_its_pane_needs_and_says_what_is_above() -> Result {
+    const COLLAPSED: &str = "document.querySelectorAll('[data-collapsed]').length";
+    let query = "?scenario=life-of-an-entry&step=62&call=maybeSendAppend";
+    let tall = App::open(Size::new(1440, 1400), query).await?;
+    tall.page.wait_for_element(".source__stretch").await?;
+    tall.page.expect(COLLAPSED, 0).await?;
+    assert_eq!(tall.page.count("[data-name=lines-above]").await?, 0);
+    tall.finish().await?;
+
+    let short = App::open(Size::new(1366, 640), query).await?;
+    short.page.until(&format!("{COLLAPSED} > 0")).await?;
+    short.wait_for_text("lines-above", "lines above").await?;
+    short.click("lines-above").await?;
+    short.until(|view| !view.has("lines-above")).await?;
+    short.click_css("[data-collapsed] [data-name=collapsed]").await?;
+    short.page.wait_for_element("[data-expanded]:not([data-collapsed])").await?;
+    short.finish().await
+}

@@ -99,7 +99,7 @@ async fn a_linked_field_and_a_linked_line_of_source_are_visible_in_a_low_window(
     // An explanation or a font that loads late changes the layout without another rendering.
     for change in [
         "document.querySelector('.source__about').style.minHeight = '75px'",
-        "document.querySelector('.source__line:nth-child(2)').style.minHeight = '200px'",
+        "document.querySelector('.source__signature + .source__line').style.minHeight = '200px'",
     ] {
         app.page.js(change).await?;
         app.page.until(&line).await?;

@@ -3,6 +3,7 @@
 //! Recording replays the step, so it happens only when a view asks for the calls, and only once per
 //! position.
 
+use super::follow::Following;
 use super::playback::Playback;
 use super::run::RunState;
 use analysis::calls::{Cursor, StepCalls, Subject};
@@ -36,6 +37,7 @@ pub struct CallsState {
     pub(super) chosen: Option<Subject>,
     /// The open search, whose hits are ordered around the current position.
     pub search: Option<Search>,
+    pub(super) following: Option<Following>,
 }
 
 impl CallsState {
@@ -44,6 +46,7 @@ impl CallsState {
         self.is_current.set(false);
         self.chosen = None;
         self.search = None;
+        self.following = None;
     }
 }
 

@@ -134,7 +134,7 @@ impl Player<'_> {
         };
         let cuts = self.run.lab().cuts();
         let mut restored: Vec<_> = cuts.into_iter().filter(should_restore).collect();
-        restored.sort_by_key(|(from, _)| *from == node);
+        restored.sort_by_cached_key(|(from, _)| *from == node);
         let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
         self.try_apply_inputs(restored.into_iter().map(uncut));
     }

@@ -60,7 +60,7 @@ impl Inspector<'_> {
     /// Shows the source of a call of the current step. `occurrence` counts from 0. Returns whether
     /// there is such a call.
     pub(crate) fn select_named_call(&mut self, name: &str, occurrence: usize) -> bool {
-        let found = self.player.run.step_calls().calls.named(name).nth(occurrence);
+        let found = self.player.run.step_calls().calls.spelled(name).nth(occurrence);
         found.map(|index| self.show_source(Subject::Call(index))).is_some()
     }
 
@@ -97,7 +97,7 @@ impl Inspector<'_> {
         accepts: &dyn Fn(&[Call]) -> bool,
     ) -> bool {
         let step = self.player.run.step_calls();
-        let wanted = step.calls.named(name).nth(occurrence);
+        let wanted = step.calls.spelled(name).nth(occurrence);
         if wanted.is_some_and(|at| accepts(&step.calls[..=at])) {
             return true;
         }

@@ -8,7 +8,7 @@ use super::lesson::GoalResult;
 use activity::{Attempt, Subject};
 use course::legacy_names;
 use litemap::LiteMap;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The first line of the stored text, which names the format and its version.
 const HEADER: &str = "raftglass-learned 1";
@@ -26,7 +26,7 @@ pub struct LessonRecord {
     /// The number of cards that the lesson had then.
     pub card_count: usize,
     /// Whether the first answer was right, by card name.
-    pub answers: BTreeMap<String, bool>,
+    pub answers: LiteMap<String, bool>,
     /// The fewest inputs with which the goal was reached, or `None` if it has not been reached.
     pub fewest_inputs: Option<usize>,
 }
@@ -71,7 +71,7 @@ pub struct LessonProgress {
     /// At most one for each subject.
     attempts: Vec<Attempt>,
     /// The solution with the fewest inputs, by the challenge's ID and seed.
-    solutions: BTreeMap<(String, u64), Solution>,
+    solutions: LiteMap<(String, u64), Solution>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     unknown_lines: BTreeSet<String>,
 }
@@ -292,7 +292,7 @@ mod tests {
         let progress = example();
         let first = progress.get("01-a").expect("the lesson has a record");
         assert_eq!((first.furthest_card, first.card_count), (3, 10));
-        assert!(!first.answers["who"]);
+        assert!(!first.answers[&"who".to_owned()]);
         assert_eq!(progress.get("02-b").expect("the lesson has a record").fewest_inputs, Some(5));
     }
 
@@ -343,7 +343,7 @@ mod tests {
         second.record_answer("03-c", "why", true);
         first.merge(&second);
         let record = first.get("01-a").expect("the lesson has a record");
-        assert!(record.is_finished() && !record.answers["who"]);
+        assert!(record.is_finished() && !record.answers[&"who".to_owned()]);
         assert!(first.get("03-c").is_some());
     }
 }

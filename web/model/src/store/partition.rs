@@ -3,7 +3,7 @@ use crate::i18n::keys;
 use crate::store::commands::Commands;
 use crate::store::{RunState, Selection};
 use cluster::input::{Input, NetworkInput};
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 /// A side of the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum Side {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionDraft {
     /// A node on neither side keeps its links.
-    sides: BTreeMap<u64, Side>,
+    sides: LiteMap<u64, Side>,
     /// Whether only the links from side A to side B are cut.
     pub is_one_way: bool,
 }

@@ -188,9 +188,14 @@ impl Store {
                 self.selection.source.is_open = false;
                 self.selection.hovered = None;
                 self.run.calls.chosen = None;
+                self.run.calls.following = None;
                 self.run.calls.search = None;
             }
             Code::Move(stride, direction) => self.inspector().move_cursor(stride, direction),
+            Code::Follow(direction) => {
+                let horizon = self.screen().horizon();
+                self.inspector().follow(direction, horizon);
+            }
             Code::ToggleFolds => self.selection.source.shows_folds ^= true,
             Code::Search(query) => self.inspector().search(query),
             Code::SelectResult { name, row } => {

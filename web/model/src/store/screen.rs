@@ -225,6 +225,16 @@ impl<'a> Screen<'a> {
         self.study.lesson.is_some()
     }
 
+    /// Returns the last position that may be shown, if a lesson or a question hides the later ones.
+    pub(crate) fn horizon(&self) -> Option<usize> {
+        let (position, len) = (self.run.position(), self.run.timeline.len());
+        match &self.study.lesson {
+            _ if self.run.shown_question().is_some() => Some(position),
+            Some(lesson) => Some(position.max(lesson.anchor().position).min(len)),
+            None => None,
+        }
+    }
+
     /// Returns whether the user can search for a function.
     pub fn has_search(&self) -> bool {
         let (view, lesson) = (self.view, self.study.lesson.as_ref());

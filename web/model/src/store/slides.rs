@@ -84,12 +84,7 @@ impl Screen<'_> {
     /// Returns the positions of the whole run, without the steps that set the scene and those that
     /// a lesson or a question still hides.
     pub(crate) fn default_slide_part(&self) -> RangeInclusive<usize> {
-        let len = self.run.timeline.len();
-        let end = match &self.study.lesson {
-            _ if self.run.shown_question().is_some() => self.run.position(),
-            Some(lesson) => self.run.position().max(lesson.anchor().position).min(len),
-            None => len,
-        };
+        let end = self.horizon().unwrap_or(self.run.timeline.len());
         let start = self.run.setup.start_position;
         (if start < end { start } else { 0 })..=end
     }

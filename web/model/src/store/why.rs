@@ -7,6 +7,7 @@ use super::inspection::Inspector;
 use super::run::RunState;
 use crate::action::Direction;
 use analysis::calls::Subject;
+use analysis::function;
 use analysis::route::{Place, Route, Stop};
 use analysis::why::{Answer, Transition, Watch};
 use cluster::input::MessageId;
@@ -18,6 +19,7 @@ impl Inspector<'_> {
         *self.player.panel = None;
         self.selection.source.is_open = false;
         let run = &mut *self.player.run;
+        run.calls.following = None;
         let mut answer = Answer::new(&run.timeline, watch, horizon, run.has_user_input);
         // The first task usually finds the line, which then needs no second frame.
         answer.advance();
@@ -64,9 +66,9 @@ impl Inspector<'_> {
         let first = |name| calls.named(name).find(|at| calls[*at].node == stop.node);
         let call = match stop.place {
             Place::Queue(send) => Some(send),
-            Place::Ready => first("readyWithoutAccept"),
-            Place::Transport => first("transport.Send"),
-            Place::Step => first("Step"),
+            Place::Ready => first(function::readyWithoutAccept),
+            Place::Transport => first(function::transport::Send),
+            Place::Step => first(function::Step),
             Place::Lost => None,
         };
         if let Some(call) = call {

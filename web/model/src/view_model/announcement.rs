@@ -106,7 +106,7 @@ fn selection(store: &Store) -> Option<String> {
     let (scene, selection) = (store.scene(), &store.selection);
     let mut messages =
         Vec::from_iter(selection.message.iter().flat_map(|_| scene.lab().messages()));
-    messages.sort_by_key(|message| message.id);
+    messages.sort_by_cached_key(|message| message.id);
     if let Some(at) = messages.iter().position(|it| Some(it.id.0) == selection.message) {
         let message = message::spoken_label(scene.locale, scene.depth, &messages[at]);
         let args = args![message, at = at + 1, all = messages.len()];

@@ -12,10 +12,8 @@ use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
 use crate::store::playback::Playback;
-use analysis::calls::{
-    Calls, Channel, Cursor, NODE_RUN, StepCalls, Subject, call_name, is_host_function,
-};
-use analysis::tables;
+use analysis::calls::{Calls, Channel, Cursor, StepCalls, Subject, call_name, is_host_function};
+use analysis::{function, tables};
 use raft_core::NONE;
 use raft_core::calls::{Call, Value};
 use values::value_text;
@@ -67,7 +65,7 @@ pub struct CallRowVm {
     pub name: String,
     /// Whether this is part of a longer function in etcd, and therefore has a Rust name.
     pub is_part: bool,
-    /// Whether this is the simulator's version of a function of `node.go` or raftexample.
+    /// Whether this is a root in the simulator's version of `node.go` or raftexample.
     pub is_host: bool,
     /// The arguments in parentheses, or empty.
     pub arguments: String,
@@ -198,14 +196,14 @@ impl Tree<'_> {
         let call = &self.step.calls[index];
         let name = call_name(call);
         // The channel and the rows below say what `node.run` did.
-        let described = Some(call).filter(|_| name != NODE_RUN);
+        let described = Some(call).filter(|_| call.name() != function::node::run);
         CallRowVm {
             call: index,
             depth,
             node: (depth == 0).then(|| self.node_label(index)).flatten(),
             name: name.to_owned(),
             is_part: call.function.etcd.is_empty(),
-            is_host: is_host_function(name),
+            is_host: depth == 0 && is_host_function(name),
             arguments: in_parentheses(described.map(values::arguments).unwrap_or_default()),
             result: described.and_then(Call::result).map(value_text),
             change: None,

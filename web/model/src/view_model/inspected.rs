@@ -9,7 +9,8 @@ use crate::store::prefs::{Depth, Prefs, Tab};
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::view_model::Scene;
-use analysis::calls::{Calls, FunctionText, call_name};
+use analysis::calls::{Calls, FunctionText};
+use analysis::function;
 use analysis::why::{Variable, Watch};
 use inspector::fields;
 use raft_core::calls::{Call, Value};
@@ -191,7 +192,7 @@ impl Inspected {
 fn peer(call: &Call) -> Option<NodeId> {
     call.arguments().find_map(|value| match value {
         Value::Node(node) => Some(*node),
-        Value::Message(message) if call_name(call) != "send" => Some(message.from),
+        Value::Message(message) if call.name() != function::send => Some(message.from),
         _ => None,
     })
 }

@@ -81,7 +81,7 @@ enum Status {
 /// Builds the Message tab.
 pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> MessagesVm {
     let mut in_flight = scene.lab().messages();
-    in_flight.sort_by_key(|message| message.id);
+    in_flight.sort_by_cached_key(|message| message.id);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
         label: label(scene.depth, message),

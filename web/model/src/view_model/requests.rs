@@ -74,7 +74,7 @@ pub fn requests(scene: Scene, selection: &Selection, client: &ClientState) -> Re
     let lab = scene.lab();
     let mut list = lab.finished_requests(MAX_LISTED);
     list.extend(lab.open_requests());
-    list.sort_by_key(|request| request.id);
+    list.sort_by_cached_key(|request| request.id);
     list.reverse();
     list.truncate(MAX_LISTED);
     let writes = matches!(operation, Operation::Put | Operation::Cas);

@@ -71,9 +71,10 @@ pub fn search(scene: Scene, screen: Screen, view: &SourceView) -> SearchVm {
     let mut names =
         Vec::from_iter(names.map(|(at, (name, tally))| name_vm(scene, search, at, name, tally)));
     let word = query.split_whitespace().next().filter(|_| search.are_suggestions);
+    let no_match = if names.is_empty() { keys::SEARCH_NO_RESULT } else { keys::SEARCH_NO_NAME };
     let mut vm = SearchVm {
         is_open: true,
-        note: word.map(|word| scene.fill(keys::SEARCH_NO_NAME, args![word])),
+        note: word.map(|word| scene.fill(no_match, args![word])),
         ..SearchVm::default()
     };
     if let Some(expanded) = names.get_mut(search.expanded) {
@@ -150,7 +151,7 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
 fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
     let place = |hit: &Hit| (hit.position, hit.index);
     let mut hits = Vec::from_iter(&tally.nearest);
-    hits.sort_by_key(|hit| place(hit));
+    hits.sort_by_cached_key(|hit| place(hit));
     let past = hits.iter().filter(|hit| hit.position <= scene.position()).count();
     let count = |key, count: usize| (count > 0).then(|| scene.fill(key, args![count]));
     vm.earlier = count(keys::SEARCH_EARLIER, tally.past_hits - past);

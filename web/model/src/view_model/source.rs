@@ -1,12 +1,14 @@
 //! The source pane: a function with the lines that ran.
 
 mod collapse;
+pub mod follow;
 mod lines;
 pub mod syntax;
 #[cfg(test)]
 mod tests;
 mod values;
 
+pub use collapse::StretchVm;
 pub use lines::{LineVm, PieceVm};
 pub use values::ValueVm;
 
@@ -15,13 +17,12 @@ use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
 use crate::store::playback::Playback;
-use crate::store::screen::SourceLayout;
 use crate::store::source::SourceView;
 use analysis::calls::{
-    Channel, Cursor, FunctionText, NODE_RUN, StepCalls, Subject, call_name, is_host_function,
-    port_of, stage_of,
+    Channel, Cursor, FunctionText, StepCalls, Subject, call_name, is_host_function, is_staged,
+    port_of,
 };
-use analysis::tables;
+use analysis::{function, tables};
 use cluster::event::{Event, NetworkEvent};
 use inspector::catalogue::{self, GoFunction};
 use lines::Listing;
@@ -40,7 +41,10 @@ pub struct SourceVm {
     pub folds: Option<String>,
     /// The label and the URL of the link to the Go source.
     pub go_link: Option<(String, String)>,
+    /// Says why Follow has stopped here.
+    pub stop: Option<follow::StopVm>,
     pub body: Body,
+    pub stretches: Vec<StretchVm>,
     pub footer: String,
     /// The label and the action of the link after the footer, which leads to the port of a host's
     /// function, or to the other end of a channel.
@@ -62,20 +66,15 @@ pub enum Body {
 }
 
 /// Builds the source pane.
-pub fn source(
-    scene: Scene,
-    playback: &Playback,
-    view: &SourceView,
-    layout: Option<SourceLayout>,
-) -> SourceVm {
+pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm {
     let Some((step, subject)) = playback.shown_calls(scene.run).zip(playback.subject(scene.run))
     else {
         let body = Body::Note(empty_note(scene, playback).unwrap_or_default());
-        return SourceVm { body, ..SourceVm::default() };
+        return SourceVm { body, stop: follow::stop(scene), ..SourceVm::default() };
     };
     let mut vm = match subject {
-        Subject::Call(index) => call(scene, &step, step.calls.opening(index), view, layout),
-        Subject::Line(cursor) => call(scene, &step, cursor, view, layout),
+        Subject::Call(index) => call(scene, &step, step.calls.opening(index), view),
+        Subject::Line(cursor) => call(scene, &step, cursor, view),
         Subject::Function(name) => {
             let mut vm = frame(scene, name);
             vm.body = FunctionText::named(name)
@@ -87,6 +86,7 @@ pub fn source(
     if step.position != scene.position() && playback.is_playing_on() {
         vm.footer = scene.text(keys::CALLS_LAST_STOP);
     }
+    vm.stop = follow::stop(scene);
     vm
 }
 
@@ -114,13 +114,7 @@ fn frame(scene: Scene, name: &'static str) -> SourceVm {
     }
 }
 
-fn call(
-    scene: Scene,
-    step: &StepCalls,
-    cursor: Cursor,
-    view: &SourceView,
-    layout: Option<SourceLayout>,
-) -> SourceVm {
+fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> SourceVm {
     let call = &step.calls[cursor.call];
     let name = call_name(call);
     let mut vm = frame(scene, name);
@@ -132,20 +126,17 @@ fn call(
         let label = scene.fill(keys::SOURCE_OTHER_END, args![channel = channel.name()]);
         vm.related = Some((label, Code::Open { position, subject }.into()));
     }
-    if stage_of(call).is_some() {
+    if is_staged(call.name()) {
         vm.footer = join(scene, &vm.footer, &scene.text(keys::SOURCE_ONE_STAGE));
     }
     let listing = Listing::new(scene.locale, step, cursor, text);
-    // The other stages, and the other cases of `node.run`, are what the reader came to see.
-    let (short, collapsed) = if stage_of(call).is_some() || name == NODE_RUN {
-        (listing.lines(false), 0)
-    } else {
-        collapse::collapse(scene.locale, listing.lines(false), layout)
-    };
-    let count = listing.folded_count() + collapsed;
+    let (lines, count) = (listing.lines(view.shows_folds), listing.folded_count());
     let key = if view.shows_folds { keys::SOURCE_HIDE_FOLDS } else { keys::SOURCE_SHOW_FOLDS };
     vm.folds = (count > 0).then(|| scene.fill(key, args![count]));
-    let lines = if view.shows_folds { listing.lines(true) } else { short };
+    // The other stages, and the other cases of `node.run`, are what the reader came to see.
+    if !(view.shows_folds || is_staged(call.name()) || call.name() == function::node::run) {
+        vm.stretches = collapse::stretches(scene.locale, &lines);
+    }
     if let Some(current) = lines.iter().find(|line| line.is_cursor) {
         let (line, code) = (current.number, current.text());
         vm.announcement = scene.fill(keys::SOURCE_AT, args![name, line, code]);
@@ -186,7 +177,7 @@ pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     }
     let all = scene.lab().node_summaries().into_iter().map(|node| node.id);
     let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
-    shown.sort_by_key(|id| *id != involved[0]);
+    shown.sort_by_cached_key(|id| *id != involved[0]);
     if shown.is_empty() { others } else { shown }
 }
 

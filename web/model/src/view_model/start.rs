@@ -99,17 +99,29 @@ pub fn preparation(scene: Scene) -> Option<PreparationVm> {
     })
 }
 
+/// The result of a start action or of a caused rejection.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OutcomeVm {
+    pub text: String,
+    /// Whether to offer the same write in the source.
+    pub offers_source: bool,
+}
+
 /// Returns the result of the start action or the caused rejection that has just finished.
-pub fn outcome(scene: Scene) -> Option<String> {
+pub fn outcome(scene: Scene) -> Option<OutcomeVm> {
     if let Some(caused) = scene.run.caused_rejection() {
         let is_done = scene.position() == *caused.positions.end();
-        return is_done.then(|| scene.fill(keys::REJECTION_DONE, &caused.args));
+        let text = is_done.then(|| scene.fill(keys::REJECTION_DONE, &caused.args))?;
+        return Some(OutcomeVm { text, offers_source: false });
     }
-    Some(scene.text(match scene.run.finished_start_action()? {
+    let action = scene.run.finished_start_action()?;
+    let text = scene.text(match action {
         StartAction::FollowProposal => keys::START_FOLLOW_DONE,
         StartAction::Reconnect => keys::START_REJECT_DONE,
         StartAction::CrashLeader => keys::START_CRASH_DONE,
-    }))
+    });
+    let offers_source = action == StartAction::FollowProposal && scene.depth == Depth::Etcd;
+    Some(OutcomeVm { text, offers_source })
 }
 
 /// Returns the three actions of the start scenario, described in the vocabulary of the view.
@@ -265,7 +277,7 @@ mod tests {
         store.watch_playback();
         assert_eq!(preparation(store.scene()).map(|last| last.text), Some(note.text));
         let done = outcome(store.scene()).expect("the result is shown");
-        assert_eq!(done, "n3’s log now matches the leader’s.");
+        assert_eq!(done.text, "n3’s log now matches the leader’s.");
         store.reduce(Time::Step);
         assert_eq!((preparation(store.scene()), outcome(store.scene())), (None, None));
         store.reduce(Time::Back);

@@ -141,10 +141,10 @@ pub(super) fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     let mut waiting = Vec::from_iter(context.messages.iter().filter(|it| !ended.contains(&it.id)));
     let rank =
         |message: &MessageView| (Some(message.id.0) != narrated, message.kind.is_heartbeat());
-    waiting.sort_by_key(|message| rank(message));
+    waiting.sort_by_cached_key(|message| rank(message));
     waiting.truncate(MAX_MESSAGES);
     transits.extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.traffic)));
-    transits.sort_by_key(|transit| rank(transit.message));
+    transits.sort_by_cached_key(|transit| rank(transit.message));
     transits.truncate(MAX_MESSAGES);
     if let Some(first) = transits.first_mut() {
         first.is_narrated = Some(first.message.id.0) == narrated;

@@ -75,7 +75,7 @@ impl Layout<'_> {
                     <div class="story">
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }
-                        { for vm::start::outcome(self.store.scene()).map(start::outcome) }
+                        { for vm::start::outcome(self.store.scene()).map(|vm| start::outcome(&self.props(vm))) }
                     </div>
                     { for offer.map(|offer| narration::offer(offer, self.locale, self.dispatch)) }
                     if has_tabs { { memo(self.shared_props(&self.narration), narration::earlier) } }

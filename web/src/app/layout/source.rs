@@ -77,6 +77,7 @@ impl Layout<'_> {
         html! {
             if !store.view.presentation.presenting {
                 <div class={classes!("source-tools", is_searching.then_some("is-searching"))} role="group" aria-label={store.text(keys::KEYS_SOURCE)}>
+                    { for vm::source::follow::buttons(store.scene()).map(|vm| source::follow(&self.props(vm))) }
                     { source::strides(self.locale, self.dispatch) }
                     if let Some(search) = search { <Search ..self.props(search) /> }
                     if has_close_button { { self.close_button() } }
@@ -93,6 +94,6 @@ impl Layout<'_> {
 
     fn source_pane(&self) -> Html {
         let store = self.store;
-        html! { <SourcePane ..self.props(vm::source::source(store.scene(), &store.playback, &store.selection.source, store.screen().source_layout())) /> }
+        html! { <SourcePane ..self.props(vm::source::source(store.scene(), &store.playback, &store.selection.source)) /> }
     }
 }

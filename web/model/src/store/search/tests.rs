@@ -100,13 +100,15 @@ fn a_function_that_the_run_never_calls_opens_an_example_that_can_be_undone() {
 }
 
 #[test]
-fn no_query_is_a_dead_end() {
+fn a_query_offers_similar_names_or_says_what_to_type() {
     let mut store = at_backoff();
-    let long = "ü".repeat(5_000);
-    for query in
-        ["", "  ", "_", "::", "zzz", "日志", "maybeApend", "send n9", "send no-such-word", &long]
+    for query in ["", "  ", "::", "maybeApend", "send n9", "send no-such-word", "r.step", "r.tick"]
     {
         assert!(store.search_for(query).choose.is_some(), "{query}");
+    }
+    for query in ["_", "zzz", "日志", &"ü".repeat(5_000)] {
+        let search = store.search_for(query);
+        assert!(search.names.is_empty() && search.note.is_some(), "{query}");
     }
 }
 
@@ -224,7 +226,7 @@ fn the_search_opens_a_call_that_does_the_work_of_its_function() {
         raft.Step: Step(MsgAppResp from n1 to n3 Index 1)
         maybeSendAppend: maybeSendAppend(n1, true) = true
         maybeAppend: maybeAppend({index 0, term 0}, [1..1], 0) = 1
-        maybeTriggerSnapshot: maybeTriggerSnapshot({HardState {Term 1, Vote n1, Commit 4}, CommittedEntries [4..4], Messages 2}, SnapTake)
+        maybeTriggerSnapshot: maybeTriggerSnapshot({HardState {Term 1, Vote n1, Commit 4}, CommittedEntries [4..4], Messages 2})
         stepFollower MsgProp: forward_proposal(MsgProp from n2 1 entry)
     "#]]
     .assert_eq(&queries.map(opened).concat());

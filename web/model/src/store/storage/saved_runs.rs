@@ -58,7 +58,9 @@ fn split_time(value: &str) -> Option<(String, u64)> {
 fn entries(storage: &impl Storage) -> Vec<Entry> {
     let keys = storage.keys().into_iter();
     let mut entries: Vec<_> = keys.filter_map(|key| Entry::load(storage, &key)).collect();
-    entries.sort_by_key(|entry| Reverse((entry.saved_ms, entry.name.len(), entry.name.clone())));
+    entries.sort_by_cached_key(|entry| {
+        Reverse((entry.saved_ms, entry.name.len(), entry.name.clone()))
+    });
     entries
 }
 

@@ -3,7 +3,8 @@
 
 use super::values::{brief_text, change_text};
 use super::{CallRowVm, Tree, in_parentheses, repeats_message};
-use analysis::calls::{Calls, call_name, is_dispatcher, is_host_function};
+use analysis::calls::{Calls, is_dispatcher, is_host_call};
+use analysis::function;
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
 
@@ -29,7 +30,8 @@ pub(super) fn rows(tree: &Tree) -> Vec<CallRowVm> {
         let arguments = calls[index].arguments().filter(|_| has_arguments);
         row.arguments = in_parentheses(Vec::from_iter(arguments.map(brief_text)).join(", "));
         row.change = change_text(&calls[anchor]).filter(|_| row.is_selected);
-        row.result = row.result.filter(|_| row.change.is_none() && !is_dispatcher(&row.name));
+        row.result =
+            row.result.filter(|_| row.change.is_none() && !is_dispatcher(calls[index].name()));
         if let Some((kind, all)) = sends.iter().find(|(_, all)| all[0] == index && all.len() > 1) {
             row.arguments = format!("({} × {kind})", all.len());
         }
@@ -49,17 +51,17 @@ fn choose(
     // The calls that a part makes belong to the Go function that contains it.
     let parent = if main == anchor { go_caller(calls, main) } else { Some(main) };
     let is_sibling = |at: &usize| {
-        let is_own_row = !is_part(&calls[*at]) && calls[*at].function.etcd != "send";
+        let is_own_row = !is_part(&calls[*at]) && calls[*at].name() != function::send;
         is_own_row && calls[*at].node == calls[main].node && go_caller(calls, *at) == parent
     };
     let mut siblings = Vec::from_iter(calls.listed().filter(is_sibling));
-    siblings.sort_by_key(|at| at.abs_diff(anchor));
+    siblings.sort_by_cached_key(|at| at.abs_diff(anchor));
     // A call without a caller or siblings says more together with its callees.
     let callees = calls.listed().filter(|at| {
         parent.is_none() && !is_part(&calls[*at]) && go_caller(calls, *at) == Some(main)
     });
     // They show where the host's work comes from and goes to.
-    let is_host = is_host_function(call_name(&calls[main]));
+    let is_host = is_host_call(&calls[main]);
     let other_roots = calls.listed().filter(|at| is_host && calls.root(*at) == *at);
     let sends = sends.iter().take(MAX_SEND_ROWS).map(|(_, all)| all[0]);
     let mut shown = Vec::new();
@@ -91,8 +93,9 @@ fn go_caller(calls: &Calls, index: usize) -> Option<usize> {
 /// of its own.
 fn sends_by_type(calls: &Calls, anchor: usize) -> Vec<(MessageType, Vec<usize>)> {
     let mut groups: Vec<(MessageType, Vec<usize>)> = Vec::new();
-    let own =
-        calls.named("send").filter(|at| *at != anchor && calls.root(*at) == calls.root(anchor));
+    let own = calls
+        .named(function::send)
+        .filter(|at| *at != anchor && calls.root(*at) == calls.root(anchor));
     for index in own {
         let Some(Value::Message(message)) = calls[index].arguments().next() else {
             continue;

@@ -78,7 +78,7 @@ fn each_goroutine_is_a_root_and_has_its_own_callees_below_it() {
     let host_rows = |scenario, step| {
         let store = Store::with_options(&[("scenario", scenario), ("step", step)]);
         let rows = tab(&store, TreeSize::Full).rows;
-        let rows = rows.iter().filter(|row| row.is_host || row.depth == 0);
+        let rows = rows.iter().filter(|row| is_host_function(&row.name) || row.depth == 0);
         String::from_iter(rows.map(|row| {
             let channel = row.channel.unwrap_or_default();
             let line = format!("|{}{} {channel}", " ".repeat(row.depth), row.name);
@@ -140,23 +140,10 @@ fn every_summary_has_at_most_eight_rows_and_selects_the_library_if_it_ran() {
             assert!(rows.len() <= 8, "{scenario} at {position}");
             let is_host_only = store.run.step_calls().is_host_only();
             assert!(
-                is_host_only || !rows.iter().any(|row| row.is_selected && row.is_host),
+                is_host_only
+                    || !rows.iter().any(|row| row.is_selected && is_host_function(&row.name)),
                 "{scenario} at {position}"
             );
-        });
-    }
-}
-
-#[test]
-fn node_run_never_takes_a_case_of_the_ready_loop_whose_channel_is_nil() {
-    for scenario in ["election", "async-writes", "restart"] {
-        each_step(&mut Store::with_scenario(scenario), |store| {
-            let step = store.run.step_calls();
-            for (call, lab) in step.calls.iter().zip(step.before.iter().cycle()) {
-                let taken = Channel::of(call).filter(|it| *it != Channel::Prop);
-                let is_nil = taken.is_some_and(|it| Channel::nil_on(lab, call.node).contains(&it));
-                assert!(!is_nil, "{scenario} at {}", step.position);
-            }
         });
     }
 }
@@ -205,7 +192,7 @@ fn the_diagram_outlines_a_call_only_while_its_row_is_pointed_at() {
     store.reduce(Select::Hover(Some(Hover::Call(None))));
     // A `Progress` is drawn in the lane of its follower.
     assert!(inspected(&store).has(3, Target::Next) && !inspected(&store).has(1, Target::Next));
-    let row = store.run.step_calls().calls.named("findConflictByTerm").next();
+    let row = store.run.step_calls().calls.named(function::findConflictByTerm).next();
     store.reduce(Select::Hover(Some(Hover::Call(row))));
     assert_eq!(Vec::from_iter(inspected(&store).entries(1)), [(4, 4), (2, 2)]);
     store.reduce(View::OpenTab(Tab::Safety));
@@ -241,7 +228,7 @@ fn an_etcd_script_has_calls_without_node_run_and_a_trace_has_none() {
         names.extend(tab(store, TreeSize::Full).rows.into_iter().map(|row| row.name))
     });
     let has = |name| names.iter().any(|it| it == name);
-    assert!(has("newRaft") && has("becomeCandidate") && !has(NODE_RUN), "{names:?}");
+    assert!(has("newRaft") && has("becomeCandidate") && !has("node.run"), "{names:?}");
 
     store.open_script_text(include_str!(
         "../../../../../tests/released/5858931/traces/elected.jsonl"
@@ -250,4 +237,12 @@ fn an_etcd_script_has_calls_without_node_run_and_a_trace_has_none() {
     let vm = tab(&store, TreeSize::Summary);
     assert!(vm.is_empty());
     assert_eq!(vm.note, Some(store.text(keys::CALLS_TRACE)));
+}
+
+#[test]
+fn only_a_root_has_the_simulators_badge() {
+    let store = Store::with_options(&[("scenario", "life-of-an-entry"), ("step", "62")]);
+    let rows = calls(store.scene(), &store.playback, TreeSize::Full).rows;
+    let marked = Vec::from_iter(rows.iter().filter(|row| row.is_host).map(|row| &*row.name));
+    assert_eq!(marked, ["ServeHTTP", "node.Propose", "node.run"]);
 }

@@ -55,7 +55,7 @@ pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
             found.push((words.len() - count_in(&heading), result));
         }
     }
-    found.sort_by_key(|(missing_in_heading, _)| *missing_in_heading);
+    found.sort_by_cached_key(|(missing_in_heading, _)| *missing_in_heading);
     let key = match found.len() {
         0 => keys::LIBRARY_NOT_FOUND,
         1..=MAX_RESULTS => keys::LIBRARY_FOUND,

@@ -178,7 +178,7 @@ impl Line {
         let mut labels: Vec<LabelVm> =
             choices.map(|(draft, choice)| draft.place(choice, self.y, self.font)).collect();
         let mut order: Vec<usize> = (0..drafts.len()).collect();
-        order.sort_by_key(|at| labels[*at].extent.x);
+        order.sort_by_cached_key(|at| labels[*at].extent.x);
         let mut left = self.left;
         for &at in &order {
             let extent = &mut labels[at].extent;

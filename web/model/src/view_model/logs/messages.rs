@@ -288,7 +288,7 @@ fn draw(layout: &Layout, placed: &[Placed]) -> Vec<Rc<MessageVm>> {
     };
     // A stable order keeps the elements, and their animations, in place between two redraws.
     let mut messages = Vec::from_iter(placed.iter().enumerate().map(message));
-    messages.sort_by_key(|message| (!message.is_routine, message.id));
+    messages.sort_by_cached_key(|message| (!message.is_routine, message.id));
     messages
 }
 

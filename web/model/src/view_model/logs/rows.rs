@@ -29,7 +29,7 @@ impl<'m> Rows<'m> {
         for (side, group) in groups.iter().enumerate() {
             let mut nodes = Vec::from_iter(group.iter().map(|at| &context.nodes[*at]));
             nodes.retain(|node| shown.is_none_or(|ids| ids.contains(&node.id)));
-            nodes.sort_by_key(|node| Some(node.id) != first);
+            nodes.sort_by_cached_key(|node| Some(node.id) != first);
             rows.nodes.extend(nodes);
             rows.sides.resize(rows.nodes.len(), side);
         }

@@ -1,48 +1,64 @@
-//! Shortens a long function by collapsing the branches that did not run.
+//! Finds the branches that did not run, which the pane collapses if it is too short for them.
 use super::LineVm;
 use crate::i18n::{Locale, args, keys};
-use crate::store::screen::SourceLayout;
+use std::ops::Range;
 
-/// The number of lines that the pane shows on a laptop. A shorter function stays whole.
-const LINES_IN_COLUMN: usize = 22;
-/// The same for a pane that shares its height with the tree, a card or a diagram.
-const LINES_IN_STACK: usize = 14;
 /// The fewest lines that are worth replacing by one.
 const MIN_COLLAPSED_LINES: usize = 3;
+/// A stretch ends with the statement or arm that makes it this long, so that the pane can collapse
+/// a part of a long branch.
+const ENOUGH_LINES: usize = 7;
 
-/// Replaces each stretch of lines that did not run by one line that says so. Also returns the
-/// number of replaced lines.
-pub(super) fn collapse(
-    locale: Locale,
-    lines: Vec<LineVm>,
-    layout: Option<SourceLayout>,
-) -> (Vec<LineVm>, usize) {
-    let room = match layout {
-        Some(SourceLayout::Columns) | None => LINES_IN_COLUMN,
-        Some(_) => LINES_IN_STACK,
-    };
-    if lines.len() <= room {
-        return (lines, 0);
+/// Lines that can be replaced by one.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StretchVm {
+    /// The indexes of the lines.
+    pub lines: Range<usize>,
+    /// The text that says how many lines did not run.
+    pub summary: String,
+}
+
+/// Returns the stretches in order. A stretch never contains the end of a block that began before
+/// it, so the visible braces and `else` lines still match.
+pub(super) fn stretches(locale: Locale, lines: &[LineVm]) -> Vec<StretchVm> {
+    let (mut found, mut start) = (Vec::new(), 0);
+    while start < lines.len() {
+        let count = stretch_length(&lines[start..]);
+        if count >= MIN_COLLAPSED_LINES {
+            let summary = locale.format(keys::SOURCE_COLLAPSED, args![count]);
+            found.push(StretchVm { lines: start..start + count, summary });
+            start += count;
+        } else {
+            start += 1;
+        }
     }
-    let is_skipped = |line: &LineVm| line.ran == Some(false) && !line.is_cursor;
-    let (mut shown, mut replaced) = (Vec::new(), 0);
-    for stretch in lines.chunk_by(|a, b| is_skipped(a) && is_skipped(b)) {
+    found
+}
+
+/// Returns the length of the stretch at the start of `lines`.
+fn stretch_length(lines: &[LineVm]) -> usize {
+    let skipped = lines.iter().take_while(|line| line.ran == Some(false) && !line.is_cursor);
+    let (mut depth, mut length) = (0_usize, 0);
+    for (at, line) in skipped.enumerate() {
+        let code = line.code();
         // The comments at the end explain the line that ran next.
-        let is_code = |line: &LineVm| !line.text().is_empty() && !line.text().starts_with("//");
-        let count = stretch.iter().rposition(is_code).map_or(0, |last| last + 1);
-        if count < MIN_COLLAPSED_LINES {
-            shown.extend_from_slice(stretch);
+        if code.is_empty() || code.starts_with("//") {
             continue;
         }
-        shown.push(LineVm {
-            number: stretch[0].number,
-            level: stretch[0].level,
-            ran: Some(false),
-            collapsed: Some(locale.format(keys::SOURCE_COLLAPSED, args![count])),
-            ..LineVm::default()
-        });
-        shown.extend_from_slice(&stretch[count..]);
-        replaced += count;
+        for bracket in code.chars() {
+            match bracket {
+                '{' | '(' | '[' => depth += 1,
+                '}' | ')' | ']' if depth == 0 => return length,
+                '}' | ')' | ']' => depth -= 1,
+                _ => {}
+            }
+        }
+        if depth == 0 {
+            length = at + 1;
+        }
+        if length >= ENOUGH_LINES {
+            break;
+        }
     }
-    (shown, replaced)
+    length
 }

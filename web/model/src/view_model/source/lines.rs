@@ -5,8 +5,8 @@ use super::values::{self, ValueVm};
 use crate::action::{Action, Code, Table};
 use crate::i18n::Locale;
 use crate::view_model::calls::values::arguments;
-use analysis::calls::{Channel, Cursor, FunctionText, NODE_RUN, StepCalls, Subject, call_name};
-use analysis::tables;
+use analysis::calls::{Channel, Cursor, FunctionText, StepCalls, Subject, call_name};
+use analysis::{function, tables};
 use raft_core::calls::Call;
 use raft_core::calls::source::Place;
 use std::borrow::Cow;
@@ -33,10 +33,10 @@ pub struct LineVm {
     pub values: Vec<ValueVm>,
     /// The channel that the line uses, and the action that opens its other end.
     pub channel: Option<(String, Action)>,
-    /// Says how the line differs from etcd's.
+    /// Says how the line differs from etcd's, if it ran.
     pub difference: Option<&'static str>,
-    /// If this stands for lines that did not run, the text that says so.
-    pub collapsed: Option<String>,
+    /// Says what etcd did here in the versions that older walk-throughs describe.
+    pub history: Option<&'static str>,
 }
 
 /// A token of a line.
@@ -51,13 +51,15 @@ pub struct PieceVm {
 }
 
 impl LineVm {
+    pub fn code(&self) -> String {
+        self.pieces.iter().map(|piece| &*piece.text).collect()
+    }
+
     /// Returns the code followed by its values.
     pub fn text(&self) -> String {
-        let code = self.pieces.iter().map(|piece| piece.text.to_string());
         let values = self.values.iter().map(|value| format!(" «{}»", value.full_text()));
         let channel = self.channel.iter().map(|(text, _)| format!(" [{text}]"));
-        let code = code.chain(self.collapsed.clone());
-        code.chain(values).chain(channel).collect()
+        [self.code()].into_iter().chain(values).chain(channel).collect()
     }
 }
 
@@ -81,11 +83,22 @@ pub(super) fn unexecuted(text: FunctionText) -> Vec<LineVm> {
     text.lines().map(line).collect()
 }
 
-/// Returns the differences between a function and etcd's, each with a piece of its line.
-fn differences(locale: Locale, name: &str) -> Vec<(&'static str, &'static str)> {
-    let texts = tables::texts(Table::Functions, locale).into_iter().flatten();
-    let code = |key: &'static str| key.strip_prefix(name)?.strip_prefix(" at ");
-    Vec::from_iter(texts.filter_map(|(key, text)| Some((code(key)?, text.as_str()))))
+/// The notes of one kind on a function, each with a piece of its line.
+struct Notes(Vec<(&'static str, &'static str)>);
+
+impl Notes {
+    /// Collects the texts whose keys have the form `NAME KIND CODE`.
+    fn of(locale: Locale, name: &str, kind: &str) -> Self {
+        let (texts, start) = (tables::texts(Table::Functions, locale), format!("{name} {kind} "));
+        let note = |(key, text): (&'static String, &'static String)| {
+            Some((key.strip_prefix(&start)?, text.as_str()))
+        };
+        Notes(texts.into_iter().flatten().filter_map(note).collect())
+    }
+
+    fn beside(&self, code: &str) -> Option<&'static str> {
+        self.0.iter().find(|(piece, _)| code.contains(piece)).map(|(_, text)| *text)
+    }
 }
 
 /// Builds the lines of one call.
@@ -98,8 +111,8 @@ pub(super) struct Listing<'a> {
     /// The callees with their places. Those at the cursor come first, so that in a loop a link
     /// opens the current round.
     callees: Vec<(usize, Place)>,
-    /// For `node.run`, the channels that etcd would have set to nil before this step.
-    nil_channels: Vec<Channel>,
+    /// Whether this is `node.run`, and etcd would have set `propc` to nil before this step.
+    is_propc_nil: bool,
 }
 
 impl<'a> Listing<'a> {
@@ -113,9 +126,9 @@ impl<'a> Listing<'a> {
         let others = calls.callees(cursor.call).filter(|at| !stop.callees.contains(at));
         let callees = stop.callees.iter().copied().chain(others);
         let call = &calls[cursor.call];
-        let before = step.before.as_ref().filter(|_| call_name(call) == NODE_RUN);
+        let before = step.before.as_ref().filter(|_| call.name() == function::node::run);
         Listing {
-            nil_channels: before.map_or_else(Vec::new, |lab| Channel::nil_on(lab, call.node)),
+            is_propc_nil: before.is_some_and(|lab| Channel::is_propc_nil(lab, call.node)),
             locale,
             step,
             call,
@@ -137,7 +150,8 @@ impl<'a> Listing<'a> {
 
     pub(super) fn lines(&self, shows_folds: bool) -> Vec<LineVm> {
         let margin = self.text.lines().next().map_or(0, |(_, line)| indent(line));
-        let differences = differences(self.locale, call_name(self.call));
+        let [differences, history] =
+            ["at", "formerly"].map(|kind| Notes::of(self.locale, call_name(self.call), kind));
         let (mut lines, mut follows_fold) = (Vec::new(), false);
         // The levels of the folded lines whose blocks are open. What they enclose moves to the
         // left.
@@ -172,8 +186,8 @@ impl<'a> Listing<'a> {
                 follows_fold: std::mem::take(&mut follows_fold),
                 values: self.values(number, code),
                 channel: self.channel(number),
-                difference: differences.iter().find(|it| code.contains(it.0)).map(|it| it.1),
-                collapsed: None,
+                difference: differences.beside(code).filter(|_| self.call.ran(number)),
+                history: history.beside(code),
             });
         }
         lines
@@ -242,9 +256,10 @@ impl<'a> Listing<'a> {
             values::Line { call: self.call, text: self.text, number, code, callees: &callees };
         let mut values = line.values(self.locale);
         // A case of `node.run` is named after its channel.
-        let is_case = |it: &&Channel| code.to_ascii_lowercase().starts_with(it.name());
-        let nil = self.nil_channels.iter().find(is_case);
-        values.extend(nil.map(|it| ValueVm::plain(format!("{} = nil", it.name()))));
+        let channel = Channel::Prop.name();
+        if self.is_propc_nil && code.to_ascii_lowercase().starts_with(channel) {
+            values.push(ValueVm::plain(format!("{channel} = nil")));
+        }
         values
     }
 }

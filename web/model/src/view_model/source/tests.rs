@@ -1,5 +1,6 @@
 //! Tests the source pane, its cursor and its folds on real runs.
 
+mod following;
 mod host;
 
 use super::syntax::{TokenKind, tokens};
@@ -14,8 +15,7 @@ use raft_core::calls::{Call, NoteKind};
 use std::collections::BTreeSet;
 
 fn pane(store: &Store) -> SourceVm {
-    let (view, layout) = (&store.selection.source, store.screen().source_layout());
-    source(store.scene(), &store.playback, view, layout)
+    source(store.scene(), &store.playback, &store.selection.source)
 }
 
 fn lines(store: &Store) -> Vec<LineVm> {
@@ -312,17 +312,41 @@ fn highlighting_classifies_tokens_and_loses_no_text() {
 }
 
 #[test]
-fn a_long_function_collapses_what_did_not_run_until_the_folds_are_shown() {
+fn a_stretch_that_can_be_collapsed_did_not_run_and_keeps_the_braces_around_it() {
+    let mut count = 0;
+    for query in ["raft.Step", "handleAppendEntries", "maybeSendAppend", "newReady", "stepLeader"] {
+        let mut store = Store::fresh();
+        store.choose_result(query);
+        let all = lines(&store);
+        for stretch in pane(&store).stretches {
+            let hidden = &all[stretch.lines];
+            assert!(hidden.iter().all(|line| line.ran == Some(false)), "{query}");
+            let code = Vec::from_iter(hidden.iter().filter(|it| !it.pieces.is_empty()));
+            let is_inside = code.iter().all(|line| line.level >= code[0].level);
+            assert!(is_inside && !code[0].code().starts_with('}'), "{query}: {}", code[0].number);
+            count += 1;
+        }
+        store.reduce(Code::ToggleFolds);
+        assert_eq!(pane(&store).stretches, []);
+    }
+    assert!(count >= 8, "{count}");
+}
+
+#[test]
+fn an_assignment_in_a_loop_over_the_members_has_one_value_for_each() {
     let mut store = Store::fresh();
-    store.choose_result("handleAppendEntries");
-    let short = lines(&store);
-    let is_collapsed = |line: &LineVm| line.collapsed.is_some();
-    assert!(short.iter().any(is_collapsed) && short.len() <= 22, "{}", listing(&store));
-    store.reduce(Code::ToggleFolds);
-    let (whole, ran) = (lines(&store), |line: &&LineVm| line.ran == Some(true));
-    assert!(!whole.iter().any(is_collapsed));
-    let has_number = |line: &LineVm| whole.iter().any(|it| it.number == line.number);
-    assert!(short.iter().filter(ran).all(has_number));
+    store.open_script_text("cluster clock=off\ncampaign 1\nstabilize\ncampaign 2\nstabilize\n");
+    store.choose_result("reset n2");
+    let line = lines(&store).into_iter().find(|line| line.code().starts_with("*pr ="));
+    assert_eq!(line.expect("reset assigns each Progress").values.len(), 3);
+}
+
+#[test]
+fn a_function_whose_source_has_not_been_fetched_offers_to_load_it() {
+    let store = at_backoff();
+    let unfetched = tables::while_unfetched(|| pane(&store));
+    assert_eq!((unfetched.title, unfetched.body), ("MaybeDecrTo", Body::Missing));
+    assert!(matches!(pane(&store).body, Body::Lines(_)));
 }
 
 #[test]

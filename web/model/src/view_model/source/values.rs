@@ -8,6 +8,8 @@ use raft_core::calls::{Call, Note, NoteKind, Value};
 
 /// The maximum number of values that are shown for one place in a loop.
 const MAX_ROUNDS: usize = 6;
+/// The same for an assignment to one member in each round.
+const MAX_MEMBERS: usize = 9;
 /// The same for a comparison, which takes more room.
 const MAX_COMPARISON_ROUNDS: usize = 3;
 
@@ -61,6 +63,11 @@ impl Line<'_> {
         let places = group(notes, |note| (note.line, note.column));
         let has_comparisons = !values.is_empty();
         for notes in places {
+            if self.has_new_target_in_each_round(&notes) {
+                let rounds = notes.chunks(2).map(|round| self.noted_value(round));
+                values.extend(rounds.take(MAX_MEMBERS));
+                continue;
+            }
             let mut value = self.noted_value(&notes);
             // A bare outcome would read as part of the comparison before it.
             if has_comparisons && notes[0].kind == NoteKind::Condition {
@@ -89,6 +96,14 @@ impl Line<'_> {
             last_rounds(changes.collect(), MAX_COMPARISON_ROUNDS).into_iter().map(ValueVm::change),
         );
         values
+    }
+
+    /// Returns whether the notes are those of an assignment to a loop's variable, such as `*pr`.
+    /// Its values belong to different members, and are not one chain of changes.
+    fn has_new_target_in_each_round(&self, notes: &[&Note]) -> bool {
+        let target = self.call.target(notes[0]).filter(|_| notes[0].kind == NoteKind::Before);
+        let is_indirect = |target: &str| target.contains(['*', '.']) && !target.contains("self");
+        notes.len() > 2 && target.is_some_and(is_indirect)
     }
 
     /// Returns whether the line names a callee. The result of a helper's callee is not the line's.

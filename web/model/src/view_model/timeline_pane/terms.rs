@@ -69,7 +69,7 @@ mod tests {
             Vec::from_iter(vm.drawing.term_labels.iter().map(|it| it.text.clone()))
         };
         let mut leaders = texts(false, 76);
-        leaders.sort();
+        leaders.sort_unstable();
         assert_eq!(leaders, ["t1", "t2"]);
         let first_term = texts(true, 300).into_iter().filter(|text| text == "t1");
         assert_eq!(first_term.count(), store.lab().nodes().len());

@@ -56,7 +56,7 @@ pub(super) fn remark(layout: &Layout, node: &NodeView) -> Option<Draft> {
     let (names, values) = (heading(layout.context), latest_values(layout.context, node));
     let text = |name: &String, count: usize| {
         let mut shown = Vec::from_iter(values[..count].iter().map(|it| shortenings(it).remove(0)));
-        shown.sort();
+        shown.sort_unstable();
         shown.extend((count < node.kv.len()).then(|| format!("+{}", node.kv.len() - count)));
         format!("{name}: {}", shown.join(" "))
     };
@@ -102,7 +102,7 @@ fn value_labels(mut values: Vec<String>, count: usize, area: Rect, font: i32) ->
     let places = rows * columns;
     let has_counter = count > places && places > 1;
     values.truncate(places - usize::from(has_counter));
-    values.sort();
+    values.sort_unstable();
     let hidden = count - values.len();
     values.extend(has_counter.then(|| format!("+{hidden}")));
     let used_rows = values.len().div_ceil(columns) as i32;

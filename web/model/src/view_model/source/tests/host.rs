@@ -24,7 +24,7 @@ fn the_ready_loop_reads_straight_through_and_marks_the_stage_that_ran() {
         | fn serve_channels(&mut self, rd: &mut Job, stage: HostStage) { «rd = {HardState {Term 1, Vote n1, Commit 2}, CommittedEntries [2], Messages 2}» «stage = Apply»
         .   *rd = self.node.run(Readyc).into();
         .   if let Some(snap) = rd.snapshot() {
-        .     self.save_snap(snap, stage);
+        .     self.save_snap(snap, SaveFile);
         .   }
         .   let mut st = rd.hard_state();
         .   self.wal.save(st, rd.entries());
@@ -38,25 +38,34 @@ fn the_ready_loop_reads_straight_through_and_marks_the_stage_that_ran() {
         .   self.send(ms, rd.must_sync());
         |   let ents = self.entries_to_apply(rd.take_committed()); «ents = [2]»
         |   self.publish_entries(&ents); «applied 1 → 2»
-        >   self.maybe_trigger_snapshot(rd, stage);
+        >   self.maybe_trigger_snapshot(rd, Decide);
         .   self.node.run(Advancec(rd.take_ready()));
         | }
     "#]].assert_eq(&listing(&at("life-of-an-entry", "80", "serveChannels")));
 }
 
 #[test]
-fn node_run_shows_its_case_and_the_channels_that_etcd_would_have_set_to_nil() {
+fn node_run_shows_its_case_and_whether_readyc_is_armed() {
     expect![[r#"
         | fn run(&mut self, case: Case) -> Answer { «case = propc»
         |   let rn = &mut *self.raw;
+        .   // No Ready is offered until the last one is advanced.
+        |   let readyc = !*self.advancec && rn.has_ready(); «readyc = false»
         |   match case {
         >     Propc(Msg::Prop(data)) => rn.propose(data.0).into(), «data = "x=1"» «→ Ok»
         .     Propc(m) => step(rn, m).into(),
         .     Recvc(m) => step(rn, m).into(),
         .     Confc(cc) => rn.try_apply_conf_change(cc).into(),
         .     Tickc => rn.tick().into(),
-        .     Readyc => rn.ready().into(), «readyc = nil»
-        .     Advancec(rd) => rn.advance(rd.0).into(), «advancec = nil»
+        .     Readyc => {
+        .       assert!(readyc, "readyc is nil");
+        .       *self.advancec = !self.async_writes;
+        .       rn.ready().into()
+        .     }
+        .     Advancec(rd) => {
+        .       *self.advancec = false;
+        .       rn.advance(rd.0).into()
+        .     }
         |   }
         | }
     "#]]
@@ -66,23 +75,25 @@ fn node_run_shows_its_case_and_the_channels_that_etcd_would_have_set_to_nil() {
 #[test]
 fn the_search_opens_a_snapshot_while_it_is_taken_and_entries_that_reach_the_store() {
     expect![[r#"
-        | fn maybe_trigger_snapshot(&mut self, rd: &mut Job, stage: HostStage) { «rd = {HardState {Term 1, Vote n1, Commit 4}, CommittedEntries [4], Messages 2}» «stage = SnapTake»
-        |   let applied = self.kv.applied; «applied = 4»
-        |   let snapshot_index = self.node.storage().snapshot_index(); «snapshot_index = 0»
-        |   let snap_count = self.config.snapshot_every; «snap_count = 4»
-        |   if applied - snapshot_index < snap_count && is_undecided(stage) { «4 < 4 is false» «the condition is false»
+        | fn maybe_trigger_snapshot(&mut self, rd: &mut Job, stage: SnapshotStage) { «rd = {HardState {Term 1, Vote n1, Commit 4}, CommittedEntries [4], Messages 2}»
+        .   let snap_count = self.config.snapshot_every;
+        .   if snap_count == 0 || self.cannot_snapshot() {
+        .     return;
+        .   }
+        .   let snapshot_index = self.node.storage().snapshot_index();
+        .   if self.kv.applied - snapshot_index < snap_count {
         .     return;
         .   }
         |   let data = self.get_snapshot(); «data = {Bytes 15}»
-        |   let cs = &*self.conf_state; «cs = {Voters n1, n2, n3}»
-        |   let snap = self.node.storage().create_snapshot(applied, &cs.0, data); «snap = Snapshot{index 4, term 1}» «snapshot Snapshot{index 0, term 0} → Snapshot{index 4, term 1}»
-        >   if let Some(snap) = &rd.taken_snapshot { «true» «snap = Snapshot{index 4, term 1}»
-        |     self.save_snap(snap, stage);
+        |   let (applied, cs) = (self.kv.applied, &*self.conf_state); «applied = 4» «cs = {Voters n1, n2, n3}»
+        |   let storage = self.node.storage(); «storage = {hardState {Term 0, Vote None, Commit 0}, snapshot 0, ents [1–4]}»
+        >   if let Some(snap) = storage.create_snapshot(applied, &cs.0, data) { «true» «snap = Snapshot{index 4, term 1}» «snapshot Snapshot{index 0, term 0} → Snapshot{index 4, term 1}»
+        |     self.save_snap(&snap, SaveFile);
         |   }
         .   // Lagging followers can catch up from the rest.
-        |   let keep = self.config.snapshot_keep; «keep = 2»
-        |   let newest = self.node.storage().snapshot_index(); «newest = 4»
-        |   let compact_index = newest.saturating_sub(keep); «compact_index = 2»
+        .   let keep = self.config.snapshot_keep;
+        .   let newest = self.node.storage().snapshot_index();
+        .   let compact_index = newest.saturating_sub(keep);
         .   self.compact_to(compact_index);
         | }
     "#]].assert_eq(&after_search("maybeTriggerSnapshot"));
@@ -130,7 +141,7 @@ fn a_restart_shows_the_storage_calls_and_the_configuration() {
     expect![[r#"
         | fn start_raft(&mut self) -> (RawNode<HostStorage>, Kv) {
         |   let storage = self.replay_wal(); «storage = {hardState {Term 1, Vote n1, Commit 3}, snapshot 3, ents [4]}»
-        |   let kv = new_kv_store(&storage.snapshot); «kv = {Keys 2, Applied 3}»
+        |   let kv = restore_kv(self.id, &storage.snapshot); «kv = {Keys 2, Applied 3}»
         |   let c = self.raft_config(); «c = {ID n3, ElectionTick 10, HeartbeatTick 1, MaxSizePerMsg MaxUint64, MaxInflightMsgs 8}»
         >   let node = restart_node(c, storage);
         |   (node, kv)
@@ -198,7 +209,10 @@ fn each_difference_belongs_to_one_line_and_is_in_both_languages() {
         Vec::from_iter(texts.keys())
     };
     assert_eq!(keys(Locale::EN), keys(Locale::ZH));
-    for (name, code) in keys(Locale::EN).iter().filter_map(|it| it.split_once(" at ")) {
+    for (name, code) in keys(Locale::EN)
+        .iter()
+        .filter_map(|it| it.split_once(" at ").or(it.split_once(" formerly ")))
+    {
         let text = FunctionText::named(name).expect("the function is traced");
         let count = text.lines().filter(|(_, line)| line.contains(code)).count();
         assert_eq!(count, 1, "{name} at {code}");
@@ -206,6 +220,7 @@ fn each_difference_belongs_to_one_line_and_is_in_both_languages() {
     let shown = lines(&at("life-of-an-entry", "65", "serveChannels"));
     let cursor = shown.iter().find(|line| line.is_cursor);
     assert!(cursor.is_some_and(|line| line.difference.is_some()));
+    assert!(shown.iter().all(|line| line.ran == Some(true) || line.difference.is_none()));
 }
 
 #[test]

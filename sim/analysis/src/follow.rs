@@ -1,0 +1,218 @@
+//! Follows one entry through the code: from its proposal to the leader's state machine, and on to
+//! that of one follower.
+//!
+//! The events of the run say in which steps a node handled the entry. Only those steps are
+//! replayed with their calls.
+
+mod proposal;
+mod replication;
+mod sightings;
+mod target;
+#[cfg(test)]
+mod tests;
+
+pub use target::Target;
+
+use crate::calls::{Calls, Subject};
+use crate::function::Name;
+use crate::origin::CallRef;
+use crate::past::Past;
+use raft_core::calls::Value;
+use raft_core::{EntryId, NodeId};
+use timeline::{SEARCH_LIMIT, Timeline};
+
+/// What happens to the entry at a stop. A node in a variant is the one at the message's other end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Happening {
+    Served,
+    Proposed,
+    TakenFromPropc,
+    Forwarded(NodeId),
+    ProposalDropped,
+    Appended,
+    Queued(NodeId),
+    InReady,
+    Saved,
+    Sent(NodeId),
+    /// The message that carries the entry does not reach this node.
+    MessageLost(NodeId),
+    Received(NodeId),
+    Accepted,
+    Rejected,
+    Acknowledged(NodeId),
+    Matched(NodeId),
+    /// The node is the leader, and has counted a quorum.
+    Committed,
+    LearnedOfCommit,
+    Published,
+    Applied,
+    Overwritten,
+    LostInCrash,
+    /// A snapshot takes the place of the node's log.
+    ReplacedBySnapshot,
+}
+
+/// A place at which Follow stops.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stop {
+    pub position: usize,
+    pub node: NodeId,
+    pub happening: Happening,
+    /// The index of the call. A crash and the network have none.
+    pub call: Option<usize>,
+    /// The line that handles the entry, unless the call opens on it anyway.
+    line: Option<u32>,
+}
+
+impl Stop {
+    /// Returns what the source pane shows, given the calls of the stop's step.
+    pub fn subject(&self, calls: &Calls) -> Option<Subject> {
+        let call = self.call?;
+        let at_line = |line| calls.at_line(call, Some(line));
+        Some(Subject::Line(self.line.map_or_else(|| calls.opening(call), at_line)))
+    }
+
+    /// Returns a key by which stops are in the order in which they happen.
+    pub fn order(&self) -> (usize, usize) {
+        (self.position, self.call.unwrap_or(usize::MAX))
+    }
+}
+
+/// What has become of the entry after the last stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Applied,
+    /// No node has it, and no message carries it.
+    Lost,
+    /// The run ends before a follower has applied it.
+    Open,
+}
+
+/// How far past its recorded steps a run is followed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reach {
+    /// The steps after this position must not be shown.
+    Until(usize),
+    /// The run goes on as stepping forward would continue it.
+    Ahead { starts_clock: bool },
+}
+
+/// The stops of an entry.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Journey {
+    /// `None` for a proposal that no leader appends.
+    pub entry: Option<EntryId>,
+    /// There is at least one.
+    pub stops: Vec<Stop>,
+    pub ending: Ending,
+}
+
+impl Journey {
+    /// Returns `None` if the run does not record where the entry comes from, as for one that the
+    /// logs start with.
+    pub fn of(timeline: &Timeline, target: &Target, reach: Reach) -> Option<Self> {
+        let mut run = timeline.clone();
+        if let Reach::Until(end) = reach {
+            run.seek(end);
+            run.branch_off();
+        }
+        let mut past = Past::new(&run);
+        let journey = Self::recorded(&mut past, target, timeline.position())?;
+        match reach {
+            Reach::Ahead { starts_clock }
+                if journey.ending == Ending::Open && past.extend(SEARCH_LIMIT, starts_clock) =>
+            {
+                Self::recorded(&mut past, target, timeline.position())
+            }
+            _ => Some(journey),
+        }
+    }
+
+    fn recorded(past: &mut Past, target: &Target, position: usize) -> Option<Self> {
+        let mut walk = Walk { past, stops: Vec::new() };
+        let appended = match target.entry {
+            Some(entry) => Ok(walk.proposal_of(entry, position)?),
+            None => walk.proposal_at(position)?,
+        };
+        let (entry, ending) = match appended {
+            Ok((entry, append)) => (Some(entry), walk.replication(entry, append)),
+            Err(ending) => (None, ending),
+        };
+        Some(Journey { entry, stops: walk.stops, ending })
+    }
+}
+
+/// The stops so far, in order.
+struct Walk<'a> {
+    past: &'a mut Past,
+    stops: Vec<Stop>,
+}
+
+/// Chooses the line of a stop.
+#[derive(Clone, Copy)]
+enum Line<'a> {
+    /// The call's last change or condition.
+    Opening,
+    /// The last line that made a call of this function, directly or not.
+    Calling(Name),
+    /// The first line that noted such a value, other than as an argument.
+    Noting(&'a dyn Fn(&Value) -> bool),
+    Number(u32),
+}
+
+impl Walk<'_> {
+    fn add(&mut self, CallRef { position, index }: CallRef, line: Line, happening: Happening) {
+        let step = self.past.step(position);
+        let (calls, call) = (&step.calls, &step.calls[index]);
+        let line = match line {
+            Line::Opening => None,
+            Line::Calling(name) => {
+                let target = calls.inside(index).filter(|at| calls[*at].name() == name).last();
+                let callee = calls.callees(index).take_while(|at| Some(*at) <= target).last();
+                callee.and_then(|at| Some(calls[at].details().site?.name.line))
+            }
+            Line::Noting(accepts) => {
+                let mut notes = call.notes.iter().skip(call.arguments().count());
+                notes.find(|note| accepts(&note.value)).map(|note| note.line)
+            }
+            Line::Number(line) => Some(line),
+        };
+        self.insert(Stop { position, node: call.node, happening, call: Some(index), line });
+    }
+
+    fn add_without_call(&mut self, position: usize, node: NodeId, happening: Happening) {
+        self.insert(Stop { position, node, happening, call: None, line: None });
+    }
+
+    fn insert(&mut self, stop: Stop) {
+        if !self.stops.contains(&stop) {
+            self.stops.insert(self.stops.partition_point(|it| it.order() <= stop.order()), stop);
+        }
+    }
+
+    /// Returns the first call of a function on `node` that `accepts` takes.
+    fn find(
+        &mut self,
+        (position, node): (usize, NodeId),
+        name: Name,
+        accepts: &dyn Fn(&Calls, usize) -> bool,
+    ) -> Option<CallRef> {
+        let calls = &self.past.step(position).calls;
+        let index = calls.named(name).find(|at| calls[*at].node == node && accepts(calls, *at))?;
+        Some(CallRef { position, index })
+    }
+
+    /// Returns the first call of a function that `outer` made, directly or not.
+    fn inside(&mut self, outer: CallRef, name: Name) -> Option<CallRef> {
+        let calls = &self.past.step(outer.position).calls;
+        let index = calls.inside(outer.index).find(|at| calls[*at].name() == name)?;
+        Some(CallRef { index, ..outer })
+    }
+
+    /// Returns the innermost call of a function around `inner`.
+    fn around(&mut self, inner: CallRef, name: Name) -> Option<CallRef> {
+        let calls = &self.past.step(inner.position).calls;
+        let index = calls.callers(inner.index).find(|at| calls[*at].name() == name)?;
+        Some(CallRef { index, ..inner })
+    }
+}

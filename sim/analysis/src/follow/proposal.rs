@@ -1,0 +1,151 @@
+//! The stops of a proposal, from the application that makes it to the leader's `appendEntry`.
+
+use super::{Ending, Happening, Line, Walk};
+use crate::calls::Calls;
+use crate::function;
+use crate::origin::{CallRef, message_argument};
+use crate::route::{Place, Route};
+use crate::why::cause::{Cause, Effect};
+use crate::why::conditions::first_append;
+use raft_core::calls::Value;
+use raft_core::{EntryId, MessageType, NodeId};
+
+/// An entry, and the call of `appendEntry` that created it.
+type Appended = (EntryId, CallRef);
+
+impl Walk<'_> {
+    /// Adds the stops up to the creation of an entry, by following its causes backward.
+    pub(super) fn proposal_of(&mut self, entry: EntryId, position: usize) -> Option<Appended> {
+        let mut effect = first_append(self.past, (entry.index, entry.term), position)?;
+        let append = CallRef { position: effect.position, index: effect.call? };
+        self.add(append, Line::Calling(function::append), Happening::Appended);
+        while let Some(call) = self.part_of_proposal(effect) {
+            self.add_application(call);
+            let Cause::Earlier(earlier, id @ Some(_)) = effect.cause(self.past) else {
+                break;
+            };
+            let send = CallRef { position: earlier.position, index: earlier.call? };
+            let route = Route::follow(self.past, send, id)?;
+            self.add_forwarding(send, &route);
+            effect = earlier;
+        }
+        Some((entry, append))
+    }
+
+    /// Adds the stops of the proposal that was made in the step to `position`, by following it
+    /// forward. Returns its entry, or how it ends without one.
+    pub(super) fn proposal_at(&mut self, position: usize) -> Option<Result<Appended, Ending>> {
+        let index = self.past.step(position).calls.named(function::ServeHTTP).find(|at| {
+            let calls = &self.past.step(position).calls;
+            calls.inside(*at).any(|it| calls[it].name() == function::node::Propose)
+        })?;
+        let mut arrival = CallRef { position, index };
+        loop {
+            let step = self.inside(arrival, function::Step);
+            self.add_application(step.unwrap_or(arrival));
+            let append = self.inside(arrival, function::appendEntry);
+            if let Some(appended) = append.and_then(|it| Some((self.created_by(it)?, it))) {
+                self.add(appended.1, Line::Calling(function::append), Happening::Appended);
+                return Some(Ok(appended));
+            }
+            let Some(send) = self.inside(arrival, function::send) else {
+                self.add_drop(arrival);
+                return Some(Err(Ending::Lost));
+            };
+            let route = Route::follow(self.past, send, None)?;
+            let Some(next) = self.add_forwarding(send, &route) else {
+                return Some(Err(if route.has_ended() { Ending::Lost } else { Ending::Open }));
+            };
+            arrival = next;
+        }
+    }
+
+    /// Returns the call of an effect, if it ran for a `MsgProp`. A no-op entry has no proposal.
+    fn part_of_proposal(&mut self, effect: Effect) -> Option<CallRef> {
+        let call = CallRef { position: effect.position, index: effect.call? };
+        let step = self.around(call, function::Step)?;
+        let calls = &self.past.step(step.position).calls;
+        let message = message_argument(&calls[step.index], function::Step)?;
+        (message.msg_type == MessageType::MsgProp).then_some(call)
+    }
+
+    /// Adds the application's calls around `inner`, if the proposal was made on this node.
+    fn add_application(&mut self, inner: CallRef) {
+        if self.around(inner, function::Process).is_some() {
+            return;
+        }
+        for (name, callee, happening) in [
+            (function::ServeHTTP, function::node::Propose, Happening::Served),
+            (function::node::Propose, function::node::run, Happening::Proposed),
+            (function::node::run, function::Step, Happening::TakenFromPropc),
+        ] {
+            if let Some(call) = self.around(inner, name) {
+                self.add(call, Line::Calling(callee), happening);
+            }
+        }
+    }
+
+    /// Adds the stops of a forwarded proposal, and returns the call that receives it.
+    fn add_forwarding(&mut self, send: CallRef, route: &Route) -> Option<CallRef> {
+        let forward = self.around(send, function::forward_proposal)?;
+        self.add(forward, Line::Calling(function::send), Happening::Forwarded(route.message.to));
+        self.add_route(route)
+    }
+
+    /// Adds the innermost call that returned the error, which is the one that decided.
+    fn add_drop(&mut self, arrival: CallRef) {
+        let calls = &self.past.step(arrival.position).calls;
+        let failed = |at: &usize| matches!(calls[*at].result(), Some(Value::Error(_)));
+        let index = calls.inside(arrival.index).filter(failed).last().unwrap_or(arrival.index);
+        self.add(CallRef { index, ..arrival }, Line::Opening, Happening::ProposalDropped);
+    }
+
+    /// Returns the entry that a call of `appendEntry` appended, unless it dropped the proposal.
+    fn created_by(&mut self, call: CallRef) -> Option<EntryId> {
+        let append = self.inside(call, function::append)?;
+        let append = &self.past.step(call.position).calls[append.index];
+        let index = append.result()?.number()?;
+        let spans = self.past.timeline().chronicle().spans(append.node);
+        Some(EntryId { term: spans.iter().rfind(|span| span.from <= call.position)?.term, index })
+    }
+
+    /// Adds the stops of a message from `transport.Send` on, and returns the call that receives it.
+    pub(super) fn add_route(&mut self, route: &Route) -> Option<CallRef> {
+        let (from, to) = (route.stops[0].node, route.message.to);
+        let mut received = None;
+        for stop in &route.stops {
+            let place = (stop.position, stop.node);
+            match stop.place {
+                Place::Queue(_) | Place::Ready => {}
+                Place::Transport => self.add_send(place, Happening::Sent(to)),
+                Place::Lost => {
+                    self.add_without_call(stop.position, from, Happening::MessageLost(to))
+                }
+                Place::Step => {
+                    let is_this = |calls: &Calls, at: usize| {
+                        let message = message_argument(&calls[at], function::Process);
+                        let sent = route.message.text.message();
+                        let key = |it: &raft_core::Message| (it.msg_type, it.from, it.index);
+                        message.is_some_and(|it| key(it) == key(sent) && it.entries == sent.entries)
+                    };
+                    received = self.find(place, function::Process, &is_this);
+                }
+            }
+        }
+        self.add(received?, Line::Calling(function::node::Step), Happening::Received(from));
+        received
+    }
+
+    /// Adds the call of `transport.Send` in a step. A storage thread responds without one.
+    pub(super) fn add_send(&mut self, place: (usize, NodeId), happening: Happening) {
+        let is_message = |value: &Value| matches!(value, Value::Message(_));
+        match self.find(place, function::transport::Send, &|_, _| true) {
+            Some(send) => self.add(send, Line::Noting(&is_message), happening),
+            None => {
+                if let Some(stage) = self.find(place, function::serveChannels, &|_, _| true) {
+                    self.add(stage, Line::Opening, happening);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,238 @@
+//! Replays a run from the creation of an entry, and lists the events that concern the entry.
+
+use super::Ending;
+use crate::past::Past;
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::input::MessageId;
+use cluster::view::{HostStage, MessageView};
+use raft_core::{EntryId, Index, MessageType, NodeId};
+use timeline::lab::Lab;
+
+/// Something that a node did with the entry.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Sight {
+    /// A follower appended the entry.
+    Appended,
+    InReady,
+    /// The node wrote an entry with this index to its WAL.
+    Saved,
+    /// A message that carries the entry was addressed to the node.
+    Addressed(MessageId),
+    Delivered(MessageId),
+    Acknowledged {
+        leader: NodeId,
+    },
+    Matched {
+        follower: NodeId,
+    },
+    Committed,
+    Applied,
+    Removed(TruncateReason),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sighting {
+    pub position: usize,
+    pub node: NodeId,
+    pub sight: Sight,
+}
+
+/// The sightings of an entry on all nodes, in order.
+pub(super) struct Sightings {
+    entry: EntryId,
+    /// The node that created the entry.
+    pub leader: NodeId,
+    pub all: Vec<Sighting>,
+    /// The nodes whose logs have the entry.
+    holders: Vec<NodeId>,
+    /// The nodes that have overwritten the entry only in memory. A crash can bring it back.
+    overwriters: Vec<NodeId>,
+    pub ending: Ending,
+}
+
+impl Sightings {
+    /// Replays from `start`, the step in which `leader` created the entry, until its fate is known.
+    pub(super) fn collect(past: &mut Past, entry: EntryId, leader: NodeId, start: usize) -> Self {
+        let (all, holders) = (Vec::new(), vec![leader]);
+        let mut seen = Sightings {
+            entry,
+            leader,
+            all,
+            holders,
+            overwriters: Vec::new(),
+            ending: Ending::Open,
+        };
+        let mut lab = past.lab(start - 1);
+        for (position, input) in past.inputs(start..usize::MAX) {
+            let mut is_arriving = false;
+            for event in lab.apply(&input) {
+                if let Event::Network(NetworkEvent::Delivered { message }) = &event {
+                    is_arriving = seen.is_in(message);
+                }
+                seen.settle_overwrite(&event, &lab);
+                let Some((node, sight)) = seen.sight(&event, is_arriving) else {
+                    continue;
+                };
+                match sight {
+                    Sight::Appended => seen.holders.push(node),
+                    Sight::Removed(_) => {
+                        seen.holders.retain(|it| *it != node);
+                        let is_conflict =
+                            matches!(sight, Sight::Removed(TruncateReason::Conflict { .. }));
+                        seen.overwriters.extend(is_conflict.then_some(node));
+                    }
+                    _ => {}
+                }
+                seen.all.push(Sighting { position, node, sight });
+            }
+            seen.ending = seen.ending_at(position, &lab);
+            if seen.ending != Ending::Open {
+                return seen;
+            }
+        }
+        // The run has ended, so a leader or a follower that lags no longer matters.
+        if seen.follower().is_some_and(|it| seen.has_applied(it)) {
+            seen.ending = Ending::Applied;
+        } else if seen.is_gone(&lab) {
+            seen.ending = Ending::Lost;
+        }
+        seen
+    }
+
+    /// Notes that an overwrite has been fsynced, or has been undone by a crash.
+    fn settle_overwrite(&mut self, event: &Event, lab: &Lab) {
+        let EntryId { term, index } = self.entry;
+        let node = match *event {
+            Event::Node(NodeEvent::StageDone { node, stage: HostStage::WalSync, ref work })
+                if work.entries.is_some_and(|(first, _)| first <= index) =>
+            {
+                node
+            }
+            Event::Machine(MachineEvent::Crashed { node, .. }) => node,
+            _ => return,
+        };
+        if self.overwriters.contains(&node) {
+            self.overwriters.retain(|it| *it != node);
+            let is_back = lab.entries(node, index..=index).iter().any(|it| it.term == term);
+            self.holders.extend(is_back.then_some(node));
+        }
+    }
+
+    /// Returns whether no log has the entry, no message carries it, and no node has applied it.
+    fn is_gone(&self, lab: &Lab) -> bool {
+        self.holders.is_empty()
+            && self.first(|it| it.sight == Sight::Applied).is_none()
+            && !lab.messages().iter().any(|it| self.is_in(it))
+    }
+
+    /// `is_arriving` says whether the message that the node is handling carries the entry.
+    fn sight(&self, event: &Event, is_arriving: bool) -> Option<(NodeId, Sight)> {
+        let EntryId { term, index } = self.entry;
+        let covers = |(first, last): (Index, Index)| (first..=last).contains(&index);
+        let (node, sight) = match *event {
+            Event::Log(LogEvent::Appended { node, first, last, .. }) if covers((first, last)) => {
+                return is_arriving.then_some((node, Sight::Appended));
+            }
+            Event::Network(NetworkEvent::Sent { ref message }) if self.is_in(message) => {
+                return Some((message.to, Sight::Addressed(message.id)));
+            }
+            Event::Network(NetworkEvent::Delivered { ref message }) if self.is_in(message) => {
+                return Some((message.to, Sight::Delivered(message.id)));
+            }
+            Event::Network(NetworkEvent::Sent { ref message })
+                if message.kind == MessageType::MsgAppResp
+                    && !message.reject
+                    && message.index >= index
+                    && message.term >= term =>
+            {
+                (message.from, Sight::Acknowledged { leader: message.to })
+            }
+            Event::Node(NodeEvent::StageDone { node, stage, ref work })
+                if work.entries.is_some_and(covers) =>
+            {
+                match stage {
+                    HostStage::TakeReady => (node, Sight::InReady),
+                    HostStage::WalSave => (node, Sight::Saved),
+                    _ => return None,
+                }
+            }
+            Event::Log(LogEvent::ProgressChanged { leader, follower, ref before, ref after })
+                if follower != leader && covers((before.matched + 1, after.matched)) =>
+            {
+                (leader, Sight::Matched { follower })
+            }
+            Event::Log(LogEvent::Committed { node, from, to }) if covers((from + 1, to)) => {
+                (node, Sight::Committed)
+            }
+            Event::Log(LogEvent::Applied { node, index: applied, .. }) if applied == index => {
+                (node, Sight::Applied)
+            }
+            Event::Log(LogEvent::Truncated { node, ref removed, reason })
+                if removed.iter().any(|it| (it.index, it.term) == (index, term)) =>
+            {
+                (node, Sight::Removed(reason))
+            }
+            _ => return None,
+        };
+        // These events name only an index, at which another node can have another entry.
+        self.holders.contains(&node).then_some((node, sight))
+    }
+
+    fn is_in(&self, message: &MessageView) -> bool {
+        let mut entries = message.text.message().entries.iter();
+        message.kind == MessageType::MsgApp && entries.any(|it| it.id() == self.entry)
+    }
+
+    fn ending_at(&self, position: usize, lab: &Lab) -> Ending {
+        if self.overwriters.is_empty() && self.is_gone(lab) {
+            return Ending::Lost;
+        }
+        if self.all.last().is_none_or(|it| it.position != position) {
+            return Ending::Open;
+        }
+        let is_done = |node| self.has_applied(node);
+        let is_complete = match self.completer().or(self.follower()) {
+            Some(follower) => is_done(follower),
+            None => lab.node_summaries().len() == 1,
+        };
+        let is_leader_done = is_done(self.leader) || self.committer() != Some(self.leader);
+        let is_applied = self.all.iter().any(|it| it.sight == Sight::Applied);
+        if is_applied && is_complete && is_leader_done { Ending::Applied } else { Ending::Open }
+    }
+
+    pub(super) fn first(&self, accepts: impl Fn(&Sighting) -> bool) -> Option<Sighting> {
+        self.all.iter().copied().find(accepts)
+    }
+
+    fn has_applied(&self, node: NodeId) -> bool {
+        self.first(|it| it.node == node && it.sight == Sight::Applied).is_some()
+    }
+
+    /// Returns the first node that commits the entry. That can be the leader of a later term.
+    pub(super) fn committer(&self) -> Option<NodeId> {
+        self.first(|it| it.sight == Sight::Committed).map(|it| it.node)
+    }
+
+    /// Returns the follower whose acknowledgement completed the quorum.
+    fn completer(&self) -> Option<NodeId> {
+        let commit = self.first(|it| it.sight == Sight::Committed)?;
+        let mut in_step = self.all.iter().filter(|it| it.position == commit.position);
+        in_step.find_map(|it| match it.sight {
+            Sight::Matched { follower } if follower != self.leader => Some(follower),
+            _ => None,
+        })
+    }
+
+    /// Returns the follower to go to: the one that completed the quorum, or else the one that the
+    /// entry gets furthest on.
+    pub(super) fn follower(&self) -> Option<NodeId> {
+        let first = |is: fn(Sight) -> bool| {
+            self.first(|it| it.node != self.leader && is(it.sight)).map(|it| it.node)
+        };
+        (self.completer().filter(|it| self.has_applied(*it)))
+            .or_else(|| first(|it| it == Sight::Applied))
+            .or_else(|| self.completer())
+            .or_else(|| first(|it| it == Sight::Appended))
+            .or_else(|| first(|it| matches!(it, Sight::Addressed(_))))
+    }
+}

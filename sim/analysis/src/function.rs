@@ -1,0 +1,6 @@
+//! The names of all traced functions. Write them as `function::send`, because an imported constant
+//! in lower case would capture a variable of that name.
+
+pub use cluster::function_names::*;
+pub use raft_core::calls::name::Name;
+pub use raft_core::function_names::*;

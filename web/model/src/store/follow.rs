@@ -1,0 +1,84 @@
+//! Follow: moves the source view from one call that handles an entry to the next.
+
+use super::inspection::Inspector;
+use super::run::RunState;
+use crate::action::Direction;
+use crate::i18n::keys;
+use analysis::calls::{Cursor, Subject};
+use analysis::follow::{Journey, Reach, Stop, Target};
+use analysis::why::Variable;
+
+/// The entry that is being followed. Any other move to another step ends this.
+pub struct Following {
+    pub target: Target,
+    pub journey: Journey,
+    /// The index of the last stop that was shown.
+    pub at: usize,
+    /// What that stop selected.
+    subject: Option<Subject>,
+}
+
+impl RunState {
+    /// Returns the entry that Follow would follow: the one that it is following, or else the one
+    /// that is selected in a log, or else that of the current step.
+    pub(crate) fn follow_target(&self) -> Option<Target> {
+        let selected = || {
+            let answer = self.why.as_ref()?;
+            let Variable::Entry(index) = answer.watch.variable else {
+                return None;
+            };
+            Target::in_log(&answer.lab, answer.watch.node, index)
+        };
+        let followed = self.calls.following.as_ref().map(|it| it.target.clone());
+        followed.or_else(selected).or_else(|| Target::of_step(&self.timeline))
+    }
+
+    /// Returns the state of Follow, if the source still shows its stop.
+    pub(crate) fn followed_stop(&self) -> Option<&Following> {
+        self.calls.following.as_ref().filter(|it| it.subject == self.calls.chosen)
+    }
+
+    /// Returns the index of the stop that comes before or after what the source shows.
+    fn adjacent_stop(&self, stops: &[Stop], direction: Direction) -> Option<usize> {
+        let call = match self.calls.chosen {
+            Some(Subject::Call(call) | Subject::Line(Cursor { call, .. })) => Some(call),
+            _ => None,
+        };
+        let place = |stop: &Stop| (stop.position, stop.call.or(Some(usize::MAX)));
+        let here = (self.position(), call);
+        match direction {
+            Direction::Next => stops.iter().position(|it| place(it) > here),
+            Direction::Previous => stops.iter().rposition(|it| place(it) < here),
+        }
+    }
+}
+
+impl Inspector<'_> {
+    /// Moves to the adjacent stop. An entry that has no stop in that direction, or that the user
+    /// has just selected, is followed from its first one. `horizon` is the last step to be shown.
+    pub(super) fn follow(&mut self, direction: Direction, horizon: Option<usize>) {
+        let run = &mut *self.player.run;
+        let Some(target) = run.follow_target() else {
+            return;
+        };
+        let shown = run.followed_stop().map(|it| it.at);
+        let reach = horizon.map_or(Reach::Ahead { starts_clock: run.has_user_input }, Reach::Until);
+        let followed = run.calls.following.take().map(|it| it.journey);
+        let Some(journey) = followed.or_else(|| Journey::of(&run.timeline, &target, reach)) else {
+            return self.player.notices.inform(keys::FOLLOW_UNRECORDED, Vec::new());
+        };
+        let at = match (shown, direction) {
+            (Some(at), Direction::Next) => (at + 1).min(journey.stops.len() - 1),
+            (Some(at), Direction::Previous) => at.saturating_sub(1),
+            (None, _) if run.why.take().is_some() => 0,
+            (None, _) => run.adjacent_stop(&journey.stops, direction).unwrap_or(0),
+        };
+        let stop = journey.stops[at];
+        self.player.go_to(stop.position);
+        self.open_source();
+        let run = &mut *self.player.run;
+        let subject = stop.subject(&run.step_calls().calls);
+        (run.calls.chosen, run.calls.search) = (subject, None);
+        run.calls.following = Some(Following { target, journey, at, subject });
+    }
+}
