@@ -96,7 +96,7 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
     if let Some(goal) = run.goals.first() {
         anchors.push(anchor(GOAL, goal.line, goal.position));
     }
-    anchors.sort_by_key(|anchor| anchor.line);
+    anchors.sort_by_cached_key(|anchor| anchor.line);
     if let Some(last) = anchors.last() {
         anchors.push(anchor(LEAVES_OUT, last.line, last.position));
     }

@@ -21,7 +21,7 @@ pub fn write(timeline: &Timeline) -> String {
     let mut writer = Writer::default();
     writer.write_line(commands::format_cluster(cluster.config(), cluster.options()));
     let mut marks = timeline.names().to_vec();
-    marks.sort_by_key(|(_, at)| *at);
+    marks.sort_by_cached_key(|(_, at)| *at);
     let mut marks = marks.into_iter().peekable();
     let actions = timeline.inputs().actions().map(|(at, input)| (at, Some(input)));
     let mut written = 0;

@@ -208,7 +208,7 @@ fn describe_events(step: &StepContext) -> Option<StepDescription> {
     }
     machines::note_crashed_senders(step, &mut reports);
     let (main_rank, main) = reports.remove(0);
-    reports.sort_by_key(|(rank, _)| *rank);
+    reports.sort_by_cached_key(|(rank, _)| *rank);
     let earlier = reports.partition_point(|(rank, _)| *rank < main_rank);
     let others = reports.into_iter().map(|(_, report)| report);
     Some(main.among(others.collect(), earlier))

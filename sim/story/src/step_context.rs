@@ -21,7 +21,7 @@ pub fn running_nodes_by_term(
 ) -> Vec<&NodeView> {
     let matches = |node: &&NodeView| node.up && has_role(node.role);
     let mut found: Vec<_> = nodes.iter().filter(matches).collect();
-    found.sort_by_key(|node| Reverse(node.term));
+    found.sort_by_cached_key(|node| Reverse(node.term));
     found
 }
 

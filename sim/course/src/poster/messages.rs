@@ -15,7 +15,7 @@ const PORT: u64 = 6;
 pub(super) fn draw(lab: &Lab, nodes: &[NodeView]) -> String {
     let mut messages = lab.messages();
     messages.retain(|message| !message.kind.is_heartbeat());
-    messages.sort_by_key(|message| (message.from, message.to));
+    messages.sort_by_cached_key(|message| (message.from, message.to));
     messages.dedup_by_key(|message| (message.from, message.to));
     let (curves, markers): (String, String) =
         messages.iter().filter_map(|message| flight(message, nodes)).unzip();

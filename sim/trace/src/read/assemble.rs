@@ -38,7 +38,7 @@ impl Reader {
             if nodes.is_empty() {
                 nodes = infer_initial_nodes(&parsed.trace.records[first..]);
             }
-            nodes.sort_by_key(|node| node.node);
+            nodes.sort_by_cached_key(|node| node.node);
             let records = first..parsed.lines.len();
             let is_ambiguous = parts.iter().any(|part| part.is_ambiguous);
             runs.push(Run { nodes, records, lists_voters, is_ambiguous });

@@ -6,6 +6,7 @@ use cluster::MAX_NODES;
 use cluster::event::Violation;
 use cluster::invariants::{Checker, ClusterState, Delta, NodeState, Voters};
 use cluster::observe::payload_text;
+use litemap::LiteMap;
 use raft_core::{Entry, Index, MessageType, NodeId, Payload, StateType, Term};
 use std::collections::BTreeMap;
 
@@ -40,7 +41,7 @@ pub(super) struct TraceChecker {
     /// appeared.
     step: Vec<(NodeId, StepEffects)>,
     /// The candidate for which a node must remember its vote, by node and term.
-    granted: BTreeMap<(NodeId, Term), NodeId>,
+    granted: LiteMap<(NodeId, Term), NodeId>,
     /// By node id, the last term since the node's start in which it voted for itself and requested
     /// votes.
     campaigns: [Option<Term>; MAX_NODES + 1],

@@ -8,8 +8,8 @@ use crate::{NodeAtStart, Record, RecordKind};
 use cluster::MAX_NODES;
 use cluster::event::Violation;
 use cluster::view::MessageView;
+use litemap::LiteMap;
 use raft_core::{Index, MessageType, NodeId, StateType, Term};
-use std::collections::BTreeMap;
 
 /// The invariants that are checked in addition to [`CHECKED_INVARIANTS`](super::CHECKED_INVARIANTS)
 /// if a trace shows all its voters from the start.
@@ -26,9 +26,9 @@ type PerNode<T> = [T; MAX_NODES + 1];
 pub(super) struct Tally {
     voters: usize,
     /// By term and candidate, the nodes that voted for it.
-    votes: BTreeMap<(Term, NodeId), PerNode<bool>>,
+    votes: LiteMap<(Term, NodeId), PerNode<bool>>,
     /// By term, the highest index up to which each node has had the entries of that term.
-    replicas: BTreeMap<Term, PerNode<Index>>,
+    replicas: LiteMap<Term, PerNode<Index>>,
 }
 
 /// The result of counting the votes of a leader or the replicas of an entry.

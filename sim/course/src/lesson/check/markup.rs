@@ -20,7 +20,7 @@ pub(super) fn problems(
     }
     headings.retain(|(_, heading)| has_markup(heading));
     findings.extend(headings.iter().map(|(line, _)| (*line, Unsupported::MarkupInHeading)));
-    findings.sort_by_key(|&(line, unsupported)| (line, unsupported as u8));
+    findings.sort_by_cached_key(|&(line, unsupported)| (line, unsupported as u8));
     findings.dedup();
     let (mut errors, mut warnings) = (Vec::new(), Vec::new());
     for (line, unsupported) in findings {
