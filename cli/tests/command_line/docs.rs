@@ -8,7 +8,7 @@ use std::fmt::Write;
 use std::fs;
 
 const PAGE: &str = include_str!("../../../docs/command-line.md");
-const YOUR_RAFT: &str = include_str!("../../../docs/your-raft.md");
+const YOUR_OWN: &str = include_str!("../../../docs/your-own.md");
 const EVENTS: [&str; 6] = [
     include_str!("../../../sim/cluster/src/event/node.rs"),
     include_str!("../../../sim/cluster/src/event/log.rs"),
@@ -24,11 +24,11 @@ fn the_command_line_page_shows_the_current_outputs() {
     expect_file!["../../../docs/command-line.md"].assert_eq(&page);
 }
 
-/// Runs the examples in `docs/your-raft.md` on the traces that the same page contains.
+/// Runs the examples in `docs/your-own.md` on the traces that the same page contains.
 #[test]
 fn the_page_about_traces_shows_the_current_outputs() {
-    let page = regenerate(YOUR_RAFT, &TestDir::new("your-raft"), "");
-    expect_file!["../../../docs/your-raft.md"].assert_eq(&page);
+    let page = regenerate(YOUR_OWN, &TestDir::new("your-raft"), "");
+    expect_file!["../../../docs/your-own.md"].assert_eq(&page);
 }
 
 /// Returns a Markdown page with its console outputs and its event table regenerated. A code block

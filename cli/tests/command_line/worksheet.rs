@@ -1,37 +1,13 @@
 //! `raftglass worksheet`, and grading its exercises with `check --links`.
-use crate::attempts::{lesson, perfect, url, with_answers};
 use crate::docs::regenerate;
 use crate::support::{TestDir, assert_like};
 use course::challenge::result_link;
 use expect_test::{expect, expect_file};
-use script::OpenOptions;
 use std::collections::BTreeSet;
-
-/// Returns a line of a class list for a student who runs `commands` in the first challenge.
-fn submission(name: &str, commands: &str) -> String {
-    let script =
-        format!("cluster nodes=5 seed=11\nrun until leader\nrun until quiet\n{commands}\nrun 3s\n");
-    let run = script::play(&script, &OpenOptions::default()).expect("the script runs");
-    let link = result_link("01-two-leaders", script::write(&run.timeline), 0);
-    let fragment = link.encode().expect("the run fits in a link");
-    format!("{name} https://example.org/{fragment}\n")
-}
 
 #[test]
 fn the_teaching_guide_shows_the_current_outputs() {
     let dir = TestDir::new("teaching-page");
-    let results = [
-        submission("Ada", "isolate 2"),
-        submission("Ben", "crash 2"),
-        submission("Chi", "set prevote=true\nisolate 2"),
-    ];
-    dir.write("results.txt", results.concat());
-    let first = "01-one-leader-one-log";
-    let exam = perfect(lesson("exam-heart"), &["exam-heart"]);
-    let mut retry = with_answers(lesson(first), &[first], &[("enough", None)]);
-    retry.number = 2;
-    let (exam, retry) = (url(&exam.to_link()), url(&retry.to_link()));
-    dir.write("lessons.txt", format!("Ada {exam}\nBen {retry}\n"));
     let page = include_str!("../../../docs/teaching.md");
     let page = regenerate(page, &dir, "");
     expect_file!["../../../docs/teaching.md"].assert_eq(&page);

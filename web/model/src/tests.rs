@@ -2,7 +2,6 @@
 
 mod etcd_map;
 mod first_path;
-mod interface_page;
 mod layers;
 mod mechanisms;
 mod released;

@@ -336,7 +336,7 @@ mod tests {
 
     #[test]
     fn links_restore_the_position_in_scenarios_etcd_scripts_and_traces() {
-        let trace = include_str!("../../../docs/your-raft.md")
+        let trace = include_str!("../../../docs/your-own.md")
             .split("```")
             .find_map(|block| block.strip_prefix("jsonl double-vote.jsonl\n"));
         for script in [

@@ -177,7 +177,7 @@ fn a_full_database_accepts_writes_again() {
 fn the_archive_that_the_manual_collects_is_readable() {
     let mut cluster = Cluster::new("collect", &[1], "");
     cluster.kill(&[1]);
-    let manual = std::fs::read_to_string(repo_path("docs/own-etcd.md"));
+    let manual = std::fs::read_to_string(repo_path("docs/your-own.md"));
     let manual = manual.expect("the manual exists").replace("```", "");
     let operator = Operator::new(cluster, &manual);
     operator.run("tar czf", &[("DATA_DIR", "m1")]);

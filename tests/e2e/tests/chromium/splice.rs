@@ -129,7 +129,7 @@ async fn a_parent_of_another_origin_gets_scores_only_if_the_iframe_names_it() ->
     page.close().await
 }
 
-/// Checks the height that docs/embedding.md recommends for a parent that does not resize iframes.
+/// Checks the height that docs/publishing.md recommends for a parent that does not resize iframes.
 #[tokio::test]
 async fn the_documented_height_shows_the_logs_and_answers_of_an_exam() -> Result {
     let (_site, page) = open_parent().await?;

@@ -3,9 +3,9 @@
 use crate::app::App;
 use e2e::{Result, Size};
 
-const PAGE: &str = include_str!("../../../../docs/your-raft.md");
+const PAGE: &str = include_str!("../../../../docs/your-own.md");
 
-/// Returns the example trace with this file name from `docs/your-raft.md`.
+/// Returns the example trace with this file name from `docs/your-own.md`.
 fn example(name: &str) -> &'static str {
     let (_, from) =
         PAGE.split_once(&format!("```jsonl {name}\n")).expect("the page has this example");

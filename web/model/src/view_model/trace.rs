@@ -126,9 +126,9 @@ mod tests {
     use crate::store::Store;
     use cluster::input::{Input, MessageId, MessageInput, NodeInput};
 
-    /// Returns the first example in `docs/your-raft.md`.
+    /// Returns the first example in `docs/your-own.md`.
     fn example() -> &'static str {
-        let page = include_str!("../../../../docs/your-raft.md");
+        let page = include_str!("../../../../docs/your-own.md");
         let (_, from) = page.split_once("```jsonl double-vote.jsonl\n").expect("the page has it");
         from.split_once("```").expect("it has an end").0
     }
