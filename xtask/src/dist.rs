@@ -12,7 +12,7 @@ use site_sources::CSP;
 
 use crate::{
     licenses::{Licenses, Product},
-    output_dir,
+    manual, output_dir,
     page::{self, APP, Profile, files_in, root},
     process::{Binaries, run},
     scorm_files,
@@ -61,6 +61,8 @@ pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> 
     scorm_files::write(&dir)?;
     add_content_hash(&dir)?;
     complete_service_worker(&dir)?;
+    // The manual comes last, so that no package lists it and no first visit caches it.
+    manual::write(&dir)?;
     Ok(dir)
 }
 

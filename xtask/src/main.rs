@@ -14,6 +14,7 @@ mod hosting;
 mod js_lints;
 mod licenses;
 mod lints;
+mod manual;
 mod output_dir;
 mod page;
 mod process;

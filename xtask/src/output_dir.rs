@@ -6,7 +6,10 @@ use std::{collections::BTreeSet, fs, path::Path};
 use anyhow::{Context, Result, bail};
 use walkdir::WalkDir;
 
-use crate::page::{APP, MODULE, root};
+use crate::{
+    manual,
+    page::{APP, MODULE, root},
+};
 
 /// The top-level files that a build generates instead of copying them from `static/`.
 const GENERATED: [&str; 2] = ["index.html", "raftglass.html"];
@@ -26,17 +29,22 @@ pub(crate) fn check(dir: &Path) -> Result<()> {
         bail!("{shown}: expected a directory, found a file");
     }
     let build = EarlierBuild::find(dir);
+    let manual = manual::files(dir);
     let staged = EarlierBuild::Unlisted { app_dir: APP.to_owned() };
     for entry in WalkDir::new(dir).min_depth(1).sort_by_file_name() {
         let entry = entry.with_context(|| format!("cannot read {shown}"))?;
         let name = entry.relative_path().to_string_lossy().replace('\\', "/");
         let is_dir = entry.file_type().is_dir();
         let is_built = match name.split_once('/') {
-            Some((TRUNK_STAGE, rest)) => staged.contains(rest, is_dir),
+            Some((TRUNK_STAGE, rest)) => {
+                rest.split('/').next() == Some(manual::DIR) || staged.contains(rest, is_dir)
+            }
             _ => (is_dir && name == TRUNK_STAGE) || build.contains(&name, is_dir),
         };
         let is_system_file = !is_dir && user_files::is_system_file(entry.file_name());
-        if !is_built && !is_system_file {
+        let is_inside = |file: &String| file.starts_with(&format!("{name}/"));
+        let is_manual = if is_dir { manual.iter().any(is_inside) } else { manual.contains(&name) };
+        if !is_built && !is_manual && !is_system_file {
             bail!(
                 "{shown} contains {name}, which is not part of an earlier build. A build replaces \
                  the whole directory, so choose a new or empty one. Nothing was changed."

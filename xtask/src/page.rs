@@ -290,7 +290,8 @@ pub(crate) fn add_pages(dir: &Path, reload_script: &str) -> Result<()> {
         let html = fs::read_to_string(&page)?;
         fs::write(page, html.replace("</body>", &format!("{reload_script}\n</body>")))?;
     }
-    scorm_files::write(dir)
+    scorm_files::write(dir)?;
+    crate::manual::write(dir)
 }
 
 /// Returns a directory with the output of [`bind`] for `module`. Reuses the output while neither

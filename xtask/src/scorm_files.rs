@@ -31,11 +31,12 @@ const PAGES: [(&str, &[&str]); 2] = [
 ];
 
 /// How the names of the assets start that nothing in a package loads.
-const UNUSED: [&str; 8] = [
+const UNUSED: [&str; 9] = [
     "posters/",
     "embed.",
     "frame.js",
     "inspector/library.",
+    "lessons/lectures.txt",
     "lessons/paths.txt",
     "scorm-package.js",
     "zip.js",
