@@ -140,14 +140,14 @@ fn errors_in_the_text_are_reported() {
         ("### 2\n", "### 4\n", "the correct answer, 2, has no explanation"),
         ("### other\n", "### 9\n", "expected `### other`"),
         (
-            "### no: No, all three must have it",
+            "### no: It might not survive if the leader fails",
             "### no",
             "expected a label for the option: `### no: Label`",
         ),
         (
-            "### yes: Yes, two of three are enough",
+            "### yes: It survives whichever node fails",
             "### maybe: Perhaps",
-            "maybe is not an option: expected one of yes, no",
+            "maybe is not an option: expected one of no, yes",
         ),
         ("### Done\n", "", "expected `### Done`"),
         (

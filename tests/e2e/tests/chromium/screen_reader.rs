@@ -154,11 +154,11 @@ async fn a_lesson_can_be_completed() -> Result {
     let leader = reader.nodes("Leader").await?[0];
     reader.activate("Tab", &format!("button, n{leader}")).await?;
     reader.hear("polite: Correct").await?;
-    reader.turn_to("Are two of three enough?").await?;
+    reader.turn_to("Two copies on three nodes").await?;
     let logs = reader.logs().await?;
     assert_eq!(logs[1][leader - 1], "term 1, x=1");
     assert_eq!(logs[1].iter().filter(|entry| *entry == "none").count(), 2);
-    reader.activate("Tab", "button, Yes").await?;
+    reader.activate("Tab", "button, It survives").await?;
     reader.hear("polite: Correct").await?;
     reader.turn_to("Try it").await?;
     let follower = reader.nodes("Follower").await?[0];
@@ -199,7 +199,7 @@ async fn an_exam_can_be_completed() -> Result {
         ("Crashes between proposals", &["3"]),
         ("Who can win?", &["n1", "n2", "n3", "Answer"]),
         ("In which term?", &["5"]),
-        ("Can these logs arise?", &["No, that is impossible"]),
+        ("Can these logs arise?", &["They cannot arise in any run, even with crashes"]),
         ("What ends up at index 5?", &["4"]),
         ("A message is lost", &["5"]),
         ("What does a commit still need?", &["2"]),

@@ -348,7 +348,7 @@ fn a_set_is_selected_node_by_node_and_survives_a_reload() {
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(verdict(&store)[1..], ["n1, n3", "n1, n3"]);
     let record = store.study.lesson_progress.get("quiz");
-    assert_eq!(record.map(|record| record.answers["q"]), Some(true));
+    assert_eq!(record.map(|record| record.answers[&"q".to_owned()]), Some(true));
     let mut after = Store::fresh();
     assert!(after.resume(&store.work().serialize_run().expect("the run is short")));
     assert_eq!(verdict(&after), verdict(&store));

@@ -158,7 +158,7 @@ fn a_presented_card_shows_the_row_of_its_field_instead_of_the_tabs() {
         let row = field_row(store.scene(), store.screen());
         (store.screen().shows_tabs(), row.map(|it| format!("{} {}", it.name, it.values[0].1)))
     };
-    assert_eq!(row(&[("step", "8")]), (true, None));
-    let voters = "n1 trk.Config.Voters {n1 n4 n5} && {n1 n2 n3 n4}".to_owned();
-    assert_eq!(row(&[("step", "8"), ("present", "")]), (false, Some(voters)));
+    assert_eq!(row(&[("step", "6")]), (true, None));
+    let pending = "n1 raft.pendingConfIndex 5".to_owned();
+    assert_eq!(row(&[("step", "6"), ("present", "")]), (false, Some(pending)));
 }

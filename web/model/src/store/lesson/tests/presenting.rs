@@ -6,7 +6,7 @@ fn speaker_notes_show_the_text_of_the_right_choice() {
     let mut store = store();
     next_until(&mut store, "enough");
     let notes = view_model::speaker::speaker(store.scene(), &store.study).notes;
-    assert!(notes.contains("Answer: Yes, two of three"), "{notes}");
+    assert!(notes.contains("Answer: It survives"), "{notes}");
 }
 
 #[test]
