@@ -7,6 +7,28 @@ use course::legacy_names;
 /// The built-in paths. Each line holds a name followed by the steps.
 const PATHS: &str = include_str!("../../../lessons/paths.txt");
 
+/// The prepared lectures. Each line holds a name, the length in minutes and the steps.
+const LECTURES: &str = include_str!("../../../lessons/lectures.txt");
+
+/// A path for presenting. Unlike a built-in path, it records no progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lecture {
+    /// The value of `path` that opens it.
+    pub name: &'static str,
+    /// The planned length.
+    pub minutes: &'static str,
+    steps: &'static str,
+}
+
+/// Returns the prepared lectures in order.
+pub fn lectures() -> impl Iterator<Item = Lecture> {
+    LECTURES.lines().filter_map(|line| {
+        let (name, rest) = line.split_once(' ')?;
+        let (minutes, steps) = rest.split_once(' ')?;
+        Some(Lecture { name, minutes, steps })
+    })
+}
+
 /// One step of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathStep {
@@ -88,7 +110,8 @@ pub fn steps(
     path: &str,
     built_in: &dyn Fn(&str) -> Option<&'static str>,
 ) -> Result<Vec<PathStep>, String> {
-    let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
+    let paths = PATHS.lines().filter_map(|line| line.split_once(' '));
+    let mut named = paths.chain(lectures().map(|it| (it.name, it.steps)));
     let line = named.find(|(name, _)| *name == path).map_or(path, |(_, line)| line);
     let mut steps: Vec<PathStep> = Vec::new();
     for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {

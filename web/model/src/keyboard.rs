@@ -281,7 +281,7 @@ mod tests {
         assert_eq!(pressed("P"), Some(Client::ProposeDraft.into()));
         assert_eq!(pressed("c"), Some(Command::OnSelected(Shortcut::Crash).into()));
         assert_eq!(pressed("4"), Some(Select::Digit(4).into()));
-        assert_eq!(pressed("y"), None);
+        assert_eq!(pressed(";"), None);
     }
 
     #[test]

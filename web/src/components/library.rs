@@ -9,7 +9,7 @@ use crate::effects::dropped::DroppedFile;
 use model::action::{Action, Export, Panel, Predict, Run, Study, View};
 use model::i18n::{Key, keys};
 use model::view_model::library::thumbnail::ThumbnailRowVm;
-use model::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
+use model::view_model::library::{ItemVm, LectureVm, LibraryVm, PathVm, RunVm};
 use model::view_model::style::{RoleStyle, hue_class};
 use yew::prelude::*;
 
@@ -41,6 +41,8 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                     <p class="note">{ vm.runs_note.clone() }</p>
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
+                <h3>{ props.text(keys::LIBRARY_LECTURES) }</h3>
+                <ul class="item-list lectures">{ for vm.lectures.iter().map(|it| lecture(props, it)) }</ul>
                 <h3>{ props.text(keys::PRACTICE_TITLE) }</h3>
                 <p class="note">{ props.text(keys::PRACTICE_HELP) }</p>
                 <div class="deeds">
@@ -103,6 +105,20 @@ fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
             <p class="note">{ vm.description.clone() }</p>
             <ol class="item-list">{ for vm.steps.iter().enumerate().map(step) }</ol>
         </section>
+    }
+}
+
+fn lecture(props: &Props<LibraryVm>, vm: &LectureVm) -> Html {
+    let link = |name: &'static str, key, url: &String| {
+        let label = props.text(key);
+        html! { <a class="button" data-name={name} href={url.clone()} aria-label={format!("{label}: {}", vm.title)}>{ label }</a> }
+    };
+    html! {
+        <li>
+            <p><b>{ vm.title.clone() }</b>{ " " }<span>{ vm.duration.clone() }</span></p>
+            { link("present-lecture", keys::HEADER_PRESENT, &vm.url) }
+            { for vm.plan.iter().map(|url| link("lecture-plan", keys::LIBRARY_PLAN, url)) }
+        </li>
     }
 }
 

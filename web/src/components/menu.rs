@@ -70,7 +70,12 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
             <h3>{ props.text(keys::MENU_MORE) }</h3>
-            <ul class="item-list">{ for links.map(panel) }</ul>
+            <ul class="item-list">
+                if vm.has_manual {
+                    <li><a data-name="help" href="manual/index.html">{ props.text(keys::MENU_HELP) }</a></li>
+                }
+                { for links.map(panel) }
+            </ul>
         </>
     };
     props.panel("menu", "menu-dialog", keys::MENU_TITLE, body)

@@ -10,7 +10,7 @@ use super::{PendingStart, catalogue};
 use crate::action::{Action, Run, Study};
 use crate::store::StudyState;
 use activity::path::is_script_url;
-pub use activity::path::{PathStep, names, split_query};
+pub use activity::path::{PathStep, lectures, names, split_query};
 use activity::{ResultLink, Subject};
 use story::format::Depth;
 use timeline::{Stop, Timeline};

@@ -74,6 +74,12 @@ pub struct ViewState {
 }
 
 impl ViewState {
+    /// Returns whether the page has the manual beside it. Only a whole site has, and only a whole
+    /// site can make packages.
+    pub fn has_manual(&self) -> bool {
+        self.is_standalone && self.has_packager
+    }
+
     /// Returns the step size of the presentation clicker: key steps, unless the user chose another.
     pub(super) fn clicker_step_size(&self) -> StopAt {
         let is_chosen = self.has_chosen_step_size || self.prefs.stop != StopAt::default();

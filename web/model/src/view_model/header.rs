@@ -64,9 +64,9 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     }
 }
 
-/// Returns the title of a built-in path.
+/// Returns the title of a built-in path or a prepared lecture.
 pub(crate) fn path_name(locale: Locale, path: &str) -> Option<String> {
-    let named = path::names().find(|name| *name == path);
+    let named = path::names().chain(path::lectures().map(|it| it.name)).find(|name| *name == path);
     named.map(|name| i18n::path_title(locale, name))
 }
 
@@ -119,6 +119,15 @@ mod tests {
     use crate::action::Study;
     use crate::store::Store;
     use crate::store::fixture::lesson_files;
+
+    #[test]
+    fn a_lesson_on_a_path_shows_its_position_and_not_its_number() {
+        let mut store = Store::fresh();
+        store.reduce(Study::OpenPath { path: "hour".to_owned(), step: Some(1) });
+        store.reduce(Study::Start(Box::new(lesson_files("26-how-many-may-fail"))));
+        let subtitle = header(store.scene(), &store.study, &store.view).subtitle;
+        assert_eq!(subtitle, "Raft in an hour 2/8");
+    }
 
     #[test]
     fn the_leave_button_names_a_lesson_or_a_challenge() {

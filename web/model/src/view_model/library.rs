@@ -11,6 +11,7 @@ use crate::store::saved_run::{SavedRun, SavedText};
 use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::storage::saved_runs::MAX_RUNS;
 use crate::view_model::{Scene, header};
+use activity::path::Lecture;
 use predict::Kinds;
 
 /// The title of each topic, with the ids of its scenarios.
@@ -83,6 +84,17 @@ pub struct PathVm {
 /// The thumbnail above each path, in the format that [`thumbnail::parse`] reads.
 const PATH_THUMBNAILS: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122b o1122 o11"];
 
+/// A prepared lecture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LectureVm {
+    pub title: String,
+    pub duration: String,
+    /// The URL that presents it, which a lecturer can bookmark.
+    pub url: String,
+    /// The URL of its plan, if the page has a manual.
+    pub plan: Option<String>,
+}
+
 /// A saved run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunVm {
@@ -120,6 +132,7 @@ pub struct LibraryVm {
     /// The label of the main button.
     pub start_label: String,
     pub paths: Vec<PathVm>,
+    pub lectures: Vec<LectureVm>,
     /// The lessons that are on no path.
     pub lessons: Vec<ItemVm>,
     pub runs: Vec<RunVm>,
@@ -193,6 +206,7 @@ pub fn library(
     study: &StudyState,
     saved_runs: &[SavedRun],
     query: &str,
+    has_manual: bool,
 ) -> LibraryVm {
     let done = |entry: &&CatalogueEntry| is_done(study, entry.id);
     let (path, next) = next_lesson(study);
@@ -234,6 +248,7 @@ pub fn library(
         },
         lessons: others.map(|entry| lesson_item(scene, study, entry)).collect(),
         paths,
+        lectures: lectures(scene, has_manual),
         runs: saved_runs.iter().map(|saved| saved_run(scene, saved)).collect(),
         runs_note: scene.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
         challenges: CHALLENGES.iter().map(|entry| lesson_item(scene, study, entry)).collect(),
@@ -241,6 +256,16 @@ pub fn library(
         has_saved_data: !study.lesson_progress.is_empty() || !saved_runs.is_empty(),
         delete_label: scene.text(delete_key),
     }
+}
+
+fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
+    let lecture = |Lecture { name, minutes, .. }| LectureVm {
+        title: i18n::path_title(scene.locale, name),
+        duration: scene.fill(keys::LESSON_MINUTES, args![minutes]),
+        url: format!("?present&path={name}&locale={}", scene.locale.tag()),
+        plan: has_manual.then(|| format!("manual/lectures.html#{name}")),
+    };
+    path::lectures().map(lecture).collect()
 }
 
 /// Builds a learning path. A step is done if its lesson is finished, or if the step is an excerpt
@@ -339,7 +364,7 @@ mod tests {
     #[test]
     fn every_lesson_and_challenge_is_listed_in_every_language() {
         let store = Store::fresh();
-        let library = library(store.scene(), &store.study, &store.saved_runs, "");
+        let library = library(store.scene(), &store.study, &store.saved_runs, "", false);
         for (name, listed) in [
             ("lessons", {
                 let on_paths = library.paths.into_iter().flat_map(|path| path.steps);

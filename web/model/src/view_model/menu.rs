@@ -22,6 +22,7 @@ pub struct MenuVm {
     pub is_small: bool,
     /// Determines which panels can be opened.
     pub embed: EmbedOptions,
+    pub has_manual: bool,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
 }
@@ -35,6 +36,7 @@ pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
         probes: probe_choices(scene, |probe| Run::SetProbe(probe).into()),
         is_small: view.is_small(),
         embed: view.embed.clone(),
+        has_manual: view.has_manual(),
         themes: Theme::ALL
             .map(|theme| Choice {
                 label: locale.get(theme_key(theme)).into_owned(),

@@ -26,6 +26,7 @@ impl Layout<'_> {
                 &self.store.study,
                 &self.store.saved_runs,
                 &self.store.view.library_query,
+                self.store.view.has_manual(),
             )),
             &self.on_files_chosen(),
         )

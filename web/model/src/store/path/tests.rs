@@ -79,10 +79,10 @@ fn advance(store: &mut Store, times: usize) -> Vec<String> {
 
 #[test]
 fn built_in_and_documented_paths_name_only_existing_cards() {
-    let guide = file("docs/teaching.md");
-    let lectures = guide.split("path=").skip(1);
-    let lectures = lectures.filter_map(|rest| rest.split(['`', '\n']).next());
-    for path in names().map(str::to_owned).chain(lectures.map(str::to_owned)) {
+    let plans = file("docs/lectures.md");
+    let linked = plans.split("path=").skip(1).filter_map(|rest| rest.split([')', '&']).next());
+    let named = names().chain(lectures().map(|it| it.name)).map(str::to_owned);
+    for path in named.chain(linked.map(str::to_owned)) {
         for step in steps(&path).expect("the path is valid") {
             let text = file(&format!("lessons/{}/en.md", step.target));
             let names = step.cards.iter().flat_map(|range| range.split(".."));

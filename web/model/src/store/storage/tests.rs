@@ -77,7 +77,8 @@ fn a_tab_from_an_earlier_release_continues_its_saved_run() {
 fn a_new_run_replaces_the_one_that_was_changed_longest_ago() {
     let (browser, mut tab) = browser_with_runs(MAX_RUNS);
     tab.act(View::Open(Panel::Library));
-    let listed = library(tab.store.scene(), &tab.store.study, &tab.store.saved_runs, "").runs;
+    let listed =
+        library(tab.store.scene(), &tab.store.study, &tab.store.saved_runs, "", false).runs;
     assert_eq!(listed.len(), MAX_RUNS, "every saved run can be opened");
     tab.act(Run::Reopen(listed[MAX_RUNS - 1].name.clone()));
     tab.propose("continued=x");
