@@ -19,7 +19,7 @@ pub(crate) fn panel(props: &Props) -> Html {
             if let Some(note) = &vm.package_note {
                 <p class="note" data-name="package-note">{ note.clone() }</p>
                 if let Some(activity) = &vm.package {
-                    <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }</div>
+                    <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }<a class="button" data-name="homework-guide" href="manual/teaching.html#homework">{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a></div>
                     <PackageSize activity={activity.clone()} locale={props.locale} />
                 }
                 <h3>{ props.text(keys::SHARE_LINKS) }</h3>

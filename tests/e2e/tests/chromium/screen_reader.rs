@@ -195,7 +195,7 @@ async fn an_exam_can_be_completed() -> Result {
         ("How many votes?", &["5"]),
         ("Who can still vote?", &["n3", "n4", "n5", "Answer"]),
         ("What is the leader", &["4"]),
-        ("The leader crashes too early", &["Every possible"]),
+        ("The leader crashes too early", &["Every possible next leader keeps"]),
         ("Crashes between proposals", &["3"]),
         ("Who can win?", &["n1", "n2", "n3", "Answer"]),
         ("In which term?", &["5"]),

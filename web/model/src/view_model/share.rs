@@ -106,11 +106,7 @@ pub fn share(store: &Store) -> ShareVm {
     let is_activity = store.view.has_packager && store.screen().is_studying();
     let package = is_activity.then(|| package(store)).flatten();
     let package_note = is_activity.then(|| {
-        if package.is_some() {
-            store.text(keys::SHARE_PACKAGE_HELP)
-        } else {
-            store.text(keys::SHARE_NO_PACKAGE)
-        }
+        if package.is_some() { package::help(store) } else { store.text(keys::SHARE_NO_PACKAGE) }
     });
     let slides = slides::form(store);
     let Some(texts) = snippets(store) else {

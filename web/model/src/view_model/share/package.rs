@@ -30,6 +30,12 @@ pub fn package_size(locale: Locale, bytes: u32) -> PackageSizeVm {
     }
 }
 
+/// Says what a package is for, and warns that a lesson on a path brings the whole path.
+pub(super) fn help(store: &Store) -> String {
+    let is_path = store.study.lesson.as_ref().is_some_and(|it| it.path_position.is_some());
+    store.text(if is_path { keys::SHARE_PATH_PACKAGE_HELP } else { keys::SHARE_PACKAGE_HELP })
+}
+
 /// Returns the description as JSON, or `None` if there is no activity or it cannot be packaged.
 pub fn package(store: &Store) -> Option<String> {
     let mut title = header::title(store.scene(), &store.study);
@@ -82,7 +88,8 @@ fn lesson_options(lesson: &Lesson) -> Option<Value> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Panel, Run, View};
+    use crate::action::{Panel, Run, Study, View};
+    use crate::store::fixture::lesson_files;
     use crate::view_model::{puzzle, start};
 
     #[test]
@@ -90,6 +97,16 @@ mod tests {
         let at_limit = package_size(Locale::EN, 2_097_152);
         assert!(at_limit.text.contains("2.10") && at_limit.warning.is_none());
         assert!(package_size(Locale::EN, 2_097_153).warning.is_some());
+    }
+
+    #[test]
+    fn the_help_says_if_the_package_is_a_whole_path() {
+        let mut store = Store::fresh();
+        let alone = help(&store);
+        store.reduce(Study::OpenPath { path: "hour".to_owned(), step: Some(1) });
+        store.reduce(Study::Start(Box::new(lesson_files("26-how-many-may-fail"))));
+        assert_eq!(help(&store), store.text(keys::SHARE_PATH_PACKAGE_HELP));
+        assert_eq!(alone, store.text(keys::SHARE_PACKAGE_HELP));
     }
 
     #[test]

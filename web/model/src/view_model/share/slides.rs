@@ -64,7 +64,10 @@ pub fn form(store: &Store) -> Option<SlidesFormVm> {
     };
     store.view.has_packager.then(|| SlidesFormVm {
         sizes: [(keys::SLIDES_KEY_STEPS, false), (keys::SLIDES_SENTENCES, true)].map(size).to_vec(),
-        help: store.fill(keys::SLIDES_HELP, args![limit = MAX_PICTURES]),
+        help: match store.study.lesson {
+            Some(_) => store.text(keys::SLIDES_LESSON_HELP),
+            None => store.fill(keys::SLIDES_HELP, args![limit = MAX_PICTURES]),
+        },
         from: field(&state.from, part.start()),
         to: field(&state.to, part.end()),
         current_event: store.screen().event_at(store.position()),
