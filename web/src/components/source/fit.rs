@@ -32,7 +32,11 @@ pub(super) fn start_over(pane: &Element) {
 pub(super) fn keep_fitted(pane: &NodeRef) -> Option<SizeObserver> {
     let pane = pane.cast::<Element>()?;
     fit(&pane);
-    SizeObserver::new(&[pane.clone()], Callback::from(move |_| fit(&pane)))
+    let on_resize = Callback::from({
+        let pane = pane.clone();
+        move |_| fit(&pane)
+    });
+    SizeObserver::new(&[pane], on_resize)
 }
 
 /// Collapses the longest stretches until the rest fits, or none is left.
