@@ -73,6 +73,7 @@ impl Job {
             send_first,
         } = options;
         let has_messages = !self.messages().is_empty();
+        self.stages = Vec::with_capacity(HostStage::ALL.len());
         self.stages.push(TakeReady);
         self.push_stage_if(Send, has_messages && send_first);
         if !async_writes {

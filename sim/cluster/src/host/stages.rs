@@ -65,6 +65,9 @@ impl RaftNode<'_> {
     /// Runs a later stage of a job.
     fn continue_job(&mut self, job: &mut Job, stage: HostStage) {
         self.report_stage(job, stage);
+        if stage == HostStage::Send {
+            self.outcome.sent = Vec::with_capacity(job.messages().len());
+        }
         self.serve_channels(job, stage);
         if stage == HostStage::Advance {
             self.observe(None);
