@@ -59,7 +59,7 @@ pub(crate) fn write(dir: &Path) -> Result<()> {
     Ok(fs::write(dir.join(LIST), Vec::from_iter(written).join("\n"))?)
 }
 
-/// Returns the files that [`write`] has put into the site `dir`, relative to it.
+/// Returns the files that [`write()`] has put into the site `dir`, relative to it.
 pub(crate) fn files(dir: &Path) -> BTreeSet<String> {
     let list = fs::read_to_string(dir.join(LIST)).unwrap_or_default();
     list.lines().map(str::to_owned).collect()
