@@ -268,14 +268,18 @@ async fn removed_elements_free_their_resources() -> Result {
          }")
         .await?;
     page.cdp("Performance.enable", json!({})).await?;
-    // The first elements grow the memory to its final size.
-    page.js("window.done = 0; rounds(15).then(() => { done = 15 })").await?;
-    page.until("done === 15").await?;
+    page.js("window.done = 0").await?;
+    let cycle = async |counts: [u32; 3]| -> Result {
+        for count in counts {
+            page.js("rounds(15).then(() => { done += 15 })").await?;
+            page.until(&format!("done === {count}")).await?;
+        }
+        Ok(())
+    };
+    // The first elements grow the memory to its final size. Fragmentation can take dozens of them.
+    cycle([15, 30, 45]).await?;
     let before = resource_usage(&page).await?;
-    for round in 1..=3 {
-        page.js("rounds(10).then(() => { done += 10 })").await?;
-        page.until(&format!("done === {}", 15 + round * 10)).await?;
-    }
+    cycle([60, 75, 90]).await?;
     // Limits for listeners, nodes, the JavaScript heap (the browser keeps some data about
     // resources), and memory pages.
     let bounds = [before[0], before[1] + 10, before[2] + 200_000, before[3] + 1];
@@ -284,7 +288,7 @@ async fn removed_elements_free_their_resources() -> Result {
     let is_freed = |after: &[u64; 4]| (0..4).all(|at| after[at] <= bounds[at]);
     let poll = async || resource_usage(&page).await;
     let after = page.wait_for(&name, poll, is_freed).await?;
-    println!("after 15 elements {before:?}, after 45 {after:?}");
+    println!("after 45 elements {before:?}, after 90 {after:?}");
     page.finish().await
 }
 
