@@ -93,7 +93,7 @@ struct Pace {
 }
 
 impl Pace {
-    /// Returns whether time stands still within the millisecond of `at_ms`.
+    /// Returns whether virtual time is paused less than a millisecond from `at_ms`.
     fn stands_at(self, at_ms: f64) -> bool {
         self.rate == 0.0 && (self.now_ms - at_ms).abs() < 1.0
     }

@@ -114,7 +114,7 @@ async fn one_button_follows_the_write_of_the_start_page_to_a_followers_store() -
     app.wait_for_text("follow-stop", "1 of 18").await?;
     app.expect_accessible().await?;
     for number in 2..=18 {
-        // The focus stays on the button, although the first press has changed the layout.
+        // The focus stays on the button, although opening the source changed the layout.
         app.keys("Enter").await?;
         app.wait_for_text("follow-stop", &format!("{number} of 18")).await?;
     }
