@@ -1,7 +1,7 @@
-//! Reorders the functions of a WebAssembly module, so that it compresses better and behaves as
-//! before.
+//! Merges and reorders the functions of a WebAssembly module, so that it compresses better and
+//! behaves as before.
 
-use std::convert::Infallible;
+use std::{collections::HashMap, convert::Infallible};
 
 use anyhow::{Context, Result};
 use wasm_encoder::{
@@ -12,25 +12,54 @@ use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, Type
 
 use crate::similar_order::{self, Features};
 
-/// Returns `module` with similar functions next to each other.
+/// Returns `module` without duplicate functions, and with similar functions next to each other.
 pub(crate) fn rewrite(module: &[u8]) -> Result<Vec<u8>> {
-    let (imported, features) = read_functions(module)?;
-    let order = similar_order::of(&features);
+    let mut module = module.to_vec();
+    // Merging two functions can make their callers identical too.
+    while let Some(merged) = merge_identical(&module)? {
+        module = merged;
+    }
+    let rewritten = reorder(&module)?;
+    wasmparser::validate(&rewritten).context("the rewritten module is invalid")?;
+    Ok(rewritten)
+}
+
+/// Keeps the first of all functions that have the same type and code. Returns `None` if there are
+/// no such functions. Function pointers stay distinct, because each keeps its slot in the table.
+fn merge_identical(module: &[u8]) -> Result<Option<Vec<u8>>> {
+    let (imported, functions) = read_functions(module)?;
+    let (mut order, mut new_positions) = (Vec::new(), HashMap::new());
+    let mut new_indexes = Vec::from_iter((0..).take(imported));
+    for (old, function) in functions.iter().enumerate() {
+        let new = *new_positions.entry(function).or_insert_with(|| {
+            order.push(old);
+            order.len() - 1
+        });
+        new_indexes.push(u32::try_from(imported + new)?);
+    }
+    let has_duplicates = order.len() < functions.len();
+    has_duplicates.then(|| Rewriter { order, new_indexes }.apply(module)).transpose()
+}
+
+fn reorder(module: &[u8]) -> Result<Vec<u8>> {
+    let (imported, functions) = read_functions(module)?;
+    let order = similar_order::of(&Vec::from_iter(functions.iter().map(|it| features(it.code))));
     let mut new_indexes = Vec::from_iter((0..).take(imported + order.len()));
     for (new, old) in order.iter().enumerate() {
         new_indexes[imported + old] = u32::try_from(imported + new)?;
     }
-    let mut rewritten = Module::new();
-    let mut rewriter = Rewriter { order, new_indexes };
-    rewriter.parse_core_module(&mut rewritten, Parser::new(0), module)?;
-    let rewritten = rewritten.finish();
-    wasmparser::validate(&rewritten).context("the reordered module is invalid")?;
-    Ok(rewritten)
+    Rewriter { order, new_indexes }.apply(module)
 }
 
-/// Returns the number of imported functions, and the features of the functions that follow them.
-fn read_functions(module: &[u8]) -> Result<(usize, Vec<Features>)> {
-    let (mut imported, mut functions) = (0, Vec::new());
+#[derive(PartialEq, Eq, Hash)]
+struct Definition<'a> {
+    type_index: u32,
+    code: &'a [u8],
+}
+
+/// Returns the number of imported functions, and the functions that follow them.
+fn read_functions(module: &[u8]) -> Result<(usize, Vec<Definition<'_>>)> {
+    let (mut imported, mut types, mut functions) = (0, Vec::new(), Vec::new());
     for payload in Parser::new(0).parse_all(module) {
         match payload? {
             Payload::ImportSection(imports) => {
@@ -38,7 +67,13 @@ fn read_functions(module: &[u8]) -> Result<(usize, Vec<Features>)> {
                     imported += usize::from(matches!(import?.ty, TypeRef::Func(_)));
                 }
             }
-            Payload::CodeSectionEntry(body) => functions.push(features(body.as_bytes())),
+            Payload::FunctionSection(section) => {
+                types = section.into_iter().collect::<Result<_, _>>()?;
+            }
+            Payload::CodeSectionEntry(body) => {
+                let type_index = types[functions.len()];
+                functions.push(Definition { type_index, code: body.as_bytes() });
+            }
             _ => {}
         }
     }
@@ -55,10 +90,18 @@ fn features(code: &[u8]) -> Features {
 }
 
 struct Rewriter {
-    /// The old positions of the functions, in their new order.
+    /// The old positions of the functions to keep, in their new order.
     order: Vec<usize>,
     /// The new index of each function, by its old index.
     new_indexes: Vec<u32>,
+}
+
+impl Rewriter {
+    fn apply(mut self, module: &[u8]) -> Result<Vec<u8>> {
+        let mut rewritten = Module::new();
+        self.parse_core_module(&mut rewritten, Parser::new(0), module)?;
+        Ok(rewritten.finish())
+    }
 }
 
 impl Reencode for Rewriter {
@@ -101,19 +144,18 @@ mod tests {
 
     use super::*;
 
-    /// Returns a module with one import, in which `main` calls `twin`, `twin` calls `other`, and
-    /// `other` calls the import. Only `main` and `twin` resemble each other.
-    fn module_with_indexes(main: u32, twin: u32, other: u32) -> Vec<u8> {
+    /// A function's type, the function that it calls, and a constant in its code.
+    type Caller = (u32, u32, i64);
+
+    /// Returns a module that has one import and then `callers`, and exports the function `main`.
+    fn module(main: u32, callers: &[Caller]) -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([], []);
         types.ty().function([], [ValType::I64]);
         let mut imports = ImportSection::new();
         imports.import("host", "log", EntityType::Function(0));
-        let mut definitions =
-            [(main, 1, twin, i64::MAX), (twin, 1, other, i64::MAX), (other, 0, 0, 7)];
-        definitions.sort_unstable();
         let (mut functions, mut code) = (FunctionSection::new(), CodeSection::new());
-        for (_, ty, callee, constant) in definitions {
+        for &(ty, callee, constant) in callers {
             let mut body = Function::new([]);
             let mut instructions = body.instructions();
             instructions.i64_const(constant).call(callee).return_().end();
@@ -130,8 +172,21 @@ mod tests {
 
     #[test]
     fn similar_functions_become_neighbours_and_references_follow_them() -> Result<()> {
-        let rewritten = rewrite(&module_with_indexes(1, 3, 2))?;
-        assert_eq!(rewritten, module_with_indexes(1, 2, 3));
+        let rewritten = rewrite(&module(1, &[(1, 3, i64::MAX), (0, 0, 7), (1, 2, i64::MAX)]))?;
+        assert_eq!(rewritten, module(1, &[(1, 2, i64::MAX), (1, 3, i64::MAX), (0, 0, 7)]));
+        Ok(())
+    }
+
+    #[test]
+    fn identical_functions_are_merged_and_then_their_callers() -> Result<()> {
+        let rewritten = rewrite(&module(4, &[(0, 0, 7), (0, 0, 7), (0, 1, 9), (0, 2, 9)]))?;
+        assert_eq!(rewritten, module(2, &[(0, 0, 7), (0, 1, 9)]));
+        Ok(())
+    }
+
+    #[test]
+    fn the_same_code_with_a_different_type_is_not_merged() -> Result<()> {
+        assert_eq!(merge_identical(&module(2, &[(0, 0, 7), (1, 0, 7)]))?, None);
         Ok(())
     }
 }
