@@ -54,9 +54,11 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: &cluster::input::In
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> &'this cluster::invariants::Checker { <cluster::Cluster>::checker(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::ConfState> { <cluster::Cluster>::conf_state(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> &'this cluster::ClusterConfig { <cluster::Cluster>::config(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<&'this raft_core::ConfState> { <cluster::Cluster>::config_at_crash(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<(raft_core::NodeId, raft_core::NodeId,)> { <cluster::Cluster>::cuts(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: std::ops::RangeInclusive<raft_core::Index>) -> std::vec::Vec<cluster::view::EntryView> { <cluster::Cluster>::entries(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: raft_core::Index) -> std::option::Option<&'this raft_core::Entry> { <cluster::Cluster>::entry(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::finished_compaction_start(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> usize { <cluster::Cluster>::finished_request_count(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: usize) -> std::vec::Vec<cluster::view::RequestView> { <cluster::Cluster>::finished_requests(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: (impl std::ops::Fn(&cluster::view::MessageView) -> bool)) -> std::option::Option<cluster::input::MessageId> { <cluster::Cluster>::first_message_where(a0, a1) } };
@@ -70,6 +72,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluste
 const _: () = { fn f(a0: cluster::ClusterConfig) -> std::result::Result<cluster::Cluster, cluster::ClusterError> { <cluster::Cluster>::new(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> u64 { <cluster::Cluster>::node_count(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::NodeView> { <cluster::Cluster>::node_summaries(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::NodeView> { <cluster::Cluster>::node_summaries_with_messages(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::NodeView> { <cluster::Cluster>::nodes(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> u64 { <cluster::Cluster>::now_ms(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::RequestView> { <cluster::Cluster>::open_requests(a0) } };
@@ -119,7 +122,7 @@ const _: () = { fn f(it: &cluster::SimulatorVersion) { match *it {
     cluster::SimulatorVersion::V3 => {}
     _ => {} } } };
 const _: () = { fn needs<'any>() where cluster::SimulatorVersion: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
-const _: () = { fn f<Item, Key>(a0: &mut [Item], a1: (impl std::ops::Fn(&Item) -> Key)) where Key: std::cmp::Ord { cluster::arrange::<Item, Key>(a0, a1) } };
+use cluster::arrange as _;
 const _: () = { fn f<All, Item>(a0: (impl std::iter::IntoIterator<Item = Item>)) -> All where All: std::default::Default + std::iter::Extend<Item> { cluster::collect_by_insert::<All, Item>(a0) } };
 use cluster::event as _;
 const _: () = { fn f(it: &cluster::event::ClientEvent) { match *it { 
@@ -242,7 +245,7 @@ const _: () = { fn needs<'any>() where cluster::event::UnknownReason: serde::ser
 const _: () = { fn f(it: &cluster::event::Violation) { match *it { cluster::event::Violation { invariant: ref f0, section: ref f1, evidence: ref f2, } => { let _: *const &'static str = f0; let _: *const &'static str = f1; let _: *const std::string::String = f2; } } } };
 const _: () = { fn needs<'any>() where cluster::event::Violation: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: *mut cluster::event::Was) -> *mut cluster::event::StateAtCrash { it } };
-const _: () = { fn f<All, Item>(a0: (impl std::iter::IntoIterator<Item = Item>)) -> All where All: std::default::Default + std::iter::Extend<Item> { cluster::gather::<All, Item>(a0) } };
+use cluster::gather as _;
 use cluster::input as _;
 const _: usize = cluster::input::ACTION_LIMIT;
 const _: () = { fn f(it: &cluster::input::Input) { match *it { 
@@ -422,13 +425,13 @@ const _: () = { fn f(it: &cluster::kv::Command) { match *it {
     cluster::kv::Command::Put { key: ref f0, value: ref f1, } => { let _: *const std::sync::Arc<str> = f0; let _: *const std::sync::Arc<str> = f1; }
     cluster::kv::Command::Delete { key: ref f0, } => { let _: *const std::sync::Arc<str> = f0; }
     cluster::kv::Command::Cas { key: ref f0, expected: ref f1, value: ref f2, } => { let _: *const std::sync::Arc<str> = f0; let _: *const std::option::Option<std::sync::Arc<str>> = f1; let _: *const std::sync::Arc<str> = f2; } } } };
-const _: () = { fn needs<'any>() where cluster::kv::Command: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn needs<'any>() where cluster::kv::Command: raft_core::calls::ToValue + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: &[u8]) -> std::option::Option<(cluster::kv::Tag, cluster::kv::Command,)> { <cluster::kv::Command>::decode(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::kv::Command, a1: cluster::kv::Tag) -> std::vec::Vec<u8> { <cluster::kv::Command>::encode(a0, a1) } };
 const _: () = { fn f(a0: &[u8]) -> bool { <cluster::kv::Command>::is_tagged(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::kv::Command) -> &'this std::sync::Arc<str> { <cluster::kv::Command>::key(a0) } };
 const _: () = { fn f(it: &cluster::kv::Kv) { match *it { cluster::kv::Kv { .. } => { } } } };
-const _: () = { fn needs<'any>() where cluster::kv::Kv: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn needs<'any>() where cluster::kv::Kv: raft_core::calls::ToValue + std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: raft_core::Index) -> cluster::kv::Kv { <cluster::kv::Kv>::after(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::kv::Kv, a1: cluster::kv::Tag) -> std::option::Option<&'this (raft_core::Index, cluster::kv::Reply,)> { <cluster::kv::Kv>::answer(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::kv::Kv) -> raft_core::Index { <cluster::kv::Kv>::applied(a0) } };
@@ -447,9 +450,9 @@ const _: () = { fn f(it: &cluster::kv::Reply) { match *it {
     cluster::kv::Reply::Deleted { existed: ref f0, } => { let _: *const bool = f0; }
     cluster::kv::Reply::Swapped { swapped: ref f0, } => { let _: *const bool = f0; }
     cluster::kv::Reply::Value(ref f0, ) => { let _: *const std::option::Option<std::sync::Arc<str>> = f0; } } } };
-const _: () = { fn needs<'any>() where cluster::kv::Reply: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn needs<'any>() where cluster::kv::Reply: raft_core::calls::ToValue + serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::kv::Tag) { match *it { cluster::kv::Tag { client: ref f0, sequence: ref f1, } => { let _: *const u64 = f0; let _: *const u64 = f1; } } } };
-const _: () = { fn needs<'any>() where cluster::kv::Tag: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn needs<'any>() where cluster::kv::Tag: raft_core::calls::ToValue + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: u64 = cluster::kv::WINDOW;
 use cluster::log_tail as _;
 const _: () = { fn f(it: &cluster::log_tail::LogTail) { match *it { cluster::log_tail::LogTail { .. } => { } } } };
@@ -925,6 +928,7 @@ const _: () = { async fn f(a0: &std::path::Path, a1: &str) -> e2e::Result<e2e::S
 const _: () = { async fn f(a0: &str) -> e2e::Result<e2e::Site> { <e2e::Site>::dist(a0).await } };
 const _: () = { async fn f(a0: &std::path::Path, a1: &str) -> e2e::Result<e2e::Site> { <e2e::Site>::folder(a0, a1).await } };
 const _: () = { async fn f(a0: &std::path::Path, a1: &str) -> e2e::Result<e2e::Site> { <e2e::Site>::lms(a0, a1).await } };
+const _: () = { fn f<'this>(a0: &'this e2e::Site) -> std::vec::Vec<std::string::String> { <e2e::Site>::missing_files(a0) } };
 const _: () = { async fn f(a0: &std::path::Path) -> e2e::Result<e2e::Site> { <e2e::Site>::open_folder(a0).await } };
 const _: () = { async fn f() -> e2e::Result<e2e::Site> { <e2e::Site>::packed().await } };
 const _: () = { fn f<'this>(a0: &'this e2e::Site, a1: &str) -> std::string::String { <e2e::Site>::url(a0, a1) } };
@@ -1381,6 +1385,7 @@ const _: () = { fn f(it: &inspector::fields::Kind) { match *it {
     inspector::fields::Kind::Summary => {}
     inspector::fields::Kind::Stage(ref f0, ) => { let _: *const cluster::view::HostStage = f0; } } } };
 const _: () = { fn needs<'any>() where inspector::fields::Kind: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: &[cluster::view::HostStage] = inspector::fields::SYNC_STAGES;
 const _: () = { fn f(it: &inspector::fields::Status) { match *it { 
     inspector::fields::Status::Idle => {}
     inspector::fields::Status::NotTaken => {}
@@ -2470,6 +2475,7 @@ const _: () = { fn needs<'any, T>() where T: raft_core::calls::ToValue + ?std::m
 const _: () = { fn needs<'any>() where std::collections::BTreeMap<raft_core::NodeId, raft_core::Index>: raft_core::quorum::AckedIndexer {} fn f<'any>() { needs() } };
 const _: () = { fn needs<'any, T>() where T: raft_core::calls::ToValue, T: 'any, std::option::Option<T>: raft_core::calls::ToValue {} fn f<'any, T>() where T: raft_core::calls::ToValue, T: 'any { needs::<T>() } };
 const _: () = { fn needs<'any, T, E>() where T: raft_core::calls::ToValue, E: raft_core::calls::ToValue, T: 'any, E: 'any, std::result::Result<T, E>: raft_core::calls::ToValue {} fn f<'any, T, E>() where T: raft_core::calls::ToValue, E: raft_core::calls::ToValue, T: 'any, E: 'any { needs::<T, E>() } };
+const _: () = { fn needs<'any>() where std::sync::Arc<str>: raft_core::calls::ToValue {} fn f<'any>() { needs() } };
 const _: () = { fn needs<'any>() where std::vec::Vec<raft_core::Entry>: raft_core::calls::ToValue {} fn f<'any>() { needs() } };
 const _: () = { fn needs<'any>() where std::vec::Vec<raft_core::Message>: raft_core::calls::ToValue {} fn f<'any>() { needs() } };
 const _: () = { fn needs<'any>() where u64: raft_core::calls::ToValue {} fn f<'any>() { needs() } };
@@ -2513,6 +2519,7 @@ const _: () = { fn f(a0: &str, a1: &str) -> bool { raftglass_web::learn(a0, a1) 
 const _: () = { fn f(a0: &web_sys::Element, a1: &wasm_bindgen::JsValue, a2: std::option::Option<js_sys::Function>) -> std::result::Result<raftglass_web::Handle, wasm_bindgen::JsValue> { raftglass_web::mount(a0, a1, a2) } };
 const _: () = { fn f(a0: &wasm_bindgen::JsValue) -> std::vec::Vec<std::string::String> { raftglass_web::needs(a0) } };
 const _: () = { fn f(a0: js_sys::Function) { raftglass_web::set_packager(a0) } };
+const _: () = { fn f(a0: js_sys::Function, a1: js_sys::Function, a2: js_sys::Function) { raftglass_web::set_packagers(a0, a1, a2) } };
 const _: () = { fn f(a0: js_sys::Function) { raftglass_web::set_solver(a0) } };
 const _: () = { fn needs<'any>() where wasm_bindgen::JsValue: std::convert::From<raftglass_web::Handle> {} fn f<'any>() { needs() } };
 }
@@ -2735,6 +2742,9 @@ mod of_story {
 const _: () = { fn f(it: &story::Key) { match *it { story::Key { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::Key: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { const fn f(a0: story::Key) -> &'static str { <story::Key>::as_str(a0) } };
+const _: () = { fn f(it: &story::Narrator) { match *it { story::Narrator { .. } => { } } } };
+const _: () = { fn needs<'any>() where story::Narrator: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this mut story::Narrator, a1: &timeline::Timeline, a2: story::format::Depth, a3: story::StepDescription) -> story::StepDescription { <story::Narrator>::abridge(a0, a1, a2, a3) } };
 const _: () = { fn f(it: *mut story::News) -> *mut story::NotableHeadline { it } };
 const _: () = { fn f(it: &story::NotableHeadline) { match *it { story::NotableHeadline { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::NotableHeadline: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -3160,9 +3170,11 @@ const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> bool { <story:
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this [usize] { <story::StepDescription>::covered_events(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::string::String { <story::StepDescription>::headline_text(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> bool { <story::StepDescription>::is_quiet(a0) } };
+const _: () = { fn f<'this>(a0: &'this mut story::StepDescription, a1: &story::StepDescription) -> bool { <story::StepDescription>::join(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = story::Key>) { <story::StepDescription>::keys(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> std::option::Option<story::NotableHeadline> { <story::StepDescription>::notable_headline(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale, a2: story::Sentence) -> story::prose::RichText { <story::StepDescription>::render(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_omitted_rules(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_reasons(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_report(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = &'this story::StepDescription>) { <story::StepDescription>::reports(a0) } };
@@ -5307,6 +5319,7 @@ const _: () = { fn needs<'any>() where story::narration::EventDescription: std::
 const _: () = { fn f(it: *mut story::narration::Sentence) -> *mut story::narration::EventDescription { it } };
 const _: () = { fn f(it: &story::narration::Source) { match *it { story::narration::Source { section: ref f0, function: ref f1, } => { let _: *const &'static str = f0; let _: *const &'static str = f1; } } } };
 const _: () = { fn needs<'any>() where story::narration::Source: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: story::i18n::Locale, a1: &raft_core::ConfChangeV2) -> std::string::String { story::narration::change_text(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale, a1: &cluster::event::Event) -> story::narration::EventDescription { story::narration::describe_event(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale, a1: &[cluster::event::Event]) -> std::vec::Vec<story::narration::EventDescription> { story::narration::describe_events(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale, a1: &[cluster::event::Event]) -> std::vec::Vec<story::narration::EventDescription> { story::narration::describe_events_in_order(a0, a1) } };
@@ -5364,6 +5377,16 @@ const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: 
 const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: story::format::Depth) -> story::Told { story::tell(a0, a1, a2) } };
 use story::texts as _;
 use story::texts::Locale as _;
+use story::why as _;
+const _: () = { fn f(it: &story::why::Explanation) { match *it { story::why::Explanation { report: ref f0, condition: ref f1, } => { let _: *const story::StepDescription = f0; let _: *const std::option::Option<story::StepDescription> = f1; } } } };
+const _: () = { fn needs<'any>() where story::why::Explanation: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this story::why::Explanation, a1: story::i18n::Locale) -> story::prose::RichText { <story::why::Explanation>::render_reason(a0, a1) } };
+const _: () = { fn f<'a>(it: &story::why::Step<'a>) { match *it { story::why::Step { before: ref f0, after: ref f1, events: ref f2, depth: ref f3, } => { let _: *const &'a timeline::lab::Lab = f0; let _: *const &'a timeline::lab::Lab = f1; let _: *const &'a [cluster::event::Event] = f2; let _: *const story::format::Depth = f3; } } } };
+const _: () = { fn f<'any>(a0: story::why::Step<'any>) -> story::why::Explanation { <story::why::Step<'any>>::explain(a0) } };
+const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::NodeId, a2: &cluster::view::MessageView) -> story::why::Explanation { <story::why::Step<'any>>::explain_message(a0, a1, a2) } };
+const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::NodeId, a2: timeline::Variable) -> story::why::Explanation { <story::why::Step<'any>>::explain_value(a0, a1, a2) } };
+const _: () = { fn needs<'a, 'any>() where story::why::Step<'a>: std::clone::Clone + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'a, 'any>() { needs() } };
+const _: () = { fn f(a0: &timeline::lab::Lab, a1: raft_core::NodeId, a2: timeline::Variable, a3: story::format::Depth) -> std::option::Option<story::StepDescription> { story::why::explain_wait(a0, a1, a2, a3) } };
 use story::words as _;
 use story::words::Depth as _;
 use story::words::Field as _;
@@ -5451,6 +5474,7 @@ const _: () = { fn needs<'any>() where timeline::Chronicle: std::clone::Clone + 
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::DoubleEndedIterator<Item = timeline::RequestSpan> + 'this) { <timeline::Chronicle>::asked(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> &'this [timeline::Backoff] { <timeline::Chronicle>::backoffs_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> timeline::Flights<'this> { <timeline::Chronicle>::flights(a0) } };
+const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> raft_core::Index { <timeline::Chronicle>::longest_log(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::Iterator<Item = raft_core::NodeId> + 'this) { <timeline::Chronicle>::nodes(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: raft_core::NodeId, a2: timeline::Variable, a3: std::ops::Range<usize>) -> (impl std::iter::DoubleEndedIterator<Item = usize>) { <timeline::Chronicle>::possible_changes(a0, a1, a2, a3) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::DoubleEndedIterator<Item = timeline::RequestSpan> + 'this) { <timeline::Chronicle>::requests(a0) } };
@@ -5578,6 +5602,7 @@ const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this timeline::C
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this [cluster::event::Event] { <timeline::Timeline>::events(a0) } };
 const _: () = { fn f<'this>(a0: &'this mut timeline::Timeline, a1: timeline::EventFilter, a2: timeline::Direction) -> bool { <timeline::Timeline>::find(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this mut timeline::Timeline, a1: &str, a2: std::option::Option<raft_core::NodeId>, a3: timeline::Direction, a4: usize) -> std::option::Option<usize> { <timeline::Timeline>::find_call(a0, a1, a2, a3, a4) } };
+const _: () = { fn f<'this>(a0: &'this mut timeline::Timeline, a1: &str, a2: &(dyn std::ops::Fn(&[raft_core::calls::Call]) -> bool), a3: timeline::Direction, a4: usize) -> std::option::Option<usize> { <timeline::Timeline>::find_call_where(a0, a1, a2, a3, a4) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this timeline::Inputs { <timeline::Timeline>::inputs(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> bool { <timeline::Timeline>::is_empty(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this timeline::lab::Lab { <timeline::Timeline>::lab(a0) } };
