@@ -159,8 +159,8 @@ fn go_link(function: &GoFunction) -> (String, String) {
     (format!("{file}:{}", function.line), function.url())
 }
 
-/// Returns the nodes that acted in the shown step, followed by those that they exchanged messages
-/// with. If there are none, returns all nodes.
+/// Returns the nodes that acted or exchanged messages in the shown step. The acting node comes
+/// first, and then those at which Follow stops. If there are none, returns all nodes.
 pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     let mut involved = vec![scene.run.timeline.summary_at(scene.position()).node];
     let step = playback.shown_calls(scene.run).filter(|step| step.position == scene.position());
@@ -177,6 +177,9 @@ pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     }
     let all = scene.lab().node_summaries().into_iter().map(|node| node.id);
     let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
+    let stops = scene.run.followed_stop().map_or(&[][..], |it| &it.journey.stops);
+    let is_followed = |id| stops.iter().any(|stop| stop.node == id);
+    shown.sort_by_cached_key(|id| !is_followed(*id));
     shown.sort_by_cached_key(|id| *id != involved[0]);
     if shown.is_empty() { others } else { shown }
 }

@@ -1,10 +1,13 @@
 //! Tests the Follow button and its sentences.
 
 use super::pane;
-use crate::action::{Code, Command, Direction, StartAction, Study, Why};
+use crate::action::{Code, Command, Direction, StartAction, Study, View, Why};
 use crate::store::Store;
 use crate::store::fixture::lesson_files;
+use crate::store::sizes::{MeasuredPane, Size};
+use crate::view_model::logs::logs;
 use crate::view_model::source::follow::buttons;
+use analysis::follow::Happening;
 use analysis::why::{Variable, Watch};
 use expect_test::expect;
 
@@ -86,4 +89,26 @@ fn a_lesson_is_followed_only_as_far_as_its_card() {
     let card = store.position();
     follow_to_end(&mut store);
     assert_eq!(store.position(), card);
+}
+
+#[test]
+fn among_seven_nodes_the_follower_that_gets_the_entry_is_in_the_first_two_lanes() {
+    let mut store = Store::fresh();
+    store.reduce(View::Resized(MeasuredPane::Page, Size::new(1440.0, 900.0)));
+    store.open_script_text(
+        "cluster nodes=7 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstabilize\n",
+    );
+    let mut sent_count = 0;
+    while !buttons(store.scene()).expect("there is an entry").is_at_last {
+        store.reduce(Code::Follow(Direction::Next));
+        let following = store.run.followed_stop().expect("Follow is at a stop");
+        if let Happening::Queued(to) | Happening::Sent(to) =
+            following.journey.stops[following.at].happening
+        {
+            let lanes = logs(&store, Size::new(600.0, 200.0)).lanes;
+            assert_eq!([lanes[0].id, lanes[1].id], [1, to]);
+            sent_count += usize::from(to != 2 && lanes.len() > 2);
+        }
+    }
+    assert!(sent_count > 0);
 }
