@@ -1,23 +1,20 @@
-//! Exports pictures for slides, by driving a store of its own through a copy of the run.
+//! Exports pictures for slides, by driving a store of its own. The user's run and position stay as
+//! they are, and no picture depends on the window, the selection or the open panels.
+mod lecture;
+mod run;
 #[cfg(test)]
 mod tests;
 
-use crate::action::Time;
-use crate::i18n::keys;
+use crate::action::Study;
 use crate::store::Store;
+use crate::store::catalogue::LessonLocation;
+use crate::store::lesson::LessonFiles;
 use crate::store::options::Options;
-use crate::store::path::settled_position;
 use crate::store::prefs::{Motion, Prefs};
-use crate::store::run::RunState;
-use crate::store::slides::{MAX_PICTURES, Status};
-use crate::view_model::puzzle;
-use crate::view_model::share::slides::{SLIDE, SlideVm, picture};
-use std::ops::RangeInclusive;
-use story::NotableHeadline;
-
-/// Maximum number of steps that one call of [`Slides::advance`] replays, so that the page stays
-/// responsive in a long run in which nothing happens.
-const STEPS_PER_CALL: usize = 200;
+use crate::store::slides::Status;
+use crate::view_model::share::slides::{SLIDE, SlideVm};
+use lecture::LectureSlides;
+use run::RunSlides;
 
 /// The result of [`Slides::advance`].
 #[derive(Debug, PartialEq)]
@@ -25,104 +22,61 @@ pub enum Advance {
     Picture(Box<SlideVm>),
     /// The next step that gets a picture has not come yet.
     Searching,
-    /// There are no more pictures. The status says whether the limit was the reason.
+    /// The next picture is in this lesson. Fetch it, and pass it to [`Slides::receive`].
+    Fetch(LessonLocation),
+    /// There are no more pictures. The status says why.
     Finished(Status),
 }
 
-/// Steps through a copy of the run, so that the user's run and position stay as they are. Nothing
-/// in the copy depends on the window, the selection or the open panels.
+/// An export in progress.
 pub struct Slides {
     copy: Store,
-    part: RangeInclusive<usize>,
-    /// The warning about impossible logs, which only the original run has.
-    logs_warning: Option<String>,
-    has_every_sentence: bool,
-    headline: Option<NotableHeadline>,
-    count: usize,
+    source: Source,
+}
+
+enum Source {
+    Run(RunSlides),
+    Lecture(LectureSlides),
 }
 
 impl Slides {
-    /// Copies the run. Returns `None` if the form does not describe a part of it.
+    /// Begins with the open lecture, or else with the part of the run that the form describes.
+    /// Returns `None` if the form describes none.
     pub fn new(store: &Store) -> Option<Self> {
-        let mut part = store.screen().chosen_slide_part()?;
         let prefs = Prefs {
             depth: store.screen().depth(),
             locale: store.locale(),
             theme: store.view.prefs.theme,
             ..Prefs::default()
         };
-        let mut timeline = store.run.timeline.clone();
-        // The sequence diagram must not reveal the steps that a lesson or a question hides.
-        let visible_end = *store.screen().default_slide_part().end();
-        if visible_end < timeline.len() {
-            timeline.seek(visible_end);
-            timeline.branch_off();
-        }
-        if store.screen().exports_what_follows() {
-            let end = settled_position(&timeline, prefs.depth).unwrap_or(*part.end());
-            timeline.seek(*part.end());
-            while timeline.position() < end && timeline.step() {}
-            part = *part.start()..=end;
-        }
         let mut copy = Store::new(Options::parse(Vec::new()), prefs, Motion::Reduced);
-        copy.run = RunState::new(store.run.setup.clone(), timeline);
         copy.view.prefs = prefs;
-        copy.view.presentation = store.view.presentation;
         copy.view.presentation.presenting = true;
         copy.view.sizes.page = SLIDE;
-        copy.reduce(Time::Seek(*part.start()));
-        let warning = puzzle::warning(store.scene(), &store.study, &store.view);
-        Some(Slides {
-            copy,
-            part,
-            logs_warning: warning.map(|_| store.text(keys::PUZZLE_IMPOSSIBLE)),
-            has_every_sentence: store.view.slides.has_every_sentence,
-            headline: None,
-            count: 0,
-        })
+        let source = match store.study.open_lecture() {
+            Some(name) => Source::Lecture(LectureSlides::new(name, &mut copy)),
+            None => Source::Run(RunSlides::new(store, &mut copy)?),
+        };
+        Some(Slides { copy, source })
     }
 
-    /// Moves toward the next picture. The first one shows the start of the part.
+    /// Moves toward the next picture.
     pub fn advance(&mut self) -> Advance {
-        let depth = self.copy.view.prefs.depth;
-        for _ in 0..STEPS_PER_CALL {
-            let (run, is_first) = (&mut self.copy.run, self.count == 0);
-            if !is_first && (run.position() >= *self.part.end() || !run.timeline.step()) {
-                return self.finish(None);
-            }
-            let headline = self.has_every_sentence.then(|| run.stop_headline(depth)).flatten();
-            let has_picture = if self.has_every_sentence {
-                headline.is_some() && headline != self.headline
-            } else {
-                run.is_at_key_step() || run.position() == *self.part.end()
-            };
-            if is_first || has_picture {
-                let position = run.position();
-                if self.count == MAX_PICTURES {
-                    return self.finish(Some(self.copy.screen().event_at(position)));
-                }
-                self.headline = headline;
-                self.count += 1;
-                self.copy.reduce(Time::Seek(position));
-                return Advance::Picture(Box::new(picture(
-                    &self.copy,
-                    self.count,
-                    self.logs_warning.clone(),
-                )));
-            }
+        match &mut self.source {
+            Source::Run(run) => run.advance(&mut self.copy),
+            Source::Lecture(lecture) => lecture.advance(&mut self.copy),
         }
-        Advance::Searching
     }
 
-    /// Returns the progress toward the end of the part or the limit, whichever is nearer.
+    /// Opens the lesson that [`Advance::Fetch`] has asked for.
+    pub fn receive(&mut self, files: LessonFiles) {
+        self.copy.reduce(Study::Start(Box::new(files)));
+    }
+
     pub fn progress(&self) -> Status {
-        let (start, end) = (*self.part.start(), *self.part.end());
-        let of_part = 100 * (self.copy.position() - start) / (end - start).max(1);
-        Status::Running { count: self.count, percent: of_part.max(100 * self.count / MAX_PICTURES) }
-    }
-
-    fn finish(&self, next_event: Option<usize>) -> Advance {
-        let count = self.count;
-        Advance::Finished(Status::Done { count, next_event })
+        match &self.source {
+            Source::Run(run) => run.progress(&self.copy),
+            Source::Lecture(lecture) => lecture.progress(&self.copy),
+        }
     }
 }

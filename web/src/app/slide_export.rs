@@ -1,7 +1,7 @@
 //! Exports pictures for slides. The component draws one picture at a time, and then downloads the
 //! archive. Unmounting it cancels the export.
 use crate::components::slides::stage;
-use crate::effects::{files, image, packager};
+use crate::effects::{files, image, lessons, packager};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use model::action::{Action, View};
@@ -112,6 +112,17 @@ impl SlideExport {
                 let link = ctx.link().clone();
                 self.timeout = Some(Timeout::new(0, move || link.send_message(Msg::Advance)));
             }
+            Advance::Fetch(location) => {
+                let Job { slides, base_url, .. } = ctx.props().clone();
+                ctx.link().send_future(async move {
+                    let Some(files) = lessons::fetch(&base_url, location).await else {
+                        return Msg::Failed;
+                    };
+                    slides.borrow_mut().receive(files);
+                    Msg::Advance
+                });
+            }
+            Advance::Finished(Status::Failed) => report(ctx, Status::Failed),
             Advance::Finished(status) => {
                 self.add_file("captions.txt", &self.captions.as_str().into());
                 let files = std::mem::take(&mut self.files);

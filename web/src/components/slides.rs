@@ -8,12 +8,33 @@ use model::action::{Action, View};
 use model::i18n::{Key, Locale, keys};
 use model::store::prefs::Depth;
 use model::store::slides::{SlidesAction, Status};
-use model::view_model::share::slides::{EventFieldVm, SlideVm, SlidesFormVm};
+use model::view_model::share::slides::{EventFieldVm, PartFormVm, SlideVm, SlidesFormVm};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders the form. One button starts and cancels the export, so that it keeps the focus.
 pub(super) fn form(vm: &SlidesFormVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let (name, label, action) = match vm.progress {
+        Some(_) => ("slides-cancel", keys::SLIDES_CANCEL, SlidesAction::Report(Status::Cancelled)),
+        None => ("slides-start", keys::SLIDES_START, SlidesAction::Start),
+    };
+    html! {
+        <>
+            <h3>{ locale.get(keys::SLIDES_TITLE).into_owned() }</h3>
+            <p class="note">{ vm.help.clone() }</p>
+            { for vm.part.iter().map(|part| part_form(part, locale, dispatch)) }
+            <div class="slides-start">
+                { Button::new(name, locale.get(label), "", View::Slides(action)).render(dispatch) }
+                if let Some((percent, text)) = &vm.progress {
+                    <label><progress max="100" value={percent.to_string()} />{ text.clone() }</label>
+                }
+                <p class={classes!("note", vm.progress.is_some().then_some("hidden"))} data-name="slides-status" role="status">{ vm.status.clone() }</p>
+            </div>
+        </>
+    }
+}
+
+fn part_form(vm: &PartFormVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let field = |name: &'static str, label: Key, field: &EventFieldVm, edit: fn(String) -> _| {
         let edit = dispatch.reform(move |text| View::Slides(edit(text)).into());
         let oninput = edit
@@ -30,24 +51,11 @@ pub(super) fn form(vm: &SlidesFormVm, locale: Locale, dispatch: &Callback<Action
             </div>
         }
     };
-    let (name, label, action) = match vm.progress {
-        Some(_) => ("slides-cancel", keys::SLIDES_CANCEL, SlidesAction::Report(Status::Cancelled)),
-        None => ("slides-start", keys::SLIDES_START, SlidesAction::Start),
-    };
     html! {
         <>
-            <h3>{ locale.get(keys::SLIDES_TITLE).into_owned() }</h3>
-            <p class="note">{ vm.help.clone() }</p>
             { segmented_control("slides-size", locale.get(keys::SLIDES_SIZE).into_owned(), &vm.sizes, dispatch) }
             { field("slides-from", keys::SLIDES_FROM, &vm.from, SlidesAction::From) }
             { field("slides-to", keys::SLIDES_TO, &vm.to, SlidesAction::To) }
-            <div class="slides-start">
-                { Button::new(name, locale.get(label), "", View::Slides(action)).render(dispatch) }
-                if let Some((percent, text)) = &vm.progress {
-                    <label><progress max="100" value={percent.to_string()} />{ text.clone() }</label>
-                }
-                <p class={classes!("note", vm.progress.is_some().then_some("hidden"))} data-name="slides-status" role="status">{ vm.status.clone() }</p>
-            </div>
         </>
     }
 }

@@ -14,14 +14,20 @@ const STATUS: &str = "[data-name=slides-status]";
 /// How many events the tests export.
 const EVENTS: usize = 4;
 
-/// Chooses the end of the start page's backoff in Share, and returns the path of the download.
-async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
-    let app = App::open_page(size, "?locale=en&scenario=stale-tail&depth=etcd").await?;
+/// Lets the page download into an empty directory, and returns the path that the archive will have.
+async fn allow_download(app: &App, name: &str) -> Result<PathBuf> {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("slides-{name}"));
     fs::remove_dir_all(&dir).ok();
     fs::create_dir_all(&dir).expect("the directory is writable");
     let behavior = json!({ "behavior": "allow", "downloadPath": dir });
     app.page.cdp("Page.setDownloadBehavior", behavior).await?;
+    Ok(dir.join("raftglass-slides.zip"))
+}
+
+/// Chooses the end of the start page's backoff in Share, and returns the path of the download.
+async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
+    let app = App::open_page(size, "?locale=en&scenario=stale-tail&depth=etcd").await?;
+    let path = allow_download(&app, name).await?;
     app.page.wait_for_lanes(3).await?;
     app.page.keys("h").await?;
     // A step records all of its events at once, so End only skips the animation.
@@ -34,7 +40,7 @@ async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
     let last: usize = last.and_then(|it| it.parse().ok()).expect("a number");
     let from = (last - EVENTS).to_string();
     app.page.fill("[data-name=slides-from]", &from).await?;
-    Ok((app, dir.join("raftglass-slides.zip")))
+    Ok((app, path))
 }
 
 /// Starts the export, and returns the content of each file in the archive.
@@ -101,5 +107,22 @@ async fn a_cancelled_export_downloads_nothing_and_the_next_one_starts_afresh() -
     let files = download(&app, &path).await?;
     let names = Vec::from_iter(files.keys());
     assert_eq!(names, ["captions.txt", "png/001.png", "svg/001.svg"]);
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_lecture_is_exported_whole_from_its_first_card() -> Result {
+    let app = App::open_page(Size::DESKTOP, "?locale=en&path=lecture-3").await?;
+    let path = allow_download(&app, "lecture").await?;
+    app.page.wait_for_text("[data-name=lesson-step]", "1 of").await?;
+    app.page.keys("u").await?;
+    app.page.wait_for_element(STATUS).await?;
+    app.page.expect_accessible().await?;
+    let files = download(&app, &path).await?;
+    let captions = String::from_utf8_lossy(&files["captions.txt"]);
+    assert!(captions.contains("InstallSnapshot") && captions.contains("C_old,new"), "{captions}");
+    assert_eq!(files.len(), 2 * captions.lines().count() + 1);
+    app.page.keys("Escape").await?;
+    app.page.wait_for_text("[data-name=lesson-step]", "1 of").await?;
     app.finish().await
 }

@@ -1,10 +1,13 @@
 use super::*;
-use crate::action::{Client, Select, Study, View};
+use crate::action::{Client, Select, Time, View};
+use crate::i18n::Locale;
 use crate::store::fixture::{at_backoff, lesson_files};
+use crate::store::path;
 use crate::store::prefs::StopAt;
 use crate::store::sizes::{MeasuredPane, Size};
-use crate::store::slides::SlidesAction;
+use crate::store::slides::{MAX_PICTURES, SlidesAction};
 use crate::view_model::narration;
+use crate::view_model::share::slides::LineStyle;
 
 fn export(store: &Store) -> (Vec<SlideVm>, Status) {
     let mut slides = Slides::new(store).expect("the part is valid");
@@ -13,9 +16,25 @@ fn export(store: &Store) -> (Vec<SlideVm>, Status) {
         match slides.advance() {
             Advance::Picture(picture) => pictures.push(*picture),
             Advance::Searching => {}
+            Advance::Fetch(location) => slides.receive(lesson_in(location.id, store.locale())),
             Advance::Finished(status) => return (pictures, status),
         }
     }
+}
+
+fn lesson_in(id: &str, locale: Locale) -> LessonFiles {
+    let path = format!("{}/../../lessons/{id}/{}.md", env!("CARGO_MANIFEST_DIR"), locale.tag());
+    let text = std::fs::read_to_string(path).expect("the lesson has the language");
+    LessonFiles { texts: vec![(locale.tag().to_owned(), text)], ..lesson_files(id) }
+}
+
+/// Returns a store at the second lesson of a lecture.
+fn in_lecture(name: &str, locale: Locale) -> Store {
+    let mut store = Store::with_options(&[("locale", locale.tag())]);
+    store.reduce(Study::OpenPath { path: name.to_owned(), step: Some(1) });
+    let steps = path::steps(name).expect("the lecture exists");
+    store.reduce(Study::Start(Box::new(lesson_in(&steps[1].target, locale))));
+    store
 }
 
 fn choose(store: &mut Store, from: &str, to: &str) {
@@ -138,4 +157,66 @@ fn a_lesson_exports_only_the_steps_that_its_cards_have_reached() {
     let (pictures, _) = export(&store);
     let is_reached = |picture: &SlideVm| picture.logs.timing.position <= store.position();
     assert!(pictures.iter().all(is_reached));
+}
+
+#[test]
+fn a_lecture_has_a_picture_of_each_card_and_of_each_answer_with_its_whole_text() {
+    for (lecture, locale) in path::lectures().flat_map(|it| Locale::all().map(move |l| (it, l))) {
+        let mut titles = Vec::new();
+        for step in path::steps(lecture.name).expect("the lecture exists") {
+            let source = &lesson_in(&step.target, locale).texts[0].1;
+            let cards = course::lesson::read("text.md", source).expect("it is valid").cards;
+            let names = Vec::from_iter(cards.iter().map(|card| card.name.as_str()));
+            let shown = step.shown_cards(&step.target, &names).expect("the cards exist");
+            for (card, _) in cards.iter().zip(shown).filter(|(_, is_shown)| *is_shown) {
+                let has_solution = !card.answers.is_empty() || !card.done.is_empty();
+                titles.extend(vec![card.title.clone(); 1 + usize::from(has_solution)]);
+            }
+        }
+        let (pictures, status) = export(&in_lecture(lecture.name, locale));
+        assert_eq!(
+            Vec::from_iter(pictures.iter().map(|it| it.caption_lines[0].text.clone())),
+            titles
+        );
+        assert_eq!(status, Status::Done { count: titles.len(), next_event: None });
+        assert!(pictures.windows(2).all(|pair| pair[0].caption != pair[1].caption));
+        for picture in pictures {
+            let drawn = String::from_iter(picture.caption_lines.iter().map(|it| it.text.as_str()));
+            assert_eq!(drawn.replace(' ', ""), picture.caption.replace(' ', ""));
+        }
+    }
+}
+
+#[test]
+fn a_question_of_a_lecture_shows_its_options_and_then_its_answer() {
+    let (pictures, _) = export(&in_lecture("lecture-2", Locale::EN));
+    let mut of_card = pictures.iter().filter(|it| it.caption.starts_with("The first history"));
+    let (asked, answered) = (of_card.next().expect("one"), of_card.next().expect("another"));
+    assert!(asked.caption.contains("(2) The history is") && !asked.caption.contains("Answer"));
+    assert!(answered.caption.contains("Answer: The history is linearizable The write can"));
+    let code = asked.caption_lines.iter().filter(|line| line.style == LineStyle::Code);
+    let history = ["A  set x=2  |-------------- ?", "B  read x       |-- 2 --|"];
+    assert_eq!(Vec::from_iter(code.map(|line| &line.text)), history);
+}
+
+#[test]
+fn a_list_on_a_card_keeps_the_numbers_that_the_text_refers_to() {
+    let (pictures, _) = export(&in_lecture("lecture-2", Locale::EN));
+    let mut lines = pictures.iter().flat_map(|picture| &picture.caption_lines);
+    assert!(lines.any(|line| line.text == "2. Sends heartbeats."));
+}
+
+#[test]
+fn a_lecture_whose_second_lesson_is_damaged_fails() {
+    let mut slides = Slides::new(&in_lecture("lecture-3", Locale::EN)).expect("it is a lecture");
+    loop {
+        match slides.advance() {
+            Advance::Fetch(location) if location.id.starts_with("22") => {
+                slides.receive(LessonFiles { script: "?".to_owned(), ..lesson_files(location.id) });
+            }
+            Advance::Fetch(location) => slides.receive(lesson_files(location.id)),
+            Advance::Finished(status) => return assert_eq!(status, Status::Failed),
+            Advance::Picture(_) | Advance::Searching => {}
+        }
+    }
 }

@@ -246,6 +246,12 @@ impl Paths<'_> {
 }
 
 impl StudyState {
+    /// Returns the name of the prepared lecture that the open lesson belongs to, if any.
+    pub(crate) fn open_lecture(&self) -> Option<&'static str> {
+        let position = self.lesson.as_ref()?.path_position.as_ref()?;
+        lectures().map(|it| it.name).find(|name| *name == position.path)
+    }
+
     /// Returns the current path position and step if that step refers to this lesson.
     pub(super) fn path_step_for(&self, lesson: &str) -> Option<(PathPosition, PathStep)> {
         let current = self.path_position.clone().filter(|current| current.path != lesson)?;

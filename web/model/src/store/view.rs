@@ -347,9 +347,12 @@ impl Store {
             SlidesAction::To(text) => self.view.slides.to = text,
             SlidesAction::EverySentence(on) => self.view.slides.has_every_sentence = on,
             SlidesAction::Start if !is_running => {
-                self.view.slides.status = match self.screen().chosen_slide_part() {
-                    Some(_) => Status::Running { count: 0, percent: 0 },
-                    None => Status::InvalidPart,
+                let is_valid = self.study.open_lecture().is_some()
+                    || self.screen().chosen_slide_part().is_some();
+                self.view.slides.status = if is_valid {
+                    Status::Running { count: 0, percent: 0 }
+                } else {
+                    Status::InvalidPart
                 };
             }
             SlidesAction::Report(status) if is_running => {

@@ -2,7 +2,7 @@
 use super::{Frame, SvgImage, computed_style, copy_diagram, find_all, find_diagrams};
 use etcd_text::html::escape;
 use model::tenths::Tenths;
-use model::view_model::share::slides::{CAPTION_HEIGHT, SIDE_MARGIN, SLIDE, SlideVm};
+use model::view_model::share::slides::{LineStyle, SIDE_MARGIN, SLIDE, SlideVm};
 use std::fmt::Write as _;
 use web_sys::{Element, Window};
 
@@ -17,16 +17,17 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
         content.push_str(&rule(vm.logs_height, &line_color));
         content.push_str(&copy_diagram(&window, &diagram, frame)?);
     }
-    content.push_str(&rule(SLIDE.height - CAPTION_HEIGHT, &line_color));
-    let (ink, font) = (style("color"), style("font-family"));
+    content.push_str(&rule(vm.caption_top, &line_color));
+    let ink = style("color");
     for line in &vm.caption_lines {
+        let font = style(if line.style == LineStyle::Code { "--mono" } else { "font-family" });
         let _ = writeln!(
             content,
-            "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{}\">{}</text>",
+            "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{}\" xml:space=\"preserve\">{}</text>",
             Tenths(SIDE_MARGIN),
             line.baseline,
             line.font,
-            if line.is_headline { 500 } else { 400 },
+            if line.style == LineStyle::Headline { 500 } else { 400 },
             escape(&line.text),
         );
     }

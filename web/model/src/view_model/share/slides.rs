@@ -1,7 +1,7 @@
-//! Pictures for slides: the form, and one picture for each key step or sentence.
+//! Pictures for slides: the form, and the picture of a step or a card.
 mod caption;
 
-pub use caption::CaptionLineVm;
+pub use caption::{CaptionLineVm, LineStyle};
 
 use crate::action::View;
 use crate::i18n::{args, keys};
@@ -10,16 +10,20 @@ use crate::store::prefs::Prefs;
 use crate::store::sizes::Size;
 use crate::store::slides::{MAX_PICTURES, SlidesAction, Status};
 use crate::view_model::labels::Choice;
+use crate::view_model::lesson::{Block, CardVm};
 use crate::view_model::logs::{LogsVm, logs};
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
 use crate::view_model::{narration, script, settings};
+use caption::Paragraph;
 use std::rc::Rc;
 
 /// The size of a picture in CSS pixels.
 pub const SLIDE: Size = Size::new(1280.0, 720.0);
-/// The height of the caption, which is at the bottom.
-pub const CAPTION_HEIGHT: f64 = 116.0;
+/// The height of a step's caption, which is at the bottom.
+const STEP_CAPTION_HEIGHT: f64 = 116.0;
+/// The same for the text of a card.
+const CARD_CAPTION_HEIGHT: f64 = 240.0;
 /// The space on both sides of the caption and the sequence diagram.
 pub const SIDE_MARGIN: f64 = 20.0;
 /// The height of the sequence diagram, which is between the logs and the caption.
@@ -30,15 +34,22 @@ const SEQUENCE_HEIGHT: f64 = 220.0;
 pub struct SlidesFormVm {
     /// What the archive contains, and its limit.
     pub help: String,
+    /// `None` in a lecture, which is exported whole.
+    pub part: Option<PartFormVm>,
+    /// While the export runs, the percentage and its description.
+    pub progress: Option<(usize, String)>,
+    pub status: String,
+}
+
+/// The controls that choose the steps of a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PartFormVm {
     /// Whether each key step or each sentence gets a picture.
     pub sizes: Vec<Choice>,
     pub from: EventFieldVm,
     pub to: EventFieldVm,
     /// The number of the current event, which a button copies into a field.
     pub current_event: usize,
-    /// While the export runs, the percentage and its description.
-    pub progress: Option<(usize, String)>,
-    pub status: String,
 }
 
 /// A field for an event number.
@@ -51,27 +62,16 @@ pub struct EventFieldVm {
 
 /// Builds the form, if this page can make archives.
 pub fn form(store: &Store) -> Option<SlidesFormVm> {
-    let (state, part) = (&store.view.slides, store.screen().default_slide_part());
-    let field = |text: &String, position: &usize| EventFieldVm {
-        text: text.clone(),
-        default: store.screen().event_at(*position),
-    };
     let message = store.screen().slides_message();
-    let size = |(key, on)| Choice {
-        label: store.text(key),
-        selected: state.has_every_sentence == on,
-        action: View::Slides(SlidesAction::EverySentence(on)).into(),
-    };
+    let is_lecture = store.study.open_lecture().is_some();
     store.view.has_packager.then(|| SlidesFormVm {
-        sizes: [(keys::SLIDES_KEY_STEPS, false), (keys::SLIDES_SENTENCES, true)].map(size).to_vec(),
         help: match store.study.lesson {
+            Some(_) if is_lecture => store.text(keys::SLIDES_LECTURE_HELP),
             Some(_) => store.text(keys::SLIDES_LESSON_HELP),
             None => store.fill(keys::SLIDES_HELP, args![limit = MAX_PICTURES]),
         },
-        from: field(&state.from, part.start()),
-        to: field(&state.to, part.end()),
-        current_event: store.screen().event_at(store.position()),
-        progress: match state.status {
+        part: (!is_lecture).then(|| part_form(store)),
+        progress: match store.view.slides.status {
             Status::Running { count, percent } => {
                 Some((percent, store.fill(keys::SLIDES_PROGRESS, args![count])))
             }
@@ -79,6 +79,25 @@ pub fn form(store: &Store) -> Option<SlidesFormVm> {
         },
         status: message.map_or_else(String::new, |(key, args)| store.fill(key, &args)),
     })
+}
+
+fn part_form(store: &Store) -> PartFormVm {
+    let (state, part) = (&store.view.slides, store.screen().default_slide_part());
+    let field = |text: &String, position: &usize| EventFieldVm {
+        text: text.clone(),
+        default: store.screen().event_at(*position),
+    };
+    let size = |(key, on)| Choice {
+        label: store.text(key),
+        selected: state.has_every_sentence == on,
+        action: View::Slides(SlidesAction::EverySentence(on)).into(),
+    };
+    PartFormVm {
+        sizes: [(keys::SLIDES_KEY_STEPS, false), (keys::SLIDES_SENTENCES, true)].map(size).to_vec(),
+        from: field(&state.from, part.start()),
+        to: field(&state.to, part.end()),
+        current_event: store.screen().event_at(store.position()),
+    }
 }
 
 /// One picture.
@@ -91,13 +110,58 @@ pub struct SlideVm {
     /// The height of the area for the logs, which is at the top.
     pub logs_height: f64,
     pub sequence_diagram: Option<Rc<TimelineVm>>,
+    /// The distance of the caption from the top of the picture.
+    pub caption_top: f64,
     /// The caption as plain text.
     pub caption: String,
     pub caption_lines: Vec<CaptionLineVm>,
 }
 
+/// Builds the picture of the current step, with its narration.
+pub(crate) fn step_picture(store: &Store, number: usize, logs_warning: Option<String>) -> SlideVm {
+    let scene = store.scene();
+    let narration = narration::narration(scene, store.screen(), &store.playback, &store.selection);
+    let notes = [
+        settings::disabled_rules_warning(scene),
+        logs_warning,
+        script::caption(scene).filter(|_| !narration.is_authored),
+    ];
+    let note = Vec::from_iter(notes.into_iter().flatten()).join(" ");
+    let text = [(LineStyle::Headline, plain(&narration.headline)), (LineStyle::Note, note)];
+    picture(store, number, &text, STEP_CAPTION_HEIGHT)
+}
+
+/// Builds the picture of the current card, with the text that a presentation shows.
+pub(crate) fn card_picture(store: &Store, number: usize, card: &CardVm) -> SlideVm {
+    let mut text = vec![(LineStyle::Headline, card.title.clone())];
+    text.extend(settings::disabled_rules_warning(store.scene()).map(|it| (LineStyle::Note, it)));
+    text.extend(card.body.iter().map(paragraph));
+    if let Some(question) = &card.question {
+        text.push((LineStyle::Note, question.options_or_answer(store.locale())));
+        text.extend(question.explanation.iter().flatten().map(paragraph));
+    }
+    if let Some(done) = card.goal.as_ref().and_then(|goal| goal.done.as_ref()) {
+        text.extend(done.text.iter().map(paragraph));
+    }
+    picture(store, number, &text, CARD_CAPTION_HEIGHT)
+}
+
+fn paragraph(block: &Block) -> Paragraph {
+    let mut text = String::new();
+    for (number, line) in (1..).zip(block.text().lines()) {
+        text += &match block {
+            Block::List { numbered: true, .. } => format!("{number}. {line}\n"),
+            Block::List { .. } => format!("• {line}\n"),
+            Block::Paragraph(_) | Block::Code(_) => format!("{line}\n"),
+        };
+    }
+    let style = if matches!(block, Block::Code(_)) { LineStyle::Code } else { LineStyle::Note };
+    // Bold text keeps the backticks of the code in it.
+    (style, text.trim_end().replace('`', ""))
+}
+
 /// Builds the picture with this number from a store that is set up for slides.
-pub(crate) fn picture(store: &Store, number: usize, logs_warning: Option<String>) -> SlideVm {
+fn picture(store: &Store, number: usize, text: &[Paragraph], caption_height: f64) -> SlideVm {
     let (scene, view) = (store.scene(), &store.view);
     let sequence_diagram = view.presentation.tall_timeline.then(|| {
         let width = SLIDE.width - 2.0 * SIDE_MARGIN;
@@ -106,23 +170,17 @@ pub(crate) fn picture(store: &Store, number: usize, logs_warning: Option<String>
         let (playback, selection) = (&store.playback, &store.selection);
         Rc::new(timeline(scene, playback, selection, &store.study, view, width, height))
     });
-    let sequence_height = sequence_diagram.as_ref().map_or(0.0, |_| SEQUENCE_HEIGHT);
-    let logs_height = SLIDE.height - CAPTION_HEIGHT - sequence_height;
-    let narration = narration::narration(scene, store.screen(), &store.playback, &store.selection);
-    let headline = plain(&narration.headline);
-    let notes = [
-        settings::disabled_rules_warning(scene),
-        logs_warning,
-        script::caption(scene).filter(|_| !narration.is_authored),
-    ];
-    let note = Vec::from_iter(notes.into_iter().flatten()).join(" ");
+    let caption_top = SLIDE.height - caption_height;
+    let logs_height = caption_top - sequence_diagram.as_ref().map_or(0.0, |_| SEQUENCE_HEIGHT);
+    let caption = Vec::from_iter(text.iter().map(|(_, text)| text.clone())).join(" ");
     SlideVm {
         name: format!("{:03}", number),
-        prefs: view.prefs,
+        prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
         logs: Rc::new(logs(store, Size::new(SLIDE.width, logs_height))),
         logs_height,
         sequence_diagram,
-        caption: format!("{headline} {note}").trim().replace('\n', " "),
-        caption_lines: caption::lay_out(&headline, &note),
+        caption_top,
+        caption: caption.trim().replace('\n', " "),
+        caption_lines: caption::lay_out(text, caption_top as i32),
     }
 }

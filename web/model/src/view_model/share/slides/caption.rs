@@ -1,10 +1,11 @@
 //! Breaks a caption into lines, because SVG text does not wrap.
-use super::{CAPTION_HEIGHT, SIDE_MARGIN, SLIDE};
+use super::{SIDE_MARGIN, SLIDE};
 
 /// The font sizes of the headline and the note, in the order in which they are tried.
-const FONTS: [(i32, i32); 4] = [(30, 20), (26, 18), (22, 16), (18, 14)];
+const FONTS: [(i32, i32); 5] = [(30, 24), (30, 20), (26, 18), (22, 16), (18, 14)];
 /// The space above the first line and below the last.
 const PADDING: i32 = 8;
+const PARAGRAPH_GAP: i32 = 4;
 /// The widths of characters, in hundredths of the font size. They are generous, because an office
 /// program replaces the font.
 const NARROW_WIDTH: i32 = 56;
@@ -20,22 +21,34 @@ pub struct CaptionLineVm {
     /// The distance from the top of the picture.
     pub baseline: i32,
     pub font: i32,
-    pub is_headline: bool,
+    pub style: LineStyle,
 }
 
-/// Lays out the headline and the note in the largest fonts that fit. If none fit, cuts the text.
-pub(super) fn lay_out(headline: &str, note: &str) -> Vec<CaptionLineVm> {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineStyle {
+    Headline,
+    Note,
+    /// A note in a monospaced font, whose spaces matter.
+    Code,
+}
+
+/// A text that starts on a line of its own.
+pub(super) type Paragraph = (LineStyle, String);
+
+/// Lays out the text below `caption_top` in the largest fonts that fit. If none fit, cuts it.
+pub(super) fn lay_out(text: &[Paragraph], caption_top: i32) -> Vec<CaptionLineVm> {
     let fits = |line: &CaptionLineVm| line.baseline <= SLIDE.height as i32 - PADDING;
     let mut lines = Vec::new();
     for (headline_font, note_font) in FONTS {
         lines.clear();
-        let mut top = (SLIDE.height - CAPTION_HEIGHT) as i32 + PADDING;
-        for (text, font, is_headline) in [(headline, headline_font, true), (note, note_font, false)]
-        {
-            for text in wrap(text, font) {
-                lines.push(CaptionLineVm { text, baseline: top + font, font, is_headline });
+        let mut top = caption_top + PADDING;
+        for &(style, ref paragraph) in text {
+            let font = if style == LineStyle::Headline { headline_font } else { note_font };
+            for text in wrap(paragraph, font) {
+                lines.push(CaptionLineVm { text, baseline: top + font, font, style });
                 top += font * 5 / 4;
             }
+            top += PARAGRAPH_GAP;
         }
         if lines.iter().all(fits) {
             return lines;
@@ -48,7 +61,8 @@ pub(super) fn lay_out(headline: &str, note: &str) -> Vec<CaptionLineVm> {
     lines
 }
 
-/// Breaks lines after a space or before a Chinese character, and within a word that fills a line.
+/// Breaks lines at a line break, after a space or before a Chinese character, and within a word
+/// that fills a line.
 fn wrap(text: &str, font: i32) -> Vec<String> {
     let max_width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 * 100 / font;
     let is_wide = |c: char| c >= '\u{2e80}';
@@ -61,6 +75,11 @@ fn wrap(text: &str, font: i32) -> Vec<String> {
     let mut lines = Vec::new();
     let (mut line, mut last_break) = (String::new(), 0);
     for c in text.chars() {
+        if c == '\n' {
+            lines.push(std::mem::take(&mut line));
+            last_break = 0;
+            continue;
+        }
         if line.ends_with(char::is_whitespace) || (is_wide(c) && !CLOSING.contains(c)) {
             last_break = line.len();
         }
@@ -79,6 +98,11 @@ fn wrap(text: &str, font: i32) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn lay_out(headline: &str, note: &str) -> Vec<CaptionLineVm> {
+        let text = [(LineStyle::Headline, headline.to_owned()), (LineStyle::Note, note.to_owned())];
+        super::lay_out(&text, 604)
+    }
 
     #[test]
     fn a_long_caption_wraps_without_losing_text_or_splitting_a_word() {
