@@ -24,7 +24,7 @@ impl<'m> Rows<'m> {
         let main_side = (0..groups.len()).rev().max_by_key(|side| groups[*side].len()).unwrap_or(0);
         let mut rows = Rows { nodes: Vec::new(), sides: Vec::new(), main_side };
         let shown = context.shown_nodes.as_deref();
-        // Further lanes of the compact diagram scroll, so there the most important nodes come first.
+        // Further lanes of the compact diagram scroll, so there the important nodes come first.
         let order = shown.filter(|ids| ids.len() > COMPACT_LANES).unwrap_or_default();
         for (side, group) in groups.iter().enumerate() {
             let mut nodes = Vec::from_iter(group.iter().map(|at| &context.nodes[*at]));
