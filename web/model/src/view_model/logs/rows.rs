@@ -24,12 +24,16 @@ impl<'m> Rows<'m> {
         let main_side = (0..groups.len()).rev().max_by_key(|side| groups[*side].len()).unwrap_or(0);
         let mut rows = Rows { nodes: Vec::new(), sides: Vec::new(), main_side };
         let shown = context.shown_nodes.as_deref();
-        // Further lanes of the compact diagram scroll, so there the important nodes come first.
+        // The compact diagram has room for few lanes, so the important nodes and sides come first.
         let order = shown.filter(|ids| ids.len() > COMPACT_LANES).unwrap_or_default();
-        for (side, group) in groups.iter().enumerate() {
+        let rank = |node: usize| order.iter().position(|id| *id == context.nodes[node].id);
+        let mut sides = Vec::from_iter(0..groups.len());
+        sides.sort_by_cached_key(|side| groups[*side].iter().filter_map(|at| rank(*at)).min());
+        for side in sides {
+            let mut group = groups[side].clone();
+            group.sort_by_cached_key(|at| rank(*at));
             let mut nodes = Vec::from_iter(group.iter().map(|at| &context.nodes[*at]));
             nodes.retain(|node| shown.is_none_or(|ids| ids.contains(&node.id)));
-            nodes.sort_by_cached_key(|node| order.iter().position(|id| *id == node.id));
             rows.nodes.extend(nodes);
             rows.sides.resize(rows.nodes.len(), side);
         }

@@ -93,11 +93,20 @@ fn a_lesson_is_followed_only_as_far_as_its_card() {
 
 #[test]
 fn among_seven_nodes_the_follower_that_gets_the_entry_is_in_the_first_two_lanes() {
+    expect_leader_and_follower_first(1, "");
+}
+
+#[test]
+fn in_a_partition_the_leaders_side_has_the_first_lanes() {
+    expect_leader_and_follower_first(5, "partition (1,2,3) (4,5,6,7)");
+}
+
+fn expect_leader_and_follower_first(leader: u64, fault: &str) {
     let mut store = Store::fresh();
     store.reduce(View::Resized(MeasuredPane::Page, Size::new(1440.0, 900.0)));
-    store.open_script_text(
-        "cluster nodes=7 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstabilize\n",
-    );
+    store.open_script_text(&format!(
+        "cluster nodes=7 clock=off\ncampaign {leader}\nstabilize\n{fault}\npropose {leader} x=1\nstabilize\n"
+    ));
     let mut sent_count = 0;
     while !buttons(store.scene()).expect("there is an entry").is_at_last {
         store.reduce(Code::Follow(Direction::Next));
@@ -106,7 +115,7 @@ fn among_seven_nodes_the_follower_that_gets_the_entry_is_in_the_first_two_lanes(
             following.journey.stops[following.at].happening
         {
             let lanes = logs(&store, Size::new(600.0, 200.0)).lanes;
-            assert_eq!([lanes[0].id, lanes[1].id], [1, to]);
+            assert_eq!([lanes[0].id, lanes[1].id], [leader, to]);
             sent_count += usize::from(to != 2 && lanes.len() > 2);
         }
     }
