@@ -1,8 +1,16 @@
-//! Reads numbers as users type them.
+//! Reads numbers as users type them, and shortens typed text for display.
 use std::str::FromStr;
 
 /// The full-width forms of the printable ASCII characters, which a Chinese input method produces.
 const FULL_WIDTH: std::ops::RangeInclusive<char> = '！'..='～';
+
+/// Keeps at most `max_chars` characters, and adds an ellipsis if the text was longer.
+pub(crate) fn shorten(text: &str, max_chars: usize) -> String {
+    match text.char_indices().nth(max_chars) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
 
 /// Replaces full-width characters with their ASCII forms, and removes the surrounding spaces.
 pub(crate) fn normalize(text: &str) -> String {

@@ -8,7 +8,7 @@ use crate::i18n::Key;
 const MAX_SHOWN: usize = 2;
 
 /// Maximum number of characters of user input that a notice quotes.
-const MAX_EXCERPT_CHARS: usize = 40;
+pub(super) const MAX_EXCERPT_CHARS: usize = 40;
 
 /// Returns the start of `text`, short enough to be quoted in a notice.
 pub fn excerpt(text: &str) -> String {

@@ -4,12 +4,13 @@ mod tests;
 
 use super::embedding::{self, Controls, EmbedOptions, Pane, Start};
 use super::inspection::Inspection;
-use super::notice::{self, Args, NoticeKind, NoticeText};
+use super::notice::{self, Args, MAX_EXCERPT_CHARS, NoticeKind, NoticeText};
 use super::path;
 use super::playback::Speed;
 use super::prefs::{self, Depth, Prefs, Tab, Theme};
 use super::setup::{self, NODE_COUNTS};
 use crate::i18n::{Key, Locale, keys};
+use crate::typed::shorten;
 use activity::{PracticeLink, PracticeLinkError, ResultLink, url};
 use course::link::Link;
 use predict::{Kind, Kinds};
@@ -274,7 +275,12 @@ impl Options {
                 inspection.tab = Some(Tab::from_name(value).ok_or_else(invalid)?);
             }
             "call" => {
-                let invalid = || option_error(keys::OPTION_CALL, vec![("value", shorten(value))]);
+                let invalid = || {
+                    option_error(
+                        keys::OPTION_CALL,
+                        vec![("value", shorten(value, MAX_EXCERPT_CHARS))],
+                    )
+                };
                 inspection.call = Some(CallSelector::parse(value).ok_or_else(invalid)?);
             }
             _ => inspection.field = Some(value.to_owned()),
@@ -413,7 +419,11 @@ fn option_error(key: Key, args: Args) -> NoticeText {
 /// Returns the arguments of a notice which says that `value` is invalid for the option `name` and
 /// that `fallback` applies instead.
 fn notice_args(name: &str, value: &str, fallback: &str) -> Args {
-    vec![("name", name.to_owned()), ("value", shorten(value)), ("used", fallback.to_owned())]
+    vec![
+        ("name", name.to_owned()),
+        ("value", shorten(value, MAX_EXCERPT_CHARS)),
+        ("used", fallback.to_owned()),
+    ]
 }
 
 /// Returns the supported language tags, separated by commas.
@@ -428,10 +438,4 @@ fn invalid_choice(name: &str, value: &str, fallback: &str, known: &str) -> Notic
     let mut args = notice_args(name, value, fallback);
     args.push(("known", known.to_owned()));
     option_error(keys::OPTION_CHOICE, args)
-}
-
-/// Truncates a value for quoting, and adds an ellipsis if it was longer.
-fn shorten(text: &str) -> String {
-    let short = notice::excerpt(text);
-    if short.len() < text.len() { format!("{short}…") } else { short }
 }

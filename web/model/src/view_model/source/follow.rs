@@ -2,6 +2,7 @@
 
 use crate::i18n::{Key, args, keys};
 use crate::store::follow::Following;
+use crate::typed::shorten;
 use crate::view_model::{Scene, labels};
 use analysis::follow::{Ending, Happening, Stop, Target};
 use cluster::event::{Event, LogEvent};
@@ -68,13 +69,6 @@ fn name(scene: Scene, target: &Target, max_chars: usize) -> String {
     match target.entry.filter(|_| target.command.is_empty()) {
         Some(entry) => scene.fill(keys::FOLLOW_ENTRY, args![index = entry.index]),
         None => shorten(&target.command, max_chars),
-    }
-}
-
-fn shorten(text: &str, max_chars: usize) -> String {
-    match text.char_indices().nth(max_chars) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
     }
 }
 
