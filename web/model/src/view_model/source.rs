@@ -179,8 +179,7 @@ pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
     let stops = scene.run.followed_stop().map_or(&[][..], |it| &it.journey.stops);
     let is_followed = |id| stops.iter().any(|stop| stop.node == id);
-    shown.sort_by_cached_key(|id| !is_followed(*id));
-    shown.sort_by_cached_key(|id| *id != involved[0]);
+    shown.sort_by_cached_key(|id| (*id != involved[0], !is_followed(*id)));
     if shown.is_empty() { others } else { shown }
 }
 
