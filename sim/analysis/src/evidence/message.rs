@@ -53,7 +53,10 @@ impl Effect {
             }
             Event::Log(LogEvent::AppRejected { .. }) => (0, Effect::Rejected),
             Event::Log(LogEvent::RejectHandled { stale: true, .. }) => (0, Effect::StaleRejection),
-            Event::Log(LogEvent::RejectHandled { next_after, .. }) => {
+            // `Next` stays if it is already right after `Match`.
+            Event::Log(LogEvent::RejectHandled { next_before, next_after, .. })
+                if next_after != next_before =>
+            {
                 (0, Effect::BackedOff(next_after))
             }
             Event::Log(LogEvent::Appended { first, last, .. }) => {

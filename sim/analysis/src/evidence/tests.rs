@@ -65,6 +65,9 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
                 continue;
             }
             oracle.record(&run);
+            if let [only] = &deliveries(run.lab(), run.events())[..] {
+                oracle.confirm_effect(only, run.lab());
+            }
             if !timeline::is_key_step(run.lab(), run.events()) && rng.below(SAMPLE_GAP) > 0 {
                 continue;
             }

@@ -1,6 +1,7 @@
 //! Compares the diagram with the events of random runs.
 use super::*;
 use crate::transit::MessageState;
+use analysis::evidence::{Count, Decision};
 use cluster::event::NetworkEvent;
 use cluster::input::{MessageId, MessageInput};
 use cluster::prng::Prng;
@@ -108,6 +109,31 @@ impl Ledger {
     }
 }
 
+/// Asserts that a count of copies is green only if no later leader can lack its entry: a node knows
+/// that it is committed, or it precedes an entry of the leader's term that a majority has on disk.
+/// Returns the number of green counts.
+fn check_verdicts(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
+    let is_stored = |node, index, term| {
+        let copies = run.lab().entries(node, index..=index);
+        copies.iter().any(|it| it.term == term && it.durability == Durability::Stored)
+    };
+    let columns = context.evidence.counts.iter().zip(&vm.side.counts.columns);
+    let green = columns.filter(|(_, column)| column.ink == Ink::Committed);
+    let check = |(count, column): &(&Count, &CountVm)| {
+        let Decision::Commit { term, entry, .. } = count.decision else {
+            panic!("{count:?} is green");
+        };
+        let is_known = run.lab().committed_entry(entry.index).is_some_and(|it| it.0 == entry.term);
+        let is_on_majority = |index| {
+            let copies = column.voters.iter().filter(|it| is_stored(it.node, index, term));
+            2 * copies.count() > column.voters.len()
+        };
+        let mut later = entry.index..=run.chronicle().longest_log();
+        assert!(is_known || later.any(is_on_majority), "{count:?}");
+    };
+    green.inspect(check).count()
+}
+
 /// Returns a random input, which the run might refuse.
 fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input {
     let node = 1 + rng.below(nodes);
@@ -136,8 +162,8 @@ fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input {
 }
 
 #[test]
-fn every_drawn_message_and_state_machine_agrees_with_the_events() {
-    let (mut states, mut values) = (BTreeSet::new(), 0);
+fn every_drawn_message_verdict_and_state_machine_agrees_with_the_events() {
+    let (mut states, mut values, mut verdicts) = (BTreeSet::new(), 0, 0);
     for (seed, nodes) in (1..).zip([2, 3, 3, 5, 5, 7, 9]) {
         let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
         let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\ncampaign 1\n"));
@@ -152,6 +178,7 @@ fn every_drawn_message_and_state_machine_agrees_with_the_events() {
             let vm = from_context(&context, PANES[rng.below(3) as usize]);
             ledger.check_messages(&run, &vm);
             values += ledger.check_machines(&vm);
+            verdicts += check_verdicts(&run, &context, &vm);
             assert_no_overlap(&vm);
             states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
         }
@@ -160,5 +187,6 @@ fn every_drawn_message_and_state_machine_agrees_with_the_events() {
     if sweep::is_full() {
         assert!(expected.iter().all(|state| states.contains(*state)), "{states:?}");
         assert!(values > 1_000, "only {values} values were drawn");
+        assert!(verdicts > 50, "only {verdicts} counts were green");
     }
 }

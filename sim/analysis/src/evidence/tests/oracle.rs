@@ -1,6 +1,8 @@
 //! Confirms evidence by searching all events of a run. It uses neither the journal nor the code
 //! that finds the evidence. Only configurations and the logs on disk come from the simulator's
 //! state.
+mod effects;
+
 use crate::evidence::{Count, Decision, Evidence, History, Outcome, Repair, Struck, Tick, Timers};
 use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, MessageView, NodeView};
@@ -241,6 +243,7 @@ impl Oracle {
             let runs = started.contains(&voter) && !paused.contains(&voter);
             assert_eq!(tick == Tick::Counted, runs, "n{voter} in {count:?}");
         }
+        assert_eq!(count.outcome == Outcome::Failed, !has_majorities(count), "{count:?}");
     }
 
     /// The follower has rejected exactly these ever lower indexes since the first of them.
