@@ -108,6 +108,10 @@ impl HopsVm {
         let left = layout.columns.right(repair.first().index) + GAP;
         let (total, details) = (total(context, repair), details(context, repair));
         let mut texts = one_line(&total, &details);
+        // The crosses already show the total, but only words name the hint and the jump.
+        if details.len() > 1 {
+            texts.insert(1, details.join(" · "));
+        }
         texts.push(format!("{} ✗", repair.rejections.len()));
         let line = Line { left, ..line };
         let upper = Line { y: line.y - font - 2, ..line };

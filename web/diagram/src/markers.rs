@@ -4,11 +4,12 @@
 use super::bands::MarkerLayout;
 use super::bars::UnderLog;
 use super::geometry::EDGE_MARGIN;
-use super::label::{Align, Draft, LabelStyle, LabelVm, Line, Number, last_digits};
+use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Number, last_digits};
 use super::{BracketVm, Extent, Layout};
 use crate::context::DiagramContext;
 use crate::inspected::Target;
 use crate::labels::range;
+use crate::style::text_width;
 use crate::subject::Layer;
 use analysis::why::Variable;
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -28,6 +29,14 @@ pub(crate) fn marker_names(depth: Depth) -> &'static [&'static str] {
         Depth::Etcd => &["Storage", "unstable", "committed", "applied"],
         Depth::Paper => &["commitIndex", "lastApplied"],
     }
+}
+
+/// Returns the width that the label at the end of a bar needs.
+pub(super) fn bar_label_width(layout: &Layout) -> i32 {
+    let (index, font) = (layout.columns.needed, layout.geometry.font);
+    let names = marker_names(layout.context.depth).iter();
+    let widths = names.map(|name| text_width(&format!("{name} {index}"), font));
+    widths.max().unwrap_or(0) + 2 * LABEL_PADDING
 }
 
 /// An inclusive range of entries, which is empty if `last` is less than `first`.

@@ -15,6 +15,7 @@ use super::heights::Frame;
 use super::label::{Align, Draft, LabelStyle, LabelVm, Line};
 use super::{Extent, Geometry, Layout};
 use crate::context::DiagramContext;
+use crate::markers;
 use crate::subject::Layer;
 use analysis::evidence::{Count, Decision, Kind, Outcome};
 use cluster::view::NodeView;
@@ -23,8 +24,6 @@ use std::rc::Rc;
 
 /// The space between two columns.
 const GAP: i32 = 12;
-/// The space that the label at the end of a bar needs after the last entry.
-const BAR_LABEL_WIDTH: i32 = 104;
 /// The width of the four markers on one line.
 const MARKER_LINE_WIDTH: i32 = 344;
 /// The width that each column of a count keeps before the timers or the state machines get any.
@@ -292,7 +291,8 @@ fn fitting_columns(context: &DiagramContext, room: i32) -> Vec<Column> {
 fn first_free_x(layout: &Layout) -> i32 {
     let (geometry, columns) = (layout.geometry, layout.columns);
     let after_slot = columns.right(columns.needed) + GAP;
-    let after_label = (columns.left(columns.needed) + BAR_LABEL_WIDTH).min(geometry.log_width);
+    let bar_label = markers::bar_label_width(layout);
+    let after_label = (columns.left(columns.needed) + bar_label).min(geometry.log_width);
     match geometry.markers {
         MarkerLayout::Inline => after_slot.max(after_label),
         MarkerLayout::Line | MarkerLayout::BarsOnly => after_slot,

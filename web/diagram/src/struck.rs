@@ -98,7 +98,9 @@ impl StruckVm {
             }
             StruckPlace::InPlace => (Vec::new(), parts.map(note).collect()),
             StruckPlace::Under => {
-                let draft = Draft::new(LabelStyle::Rejection, texts);
+                // The words of the hops share this line, and they give the reason.
+                let first = if hops.is_some() { texts.len() - 1 } else { 0 };
+                let draft = Draft::new(LabelStyle::Rejection, &texts[first..]);
                 (Vec::new(), vec![note(draft.at(Align::Start, self.extent().right()))])
             }
         }

@@ -140,15 +140,22 @@ fn one_picture_has_the_rejection_the_hint_the_jump_and_the_replaced_entries() {
     step_until_event(&mut run, |event| {
         matches!(event, Event::Log(LogEvent::Committed { node: 3, .. }))
     });
-    let lane = &from_context(&DiagramContext::of_run(&run), WIDE).lanes[2];
-    let struck = lane.struck.as_ref().expect("n3 has replaced entries");
-    assert_eq!(
-        Vec::from_iter(struck.cells.iter().map(|it| it.x)),
-        [lane.cells[2].x, lane.cells[3].x]
+    step_until_event(
+        &mut run,
+        |event| matches!(event, Event::Log(LogEvent::ProgressChanged { follower: 3, after, .. }) if after.matched == 7),
     );
-    let hops = lane.hops.as_ref().expect("n3 has rejected an append");
-    let texts = label_texts(&[&lane.labels[..], &hops.labels].concat());
-    assert!(texts.contains("1 rejection · RejectHint 4 · Next 6 → 3"), "{texts}");
+    // These are the panes at 1440×900 and 1366×768.
+    for size in [WIDE, PaneSize::new(903.0, 520.0)] {
+        let lane = &from_context(&DiagramContext::of_run(&run), size).lanes[2];
+        let struck = lane.struck.as_ref().expect("n3 has replaced entries");
+        assert_eq!(
+            Vec::from_iter(struck.cells.iter().map(|it| it.x)),
+            [lane.cells[2].x, lane.cells[3].x]
+        );
+        let hops = lane.hops.as_ref().expect("n3 has rejected an append");
+        let texts = label_texts(&[&lane.labels[..], &hops.labels].concat());
+        assert!(texts.contains("RejectHint 4 · Next 6 → 3"), "{size:?}: {texts}");
+    }
 }
 
 #[test]
