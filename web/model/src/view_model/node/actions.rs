@@ -73,8 +73,12 @@ pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<Acti
     if !scene.accepts_input {
         return Vec::new();
     }
+    let has_peers = scene.lab().nodes().len() > 1;
+    let partition = (has_peers && screen.has_action_panels())
+        .then(|| builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
     if !view.up {
-        return vec![builder.input(&buttons::RESTART, NodeInput::Restart)];
+        let restart = builder.input(&buttons::RESTART, NodeInput::Restart);
+        return [restart].into_iter().chain(partition).collect();
     }
     let crash = match scene.lab().config() {
         Some(config) if config.torn_tail => &buttons::CRASH_TORN,
@@ -84,14 +88,11 @@ pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<Acti
     if view.paused {
         actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
     }
-    let has_peers = scene.lab().nodes().len() > 1;
     if has_peers {
         let button = if view.isolated { &buttons::RECONNECT } else { &buttons::ISOLATE };
         actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
-        if screen.has_action_panels() {
-            actions.push(builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
-        }
     }
+    actions.extend(partition);
     if view.role != StateType::Leader {
         actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
     }
