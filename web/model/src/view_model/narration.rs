@@ -121,10 +121,20 @@ pub fn narration(
         None => description.render_reasons(locale),
     };
     let (before, after) = description.before_and_after();
-    let render_report = |it: &StepDescription| {
-        if foretells { it.render(locale, it.headline) } else { it.render_report(locale) }
+    // Several requests can end in one step for the same reasons, which are given once.
+    let mut given = vec![description.render_reasons(locale)];
+    let mut render_report = |it: &StepDescription| {
+        let reasons = it.render_reasons(locale);
+        let is_repeated = given.contains(&reasons);
+        given.push(reasons);
+        if foretells || is_repeated {
+            it.render(locale, it.headline)
+        } else {
+            it.render_report(locale)
+        }
     };
-    let render_all = |reports: &[StepDescription]| reports.iter().map(render_report).collect();
+    let mut render_all =
+        |reports: &[StepDescription]| reports.iter().map(&mut render_report).collect();
     let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
     let headline = description.render(locale, description.headline);
     let next_input = scene.run.next_recorded_input();
