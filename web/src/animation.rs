@@ -113,7 +113,17 @@ impl Pace {
 /// The virtual time on display. Its rate is measured, so the animations follow every way in which
 /// playback speeds up, waits or jumps.
 #[derive(Clone, Default)]
-pub(crate) struct VirtualClock(Rc<RefCell<(Pace, Vec<Weak<ScheduledAnimation>>)>>);
+pub(crate) struct VirtualClock(Rc<RefCell<Followers>>);
+
+/// Receives the virtual time whenever it changes, until it is dropped.
+pub(crate) type FrameListener = Rc<dyn Fn(f64)>;
+
+#[derive(Default)]
+struct Followers {
+    pace: Pace,
+    animations: Vec<Weak<ScheduledAnimation>>,
+    listeners: Vec<Weak<dyn Fn(f64)>>,
+}
 
 impl PartialEq for VirtualClock {
     fn eq(&self, other: &Self) -> bool {
@@ -124,11 +134,23 @@ impl PartialEq for VirtualClock {
 impl VirtualClock {
     /// Sets the virtual time after `real_ms` of real time have passed.
     pub(crate) fn advance(&self, real_ms: f64, now_ms: f64) {
-        let (pace, animations) = &mut *self.0.borrow_mut();
+        let Followers { pace, animations, listeners } = &mut *self.0.borrow_mut();
         animations.retain(|animation| animation.strong_count() > 0);
+        listeners.retain(|listener| listener.strong_count() > 0);
+        if now_ms != pace.now_ms {
+            listeners.iter().filter_map(Weak::upgrade).for_each(|listener| listener(now_ms));
+        }
         if pace.advance(real_ms, now_ms) {
             animations.iter().filter_map(Weak::upgrade).for_each(|it| it.follow(*pace));
         }
+    }
+
+    /// Calls `draw` with the virtual time now, and in every frame in which it has changed.
+    pub(crate) fn on_each_frame(&self, draw: impl Fn(f64) + 'static) -> FrameListener {
+        let (listener, mut followers): (FrameListener, _) = (Rc::new(draw), self.0.borrow_mut());
+        listener(followers.pace.now_ms);
+        followers.listeners.push(Rc::downgrade(&listener));
+        listener
     }
 
     /// Animates elements that are drawn at `progress` of their schedule.
@@ -138,7 +160,7 @@ impl VirtualClock {
         progress: f64,
         keyframes: impl Fn() -> Vec<Keyframes> + 'static,
     ) -> Rc<ScheduledAnimation> {
-        let (pace, animations) = &mut *self.0.borrow_mut();
+        let Followers { pace, animations, .. } = &mut *self.0.borrow_mut();
         let animation = Rc::new(ScheduledAnimation {
             schedule,
             drawn_ms: schedule.start_ms as f64 + progress * schedule.duration_ms as f64,

@@ -203,6 +203,13 @@ impl Chronicle {
         self.longest_logs.back().map_or(0, |(_, last)| *last)
     }
 
+    /// Returns the highest index that any log has reached up to a position.
+    #[doc(hidden)]
+    pub fn longest_log_until(&self, position: usize) -> Index {
+        let count = partition_point(&self.longest_logs, |(at, _)| *at <= position);
+        count.checked_sub(1).map_or(0, |last| self.longest_logs[last].1)
+    }
+
     /// Returns the positions at which a variable of a simulated cluster's node can have changed.
     /// They ascend, and can repeat.
     #[doc(hidden)]

@@ -51,7 +51,9 @@ impl Screen {
             Screen::Embed => (choose(card.has_tabs, 383.0, 462.0), on_goal(486.0, 528.0)),
             Screen::Tablet => (792.0, on_goal(525.0, 577.0)),
             Screen::Phone => {
-                let needed = 24.0 + card.lanes as f64 * choose(card.is_etcd, 78.0, 44.0);
+                let lanes = card.lanes as f64;
+                let needed =
+                    choose(card.is_etcd, (58.0 + 58.0 * lanes).max(372.0), 24.0 + 44.0 * lanes);
                 (370.0, needed.clamp(on_goal(254.0, 304.0), on_goal(433.0, 483.0)))
             }
         }

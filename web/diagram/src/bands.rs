@@ -1,5 +1,5 @@
 //! Chooses where the markers and the `Progress` go, and divides the height of a lane into bands.
-//! As room shrinks, labels next to what they name become lines.
+//! As room shrinks, labels next to what they name become a table.
 
 use story::format::Depth;
 
@@ -8,8 +8,10 @@ use story::format::Depth;
 pub enum MarkerLayout {
     /// On brackets above the log and at the ends of the bars under it.
     Inline,
-    /// On a line under the log.
-    Line,
+    /// In two columns after the log, with two values each.
+    Table,
+    /// In one column after the log.
+    NarrowTable,
     /// As bars, with numbers only for the subject. The Paper view uses this in low or narrow lanes.
     BarsOnly,
 }
@@ -17,40 +19,55 @@ pub enum MarkerLayout {
 /// Where a lane shows the leader's `Progress` for its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProgressLayout {
-    /// Under the role and the term. The leader shows its Ready there.
+    /// In full under the role and the term. The leader shows its Ready there.
     Block,
-    /// On two lines beside the disc, under a line with the role and the term.
-    Beside,
-    /// On a line under the markers.
-    Line,
+    /// The state and `Inflights` in a column after the role. The carets have the other numbers.
+    Column,
+    /// The same on two lines under the role and the term.
+    UnderRole,
     /// Nowhere, because the Paper view has no `Progress`.
     Hidden,
 }
 
-const MIN_INLINE_WIDTH: i32 = 520;
-const MIN_INLINE_LANE: i32 = 118;
+/// The heights of a ruler with one line in low lanes, and with one, two and four lines.
+pub(super) const LOW_RULER: i32 = 20;
+pub(super) const ONE_LINE_RULER: i32 = 24;
+pub(super) const TWO_LINE_RULER: i32 = 30;
+const FOUR_LINE_RULER: i32 = 56;
+
+const MIN_BLOCK_WIDTH: i32 = 520;
+const MIN_BLOCK_LANE: i32 = 118;
+const MIN_INLINE_LANE: i32 = 113;
 const MIN_PAPER_INLINE_WIDTH: i32 = 400;
 const MIN_PAPER_INLINE_LANE: i32 = 99;
-/// In less width, the line of markers does not fit beside the `Progress`.
-pub(super) const MIN_BESIDE_WIDTH: i32 = 530;
+/// From this width on, the `Progress` has its own column. In low lanes it needs one sooner.
+const ROOMY_COLUMN_WIDTH: i32 = 640;
+pub(super) const MIN_COLUMN_WIDTH: i32 = 530;
+const MIN_TABLE_WIDTH: i32 = 430;
+/// The height of a lane with four lines of text.
+const FOUR_LINE_LANE: i32 = 56;
 
-/// Returns the most explicit layouts that fit this width beside the gutter, and this lane height.
+/// Returns the most explicit layouts that fit this width beside the gutter, and their ruler's
+/// height. `lane` returns the height of a lane under a ruler.
 pub(super) fn choose_layouts(
     depth: Depth,
     width: i32,
-    lane: i32,
-) -> (MarkerLayout, ProgressLayout) {
-    if depth == Depth::Paper {
-        let markers = match (width, lane) {
-            (MIN_PAPER_INLINE_WIDTH.., MIN_PAPER_INLINE_LANE..) => MarkerLayout::Inline,
-            _ => MarkerLayout::BarsOnly,
-        };
-        return (markers, ProgressLayout::Hidden);
-    }
-    match (width, lane) {
-        (MIN_INLINE_WIDTH.., MIN_INLINE_LANE..) => (MarkerLayout::Inline, ProgressLayout::Block),
-        (MIN_BESIDE_WIDTH.., _) => (MarkerLayout::Line, ProgressLayout::Beside),
-        _ => (MarkerLayout::Line, ProgressLayout::Line),
+    lane: impl Fn(i32) -> i32,
+) -> (MarkerLayout, ProgressLayout, i32) {
+    use MarkerLayout::{BarsOnly, Inline, NarrowTable, Table};
+    use ProgressLayout::{Block, Column, Hidden, UnderRole};
+    match (depth, width, lane(ONE_LINE_RULER), lane(TWO_LINE_RULER)) {
+        (Depth::Paper, MIN_PAPER_INLINE_WIDTH.., MIN_PAPER_INLINE_LANE.., _) => {
+            (Inline, Hidden, ONE_LINE_RULER)
+        }
+        (Depth::Paper, ..) => (BarsOnly, Hidden, LOW_RULER),
+        (_, MIN_BLOCK_WIDTH.., MIN_BLOCK_LANE.., _) => (Inline, Block, ONE_LINE_RULER),
+        (_, _, _, MIN_INLINE_LANE..) => (Inline, UnderRole, TWO_LINE_RULER),
+        (_, ROOMY_COLUMN_WIDTH.., ..) | (_, MIN_COLUMN_WIDTH.., _, ..FOUR_LINE_LANE) => {
+            (Table, Column, TWO_LINE_RULER)
+        }
+        (_, MIN_TABLE_WIDTH.., ..) => (Table, UnderRole, TWO_LINE_RULER),
+        _ => (NarrowTable, UnderRole, FOUR_LINE_RULER),
     }
 }
 
@@ -81,10 +98,6 @@ pub struct Bands {
     pub cells: Band,
     /// The commit bar and the applied bar.
     pub bars: Band,
-    /// The line with the four markers.
-    pub numbers: Band,
-    /// The line with the `Progress`.
-    pub progress: Band,
     /// Notes about the current step.
     pub notes: Band,
 }
@@ -103,25 +116,21 @@ const PADDING: Limits = (0, 6);
 impl Bands {
     /// Divides a lane of the `wanted` height, in which all bands grow together from their minimum
     /// to their maximum. Also returns the actual height, which is greater if they do not fit.
-    pub(super) fn new(
-        markers: MarkerLayout,
-        progress: ProgressLayout,
-        font: i32,
-        wanted: i32,
-    ) -> (Self, i32) {
-        let line = (font + 3, font + 7);
-        let [carets, cells, bars, numbers, notes] = match markers {
-            MarkerLayout::Inline => [(15, 26), (28, 54), (34, 42), UNUSED, (20, 27)],
-            MarkerLayout::Line => [(8, 22), (16, 44), (6, 14), line, (14, 18)],
-            MarkerLayout::BarsOnly => [(6, 22), (18, 44), (6, 16), UNUSED, (14, 20)],
+    pub(super) fn new(markers: MarkerLayout, progress: ProgressLayout, wanted: i32) -> (Self, i32) {
+        let [carets, cells, bars, notes] = match markers {
+            MarkerLayout::Inline => [(15, 26), (28, 54), (34, 42), (17, 27)],
+            MarkerLayout::Table | MarkerLayout::NarrowTable => {
+                [(MIN_LABELLED_CARET_BAND, 22), (16, 36), (6, 14), (14, 19)]
+            }
+            MarkerLayout::BarsOnly => [(6, 22), (18, 44), (6, 16), (14, 20)],
         };
-        let (brackets, progress) = match progress {
-            ProgressLayout::Block => ((19, 28), UNUSED),
-            ProgressLayout::Line => (UNUSED, line),
-            _ => (UNUSED, UNUSED),
+        let has_brackets = markers == MarkerLayout::Inline && progress != ProgressLayout::Hidden;
+        let brackets = if has_brackets { (19, 28) } else { UNUSED };
+        let mut limits = [PADDING, carets, brackets, cells, bars, notes, PADDING];
+        let wanted = match progress {
+            ProgressLayout::UnderRole => wanted.max(FOUR_LINE_LANE),
+            _ => wanted,
         };
-        let mut limits =
-            [PADDING, carets, brackets, cells, bars, numbers, progress, notes, PADDING];
         let spare = wanted - limits.iter().map(|(min, _)| min).sum::<i32>();
         // The first spare pixels go to the carets, so that they can be named.
         // In the Paper view, cells of a legible height come before that.
@@ -134,42 +143,30 @@ impl Bands {
         Self::divide(limits, wanted)
     }
 
-    /// Divides a lane that shrinks on a slide. It has no carets and no notes.
-    pub(super) fn reduced(progress: ProgressLayout, font: i32, wanted: i32) -> (Self, i32) {
-        let line = (font + 3, font + 7);
-        let (padding, numbers, progress) = match progress {
-            ProgressLayout::Hidden => ((1, 6), UNUSED, UNUSED),
-            ProgressLayout::Line => ((1, 6), line, line),
-            // The head has three lines.
-            ProgressLayout::Block | ProgressLayout::Beside => ((2, 6), line, UNUSED),
-        };
-        let (cells, bars) = ((17, 34), (7, 10));
-        Self::divide(
-            [padding, UNUSED, UNUSED, cells, bars, numbers, progress, UNUSED, padding],
-            wanted,
-        )
+    /// Divides a lane that has given its carets and its notes to a history.
+    pub(super) fn low(wanted: i32) -> (Self, i32) {
+        let (padding, cells, bars) = ((1, 6), (17, 34), (7, 10));
+        Self::divide([padding, UNUSED, UNUSED, cells, bars, UNUSED, padding], wanted)
     }
 
     pub(super) fn lowered(self, distance: i32) -> Self {
-        let Bands { carets, brackets, cells, bars, numbers, progress, notes } = self;
-        let [carets, brackets, cells, bars, numbers, progress, notes] =
-            [carets, brackets, cells, bars, numbers, progress, notes]
-                .map(|band| Band { top: band.top + distance, ..band });
-        Bands { carets, brackets, cells, bars, numbers, progress, notes }
+        let Bands { carets, brackets, cells, bars, notes } = self;
+        let [carets, brackets, cells, bars, notes] = [carets, brackets, cells, bars, notes]
+            .map(|band| Band { top: band.top + distance, ..band });
+        Bands { carets, brackets, cells, bars, notes }
     }
 
     /// Divides a lane among the bands and the padding around them.
-    fn divide(limits: [Limits; 9], wanted: i32) -> (Self, i32) {
+    fn divide(limits: [Limits; 7], wanted: i32) -> (Self, i32) {
         let (min, max) = limits.iter().fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
         let lane_height = wanted.max(min);
         let growth = lane_height.min(max) - min;
         let heights = limits.map(|(low, high)| low + (high - low) * growth / (max - min));
         let mut top = (lane_height - heights.iter().sum::<i32>()) / 2;
-        let [_, carets, brackets, cells, bars, numbers, progress, notes, _] =
-            heights.map(|height| {
-                top += height;
-                Band { top: top - height, height }
-            });
-        (Bands { carets, brackets, cells, bars, numbers, progress, notes }, lane_height)
+        let [_, carets, brackets, cells, bars, notes, _] = heights.map(|height| {
+            top += height;
+            Band { top: top - height, height }
+        });
+        (Bands { carets, brackets, cells, bars, notes }, lane_height)
     }
 }

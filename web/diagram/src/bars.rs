@@ -12,6 +12,8 @@ use raft_core::Index;
 const POINTER_CLEARANCE: i32 = 9;
 /// A label interrupts a dashed bar only if this much of the bar stays visible.
 const MIN_VISIBLE_BAR: i32 = 30;
+/// A label moves at most this far from the end of its bar to let a pointer pass.
+const MAX_DETOUR: i32 = 36;
 /// The end of a bar tells its index, so no label covers this much of it.
 const VISIBLE_END: i32 = 12;
 
@@ -75,14 +77,20 @@ impl UnderLog<'_> {
             width: VISIBLE_END + CELL_GAP / 2,
         });
         let ends = Vec::from_iter(ends.filter(|end| end.x > 0));
-        let pointers = self.pointers.iter().map(|pointer| Extent {
-            x: pointer.from.min(pointer.to) - POINTER_CLEARANCE,
-            width: (pointer.from - pointer.to).abs() + 2 * POINTER_CLEARANCE,
-        });
+        let pointers = self.pointers.iter().map(clearance);
         let all = Vec::from_iter(pointers.chain(ends.iter().copied()));
         nearest_free(extent, line, &all)
+            .filter(|moved| (moved.x - extent.x).abs() <= MAX_DETOUR)
             .or_else(|| nearest_free(extent, line, &ends))
             .unwrap_or(extent)
+    }
+}
+
+/// Returns the space that a label keeps free for a pointer.
+pub(super) fn clearance(pointer: &PointerVm) -> Extent {
+    Extent {
+        x: pointer.from.min(pointer.to) - POINTER_CLEARANCE,
+        width: (pointer.from - pointer.to).abs() + 2 * POINTER_CLEARANCE,
     }
 }
 

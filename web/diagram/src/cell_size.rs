@@ -19,19 +19,12 @@ const MAX_COLUMN: i32 = 76;
 /// The width of a column that shows only the term.
 const TIGHT_COLUMN: i32 = 18;
 /// The widths of the columns in a slim pane, where showing every entry matters most.
-const SLIM_COLUMNS: ColumnWidths = ColumnWidths {
-    tight: TIGHT_COLUMN,
-    min: 24,
-    value: MIN_VALUE_COLUMN,
-    max: MAX_COLUMN,
-    fold: 34,
-};
+const SLIM_COLUMNS: ColumnWidths =
+    ColumnWidths { tight: TIGHT_COLUMN, min: 24, value: MIN_VALUE_COLUMN, max: MAX_COLUMN };
 /// The minimum width of a normal column.
 const MIN_COLUMN: i32 = 30;
 /// The minimum width of a column that is meant to show values.
 pub(super) const MIN_VALUE_COLUMN: i32 = 46;
-/// The width of a folded range.
-const FOLD_WIDTH: i32 = 48;
 /// From this height on, a cell shows its value below its term.
 const MIN_STACKED_CELL_HEIGHT: i32 = 41;
 /// A narrower cell shows only its term.
@@ -48,7 +41,7 @@ const STACKED_PADDING: i32 = 4;
 impl Geometry {
     /// Returns this geometry with the cell layout that suits columns of width `column`.
     pub(super) fn for_columns(self, column: i32) -> Self {
-        let text = match column * self.zoom / self.pane_zoom - CELL_GAP {
+        let text = match column - CELL_GAP {
             ..MIN_CELL_WIDTH_FOR_VALUE => CellText::TermOnly,
             _ => self.text_with_value(),
         };
@@ -69,13 +62,7 @@ impl Geometry {
         if self.is_slim() {
             return ColumnWidths { value, ..SLIM_COLUMNS };
         }
-        ColumnWidths {
-            tight: TIGHT_COLUMN,
-            min: MIN_COLUMN,
-            value,
-            max: MAX_COLUMN,
-            fold: FOLD_WIDTH,
-        }
+        ColumnWidths { tight: TIGHT_COLUMN, min: MIN_COLUMN, value, max: MAX_COLUMN }
     }
 
     /// Returns the width of one character of a value.

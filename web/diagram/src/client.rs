@@ -103,7 +103,7 @@ pub(super) fn request_label(view: &RequestView) -> String {
     }
 }
 
-pub(super) fn response_label(context: &DiagramContext, view: &RequestView) -> Option<String> {
+fn response_label(context: &DiagramContext, view: &RequestView) -> Option<String> {
     Some(match &view.ending.as_ref()?.outcome {
         RequestOutcome::Answered { reply: Reply::Put, .. } => context.text(keys::PICTURE_CLIENT_OK),
         RequestOutcome::Answered { reply, stale: Some(_), .. } if context.shows_verdicts() => {
@@ -113,6 +113,22 @@ pub(super) fn response_label(context: &DiagramContext, view: &RequestView) -> Op
         RequestOutcome::Answered { reply, .. } => reply_text(context.locale, reply),
         RequestOutcome::Failed => context.text(keys::PICTURE_CLIENT_FAILED),
         RequestOutcome::Unknown { .. } => context.text(keys::PICTURE_CLIENT_UNKNOWN),
+    })
+}
+
+/// Returns the texts of a response, longest first. Only a value from the user is ever cut off.
+pub(super) fn response_texts(context: &DiagramContext, view: &RequestView) -> Option<Vec<String>> {
+    let label = response_label(context, view)?;
+    Some(match &view.ending.as_ref()?.outcome {
+        RequestOutcome::Answered { stale: Some(_), .. } if context.shows_verdicts() => {
+            vec![label, context.text(keys::PICTURE_CLIENT_STALE_SHORT)]
+        }
+        RequestOutcome::Answered { reply: Reply::Value(Some(_)), .. } => shortenings(&label),
+        RequestOutcome::Answered { .. } => vec![label, "✓".to_owned()],
+        RequestOutcome::Failed => vec![label, "✗".to_owned()],
+        RequestOutcome::Unknown { .. } => {
+            vec![label, context.text(keys::PICTURE_CLIENT_UNKNOWN_SHORT), "?".to_owned()]
+        }
     })
 }
 
@@ -136,12 +152,12 @@ pub(super) fn client(layout: &Layout, row: usize) -> Option<ClientVm> {
     let has_words = geometry.gutter >= MIN_GUTTER_FOR_WORDS;
     let half_width = if has_words { HALF_WIDTHS.0 } else { HALF_WIDTHS.1 };
     let at = Point { x: 2 * half_width + i32::from(has_words) * 2, y: layout.disc(row).y };
-    let arrow = (at.x + half_width * 3 / 2, geometry.disc.x - layout.frames[row].radius);
+    let arrow = (at.x + half_width * 3 / 2, geometry.disc.x - geometry.radius);
     let (state, font) = (exchange.state(context), geometry.font);
     let mut labels = Vec::new();
     if has_words {
         let (request, response) =
-            (request_label(exchange.request), response_label(context, exchange.request));
+            (request_label(exchange.request), response_texts(context, exchange.request));
         let style = match state {
             ClientState::Asking | ClientState::Unjudged => LabelStyle::Strong,
             ClientState::Waiting => LabelStyle::Caption,
@@ -155,8 +171,8 @@ pub(super) fn client(layout: &Layout, row: usize) -> Option<ClientVm> {
             font,
             gap: 0,
         };
-        labels =
-            above.pack(&[Draft::new(style, shortenings(response.as_ref().unwrap_or(&request)))]);
+        let texts = response.clone().unwrap_or_else(|| shortenings(&request));
+        labels = above.pack(&[Draft::new(style, texts)]);
         let status = match (response, exchange.others) {
             (Some(_), _) => shortenings(&request),
             (None, 0) if !context.shows_verdicts() => Vec::new(),
@@ -209,9 +225,11 @@ pub(super) fn remark(layout: &Layout, node: NodeId) -> Option<Draft> {
     let exchange =
         Exchange::with(context, node).filter(|_| layout.geometry.gutter < MIN_GUTTER_FOR_WORDS)?;
     let (name, request) = (context.text(keys::PICTURE_CLIENT), request_label(exchange.request));
-    let response =
-        response_label(context, exchange.request).map(|it| format!(" → {it}")).unwrap_or_default();
-    let texts =
-        shortenings(&(request + &response)).into_iter().map(|text| format!("{name}: {text}"));
+    let mut texts = shortenings(&request);
+    if let Some(responses) = response_texts(context, exchange.request) {
+        let both = format!("{} → {}", texts[0], responses[0]);
+        texts = [vec![both], responses].concat();
+    }
+    let texts = texts.into_iter().map(|text| format!("{name}: {text}"));
     Some(Draft::new(LabelStyle::Caption, Vec::from_iter(texts)))
 }

@@ -1,6 +1,9 @@
 //! The columns of the logs: where each index and each folded range is placed. All lanes share the
 //! columns, so an index has the same x coordinate in every log.
 mod choice;
+mod widths;
+
+pub(super) use widths::CellWidths;
 
 use super::Extent;
 use raft_core::Index;
@@ -15,15 +18,13 @@ const MAX_LABELLED_INDEX: Index = 999;
 /// The possible widths of a column, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct ColumnWidths {
-    /// The width of a column that shows only the term. It is used if it avoids folding.
+    /// The width of a column that shows only the term.
     pub tight: i32,
     /// The minimum width of a normal column.
     pub min: i32,
     /// The width of a column that shows values in full.
     pub value: i32,
     pub max: i32,
-    /// The width of a folded range.
-    pub fold: i32,
 }
 
 /// A range of indexes that is shown entry by entry, or folded into one block.
@@ -66,18 +67,11 @@ impl Columns {
         }
     }
 
-    /// Returns the columns in the pixels of a lane whose zoom is `to` instead of `from`.
-    pub(super) fn rescaled(&self, from: i32, to: i32) -> Self {
-        let scaled = |x: i32| x * from / to;
-        let span = |it: &Span| Span { x: scaled(it.x), width: scaled(it.width), ..*it };
-        let spans = self.spans.iter().map(span).collect();
-        Columns { spans, column_width: scaled(self.column_width), ..*self }
-    }
-
     /// Returns the left edge of an index, interpolated if the index is in a folded range.
     pub(super) fn left(&self, index: Index) -> i32 {
         match self.spans.iter().rev().find(|span| span.first <= index) {
-            None => 0,
+            None if index == 0 => 0,
+            None => LEFT_MARGIN,
             Some(span) if index > span.last => span.x + span.width,
             Some(span) => {
                 let count = i128::from(span.last - span.first + 1);

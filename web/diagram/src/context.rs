@@ -1,7 +1,7 @@
 //! The input of the diagrams: the state of the simulator at one position, and the UI state.
-use crate::Headroom;
 use crate::highlights::LessonHighlights;
 use crate::inspected::Inspected;
+use crate::plan::{LessonPlan, RunPlan};
 use crate::subject::{Layers, Subject};
 use crate::transit::Traffic;
 use analysis::evidence::{Delivery, Evidence, Query, deliveries};
@@ -14,6 +14,7 @@ use cluster::view::{
 use i18n::{Key, Locale, args, keys};
 use raft_core::{ConfChangeV2, Index, Message, NodeId, ProbeStrategy, StateType, Term};
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 use story::format::Depth;
 use story::running_nodes_by_term;
 use timeline::Timeline;
@@ -77,12 +78,11 @@ impl EntrySource for Lab {
     }
 }
 
-/// What the recorded run needs room for. The diagram has that room from the first step on, so that
-/// nothing moves.
+/// How large the run has become.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RunSize {
     pub nodes: usize,
-    /// The last index of the longest log.
+    /// The highest index that any log has reached up to the current position.
     pub entries: Index,
     /// etcd's test scripts apply their entries to nothing.
     pub has_state_machines: bool,
@@ -92,7 +92,7 @@ impl RunSize {
     pub fn new(run: &Timeline) -> Self {
         RunSize {
             nodes: run.chronicle().nodes().count(),
-            entries: run.chronicle().longest_log(),
+            entries: run.chronicle().longest_log_until(run.position()),
             has_state_machines: !matches!(run.lab(), Lab::Interaction(_)),
         }
     }
@@ -130,8 +130,6 @@ pub struct DiagramContext<'a> {
     pub evidence: Evidence,
     /// What the messages that were delivered in the last step have done.
     pub deliveries: Vec<Delivery>,
-    /// The lanes that need room above their logs on any card of the lesson.
-    pub headroom: Vec<(NodeId, Headroom)>,
     pub probe: ProbeStrategy,
     /// The shortest election timeout in ticks, or 0 if it is not known.
     pub election_tick: u64,
@@ -152,6 +150,8 @@ pub struct DiagramContext<'a> {
     /// Whether to use large type, as on a projector.
     pub large_type: bool,
     pub run_size: RunSize,
+    pub run_plan: Rc<RunPlan>,
+    pub lesson_plan: LessonPlan,
     pub is_presenting: bool,
     /// Whether the run is a trace, whose state machines are known only if it applies `KEY=VALUE`.
     pub is_trace: bool,
@@ -165,13 +165,11 @@ pub struct DiagramContext<'a> {
     pub has_open_question: bool,
     /// The columns cover at least this index, so that a question's outcome keeps their width.
     pub min_last_index: Index,
-    /// Whether the card has a question, whose options take room from a slide.
-    pub has_question: bool,
     pub subject: Subject,
+    /// The nodes that the headline, the card or the question is about, most important first.
+    pub narrated_nodes: Vec<NodeId>,
     /// The layers that are drawn.
     pub shown_layers: Layers,
-    /// The layers that any card of the lesson is about.
-    pub lesson_layers: Layers,
     /// Whether a click on a value asks why.
     pub offers_why: bool,
     /// The highlights of a lesson.
@@ -197,7 +195,6 @@ impl<'a> DiagramContext<'a> {
             logs_before: logs_before_advance(run),
             evidence: Evidence::find(run, &Query::of_step(run)),
             deliveries: deliveries(lab, run.events()),
-            headroom: Vec::new(),
             display_ms: lab.now_ms() as f64,
             read_only: !lab.is_interactive(),
             selected: None,
@@ -210,6 +207,8 @@ impl<'a> DiagramContext<'a> {
             traffic: Traffic::new(run),
             requests: latest_requests(lab),
             run_size: RunSize::new(run),
+            run_plan: Rc::new(RunPlan::at_step(run)),
+            lesson_plan: LessonPlan::default(),
             is_presenting: false,
             is_trace: lab.recording().is_some(),
             has_open_question: false,
@@ -217,10 +216,9 @@ impl<'a> DiagramContext<'a> {
             is_predicting: false,
             min_last_index: 0,
             holds_back_answers: false,
-            has_question: false,
+            narrated_nodes: crate::focus::narrated_nodes(run),
             subject: Subject::of_step(run.events(), run.summary_at(run.position()).node),
             shown_layers: Layers::ALL,
-            lesson_layers: Layers::default(),
             offers_why: false,
             highlights: Default::default(),
             inspected: Default::default(),

@@ -9,7 +9,7 @@ const PIECES: usize = 24;
 const BISECTIONS: usize = 11;
 /// The length of an arrowhead.
 pub(super) const NOSE: f64 = 10.0;
-/// The space between a marker and its arrowhead.
+/// The space between a marker and the sign ahead of it.
 const NOSE_GAP: i32 = 2;
 /// The steps in which the edge of a marker is searched along its curve.
 const EDGE_SEARCH_STEP: f64 = 3.0;
@@ -63,6 +63,12 @@ impl Curve {
     pub fn pose(&self, distance: f64) -> Pose {
         let [(x0, y0), (x1, y1)] = [distance - NOSE, distance].map(|at| self.locate(at));
         Pose { at: self.point(distance), degrees: (y1 - y0).atan2(x1 - x0).to_degrees() as i32 }
+    }
+
+    /// Returns whether the curve runs through an area that is larger than one of its pieces.
+    pub(super) fn crosses(&self, area: Rect) -> bool {
+        let ends = (0..=2 * PIECES).map(|at| self.split_at(at as f64 / (2 * PIECES) as f64)[3]);
+        ends.map(rounded).any(|point| area.contains(point))
     }
 
     /// Returns the first distance up to `end` from which on `is_reached` holds.
@@ -129,8 +135,8 @@ impl Track {
     pub fn marker(&self, progress: f64) -> Rect {
         let (centre, area) = (self.curve.point(self.distance(progress)), self.area);
         let Size { width, height } = self.size;
-        // A dot keeps its distance by its track alone, and has to stay on its curve.
-        let gap = if width > height { (ARRIVAL_GAP * progress) as i32 } else { 0 };
+        // A small marker keeps its distance by its track alone, and has to stay on its curve.
+        let gap = if f64::from(width) > ARRIVAL_GAP { (ARRIVAL_GAP * progress) as i32 } else { 0 };
         Rect {
             x: (centre.x - width / 2).min(area.right() - width - gap).max(area.x),
             y: (centre.y - height / 2).min(area.bottom() - height).max(area.y),
@@ -139,13 +145,13 @@ impl Track {
         }
     }
 
-    /// Returns the pose of the arrowhead just ahead of the marker.
-    pub fn nose(&self, progress: f64) -> Pose {
+    /// Returns the place of a sign just ahead of the marker.
+    pub fn ahead(&self, progress: f64) -> Point {
         let marker = self.marker(progress).grown(NOSE_GAP);
         let mut distance = self.distance(progress);
         while distance < self.line_end && marker.contains(self.curve.point(distance)) {
             distance += EDGE_SEARCH_STEP;
         }
-        self.curve.pose((distance + NOSE).min(self.line_end))
+        self.curve.point((distance + NOSE / 2.0).min(self.line_end))
     }
 }

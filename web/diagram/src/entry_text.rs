@@ -4,8 +4,9 @@ use super::cell_size::MIN_VALUE_COLUMN;
 use super::geometry::{CELL_GAP, Geometry};
 use crate::context::DiagramContext;
 use crate::labels;
+use crate::plan::MAX_SEARCHED;
 use crate::style::proportional_width;
-use cluster::view::EntryView;
+use cluster::view::{EntryView, NodeView};
 use i18n::{Locale, args, keys};
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, Index, NodeId};
 use story::narration::change_text;
@@ -18,8 +19,6 @@ const MIN_TWO_LINE_HEIGHT: i32 = 27;
 const CHANGE_PADDING: i32 = 21;
 /// The font size of a cell's name. `pictures.css` has the same number.
 const NAME_FONT: i32 = 12;
-/// Only this many last entries of a log are searched for those that need a wide column.
-const MAX_SEARCHED: Index = 24;
 
 /// Says what a membership change does, such as `learner n4` or `joint +n5 −n2`.
 pub fn change_label(locale: Locale, change: &ConfChangeV2) -> String {
@@ -65,33 +64,60 @@ fn change_cell(label: &str, geometry: &Geometry) -> (String, i32) {
 /// The index of an entry, and the width of the column that shows its whole label.
 pub(super) type WideColumn = (Index, i32);
 
-/// Returns the columns that the subject's commands and membership changes need, and those that the
-/// other membership changes need.
-pub(super) fn wide_columns(
+/// Returns the columns that the commands and the membership changes need which any card names, and
+/// those that the run's other membership changes need.
+pub(super) fn planned_wide_columns(
     context: &DiagramContext,
     geometry: &Geometry,
 ) -> (Vec<WideColumn>, Vec<WideColumn>) {
-    let (subject, mut named, mut changes) = (&context.subject, Vec::new(), Vec::new());
-    let longest = context.nodes.iter().max_by_key(|node| (node.log.last_term, node.log.last));
-    // A command can be in a log that the others have left behind.
-    let is_searched = |id| !subject.commands.is_empty() || longest.is_some_and(|it| it.id == id);
-    for node in context.nodes.iter().filter(|node| is_searched(node.id)) {
-        let first = node.log.last.saturating_sub(MAX_SEARCHED - 1).max(node.log.first);
-        let entries = context.entries.in_range(node.id, first..=node.log.last);
-        for command in &subject.commands {
-            let width = geometry.column_width_for(command.chars().count()).max(MIN_VALUE_COLUMN);
-            let latest = entries.iter().rfind(|entry| *entry.text == **command);
-            named.extend(latest.map(|entry| (entry.index, width)));
-        }
-        for entry in &entries {
-            if let Some(change) = change(context, node.id, entry) {
-                let (_, width) = change_cell(&change_label(context.locale, &change), geometry);
-                let is_named = subject.entries.contains(&entry.index);
-                if is_named { &mut named } else { &mut changes }.push((entry.index, width));
+    let (plan, subject) = (&context.run_plan, &context.lesson_plan.subject);
+    let pending = plan.pending.as_ref().filter(|_| !context.in_lesson);
+    let (mut named, mut changes) = (Vec::new(), Vec::new());
+    for (index, commands) in &plan.commands {
+        for command in commands {
+            if subject.commands.contains(command) || pending == Some(command) {
+                let width = geometry.column_width_for(command.chars().count());
+                named.push((*index, width.max(MIN_VALUE_COLUMN)));
             }
         }
     }
+    for (index, at_index) in &plan.changes {
+        let widths = at_index.iter().map(|it| (*index, change_width(context, geometry, it)));
+        if subject.entries.contains(index) { &mut named } else { &mut changes }.extend(widths);
+    }
     (named, changes)
+}
+
+/// Returns the columns of the membership changes that the user has added to the run.
+pub(super) fn present_changes(context: &DiagramContext, geometry: &Geometry) -> Vec<WideColumn> {
+    let longest = context.nodes.iter().max_by_key(|node| (node.log.last_term, node.log.last));
+    let Some(node) = longest else {
+        return Vec::new();
+    };
+    let column = |entry: &EntryView| {
+        Some((entry.index, change_width(context, geometry, &change(context, node.id, entry)?)))
+    };
+    last_entries(context, node).iter().filter_map(column).collect()
+}
+
+/// Returns the index at which each log last has each of the subject's commands.
+pub(super) fn indexes_of_commands(context: &DiagramContext) -> Vec<Index> {
+    let (commands, mut indexes) = (&context.subject.commands, Vec::new());
+    for node in context.nodes.iter().filter(|_| !commands.is_empty()) {
+        let entries = last_entries(context, node);
+        let latest = |command: &String| entries.iter().rfind(|entry| *entry.text == **command);
+        indexes.extend(commands.iter().filter_map(latest).map(|entry| entry.index));
+    }
+    indexes
+}
+
+fn last_entries(context: &DiagramContext, node: &NodeView) -> Vec<EntryView> {
+    let first = node.log.last.saturating_sub(MAX_SEARCHED - 1).max(node.log.first);
+    context.entries.in_range(node.id, first..=node.log.last)
+}
+
+fn change_width(context: &DiagramContext, geometry: &Geometry, change: &ConfChangeV2) -> i32 {
+    change_cell(&change_label(context.locale, change), geometry).1
 }
 
 /// Returns the membership change in a node's entry, if it has one whose data is known.

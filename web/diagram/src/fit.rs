@@ -1,15 +1,14 @@
 //! Divides the height of the pane among the ruler, the lanes and the foot. Only a history takes
 //! height from the lanes of a single step. Everything else is reserved for a whole run or lesson.
 
+use crate::bands::{LOW_RULER, TWO_LINE_RULER};
 use crate::context::DiagramContext;
-use crate::geometry::{Geometry, LOW_RULER_HEIGHT, NO_ZOOM, PaneSize, RULER_HEIGHT, ZoomRange};
-use crate::heights::{Headroom, Reduction};
+use crate::geometry::{Geometry, NO_ZOOM, PaneSize, ZoomRange};
 use crate::rows::Rows;
 use crate::{COMPACT_LANES, head, history, room, slide};
 
-/// The heights of a ruler with two lines, if the pane has a foot and if it has none.
+/// The height of a ruler with two lines if the pane has a foot.
 const TALL_RULER: i32 = 36;
-pub(super) const TWO_LINE_RULER: i32 = 30;
 /// The height of a foot with the results of the counts.
 const FOOT_HEIGHT: i32 = 38;
 /// The lanes give up height for a foot and for headroom only as long as they keep this much.
@@ -19,7 +18,6 @@ const MIN_LANE_WITH_HEADROOM: i32 = 50;
 /// The vertical layout of the pane.
 pub(super) struct Fit {
     pub geometry: Geometry,
-    pub reduction: Option<Reduction>,
     /// The additional height above the log in each row.
     pub headroom: Vec<i32>,
     pub scrolls: bool,
@@ -29,10 +27,10 @@ impl Fit {
     pub(super) fn new(context: &DiagramContext, rows: &Rows, pane: PaneSize) -> Self {
         let history_height = history_height(context, rows, pane);
         let size = pane.less(history_height);
-        let (geometry, reduction) = choose_geometry(context, rows, size);
-        let scrolls = reduction.is_none() && geometry.scrolls(size, rows.nodes.len());
-        let mut fit = Fit { geometry, reduction, headroom: vec![0; rows.nodes.len()], scrolls };
-        if fit.reduction.is_none() && context.shown_nodes.is_none() {
+        let geometry = choose_geometry(context, rows, size);
+        let scrolls = geometry.scrolls(size, rows.nodes.len());
+        let mut fit = Fit { geometry, headroom: vec![0; rows.nodes.len()], scrolls };
+        if context.shown_nodes.is_none() {
             let size = fit.add_headroom(context, rows, size);
             fit.add_captions(context, size);
         }
@@ -42,19 +40,16 @@ impl Fit {
         fit.with_low_lanes(context, pane).unwrap_or(fit)
     }
 
-    /// A history is the subject, so the lanes get lower before they scroll or a slide shrinks.
+    /// A history is the subject, so the lanes of the Paper view get lower before they scroll or a
+    /// slide shrinks.
     fn with_low_lanes(&self, context: &DiagramContext, pane: PaneSize) -> Option<Self> {
-        let history = context.evidence.history.as_ref()?;
+        let history = context.evidence.history.as_ref().filter(|_| !context.is_etcd_view())?;
         let (count, (least, _)) = (self.headroom.len(), history::heights(context, history, pane));
-        // A slide keeps at least two lanes at its full size.
-        let shrunk = self.reduction.as_ref().filter(|it| it.full_rows.len() < 2);
-        let zoom = shrunk.map_or(self.geometry.zoom, |it| it.zoom);
         let larger = slide::legible_zooms(context.depth, pane)
-            .take_while(|it| context.is_presenting && *it > zoom);
+            .take_while(|it| context.is_presenting && *it > self.geometry.zoom);
         let mut zooms = larger.chain(self.scrolls.then_some(NO_ZOOM));
-        let (geometry, reduction) =
-            zooms.find_map(|zoom| low_lanes(context, count, pane, least, zoom))?;
-        Some(Fit { geometry, reduction: Some(reduction), headroom: vec![0; count], scrolls: false })
+        let geometry = zooms.find_map(|zoom| low_lanes(context, count, pane, least, zoom))?;
+        Some(Fit { geometry, headroom: vec![0; count], scrolls: false })
     }
 
     /// Returns the dimensions of the lanes if they give up `height`, and the size left to them.
@@ -72,9 +67,8 @@ impl Fit {
 
     /// Returns the size that is left to the lanes. The etcd view has its brackets in that place.
     fn add_headroom(&mut self, context: &DiagramContext, rows: &Rows, size: PaneSize) -> PaneSize {
-        let wanted =
-            rows.nodes.iter().map(|node| context.headroom.iter().find(|it| it.0 == node.id));
-        let wanted = Vec::from_iter(wanted.map(|it| it.map_or(0, |it| Headroom::height(it.1))));
+        let wanted = rows.nodes.iter().map(|node| context.lesson_plan.headroom.get(&node.id));
+        let wanted = Vec::from_iter(wanted.map(|it| it.map_or(0, |it| it.height())));
         let rest = self.without(wanted.iter().sum(), context, size).filter(|(geometry, _)| {
             !context.is_etcd_view() && geometry.lane_height >= MIN_LANE_WITH_HEADROOM
         });
@@ -88,9 +82,12 @@ impl Fit {
     /// Makes room for the headings and the results of counts, unless the lanes of the etcd view
     /// would lose a label. The Paper view moves its few labels to the band of notes.
     fn add_captions(&mut self, context: &DiagramContext, size: PaneSize) {
+        if self.geometry.ruler_height >= TWO_LINE_RULER {
+            return;
+        }
         let labels = |it: &Geometry| (it.markers, it.progress, it.labels_carets(), it.has_timer);
         // Lower lanes can have a lower ruler.
-        let own_ruler = if context.is_etcd_view() { RULER_HEIGHT } else { LOW_RULER_HEIGHT };
+        let own_ruler = if context.is_etcd_view() { self.geometry.ruler_height } else { LOW_RULER };
         let reserve = |ruler_height: i32, foot_height: i32| {
             let height = ruler_height - own_ruler + foot_height;
             let (geometry, _) = self.without(height, context, size)?;
@@ -111,7 +108,7 @@ fn low_lanes(
     size: PaneSize,
     history: i32,
     zoom: i32,
-) -> Option<(Geometry, Reduction)> {
+) -> Option<Geometry> {
     let pane = Geometry::at_zoom(zoom, size.less(history * zoom / 100), count, context.depth);
     let extra = (head::ONE_LINE_WIDTH - pane.name_width).max(0);
     let pane = Geometry {
@@ -124,8 +121,7 @@ fn low_lanes(
     };
     let height =
         (size.height as i32 * 100 / zoom - pane.ruler_height - history) / count.max(1) as i32;
-    let fits = pane.reduced(zoom, height).lane_height == height;
-    fits.then_some((pane, Reduction { full_rows: Vec::new(), height, zoom }))
+    Some(pane.low(height)).filter(|low| low.lane_height == height)
 }
 
 /// Returns the height of the history in CSS pixels, or 0 if there is none.
@@ -134,16 +130,11 @@ fn history_height(context: &DiagramContext, rows: &Rows, pane: PaneSize) -> i32 
         return 0;
     };
     let (least, wanted) = history::heights(context, history, pane);
-    let (geometry, _) = choose_geometry(context, rows, pane.less(wanted));
+    let geometry = choose_geometry(context, rows, pane.less(wanted));
     wanted.max(least * geometry.zoom / 100)
 }
 
-/// Returns the dimensions of the pane, and the lanes that shrink.
-fn choose_geometry(
-    context: &DiagramContext,
-    rows: &Rows,
-    size: PaneSize,
-) -> (Geometry, Option<Reduction>) {
+fn choose_geometry(context: &DiagramContext, rows: &Rows, size: PaneSize) -> Geometry {
     let is_compact = context.shown_nodes.is_some();
     if context.is_presenting && !is_compact {
         return slide::geometry(context, rows, size);
@@ -151,5 +142,5 @@ fn choose_geometry(
     let lanes = if is_compact { COMPACT_LANES } else { rows.nodes.len() };
     let is_large = context.large_type || context.is_presenting;
     let zooms = if is_large { ZoomRange::LARGE_TYPE } else { ZoomRange::NORMAL };
-    (Geometry::new(size, lanes, context.depth, zooms, room::wanted_width(context)), None)
+    Geometry::new(size, lanes, context.depth, zooms, room::wanted_width(context))
 }

@@ -2,6 +2,7 @@
 pub mod checks;
 
 use crate::context::{DiagramContext, EntrySource};
+use crate::plan::RunPlan;
 use cluster::event::Event;
 use cluster::input::{Input, NodeInput};
 use cluster::view::{Durability, EntryView};
@@ -9,6 +10,7 @@ use raft_core::{Index, NodeId, ProbeStrategy};
 use script::{self, OpenOptions, library};
 use std::cell::Cell;
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 use timeline::{Stop, Timeline};
 
 /// Returns a cluster that has just elected a leader.
@@ -99,6 +101,8 @@ fn long_entry(node: NodeId, index: Index) -> EntryView {
 pub fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(&logs.run);
     (context.entries, context.events) = (logs, &[]);
+    context.run_plan = Rc::new(RunPlan { entries: LONG_LOG_LAST_INDEX, ..RunPlan::default() });
+    context.evidence = Default::default();
     for node in &mut context.nodes {
         let log = &mut node.log;
         (log.last, log.unstable_offset) = (LONG_LOG_LAST_INDEX, LONG_LOG_LAST_INDEX + 1);

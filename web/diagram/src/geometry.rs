@@ -2,13 +2,13 @@
 //! so nothing moves between steps. Each kind of label has its own band in a lane, so labels of
 //! different kinds cannot overlap.
 
-use super::Point;
 use super::bands::{
-    Band, Bands, MIN_LABELLED_CARET_BAND, MarkerLayout, ProgressLayout, choose_layouts,
+    Band, Bands, MIN_LABELLED_CARET_BAND, MarkerLayout, ONE_LINE_RULER, ProgressLayout,
+    TWO_LINE_RULER, choose_layouts,
 };
 use super::cell_size::CellText;
-use super::columns::LEFT_MARGIN;
 use super::room::narrow_gutter;
+use super::{Extent, Point};
 use story::format::Depth;
 
 /// The width and the height of a pane, in CSS pixels.
@@ -34,8 +34,6 @@ impl PaneSize {
 pub struct Geometry {
     /// The zoom, in percent.
     pub zoom: i32,
-    /// The zoom of the pane. It is greater than `zoom` in a lane that shrinks on a slide.
-    pub pane_zoom: i32,
     pub markers: MarkerLayout,
     pub progress: ProgressLayout,
     /// The font size of the labels. `pictures.css` has a `font-…` class for each size.
@@ -56,8 +54,10 @@ pub struct Geometry {
     pub name_width: i32,
     /// The width of a lane to the right of its head.
     pub width: i32,
-    /// The part of `width` that holds the entries. The markers and the side column take the rest.
+    /// The part of `width` that holds the entries. The table and the side column take the rest.
     pub log_width: i32,
+    /// The width of the table of the markers after the logs, or 0 if there is none.
+    pub table_width: i32,
     /// The width of the side column, or 0 if there is no room for it.
     pub side_width: i32,
     pub ruler_height: i32,
@@ -117,9 +117,6 @@ const MIN_ZOOMED_PAPER_LANE: i32 = 99;
 /// The pane does not zoom in to less than this width.
 const MIN_ZOOMED_WIDTH: i32 = 350;
 
-pub(super) const RULER_HEIGHT: i32 = 24;
-/// The height of the ruler above the low lanes of the Paper view.
-pub(super) const LOW_RULER_HEIGHT: i32 = 20;
 /// The maximum height of a lane.
 const MAX_LANE: i32 = 260;
 /// A narrower pane has a slim margin, a slim head and small labels.
@@ -140,12 +137,13 @@ pub(super) const MIN_BLOCK_HEIGHT: i32 = 72;
 const MAX_BLOCK_HEIGHT: i32 = 92;
 /// The height that the disc keeps in a head with a `Progress` block before the block grows.
 const BLOCK_DISC_HEIGHT: i32 = 64;
-/// Under a narrower log, the line of markers has no margin.
-const MIN_MARKER_LINE: i32 = 380;
-/// In a narrower pane, the line of markers needs the room of the limit of `Inflights`.
-const MIN_WIDTH_FOR_LIMIT: i32 = 570;
+/// The width of the column with the state and `Inflights`.
+const PROGRESS_WIDTH: i32 = 78;
+/// The widths of the table of the markers, with two columns and with one.
+const TABLE_WIDTH: i32 = 126;
+const NARROW_TABLE_WIDTH: i32 = 46;
 /// The minimum width of the log next to the head.
-const MIN_LOG_WIDTH: i32 = 120;
+const MIN_LOG_WIDTH: i32 = 96;
 
 /// The minimum distance between two bars that have labels at their ends.
 const MIN_LABELLED_BAR_SPACING: i32 = 16;
@@ -165,17 +163,16 @@ impl Scale {
     fn new(width: i32, lane_height: i32, markers: MarkerLayout, progress: ProgressLayout) -> Self {
         let is_inline = markers == MarkerLayout::Inline;
         let (font, max_radius, name_width) = match width {
+            ..SLIM_PANE_WIDTH if progress == ProgressLayout::UnderRole => (11, MIN_RADIUS, 68),
             ..SLIM_PANE_WIDTH => (11, MIN_RADIUS, 72),
             ROOMY_PANE_WIDTH.. if is_inline && lane_height >= ROOMY_LANE => (13, 24, 104),
+            _ if progress == ProgressLayout::Column => (12, 17, 70),
             _ if is_inline => (12, 17, 88),
             _ => (12, 17, 76),
         };
         let name_width = match progress {
             // The widest line is like `Match 10 Next 11 → 4`.
             ProgressLayout::Block => 13 * font,
-            // The widest line is like `Replicate Inflights 0/8`, which can do without its limit.
-            ProgressLayout::Beside if width < MIN_WIDTH_FOR_LIMIT => 13 * font,
-            ProgressLayout::Beside => 29 * font / 2,
             _ => name_width,
         };
         Scale { font, max_radius, name_width }
@@ -200,7 +197,8 @@ impl Geometry {
         loop {
             let geometry = Self::at_zoom(zoom, size, lanes, depth);
             let suits = if zoom > zooms.wanted {
-                geometry.lane_height >= min_lane && geometry.width >= min_width
+                geometry.lane_height >= min_lane
+                    && geometry.width - geometry.table_width >= min_width
             } else {
                 !geometry.scrolls(size, lanes) && geometry.lane_width() >= MIN_ZOOMED_WIDTH
             };
@@ -216,49 +214,45 @@ impl Geometry {
         let (width, height) = (size.width as i32 * 100 / zoom, size.height as i32 * 100 / zoom);
         let gutter = narrow_gutter(width, lanes, depth);
         let share = |ruler: i32| lane_share(height - ruler, lanes);
-        let (markers, progress) = choose_layouts(depth, width - gutter, share(RULER_HEIGHT));
-        let ruler_height = match markers {
-            MarkerLayout::BarsOnly => LOW_RULER_HEIGHT,
-            _ => RULER_HEIGHT,
-        };
+        let (markers, progress, ruler_height) = choose_layouts(depth, width - gutter, share);
         let scale = Scale::new(width - gutter, share(ruler_height), markers, progress);
-        let (bands, lane_height) = Bands::new(markers, progress, scale.font, share(ruler_height));
-        // The disc, the role and the term are centred in this part of the head.
-        let zone = match progress {
+        let (bands, lane_height) = Bands::new(markers, progress, share(ruler_height));
+        // The disc is on the line of the log, unless the block of the `Progress` is under it.
+        let (zone, centre) = match progress {
             ProgressLayout::Block => {
-                let height = (lane_height - block_height(lane_height))
-                    .min(2 * (scale.max_radius + TIMER_RIM));
-                let top = (lane_height - block_height(lane_height) - height) / 2;
-                Band { top, height }
+                let above = lane_height - block_height(lane_height);
+                (above, above / 2 + 1)
             }
-            ProgressLayout::Line => Band { top: 0, height: bands.numbers.top },
-            _ => Band { top: 0, height: lane_height },
+            _ => (lane_height, bands.cells.centre()),
         };
-        let radius = (zone.height / 2 - TIMER_RIM).clamp(MIN_RADIUS, scale.max_radius);
-        let has_timer = zone.height >= 2 * (radius + TIMER_RIM);
+        let radius = (centre.min(zone / 2) - TIMER_RIM).clamp(MIN_RADIUS, scale.max_radius);
+        let has_timer = zone >= 2 * (radius + TIMER_RIM);
         let rim = radius + if has_timer { TIMER_RIM } else { PLAIN_RIM };
         let name_x = gutter + 2 * rim + NAME_GAP;
-        let head_width = name_x + scale.name_width;
-        let markers_width = match markers {
-            MarkerLayout::Inline => INLINE_LABEL_RESERVE,
-            MarkerLayout::Line | MarkerLayout::BarsOnly => 0,
+        let progress_width = if progress == ProgressLayout::Column { PROGRESS_WIDTH } else { 0 };
+        let head_width = name_x + scale.name_width + progress_width;
+        let (table_width, label_width) = match (markers, progress) {
+            (MarkerLayout::Table, _) => (TABLE_WIDTH, 0),
+            (MarkerLayout::NarrowTable, _) => (NARROW_TABLE_WIDTH, 0),
+            (MarkerLayout::BarsOnly, _) | (_, ProgressLayout::UnderRole) => (0, 0),
+            (MarkerLayout::Inline, _) => (0, INLINE_LABEL_RESERVE),
         };
-        let width = (width - head_width).max(MIN_LOG_WIDTH);
+        let width = (width - head_width).max(MIN_LOG_WIDTH + table_width);
         Geometry {
             zoom,
-            pane_zoom: zoom,
             markers,
             progress,
             font: scale.font,
             gutter,
             head_width,
-            disc: Point { x: gutter + rim, y: zone.centre() + 1 },
+            disc: Point { x: gutter + rim, y: centre.max(rim) },
             radius,
             has_timer,
             name_x,
             name_width: scale.name_width,
             width,
-            log_width: width - markers_width,
+            log_width: width - table_width - label_width,
+            table_width,
             side_width: 0,
             ruler_height,
             foot_height: 0,
@@ -280,7 +274,7 @@ impl Geometry {
     /// Returns how much of the width after the logs the side column can share, because the labels
     /// there are above and below it.
     pub(super) fn side_overlap(&self) -> i32 {
-        self.width - self.log_width
+        self.width - self.table_width - self.log_width
     }
 
     /// Returns whether the ruler and the lanes are taller than a pane of this size.
@@ -293,51 +287,39 @@ impl Geometry {
         self.radius + if self.has_timer { TIMER_RIM } else { PLAIN_RIM }
     }
 
-    /// Returns whether the lines of numbers start under the disc.
+    /// Returns whether the pane is as narrow as on a phone.
     pub(super) fn is_slim(&self) -> bool {
         self.lane_width() - self.gutter < SLIM_PANE_WIDTH
     }
 
-    /// Returns the left edge of the lines under a log, relative to the lane.
-    pub(super) fn line_x(&self) -> i32 {
-        match self.progress {
-            ProgressLayout::Beside if self.width < MIN_MARKER_LINE => self.head_width,
-            ProgressLayout::Beside => self.head_width + LEFT_MARGIN / 2,
-            _ if self.is_slim() => self.gutter,
-            _ => self.name_x,
-        }
+    /// Returns the place of the table of the markers, relative to the log, if there is one.
+    pub fn table(&self) -> Option<Extent> {
+        (self.table_width > 0).then_some(Extent { x: self.log_width, width: self.table_width })
     }
 
-    /// Returns the distance between two of the three lines of a head that has its `Progress`.
-    pub(super) fn head_line_height(&self) -> i32 {
-        (self.lane_height / 3).min(self.font * 3 / 2)
+    /// Returns the centres of `N` lines of text, as close to the line of the log as they fit.
+    pub(super) fn text_lines<const N: usize>(&self) -> [i32; N] {
+        let (pitch, count) = (self.font + 2, N as i32);
+        let top = self.bands.cells.centre() - pitch * count / 2;
+        let top = top.min(self.lane_height - pitch * count).max(0);
+        std::array::from_fn(|line| top + pitch * line as i32 + pitch / 2)
     }
 
-    /// Returns the dimensions of a lane that shrinks on a slide, in its own pixels at `zoom`. Its
-    /// columns stay in line with those of the other lanes.
-    pub(super) fn reduced(&self, zoom: i32, wanted_height: i32) -> Self {
-        let scaled = |x: i32| x * self.zoom / zoom;
-        let (markers, progress) = match self.progress {
-            ProgressLayout::Hidden => (MarkerLayout::BarsOnly, ProgressLayout::Hidden),
-            ProgressLayout::Line => (MarkerLayout::Line, ProgressLayout::Line),
-            _ => (MarkerLayout::Line, ProgressLayout::Beside),
-        };
-        let (bands, lane_height) = Bands::reduced(progress, self.font, wanted_height);
-        let zone = if progress == ProgressLayout::Line { bands.numbers.top } else { lane_height };
+    /// Returns the centre of a line of the ruler, counted upwards from the line of the indexes.
+    pub fn ruler_line(&self, line: i32) -> i32 {
+        let is_tight = self.ruler_height == TWO_LINE_RULER;
+        let rise = if is_tight { self.font * 3 / 4 } else { ONE_LINE_RULER / 2 - 1 };
+        self.ruler_height - rise - line * (self.font + 1)
+    }
+
+    /// Returns the dimensions of lanes that have only a log, to make room for a history.
+    pub(super) fn low(&self, wanted_height: i32) -> Self {
+        let (bands, lane_height) = Bands::low(wanted_height);
         Geometry {
-            zoom,
-            markers,
-            progress,
-            gutter: scaled(self.gutter),
-            head_width: scaled(self.head_width),
-            disc: Point { x: scaled(self.disc.x), y: zone / 2 },
-            radius: MIN_RADIUS.min(zone / 2 - 1),
+            markers: MarkerLayout::BarsOnly,
+            disc: Point { y: lane_height / 2, ..self.disc },
+            radius: MIN_RADIUS.min(lane_height / 2 - 1),
             has_timer: false,
-            name_x: scaled(self.name_x),
-            name_width: scaled(self.name_width),
-            width: scaled(self.width),
-            log_width: scaled(self.log_width),
-            side_width: scaled(self.side_width),
             lane_height,
             bands,
             cell_top: bands.cells.top,
@@ -358,8 +340,8 @@ impl Geometry {
         }
     }
 
-    /// Returns whether this is a lane that shrinks on a slide.
-    pub(super) fn is_reduced(&self) -> bool {
+    /// Returns whether the lanes have only their logs.
+    pub(super) fn is_low(&self) -> bool {
         self.bands.notes.height == 0
     }
 

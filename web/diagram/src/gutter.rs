@@ -38,6 +38,7 @@ fn interpolate((inner, outer): (f64, f64), outwardness: f64) -> f64 {
 }
 
 /// One direction of a link.
+#[derive(Clone)]
 pub(super) struct Link {
     pub curve: Rc<Curve>,
     /// The distance between the apex and the discs.
@@ -66,7 +67,7 @@ impl Link {
         let port = interpolate(PORTS, outwardness.sqrt());
         let way = if to < from { -1.0 } else { 1.0 };
         let port_of = |row: usize, way: f64| {
-            let (disc, radius) = (layout.disc(row), f64::from(layout.frames[row].radius));
+            let (disc, radius) = (layout.disc(row), f64::from(geometry.radius));
             (f64::from(disc.x) - radius * port.cos(), f64::from(disc.y) + way * radius * port.sin())
         };
         let ((x, start), (end_x, end)) = (port_of(from, way), port_of(to, -way));

@@ -3,12 +3,11 @@
 use super::bands::ProgressLayout;
 use super::label::{Draft, LabelStyle, LabelVm};
 use super::progress::{ShownProgress, block_lines, progress_text};
-use super::{Geometry, HeadVm, Layout};
+use super::{Geometry, HeadVm, Layout, Point};
 use crate::context::DiagramContext;
 use crate::labels;
 use crate::style::{RoleStyle, hue, proportional_width};
 use analysis::evidence::Decision;
-use analysis::role::role_key;
 use analysis::why::Variable;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::{Durability, HostStage, NodeView};
@@ -17,19 +16,17 @@ use raft_core::{Index, StateType};
 use std::rc::Rc;
 
 /// The width of the role on a line that it shares with the term.
-pub const ROLE_WIDTH: i32 = 70;
+const ROLE_WIDTH: i32 = 70;
 /// A lower lane has the role and the term on one line.
 const MIN_TWO_LINE_LANE: i32 = 34;
+/// How far the role is above the centre of the disc, and the space between it and the term.
+const ROLE_RISE: i32 = 7;
+const LINE_GAP: i32 = 4;
 /// The width of a term such as `term 10`.
 const TERM_WIDTH: i32 = 50;
 
 /// The width of the role and the term on one line.
 pub(super) const ONE_LINE_WIDTH: i32 = ROLE_WIDTH + TERM_WIDTH;
-
-/// Returns whether the role and the term fit in the head, on one line or on two.
-pub(super) fn has_room_for_name(geometry: &Geometry) -> bool {
-    geometry.lane_height >= MIN_TWO_LINE_LANE || geometry.name_width >= ONE_LINE_WIDTH
-}
 
 /// Returns whether the node that `voter` voted for is still a candidate, or the leader, in that
 /// term.
@@ -61,16 +58,20 @@ pub(super) fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<[K
     }
 }
 
+pub(super) fn role_label(context: &DiagramContext, node: &NodeView) -> String {
+    context.text(role_key(context, node))
+}
+
 /// Returns the name of a node's role. A new member is not in its own configuration until it has
 /// caught up, but the leader already counts it.
-pub(super) fn role_label(context: &DiagramContext, node: &NodeView) -> String {
+pub(super) fn role_key(context: &DiagramContext, node: &NodeView) -> Key {
     let leader = context.leaders().first().copied();
     let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, node.id));
-    context.text(match (role_key(node), progress) {
+    match (analysis::role::role_key(node), progress) {
         (keys::ROLE_OUTSIDE, Some(progress)) if progress.is_learner => keys::ROLE_LEARNER,
         (keys::ROLE_OUTSIDE, Some(_)) => keys::ROLE_FOLLOWER,
         (key, _) => key,
-    })
+    }
 }
 
 /// Returns the text after the role. It has the term, and as much of a vote, a fault or the node's
@@ -124,33 +125,43 @@ fn detail(layout: &Layout, node: &NodeView, role: RoleStyle, width: i32) -> Stri
     texts.into_iter().find(fits).unwrap_or_else(|| format!("t{} · {short}", node.term))
 }
 
+/// Returns the places of the role and the term.
+pub(super) fn name_places(geometry: &Geometry, has_progress: bool) -> [Point; 2] {
+    let (x, y) = (geometry.name_x, geometry.disc.y);
+    let lines = match geometry.progress {
+        _ if geometry.lane_height < MIN_TWO_LINE_LANE => {
+            return [Point { x, y }, Point { x: x + ROLE_WIDTH, y }];
+        }
+        ProgressLayout::UnderRole if has_progress => {
+            let [role, term, ..] = geometry.text_lines::<4>();
+            [role, term]
+        }
+        ProgressLayout::UnderRole | ProgressLayout::Column => geometry.text_lines(),
+        ProgressLayout::Block | ProgressLayout::Hidden => {
+            [y - ROLE_RISE, y - ROLE_RISE + geometry.font + LINE_GAP]
+        }
+    };
+    lines.map(|y| Point { x, y })
+}
+
 /// Builds the head of a lane, which shows the node's badge, role and term.
 pub(super) fn head(layout: &Layout, node: &NodeView, progress: Option<&ShownProgress>) -> HeadVm {
     let context = layout.context;
-    let role = RoleStyle::new(node.up, node.role);
+    let role = RoleStyle::of_node(context, node);
     let changed = |changed_node: fn(&Event) -> Option<u64>| {
         let mut nodes = context.events.iter().filter_map(changed_node);
         nodes.any(|id| id == node.id)
     };
     let geometry = layout.geometry;
-    let name_line = match geometry.progress {
-        ProgressLayout::Beside if progress.is_some() => {
-            Some(geometry.disc.y - geometry.head_line_height())
-        }
-        _ => (geometry.lane_height < MIN_TWO_LINE_LANE).then_some(geometry.disc.y),
-    };
+    let [role_at, detail_at] = name_places(geometry, progress.is_some());
     HeadVm {
-        name_line,
+        role_at,
+        detail_at,
         name: format!("n{}", node.id),
         role,
         role_label: role_label(context, node),
         hue: hue(node.term),
-        detail: detail(
-            layout,
-            node,
-            role,
-            geometry.name_width - name_line.map_or(0, |_| ROLE_WIDTH),
-        ),
+        detail: detail(layout, node, role, geometry.name_x + geometry.name_width - detail_at.x),
         labels: Rc::new(match progress {
             Some(progress) => progress.labels(layout),
             None => ready_labels(layout, node),
@@ -187,7 +198,7 @@ fn outbox_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]
     let long = if waiting.clone().all(|other| other == kind) {
         context.fill(
             keys::PICTURE_READY_SEND_TYPE,
-            args![count, kind = labels::message(context.depth, kind)],
+            args![count, kind = labels::message_name(context.locale, context.depth, kind)],
         )
     } else {
         short.clone()
@@ -201,13 +212,17 @@ fn entry_texts(context: &DiagramContext, key: Key, (first, last): (Index, Index)
     texts.map(|entries| context.fill(key, args![entries]))
 }
 
-/// Describes the entries that a node has yet to persist, if there are any.
-fn persist_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
+/// Returns the entries that a node has yet to persist, if there are any.
+pub(super) fn unpersisted(context: &DiagramContext, node: &NodeView) -> Option<(Index, Index)> {
     let range = (node.log.unstable_offset, node.log.last);
     let last = context.entries.in_range(node.id, range.1..=range.1);
     let is_pending =
         range.0 <= range.1 && last.iter().any(|it| it.durability != Durability::Stored);
-    is_pending.then(|| entry_texts(context, keys::PICTURE_READY_PERSIST, range))
+    is_pending.then_some(range)
+}
+
+fn persist_texts(context: &DiagramContext, node: &NodeView) -> Option<[String; 2]> {
+    Some(entry_texts(context, keys::PICTURE_READY_PERSIST, unpersisted(context, node)?))
 }
 
 /// Describes a Ready that has messages in one line. A write that they wait for comes first.

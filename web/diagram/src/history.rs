@@ -1,6 +1,6 @@
 //! The clients' history under the lanes: a bar for each request, in the order of the events.
 
-use crate::client::{request_label, response_label};
+use crate::client::{request_label, response_texts};
 use crate::context::DiagramContext;
 use crate::label::{Align, LabelStyle, LabelVm, Line, shortenings};
 use crate::{Layout, PaneSize, Point, Rect, labels};
@@ -273,7 +273,7 @@ fn result_texts(context: &DiagramContext, bar: &Bar) -> Vec<String> {
         Some(RequestOutcome::Unknown { reason: UnknownReason::TimedOut }) => {
             keys::PICTURE_HISTORY_TIMED_OUT
         }
-        Some(_) => return shortenings(&response_label(context, &bar.request).unwrap_or_default()),
+        Some(_) => return response_texts(context, &bar.request).unwrap_or_default(),
     };
     vec![context.fill(key, args![node]), context.text(keys::PICTURE_CLIENT_UNKNOWN), "?".to_owned()]
 }

@@ -2,10 +2,10 @@
 //! one, and a tick at the match.
 
 use crate::bands::Band;
+use crate::carets::{self, CARET_REACH, caret_names};
 use crate::context::DiagramContext;
 use crate::label::{Align, Draft, LabelStyle, LabelVm, Line};
 use crate::notes::Note;
-use crate::progress::caret_names;
 use crate::struck::{StruckPlace, StruckVm};
 use crate::{ArcVm, Extent, Layout};
 use analysis::evidence::Repair;
@@ -49,7 +49,10 @@ impl HopsVm {
         let (geometry, columns) = (layout.geometry, layout.columns);
         let above = struck.filter(|it| it.place == StruckPlace::Above);
         let above_carets = geometry.caret().centre() - geometry.font / 2 - 1;
-        let is_lifted = has_carets && above_carets >= MIN_OWN_HEIGHT;
+        let is_lifted = has_carets && above_carets >= MIN_OWN_HEIGHT && geometry.table().is_none();
+        if has_carets && !is_lifted && carets::are_numbered(layout) {
+            return Self::between_carets(layout, repair);
+        }
         let bottom = match above {
             Some(struck) => struck.band.top,
             None if is_lifted => above_carets,
@@ -76,6 +79,39 @@ impl HopsVm {
         let note =
             layout.context.shows_verdicts().then(|| hops.add_words(layout, repair)).flatten();
         (hops, note)
+    }
+
+    /// Draws only arcs, from each earlier place of the caret for `Next` to the following one.
+    fn between_carets(layout: &Layout, repair: &Repair) -> (Self, Option<Note>) {
+        let (context, columns) = (layout.context, layout.columns);
+        let start = repair.next.map_or(repair.first().index + 1, |(from, _)| from);
+        let probed = repair.rejections[1..].iter().map(|it| it.index).chain(repair.end());
+        let stops = [start].into_iter().chain(probed.map(|index| index + 1));
+        let stops = Vec::from_iter(stops.map(|index| columns.centre(index)));
+        let arcs = stops.windows(2).map(|pair| ArcVm { from: pair[0], to: pair[1] });
+        let mut hops = HopsVm {
+            band: layout.geometry.bands.carets,
+            radius: CARET_REACH,
+            crosses: Vec::new(),
+            arcs: arcs.filter(|it| it.from - it.to > RADII.1).collect(),
+            matched: None,
+            gap: None,
+            has_carets: true,
+            labels: Vec::new(),
+        };
+        if !layout.has_words(repair.follower) || !context.shows_verdicts() {
+            return (hops, None);
+        }
+        let progress =
+            layout.leader.and_then(|it| DiagramContext::progress_of(it, repair.follower));
+        if repair.next.zip(progress).is_some_and(|((_, to), now)| to == now.next && to < start) {
+            let text = context.fill(keys::PICTURE_HOPS_WAS, args![index = start]);
+            let line = Line { left: stops[0] - CARET_REACH, ..carets::line(layout) };
+            hops.labels.extend(line.first_fitting(LabelStyle::Rejection, &[text], Align::Start));
+        }
+        // Until then, the arc, the carets and the notes of the rejection say all of it.
+        let has_total = repair.rejections.len() > 1 || repair.matched.is_some();
+        (hops, has_total.then(|| summary(layout, repair)))
     }
 
     /// Returns the centre line of the crosses.
@@ -107,12 +143,7 @@ impl HopsVm {
         }
         let left = layout.columns.right(repair.first().index) + GAP;
         let (total, details) = (total(context, repair), details(context, repair));
-        let mut texts = one_line(&total, &details);
-        // The crosses already show the total, but only words name the hint and the jump.
-        if details.len() > 1 {
-            texts.insert(1, details.join(" · "));
-        }
-        texts.push(format!("{} ✗", repair.rejections.len()));
+        let summary = summary(layout, repair);
         let line = Line { left, ..line };
         let upper = Line { y: line.y - font - 2, ..line };
         let lines = [
@@ -123,18 +154,31 @@ impl HopsVm {
                 Align::Start,
             ),
         ];
-        match (lines, line.first_fitting(LabelStyle::Rejection, &texts[..1], Align::Start)) {
+        match (
+            lines,
+            line.first_fitting(LabelStyle::Rejection, &summary.draft.texts[..1], Align::Start),
+        ) {
             ([Some(total), Some(hint)], _) if has_room && total.y >= font / 2 => {
                 self.labels.extend([total, hint])
             }
             (_, Some(label)) if has_room => self.labels.push(label),
-            _ => {
-                let draft = Draft::new(LabelStyle::Rejection, texts).at(Align::Start, left);
-                return Some(Note { draft, points_at: None });
-            }
+            _ => return Some(summary),
         }
         None
     }
+}
+
+/// Sums up a repair in a note at its first rejected index.
+fn summary(layout: &Layout, repair: &Repair) -> Note {
+    let (total, details) = (total(layout.context, repair), details(layout.context, repair));
+    let mut texts = one_line(&total, &details);
+    // The hops already show the total, but only words name the hint and the jump.
+    if details.len() > 1 {
+        texts.insert(1, details.join(" · "));
+    }
+    texts.push(format!("{} ✗", repair.rejections.len()));
+    let x = layout.columns.centre(repair.first().index);
+    Note::at(Draft::new(LabelStyle::Rejection, texts).at(Align::Start, x), x)
 }
 
 /// Returns the left edge of the words above a log. With headroom they can be above the role.

@@ -1,6 +1,6 @@
 //! Labels, and how several of them share one line without covering each other.
 
-use super::{Extent, Rect};
+use super::{Extent, MessageStyle, Rect};
 use crate::style::{Hue, proportional_width, text_width};
 use analysis::why::Watch;
 
@@ -27,6 +27,8 @@ pub enum LabelStyle {
     Correct,
     /// Bold text, as for a search by `findConflictByTerm`.
     Strong,
+    /// The label of a message on one line, in the colours of its marker.
+    Message(MessageStyle, Hue),
 }
 
 /// Which point of a label is at a given x coordinate.
@@ -203,18 +205,22 @@ impl Line {
         texts: &[String],
         align: Align,
     ) -> Option<LabelVm> {
-        let (room, width) = (self.right - self.left, |text: &str| {
-            proportional_width(text, self.font) + LABEL_PADDING
-        });
-        let text = texts.iter().find(|text| !text.is_empty() && width(text) <= room)?;
-        let width = width(text);
+        self.align(&Draft::new(style, texts), align)
+    }
+
+    /// Places the first text of `draft` that fits at one end or in the middle of the line.
+    pub(super) fn align(&self, draft: &Draft, align: Align) -> Option<LabelVm> {
+        let width = |text: &str| proportional_width(text, self.font) + draft.padding;
+        let room = self.right - self.left;
+        let choice = draft.texts.iter().position(|it| !it.is_empty() && width(it) <= room)?;
+        let width = width(&draft.texts[choice]);
         let x = match align {
             Align::Start => self.left,
             Align::Centre => self.left + (room - width) / 2,
             Align::End => self.right - width,
         };
-        let label = Draft::new(style, [text.clone()]).at(align, x).place(0, self.y, self.font);
-        Some(LabelVm { extent: Extent { x, width }, ..label })
+        let label = draft.place(choice, self.y, self.font);
+        Some(LabelVm { extent: Extent { x, width }, align, ..label })
     }
 
     /// Returns the index of a text for each draft. Starting from the shortest texts, the drafts
@@ -273,8 +279,16 @@ impl Number {
     pub(super) fn named(self, name: &str, style: LabelStyle) -> Draft {
         let now = self.now;
         let change = self.before.map(|before| format!("{name} {before} → {now}"));
-        let texts = change.into_iter().chain([format!("{name} {now}")]);
-        Draft::new(style, Vec::from_iter(texts))
+        self.draft(style, Vec::from_iter(change.into_iter().chain([format!("{name} {now}")])))
+    }
+
+    /// Returns a label that has only the number.
+    pub(super) fn bare(self, style: LabelStyle) -> Draft {
+        self.draft(style, vec![self.now.to_string(), last_digits(self.now)])
+    }
+
+    fn draft(self, style: LabelStyle, texts: Vec<String>) -> Draft {
+        Draft::new(style, texts)
             .changed(self.before.is_some())
             .inspected(self.is_inspected)
             .watching(self.watch)

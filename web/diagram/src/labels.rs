@@ -1,7 +1,8 @@
 //! Short texts that the diagram shares with the panels beside it.
 use cluster::view::{MessageView, NodeView};
 use i18n::{Locale, args, keys};
-pub use story::format::{Depth, entries, message, node, nodes, progress_state, range};
+use raft_core::MessageType;
+pub use story::format::{Depth, entries, node, nodes, progress_state, range};
 
 /// Describes the votes that a candidate has, such as `1 of 5 votes`.
 pub fn votes(locale: Locale, view: &NodeView) -> String {
@@ -14,17 +15,31 @@ pub fn index_list(indexes: Option<(u64, u64)>) -> String {
     format!("[{}]", indexes.map(range).unwrap_or_default())
 }
 
+/// Returns the name of a message type in a view. The paper has one name for a request and its
+/// response, so the Paper view adds the word "response".
+pub fn message_name(locale: Locale, depth: Depth, kind: MessageType) -> String {
+    let name = story::format::message(depth, kind);
+    if depth == Depth::Etcd {
+        return name;
+    }
+    // A type that the paper lacks keeps the part of etcd's name that the dissertation uses.
+    let name = name.trim_start_matches("Msg").trim_end_matches("Resp");
+    match kind {
+        MessageType::MsgProp => locale.get(keys::MESSAGES_FORWARDED).into_owned(),
+        _ if kind.is_response() => locale.format(keys::MESSAGES_RESPONSE, args![name]),
+        _ => name.to_owned(),
+    }
+}
+
 /// Returns a label such as `MsgApp from n1 to n2`, which a screen reader can pronounce.
 pub fn spoken_message_label(locale: Locale, depth: Depth, message: &MessageView) -> String {
-    let kind = story::format::message(depth, message.kind);
-    // The paper has one name for a request and its response.
-    let is_response = depth == Depth::Paper && message.kind.to_string().ends_with("Resp");
-    let key = if is_response { keys::SPOKEN_RESPONSE } else { keys::SPOKEN_MESSAGE };
-    locale.format(key, args![kind, from = node(message.from), to = node(message.to)])
+    let kind = message_name(locale, depth, message.kind);
+    locale
+        .format(keys::SPOKEN_MESSAGE, args![kind, from = node(message.from), to = node(message.to)])
 }
 
 /// Returns a label such as `MsgApp n1 → n2`, with the message name of the current view.
-pub fn message_label(depth: Depth, message: &MessageView) -> String {
-    let kind = story::format::message(depth, message.kind);
+pub fn message_label(locale: Locale, depth: Depth, message: &MessageView) -> String {
+    let kind = message_name(locale, depth, message.kind);
     format!("{kind} {} → {}", node(message.from), node(message.to))
 }

@@ -1,24 +1,23 @@
 //! Builds the lanes of the logs pane. A lane shows one node's entries and everything around them.
 
-use super::bands::ProgressLayout;
-use super::bars::{UnderLog, prefix_bars};
+use super::bars::{UnderLog, clearance, prefix_bars};
 use super::cell_size::CellText;
 use super::columns::{Columns, LEFT_MARGIN, Span};
 use super::entry_text::NO_OP;
 use super::geometry::CELL_GAP;
-use super::head::{compact_work_texts, head, shows_ready};
-use super::label::{Align, Draft, LabelStyle};
+use super::head::head;
+use super::label::Draft;
 use super::markers::Markers;
-use super::notes::{self, Note};
+use super::notes::Notes;
 use super::progress::ShownProgress;
-use super::rejection::{self, Annotations};
+use super::rejection;
 use super::ruler::highlighted_column;
-use super::side::Side;
+use super::words::Words;
 use super::{
-    CellVm, Extent, FoldVm, Geometry, HighlightVm, LaneVm, Layout, RemovedEntryVm, SnapshotVm,
-    TermRunVm,
+    CellVm, Emphasis, Extent, FoldVm, Geometry, HighlightVm, LaneVm, Layout, RemovedEntryVm,
+    SnapshotVm, TermRunVm,
 };
-use super::{client, dots, entry_text, screen_reader, step_effects};
+use super::{dots, entry_text, screen_reader, step_effects};
 use crate::context::DiagramContext;
 use crate::highlights::LessonHighlight;
 use crate::labels;
@@ -39,15 +38,12 @@ const SNAPSHOT_PADDING: i32 = 4;
 /// With more lanes, those without evidence fade.
 const MAX_UNCROWDED_LANES: usize = 5;
 
-/// Builds the lane in `row`. `message` is the label of a message that the gutter has no room for.
-pub(super) fn lane(layout: &Layout, row: usize, message: Option<Note>) -> LaneVm {
-    let geometry = layout.frames[row].geometry;
-    let columns = layout.columns.rescaled(geometry.pane_zoom, geometry.zoom);
-    let geometry = geometry.for_columns(columns.column_width);
-    in_own_pixels(&Layout { columns: &columns, geometry: &geometry, ..*layout }, row, message)
-}
+/// The least height above a log in which a lane beside a table has brackets and their labels.
+const MIN_BRACKET_ROOM: i32 = 20;
 
-fn in_own_pixels(layout: &Layout, row: usize, message: Option<Note>) -> LaneVm {
+/// Builds the lane in `row`. `message` is the label of a message that the gutter has no room for.
+pub(super) fn lane(pane: &Layout, row: usize, message: Option<Draft>) -> LaneVm {
+    let layout = &Layout { geometry: &pane.frames[row].geometry, ..*pane };
     let (context, columns, geometry) = (layout.context, layout.columns, layout.geometry);
     let node = layout.rows.nodes[row];
     let progress = ShownProgress::new(layout, node);
@@ -58,33 +54,36 @@ fn in_own_pixels(layout: &Layout, row: usize, message: Option<Note>) -> LaneVm {
         context.is_about_evidence() && !context.evidence.kinds.contains(&Kind::Stored);
     let has_dots = layout.shows(Layer::Voters) && !counts_for(layout, node) && !is_off_topic;
     let dots = if has_dots { dots::quorum_dots(context, node, columns) } else { Vec::new() };
-    let LogEvidence { struck, hops, carets, captions, notes: findings } =
-        LogEvidence::new(layout, node, progress.as_ref());
-    // The values that the subject names come before everything else.
-    let (mut named, mut remarks) = markers.values_without_labels(layout, node);
-    named.extend(progress.iter().flat_map(|it| it.named_values(layout, carets.as_ref())));
-    let (machine, is_named) =
-        (Side::remark(layout, node), context.subject.layers.has(Layer::StateMachine));
-    named.extend(machine.clone().filter(|_| is_named));
-    let mut notes = Vec::from_iter(named.into_iter().map(|draft| Note { draft, points_at: None }));
-    let Annotations { outlines, notes: rejection } =
-        rejection::annotations(layout, node, progress.as_ref());
-    notes.extend(rejection);
+    let evidence = LogEvidence::new(layout, node, progress.as_ref());
+    let rejection = rejection::annotations(layout, node, progress.as_ref());
     let mut stale = stale_entries(layout, &storage);
-    notes.extend(stale_note(context, &stale));
-    notes.extend(message);
-    notes.extend(findings);
-    let under = struck.as_ref().filter(|it| it.place == StruckPlace::Under);
+    let words =
+        Words { layout, row, markers: &markers, progress: progress.as_ref(), evidence: &evidence };
+    let notes = Notes { message, ..words.notes(rejection.notes, &stale) };
+    let under = evidence.struck.as_ref().filter(|it| it.place == StruckPlace::Under);
     if under.is_some() {
         stale.clear();
     }
-    remarks.extend(client::remark(layout, node.id));
-    remarks.extend(other_remarks(layout, row, progress.is_some()));
-    remarks.extend(machine.filter(|_| !is_named));
-    let band = notes::pack(layout, under.map_or(&stale, |it| &it.cells), &notes, &remarks);
-    let mut labels =
-        markers.labels(layout, &UnderLog { bars: &bars, dots: &dots, pointers: &band.pointers });
-    labels.extend(band.labels.into_iter().chain(captions));
+    let band = notes.pack(layout, under.map_or(&stale, |it| &it.cells), progress.is_some());
+    let mut labels = markers
+        .bar_labels(layout, &UnderLog { bars: &bars, dots: &dots, pointers: &band.pointers });
+    let mut pointers = band.pointers;
+    pointers.retain(|it| !labels.iter().any(|label| label.extent.overlaps(clearance(it))));
+    let LogEvidence { struck, hops, carets, captions, .. } = evidence;
+    let is_free_above = carets.is_none() && hops.is_none() && rejection.caption.is_none();
+    let has_brackets = match geometry.table() {
+        None => geometry.bands.brackets.height > 0,
+        Some(_) => {
+            is_free_above
+                && geometry.cell_top >= MIN_BRACKET_ROOM
+                && layout.has_words(node.id)
+                && markers.is_about_ranges()
+        }
+    };
+    if has_brackets {
+        labels.extend(markers.bracket_labels(layout));
+    }
+    labels.extend(band.labels.into_iter().chain(captions).chain(rejection.caption));
     let entries = columns
         .expanded()
         .flat_map(|span| context.entries.in_range(node.id, span.first..=span.last));
@@ -96,7 +95,7 @@ fn in_own_pixels(layout: &Layout, row: usize, message: Option<Note>) -> LaneVm {
         geometry: *geometry,
         head: head(layout, node, progress.as_ref()),
         is_cut_off: layout.rows.is_cut_off(row),
-        is_quiet: is_quiet(layout, node),
+        emphasis: emphasis(layout, node),
         selected: context.selected == Some(node.id),
         highlighted_column: highlighted_column(context, columns),
         highlights: highlights(context, node, columns),
@@ -113,10 +112,11 @@ fn in_own_pixels(layout: &Layout, row: usize, message: Option<Note>) -> LaneVm {
         prefix_bars: bars,
         dots,
         slots: slots(layout, node, struck.as_ref()),
-        brackets: markers.brackets(layout),
+        brackets: if has_brackets { markers.brackets(layout) } else { Vec::new() },
+        table: markers.table(layout),
         labels,
-        outlines,
-        pointers: band.pointers,
+        outlines: rejection.outlines,
+        pointers,
         stale,
         carets,
         struck,
@@ -132,8 +132,17 @@ fn counts_for(layout: &Layout, node: &NodeView) -> bool {
     layout.side.counts(|it| matches!(it, Decision::Commit { leader, .. } if leader == node.id))
 }
 
+fn emphasis(layout: &Layout, node: &NodeView) -> Emphasis {
+    match layout.geometry.table() {
+        Some(_) if layout.has_words(node.id) => Emphasis::Focus,
+        Some(_) => Emphasis::Quiet,
+        None if is_bystander(layout, node) => Emphasis::Quiet,
+        None => Emphasis::Normal,
+    }
+}
+
 /// Returns whether a lane is one of many beside a repair in which it has no part.
-fn is_quiet(layout: &Layout, node: &NodeView) -> bool {
+fn is_bystander(layout: &Layout, node: &NodeView) -> bool {
     let (context, evidence) = (layout.context, &layout.context.evidence);
     let leaders = evidence.repairs.iter().map(|it| it.first().leader);
     let is_crowded = layout.rows.nodes.len() > MAX_UNCROWDED_LANES;
@@ -191,7 +200,7 @@ fn stale_entries(layout: &Layout, storage: &StorageView) -> Vec<RemovedEntryVm> 
     let (context, columns) = (layout.context, layout.columns);
     // These cells are as low as the band of notes.
     let geometry = Geometry { cell_height: layout.geometry.bands.notes.height, ..*layout.geometry };
-    let has_room = context.is_etcd_view() && !geometry.is_reduced();
+    let has_room = context.is_etcd_view() && !geometry.is_low();
     let shown = storage.stale.iter().filter(|entry| has_room && columns.shows(entry.index));
     shown.map(|entry| removed_entry(entry, columns, &geometry)).collect()
 }
@@ -208,45 +217,6 @@ pub(super) fn removed_entry(
     let text = if is_no_op { NO_OP.to_owned() } else { truncated_value(entry, width, &geometry) };
     let layout = geometry.text;
     RemovedEntryVm { x, width, layout, term: entry.term.to_string(), hue: hue(entry.term), text }
-}
-
-fn stale_note(context: &DiagramContext, stale: &[RemovedEntryVm]) -> Option<Note> {
-    let x = stale.last().map(|last| last.x + last.width)?;
-    let keys = [keys::PICTURE_MARKER_STALE_LONG, keys::PICTURE_MARKER_STALE];
-    let texts = Vec::from_iter(keys.iter().map(|key| context.text(*key)));
-    let draft = Draft::new(LabelStyle::Caption, texts).at(Align::Start, x);
-    Some(Note { draft, points_at: None })
-}
-
-/// Returns the remarks that a lane shows if its notes leave room: the voters of a joint
-/// configuration, a snapshot beyond the compacted entries, the messages that wait to be sent, and
-/// the side of a partition.
-fn other_remarks(layout: &Layout, row: usize, has_progress: bool) -> Vec<Draft> {
-    let (context, node) = (layout.context, layout.rows.nodes[row]);
-    let joint = dots::joint_texts(context, node).filter(|_| !counts_for(layout, node));
-    let joint =
-        joint.map(|texts| Draft::new(LabelStyle::Value, texts).at(Align::Start, LEFT_MARGIN));
-    let mut remarks = Vec::from_iter(joint);
-    let snapshot = snapshot_index(node);
-    if snapshot > node.log.snapshot.0 {
-        let text = context.fill(keys::PICTURE_LOGS_SNAPSHOT_AT, args![snapshot]);
-        let draft = Draft::new(LabelStyle::Caption, [format!("{text} ↑")]);
-        remarks.push(draft.at(Align::End, layout.columns.right(snapshot)));
-    }
-    if context.is_etcd_view()
-        && !context.is_predicting
-        && (has_progress || !shows_ready(layout, node))
-        && let Some(texts) = compact_work_texts(context, node)
-    {
-        let draft = Draft::new(LabelStyle::Caption, texts.map(|text| format!("Ready: {text}")));
-        remarks.push(draft.at(Align::End, layout.right() - 1));
-    }
-    // A wide head already says that an isolated node is partitioned.
-    let head_says_it = node.isolated && layout.geometry.progress == ProgressLayout::Block;
-    if !head_says_it && let Some(texts) = layout.rows.partition_texts(context, row) {
-        remarks.push(Draft::new(LabelStyle::Caption, texts).at(Align::End, layout.right()));
-    }
-    remarks
 }
 
 /// Returns the index of a node's latest snapshot. The node keeps some entries that it covers, for

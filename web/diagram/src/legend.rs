@@ -2,10 +2,11 @@
 //! other common symbols. The legend panel explains all of them.
 
 use super::style::proportional_width;
-use super::{caret_names, marker_names};
+use super::{Geometry, Shape, caret_names, labels, marker_names};
 use crate::context::DiagramContext;
 use crate::subject::Layer;
 use i18n::{Key, args, keys};
+use raft_core::MessageType;
 use story::format::Depth;
 
 /// A symbol of the diagrams that the legend explains.
@@ -65,6 +66,7 @@ pub enum LegendSymbol {
     Candidate,
     PreCandidate,
     Follower,
+    Learner,
     Down,
     /// The place of an entry that a log does not have.
     Slot,
@@ -88,19 +90,19 @@ pub enum LegendSymbol {
     Held,
     /// The zigzag line between the sides of a partition.
     Partition,
-    Request,
+    /// The smallest marker of a request with this shape.
+    Request(Shape),
     /// An append that only advances the commit index.
     CommitUpdate,
     Response,
     RejectResponse,
-    Heartbeat,
     Lost,
     /// The dots that count the nodes known to have persisted an entry.
     QuorumDots,
 }
 
 /// Every symbol, with the locale key of its text and the only view that shows it, if not both do.
-const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 55] = {
+const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 60] = {
     use LegendSymbol as S;
     const ETCD: Option<Depth> = Some(Depth::Etcd);
     const PAPER: Option<Depth> = Some(Depth::Paper);
@@ -139,6 +141,7 @@ const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 55] = {
         (S::Candidate, keys::PICTURE_LEGEND_CANDIDATE, None),
         (S::PreCandidate, keys::PICTURE_LEGEND_PRE_CANDIDATE, None),
         (S::Follower, keys::PICTURE_LEGEND_FOLLOWER, None),
+        (S::Learner, keys::PICTURE_LEGEND_LEARNER, None),
         (S::Down, keys::PICTURE_LEGEND_DOWN, None),
         (S::ElectionTimer, keys::PICTURE_LEGEND_TIMER, None),
         (S::Counted, keys::PICTURE_LEGEND_COUNTED, None),
@@ -151,11 +154,15 @@ const SYMBOLS: [(LegendSymbol, Key, Option<Depth>); 55] = {
         (S::RequestBar, keys::PICTURE_LEGEND_REQUEST_BAR, None),
         (S::StaleRead, keys::PICTURE_LEGEND_STALE_READ, None),
         (S::Partition, keys::PICTURE_LEGEND_PARTITION, None),
-        (S::Request, keys::PICTURE_LEGEND_REQUEST, None),
+        (S::Request(Shape::Square), keys::PICTURE_LEGEND_APPEND, None),
+        (S::Request(Shape::Dash), keys::PICTURE_LEGEND_EMPTY_APPEND, None),
         (S::CommitUpdate, keys::PICTURE_LEGEND_COMMIT_UPDATE, None),
+        (S::Request(Shape::Diamond), keys::PICTURE_LEGEND_VOTE, None),
+        (S::Request(Shape::Stack), keys::PICTURE_LEGEND_SNAPSHOT_MESSAGE, None),
+        (S::Request(Shape::Dot), keys::PICTURE_LEGEND_HEARTBEAT, None),
+        (S::Request(Shape::Triangle), keys::PICTURE_LEGEND_OTHER_MESSAGE, None),
         (S::Response, keys::MARKS_REPLY, None),
         (S::RejectResponse, keys::PICTURE_LEGEND_REJECTED, None),
-        (S::Heartbeat, keys::PICTURE_LEGEND_HEARTBEAT, None),
         (S::InFlight, keys::PICTURE_LEGEND_IN_FLIGHT, None),
         (S::Delivered, keys::PICTURE_LEGEND_DELIVERED, None),
         (S::Held, keys::PICTURE_LEGEND_HELD, None),
@@ -232,39 +239,37 @@ const LARGE_FONT_SIZE: i32 = 16;
 /// The number of rows that fit in the legend line.
 const ROWS: usize = 2;
 
-/// The symbols that the legend line explains if it has room, most important first.
-const OPTIONAL_ITEMS: [(LegendSymbol, Key); 12] = [
-    (LegendSymbol::CommittedElsewhere, keys::MARKS_UNKNOWN),
-    (LegendSymbol::QuorumDots, keys::MARKS_DISKS),
-    (LegendSymbol::Request, keys::MARKS_REQUEST),
-    (LegendSymbol::Response, keys::MARKS_RESPONSE),
-    (LegendSymbol::InFlight, keys::MARKS_IN_FLIGHT),
-    (LegendSymbol::Entry, keys::MARKS_TERM),
-    (LegendSymbol::Written, keys::MARKS_WRITTEN),
-    (LegendSymbol::StillUnstable, keys::MARKS_STILL_UNSTABLE),
-    (LegendSymbol::RemovedEntry, keys::MARKS_REMOVED),
-    (LegendSymbol::NoOp, keys::MARKS_EMPTY),
-    (LegendSymbol::Changed, keys::MARKS_CHANGED),
-    (LegendSymbol::CommitUpdate, keys::MARKS_COMMIT_UPDATE),
-];
-
-/// The legend line under the logs.
-#[derive(Clone, Debug, PartialEq)]
-pub struct LegendLine {
-    /// The four markers, followed by other symbols.
-    pub items: LegendItems,
-    /// Whether the markers have the first row to themselves. In a narrow line they need a part of
-    /// the second row too.
-    pub is_split: bool,
+/// Returns the symbols that the legend line explains if it has room, most important first.
+fn optional_items(context: &DiagramContext, geometry: &Geometry) -> LegendItems {
+    use LegendSymbol as S;
+    let item = |symbol, key| (symbol, context.text(key));
+    let [matched, next] = caret_names(context);
+    let append = labels::message_name(context.locale, context.depth, MessageType::MsgApp);
+    let mut items = vec![item(S::CommittedElsewhere, keys::MARKS_UNKNOWN)];
+    let dots = item(S::QuorumDots, keys::MARKS_DISKS);
+    // Beside a table most carets have no name, and a count nearly always replaces the dots.
+    let last = if geometry.table().is_some() {
+        items.extend([(S::Match, matched.to_owned()), (S::Next, next.to_owned())]);
+        Some(dots)
+    } else {
+        items.push(dots);
+        None
+    };
+    items.extend([
+        (S::Request(Shape::Square), append),
+        item(S::Response, keys::PICTURE_FLIGHT_ACCEPTED),
+        item(S::RejectResponse, keys::PICTURE_FLIGHT_REJECTED),
+        item(S::Request(Shape::Dot), keys::MARKS_HEARTBEAT),
+        item(S::Request(Shape::Diamond), keys::MARKS_VOTE),
+        item(S::Request(Shape::Dash), keys::MARKS_NO_ENTRIES),
+    ]);
+    items.into_iter().chain(last).collect()
 }
 
 /// Returns the four markers, followed by the other symbols that fit in `width` pixels. They do not
 /// depend on the step, so that the line does not move.
-pub fn line(context: &DiagramContext, width: i32) -> LegendLine {
+pub fn line(context: &DiagramContext, geometry: &Geometry, width: i32) -> LegendItems {
     let font = if context.large_type { LARGE_FONT_SIZE } else { FONT_SIZE };
-    let item_width = |text: &str| proportional_width(text, font) + ITEM_PADDING;
-    let mut items = markers(context);
-    items.retain(|(symbol, _)| is_used(context, *symbol));
     let reserved = if context.in_lesson {
         LINE_PADDING
     } else if width >= ROOMY_WIDTH {
@@ -273,25 +278,16 @@ pub fn line(context: &DiagramContext, width: i32) -> LegendLine {
         CONTROLS_WIDTH
     };
     let row_width = width - reserved + ITEM_GAP;
-    let (mut rows, mut room) = (1, row_width);
-    for (_, text) in &items {
-        if item_width(text) > room {
-            (rows, room) = (rows + 1, row_width);
-        }
-        room -= item_width(text);
-    }
-    let is_split = rows < ROWS && items.len() == 4;
-    if is_split {
-        room = row_width;
-    } else if rows > ROWS {
-        room = 0;
-    }
-    for (symbol, key) in OPTIONAL_ITEMS {
-        let text = context.locale.get(key);
-        if is_used(context, symbol) && item_width(&text) <= room {
-            room -= item_width(&text);
-            items.push((symbol, text.into_owned()));
+    let (mut rows, mut room, mut items) = (1, row_width, Vec::new());
+    let required = markers(context).into_iter().map(|item| (item, true));
+    let optional = optional_items(context, geometry).into_iter().map(|item| (item, false));
+    for (item, is_required) in required.chain(optional).filter(|it| is_used(context, it.0.0)) {
+        let width = proportional_width(&item.1, font) + ITEM_PADDING;
+        let (next_rows, left) = if width > room { (rows + 1, row_width) } else { (rows, room) };
+        if is_required || next_rows <= ROWS && width <= left {
+            (rows, room) = (next_rows, left - width);
+            items.push(item);
         }
     }
-    LegendLine { items, is_split }
+    items
 }

@@ -10,18 +10,21 @@
 pub mod context;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
+pub mod focus;
 pub mod highlights;
 pub mod inspected;
 pub mod labels;
 pub mod legend;
 pub mod message_fields;
 pub mod partition;
+pub mod plan;
 pub mod style;
 pub mod subject;
 pub mod transit;
 
 mod bands;
 mod bars;
+mod carets;
 mod cell_size;
 mod client;
 mod columns;
@@ -52,44 +55,47 @@ mod side;
 mod slide;
 mod step_effects;
 mod struck;
+mod table;
 #[cfg(test)]
 mod tests;
 mod vm;
+mod wording;
+mod words;
 
 pub use analysis::evidence::Tick;
+pub(crate) use carets::caret_names;
 pub use cell_size::CellText;
 pub use client::{ClientState, ClientVm};
 pub use curve::{Curve, Pose, Track};
 pub use entry_text::NO_OP;
 pub use entry_text::change_label;
 pub use geometry::{BarMetrics, CELL_GAP, Geometry, PaneSize};
-pub use head::ROLE_WIDTH;
-pub use heights::Headroom;
+pub(crate) use heights::Headroom;
 pub use history::{BarEnding, HistoryVm, RequestBarVm};
 pub use hops::HopsVm;
 pub use label::{Align, LABEL_PADDING, LabelStyle, LabelVm};
-pub use marker::{ENTRY_HEIGHT, ENTRY_TAB, MarkerEntryVm, MarkerVm, PADDING as MARKER_PADDING};
+pub use marker::{MarkerVm, PADDING as MARKER_PADDING, Shape};
 pub(crate) use markers::marker_names;
-pub use messages::{MessageLayerVm, MessageStyle, MessageVm};
-pub(crate) use progress::caret_names;
+pub use messages::{MessageLayerVm, MessageStyle, MessageVm, SwarmGroupVm, SwarmVm};
 pub use side::{CountVm, CountsVm, Ink, MachineVm, SideVm, TimerVm, TimersVm, VoterVm};
 pub use struck::{StruckPlace, StruckVm};
 pub use vm::{
-    AnimationTiming, ArcVm, BracketVm, CellVm, DiagramTextVm, DiagramVm, Durability, Extent,
-    FoldLabelVm, FoldVm, FootVm, HeadVm, HighlightVm, LaneVm, OutlineKind, OutlineVm, Point,
-    PointerVm, PrefixBarVm, PrefixKind, ProgressCaretsVm, QuorumCount, QuorumDotsVm, Rect,
+    AnimationTiming, ArcVm, BracketVm, CellVm, DiagramTextVm, DiagramVm, Durability, Emphasis,
+    Extent, FoldLabelVm, FoldVm, FootVm, HeadVm, HighlightVm, LaneVm, OutlineKind, OutlineVm,
+    Point, PointerVm, PrefixBarVm, PrefixKind, ProgressCaretsVm, QuorumCount, QuorumDotsVm, Rect,
     RemovedEntryVm, RulerVm, Size, SnapshotVm, TableVm, TermRunVm, TickVm,
 };
 
+use bands::MarkerLayout;
 use cluster::view::NodeView;
-use columns::Columns;
+use columns::{CellWidths, Columns};
 use context::DiagramContext;
 use fit::Fit;
 use geometry::EDGE_MARGIN;
 use heights::Frame;
 use i18n::keys;
 use label::Line;
-use raft_core::Index;
+use raft_core::{Index, NodeId};
 use rows::Rows;
 use side::Side;
 use std::rc::Rc;
@@ -108,8 +114,9 @@ struct Layout<'m> {
     rows: &'m Rows<'m>,
     /// The leader whose `Progress` is shown.
     leader: Option<&'m NodeView>,
+    focus: &'m [NodeId],
     columns: &'m Columns,
-    /// The dimensions of the pane or, while a lane that shrinks is laid out, of that lane.
+    /// The dimensions of the pane or, while a lane is laid out, of that lane.
     geometry: &'m Geometry,
     frames: &'m [Frame],
     side: &'m Side,
@@ -128,17 +135,24 @@ impl Layout<'_> {
 
     /// Returns the x coordinate at which the labels of a log end.
     fn right(&self) -> i32 {
-        self.side.left().map_or(self.geometry.width, |x| self.in_log(x))
+        let geometry = self.geometry;
+        let end = geometry.table().map_or(geometry.width, |table| table.x + EDGE_MARGIN);
+        self.side.left().map_or(end, |x| end.min(x - geometry.head_width))
     }
 
-    /// Returns the x coordinate at which the lines under a log end.
+    /// Returns the x coordinate at which the notes end. They pass under a table of two lines.
     fn right_under_log(&self) -> i32 {
-        self.side.left_under_logs(self.geometry).map_or(self.geometry.width, |x| self.in_log(x))
+        let geometry = self.geometry;
+        let end = match geometry.markers {
+            MarkerLayout::NarrowTable => geometry.log_width + EDGE_MARGIN,
+            _ => geometry.width,
+        };
+        self.side.left_under_logs().map_or(end, |x| end.min(x - geometry.head_width))
     }
 
-    /// Converts an x coordinate of the pane to one of a log.
-    fn in_log(&self, x: i32) -> i32 {
-        x * self.geometry.pane_zoom / self.geometry.zoom - self.geometry.head_width
+    /// Returns whether a lane has words on its log. Beside a table, only those in focus do.
+    fn has_words(&self, node: NodeId) -> bool {
+        self.geometry.table().is_none() || self.focus.contains(&node)
     }
 
     fn shows(&self, layer: Layer) -> bool {
@@ -168,20 +182,23 @@ struct Widths {
 }
 
 impl Widths {
-    /// On a card, the logs give up other commands than the subject's if the evidence has no room.
-    /// They do not between two steps, because their columns would jump.
+    /// On a card, the logs fold other entries than the subject's if the evidence has no room. They
+    /// do not between two steps, because their columns would jump.
     fn new(context: &DiagramContext, rows: &Rows, fit: &Fit) -> Self {
         let geometry = fit.geometry.for_run(context);
-        let widths = Widths::of_logs(context, rows, fit, geometry);
-        let Some(wanted) =
-            widths.side.wanted_width(context).filter(|_| context.evidence.is_summary)
-        else {
-            return widths;
+        let cells = CellWidths::new(context, &geometry);
+        let of_logs = |width| {
+            Widths::of_logs(context, rows, fit, geometry, Columns::choose(context, &cells, width))
         };
-        let log_width = (geometry.width - wanted).max(geometry.width / 3).min(geometry.log_width);
-        let narrow = Widths::of_logs(context, rows, fit, Geometry { log_width, ..geometry });
+        let widths = of_logs(geometry.log_width);
+        if !context.evidence.is_summary || !widths.side.lacks_room(context) {
+            return widths;
+        }
+        let room = geometry.table().map_or(geometry.width, |table| table.x);
+        let log_width = (room - side::width_for(&context.evidence)).max(room / 3);
+        let narrow = of_logs(log_width.min(geometry.log_width));
         if narrow.side.shows_more_than(&widths.side, context)
-            && narrow.columns.shows_subject(context, &narrow.geometry)
+            && narrow.columns.shows_subject(context)
         {
             narrow
         } else {
@@ -189,14 +206,20 @@ impl Widths {
         }
     }
 
-    fn of_logs(context: &DiagramContext, rows: &Rows, fit: &Fit, geometry: Geometry) -> Self {
-        let columns = Columns::choose(context, &geometry);
+    fn of_logs(
+        context: &DiagramContext,
+        rows: &Rows,
+        fit: &Fit,
+        geometry: Geometry,
+        columns: Columns,
+    ) -> Self {
         let geometry = geometry.for_columns(columns.column_width);
         let frames = heights::frames(&geometry, fit);
         let side = Side::choose(&Layout {
             context,
             rows,
             leader: progress::shown_leader(context),
+            focus: &[],
             columns: &columns,
             geometry: &geometry,
             frames: &frames,
@@ -217,6 +240,7 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         context,
         rows: &rows,
         leader,
+        focus: &focus::nodes(context),
         columns: &columns,
         geometry: &geometry,
         frames: &frames,
@@ -224,10 +248,10 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
     };
     let clients = Vec::from_iter((0..count).filter_map(|row| client::client(&layout, row)));
     let words = Vec::from_iter(clients.iter().flat_map(|it| client::areas(it, geometry.font)));
-    let messages::Messages { layer, mut note } = messages::messages(&layout, &words);
+    let messages::Messages { layer, mut one_line } = messages::messages(&layout, &words);
     let lanes = Vec::from_iter((0..count).map(|row| {
-        let note = note.take_if(|(at, _)| *at == row).map(|(_, note)| note);
-        Rc::new(lane::lane(&layout, row, note))
+        let message = one_line.take_if(|(at, _)| *at == row).map(|(_, label)| label);
+        Rc::new(lane::lane(&layout, row, message))
     }));
     let timer = |(node, frame): (&&NodeView, &Frame)| {
         let is_shown =
@@ -235,7 +259,7 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         context.election_timer_percent(node).filter(|_| is_shown)
     };
     DiagramVm {
-        legend: Rc::new(legend::line(context, size.width as i32)),
+        legend: Rc::new(legend::line(context, &geometry, size.width as i32)),
         dividers: (0..count).filter(|row| rows.starts_side(*row)).collect(),
         timers: rows.nodes.iter().zip(&frames).map(timer).collect(),
         scrolls: fit.scrolls,

@@ -13,25 +13,31 @@ pub(super) struct LogEvidence {
     pub captions: Vec<LabelVm>,
     /// The words that have no room of their own.
     pub notes: Vec<Note>,
+    /// The cause of the struck entries, if the words of the hops matter more.
+    pub remarks: Vec<Note>,
 }
 
 impl LogEvidence {
     pub(super) fn new(layout: &Layout, node: &NodeView, progress: Option<&ShownProgress>) -> Self {
         let context = layout.context;
         let struck = StruckVm::new(layout, node);
-        let repair = context.evidence.repair(node.id).filter(|_| !layout.geometry.is_reduced());
+        let repair = context.evidence.repair(node.id).filter(|_| !layout.geometry.is_low());
         let is_covered = struck.as_ref().is_some_and(|it| it.place == StruckPlace::Above);
         let is_repaired = repair.is_some_and(|it| it.matched.is_some()) && !context.is_etcd_view();
         let progress = progress.filter(|it| !is_covered && !is_repaired && it.has_carets(layout));
         let hops = repair.map(|it| HopsVm::new(layout, it, struck.as_ref(), progress.is_some()));
         let (hops, total) = hops.unzip();
-        let obstacles = hops.as_ref().map(HopsVm::obstacles).unwrap_or_default();
         let (captions, causes) =
             struck.as_ref().map(|it| it.cause(layout, node, hops.as_ref())).unwrap_or_default();
+        let (notes, remarks) = match total.flatten() {
+            Some(total) => (vec![total], causes),
+            None => (causes, Vec::new()),
+        };
         LogEvidence {
-            carets: progress.map(|it| it.carets(layout, &obstacles)),
+            carets: progress.map(|it| it.carets(layout, hops.as_ref())),
             captions,
-            notes: total.flatten().into_iter().chain(causes).collect(),
+            notes,
+            remarks,
             struck,
             hops,
         }

@@ -3,12 +3,12 @@
 
 use super::bands::MarkerLayout;
 use super::bars::UnderLog;
-use super::geometry::EDGE_MARGIN;
-use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Line, Number, last_digits};
-use super::{BracketVm, Extent, Layout};
+use super::label::{Align, Draft, LABEL_PADDING, LabelStyle, LabelVm, Number, last_digits};
+use super::{BracketVm, Extent, Layout, table};
 use crate::context::DiagramContext;
 use crate::inspected::Target;
 use crate::labels::range;
+use crate::notes::Note;
 use crate::style::text_width;
 use crate::subject::Layer;
 use analysis::why::Variable;
@@ -63,8 +63,9 @@ impl Entries {
         } else if self.is_empty() {
             vec![NONE.to_owned()]
         } else if self.first == self.last {
-            // A single number would read as a count, so it is used only if the range does not fit.
-            vec![format!("{0}–{0}", self.last), self.last.to_string(), last_digits(self.last)]
+            // After a name, a single number would read as a count.
+            let range = (!prefix.is_empty()).then(|| format!("{0}–{0}", self.last));
+            range.into_iter().chain([self.last.to_string(), last_digits(self.last)]).collect()
         } else {
             vec![range((self.first, self.last)), format!("…{}", self.last), last_digits(self.last)]
         };
@@ -177,9 +178,6 @@ impl Markers {
     /// Returns the brackets above the indexes that `Storage` and `unstable` hold. They overlap
     /// while `Storage` has stale entries, and from the write of an entry until raft is told of it.
     pub(super) fn brackets(&self, layout: &Layout) -> Vec<BracketVm> {
-        if layout.geometry.bands.brackets.height == 0 {
-            return Vec::new();
-        }
         let ranges = [(self.storage, false), (self.unstable, true)];
         let overlap = !self.unstable.is_empty() && self.unstable.first <= self.storage.last;
         let bracket = |(entries, is_unstable): (Entries, bool)| BracketVm {
@@ -190,36 +188,47 @@ impl Markers {
         ranges.into_iter().filter(|(entries, _)| !entries.is_empty()).map(bracket).collect()
     }
 
+    /// Returns whether the step is about `Storage` or `unstable`.
+    pub(super) fn is_about_ranges(&self) -> bool {
+        [self.storage, self.unstable].iter().any(|it| it.changed || it.is_inspected)
+    }
+
+    /// Returns the values in the table, if there is one. A node that is down has only its disk.
+    pub(super) fn table(&self, layout: &Layout) -> Vec<LabelVm> {
+        let mut applied = self.applied.bare(LabelStyle::Applied);
+        if let Some(applying) = self.applying {
+            applied.texts.insert(0, format!("{} (→{applying})", self.applied.now));
+            applied.changed |= self.has_applied;
+        }
+        let drafts = [
+            Some(self.storage.draft("")),
+            (!self.is_down).then(|| self.unstable.draft("")),
+            Some(self.committed.bare(LabelStyle::Committed)),
+            (!self.is_down).then_some(applied),
+        ];
+        table::values(layout, drafts)
+    }
+
     /// Returns the part of `Storage` that `unstable` does not hide.
     fn readable_storage(&self) -> Entries {
         let last = self.storage.last.min(self.unstable.first.saturating_sub(1));
         Entries { last, ..self.storage }
     }
 
-    /// Returns the labels of the markers. Inline labels avoid what else is `under_log`.
-    pub(super) fn labels(&self, layout: &Layout, under_log: &UnderLog) -> Vec<LabelVm> {
+    /// Returns the labels at the ends of the bars, which avoid what else is `under_log`.
+    pub(super) fn bar_labels(&self, layout: &Layout, under_log: &UnderLog) -> Vec<LabelVm> {
         let (geometry, depth) = (layout.geometry, layout.context.depth);
         // A node that is down has only what is on its disk, and the paper keeps no index there.
-        if self.is_down && depth == Depth::Paper {
+        if geometry.markers != MarkerLayout::Inline || self.is_down && depth == Depth::Paper {
             return Vec::new();
         }
-        match geometry.markers {
-            MarkerLayout::Inline => {
-                let mut drafts = self.shown_drafts(layout);
-                for (draft, is_notable) in drafts.iter_mut().zip(self.is_notable) {
-                    draft.take_if(|it| {
-                        depth == Depth::Paper && !(is_notable || it.changed || it.is_inspected)
-                    });
-                }
-                let mut labels = under_log.place_labels(layout, drafts);
-                if depth == Depth::Etcd {
-                    labels.extend(self.bracket_labels(layout));
-                }
-                labels
-            }
-            MarkerLayout::Line => self.line_labels(layout),
-            MarkerLayout::BarsOnly => Vec::new(),
+        let mut drafts = self.shown_drafts(layout);
+        for (draft, is_notable) in drafts.iter_mut().zip(self.is_notable) {
+            draft.take_if(|it| {
+                depth == Depth::Paper && !(is_notable || it.changed || it.is_inspected)
+            });
         }
+        under_log.place_labels(layout, drafts)
     }
 
     /// Returns the values of bars without labels: those that the subject names, and those that are
@@ -228,27 +237,23 @@ impl Markers {
         &self,
         layout: &Layout,
         node: &NodeView,
-    ) -> (Vec<Draft>, Vec<Draft>) {
+    ) -> (Vec<Note>, Vec<Note>) {
         let (mut named, mut others) = (Vec::new(), Vec::new());
         if layout.geometry.markers != MarkerLayout::BarsOnly || self.is_down {
-            return (named, others);
+            return (Vec::new(), others);
         }
-        let drafts = self.shown_drafts(layout).into_iter().zip([self.committed, self.applied]);
-        for ((draft, number), is_named) in
-            drafts.zip([0, 1].map(|at| self.is_named[at] && self.is_notable[at]))
-        {
-            let draft = draft.map(|it| it.at(Align::Centre, layout.columns.right(number.now)));
-            let is_notable = |it: &Draft| {
-                let decides = it.style == LabelStyle::Committed && node.role == StateType::Leader;
-                layout.context.selected == Some(node.id) || it.changed || it.is_inspected || decides
-            };
-            if is_named {
-                named.extend(draft);
-            } else {
-                others.extend(draft.filter(is_notable));
+        for (at, draft) in self.shown_drafts(layout).into_iter().enumerate() {
+            let x = layout.columns.right([self.committed, self.applied][at].now);
+            let Some(draft) = draft.map(|it| it.at(Align::Centre, x)) else { continue };
+            let decides = draft.style == LabelStyle::Committed && node.role == StateType::Leader;
+            let is_selected = layout.context.selected == Some(node.id);
+            if self.is_named[at] && self.is_notable[at] {
+                named.push(draft);
+            } else if is_selected || draft.changed || draft.is_inspected || decides {
+                others.push(Note::at(draft, x));
             }
         }
-        (named, others)
+        (side_by_side(layout, named), others)
     }
 
     /// Returns the labels of the committed and the applied prefix, as far as their bars are drawn.
@@ -283,7 +288,7 @@ impl Markers {
         [committed, applied]
     }
 
-    fn bracket_labels(&self, layout: &Layout) -> Vec<LabelVm> {
+    pub(super) fn bracket_labels(&self, layout: &Layout) -> Vec<LabelVm> {
         let above = |entries: Entries, draft: Draft| {
             if entries.is_empty() && entries.snapshot > 0 {
                 draft.at(Align::Centre, layout.columns.extent(1, entries.snapshot).centre())
@@ -326,31 +331,27 @@ impl Markers {
         let storage = above(self.readable_storage(), storage);
         // Both labels contain spaces, so with a narrow gap they would read as one.
         let gap = layout.geometry.font * 3 / 2;
-        let drafts = if self.is_down { vec![storage] } else { vec![storage, unstable] };
+        let mut drafts = if self.is_down { vec![storage] } else { vec![storage, unstable] };
+        if layout.geometry.table().is_some() {
+            let mut ranges = [self.storage, self.unstable].into_iter();
+            drafts.retain(|_| ranges.next().is_some_and(|it| !it.is_empty()));
+        }
         layout.line(y, gap).pack(&drafts)
     }
+}
 
-    /// Places all four markers on one line.
-    fn line_labels(&self, layout: &Layout) -> Vec<LabelVm> {
-        /// Where each label starts, in characters, so that a changing value does not move the rest.
-        const TAB_STOPS: [i32; 4] = [0, 13, 27, 41];
-        const SHORT_NAMES: [&str; 4] = ["stor.", "unst.", "comm.", "appl."];
-        let geometry = layout.geometry;
-        let left = geometry.line_x() - geometry.head_width;
-        let [committed, applied] = self.prefix_drafts(layout.context);
-        let mut drafts =
-            [self.storage.draft("Storage "), self.unstable.draft("unstable "), committed, applied];
-        let values = [self.storage.last, self.unstable.last, self.committed.now, self.applied.now];
-        for (at, draft) in drafts.iter_mut().enumerate() {
-            draft.x = left + TAB_STOPS[at] * geometry.font * 3 / 5;
-            if at != 1 || !self.unstable.is_empty() {
-                draft.texts.push(format!("{} {}", SHORT_NAMES[at], last_digits(values[at])));
-            }
-        }
-        let [storage, _, committed, _] = &drafts;
-        let drafts = if self.is_down { &[storage.clone(), committed.clone()][..] } else { &drafts };
-        let line = layout.line(geometry.bands.numbers.centre(), 0);
-        let right = layout.right_under_log();
-        Line { left, right: right - EDGE_MARGIN / 2, ..line }.pack(drafts)
+/// Puts the labels of the two bars back to back, so that each touches the end of its bar. At an
+/// end of the line they become one label.
+fn side_by_side(layout: &Layout, drafts: Vec<Draft>) -> Vec<Note> {
+    let note = |draft: &Draft, align| Note::at(draft.clone().at(align, draft.x), draft.x);
+    let [committed, applied] = &drafts[..] else {
+        return drafts.iter().map(|draft| note(draft, Align::Centre)).collect();
+    };
+    let shortest = |draft: &Draft| draft.texts[draft.texts.len() - 1].clone();
+    let width = text_width(&shortest(committed), layout.geometry.font) + 2 * LABEL_PADDING;
+    if applied.x >= width && committed.x + width < layout.right_under_log() {
+        return vec![note(committed, Align::Start), note(applied, Align::End)];
     }
+    let text = format!("{}, {}", shortest(applied), shortest(committed));
+    vec![note(&Draft { texts: vec![text], ..committed.clone() }, Align::End)]
 }

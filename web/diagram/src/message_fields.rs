@@ -65,8 +65,9 @@ impl Fields {
             Depth::Etcd => Depth::Paper,
             Depth::Paper => Depth::Etcd,
         };
-        let kind = labels::message(self.depth, message.kind);
-        let other = Some(labels::message(other_depth, message.kind)).filter(|other| *other != kind);
+        let kind = labels::message_name(self.locale, self.depth, message.kind);
+        let other = Some(labels::message_name(self.locale, other_depth, message.kind))
+            .filter(|other| *other != kind);
         self.push("Type", &other.unwrap_or_default(), kind, keys::MESSAGE_FIELD_TYPE);
         let route = format!("{}, {}", node(message.from), node(message.to));
         self.push("From, To", "", route, keys::MESSAGE_FIELD_ROUTE);

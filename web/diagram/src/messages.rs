@@ -1,26 +1,24 @@
 //! Puts each message on the curve of its link, with the largest marker that fits there.
 
+mod narrated;
+
 use super::curve::{NOSE, Track};
 use super::gutter::Link;
 use super::label::{Align, Draft, LabelStyle, LabelVm, Line};
-use super::marker::{MarkerVm, Wording};
-use super::notes::Note;
-use super::{Layout, Point, Rect};
+use super::marker::{MarkerVm, Shape};
+use super::wording::{Wording, raises_commit};
+use super::{Layout, Point, Rect, Size};
 use crate::context::DiagramContext;
 use crate::style::{Hue, hue};
 use crate::transit::{MessageState, Schedule, Transit, transits};
 use cluster::event::LossReason;
 use cluster::view::MessageView;
 use i18n::{Key, args, keys};
-use raft_core::MessageType;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// With more nodes, a marker with a name would cover the neighbouring curves.
-const MAX_NODES_WITH_NAMES: usize = 5;
-/// The same for a marker with several lines.
-const MAX_NODES_WITH_FIELDS: usize = 3;
-/// A trail is repainted in every frame of playback, so more messages than this move without one.
-const MAX_MOVING_TRAILS: usize = 12;
+/// The browser restyles each moving message in every frame, so more than this join the swarm.
+const MAX_MOVING_MESSAGES: usize = 12;
 /// The least space between two markers.
 const MARKER_GAP: i32 = 2;
 /// Where on its curve the delay of a link is written.
@@ -31,10 +29,35 @@ const DELAY_LABEL_PLACES: [f64; 2] = [0.78, 0.22];
 pub struct MessageLayerVm {
     /// From back to front.
     pub messages: Vec<Rc<MessageVm>>,
-    /// The full label of the narrated message, as a marker that has no lines and does not move.
+    /// The many small markers that playback moves, which share one element.
+    pub swarm: Rc<SwarmVm>,
+    /// The full label of the narrated message, as a marker that has no curve and does not move.
     pub narrated: Option<Rc<MessageVm>>,
     /// The delays of the links that have their own.
     pub labels: Vec<LabelVm>,
+}
+
+/// Moving heartbeats and, while many messages travel, most of the others.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SwarmVm {
+    /// The area that they stay in, from the origin of the layer.
+    pub size: Size,
+    /// The zoom of the pane, in percent.
+    pub zoom: i32,
+    /// From back to front.
+    pub groups: Vec<SwarmGroupVm>,
+}
+
+/// Moving markers that look alike.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SwarmGroupVm {
+    pub shape: Shape,
+    pub style: MessageStyle,
+    pub hue: Hue,
+    pub is_faded: bool,
+    /// The dotted curves, as one SVG path.
+    pub curves: String,
+    pub flights: Vec<(Track, Schedule)>,
 }
 
 /// The colours of a message.
@@ -49,8 +72,8 @@ pub enum MessageStyle {
     Rejection,
     /// Green, for an append that only advances the commit index.
     CommitUpdate,
-    /// In the client's colour, because a forwarded proposal has no term.
-    Proposal,
+    /// Black, for a request that is no append, vote, snapshot or heartbeat.
+    Other,
     Heartbeat,
 }
 
@@ -62,6 +85,8 @@ pub struct MessageVm {
     pub style: MessageStyle,
     /// Whether the lines are faint: for a heartbeat, its response, and a message beside evidence.
     pub is_routine: bool,
+    /// Whether this is a heartbeat while other messages travel.
+    pub is_faded: bool,
     pub hue: Hue,
     pub track: Track,
     pub progress: f64,
@@ -71,7 +96,7 @@ pub struct MessageVm {
     pub marker: Option<MarkerVm>,
     /// Whether this message draws the dotted curve, which the messages on a link share.
     pub has_curve: bool,
-    /// Whether a solid line follows the marker, and an arrowhead precedes it.
+    /// Whether a solid line follows the marker.
     pub has_trail: bool,
     /// Where a lost message ends.
     pub cross: Option<Point>,
@@ -81,10 +106,10 @@ pub struct MessageVm {
 }
 
 impl MessageVm {
-    /// Returns a message without lines, as a dot on `track`.
-    pub fn dot(context: &DiagramContext, transit: &Transit, track: Track) -> Self {
+    /// Returns a message with its smallest marker on `track`, and without a curve.
+    pub fn small(context: &DiagramContext, transit: &Transit, track: Track) -> Self {
         let message = transit.message;
-        let mut title = crate::labels::message_label(context.depth, message);
+        let mut title = crate::labels::message_label(context.locale, context.depth, message);
         if let Some(key) = state_key(transit.state) {
             title = format!("{title}: {}", context.locale.get(key));
         }
@@ -94,11 +119,12 @@ impl MessageVm {
             style: style(context, message),
             is_routine: message.kind.is_heartbeat()
                 || context.is_about_evidence() && !transit.is_narrated,
+            is_faded: false,
             hue: hue(message.term),
             track,
             progress: transit.progress,
             schedule: transit.schedule,
-            marker: Some(MarkerVm::dot()),
+            marker: Some(MarkerVm::small(Shape::of(message))),
             has_curve: false,
             has_trail: false,
             cross: None,
@@ -118,6 +144,7 @@ struct Placed<'m> {
     cross: Option<f64>,
     /// The markers that are left to choose from, largest last.
     markers: Vec<MarkerVm>,
+    is_in_swarm: bool,
 }
 
 impl Placed<'_> {
@@ -138,6 +165,10 @@ impl Placed<'_> {
         if self.transit.state == MessageState::Delivered { self.rows.1 } else { self.rows.0 }
     }
 
+    fn is_heartbeat(&self) -> bool {
+        self.transit.message.kind.is_heartbeat()
+    }
+
     fn can_shrink(&self) -> bool {
         self.markers.len() > 1
     }
@@ -147,25 +178,33 @@ impl Placed<'_> {
 pub(super) struct Messages {
     pub layer: MessageLayerVm,
     /// If the gutter has no room for the narrated message's label, the row that shows it instead.
-    pub note: Option<(usize, Note)>,
+    pub one_line: Option<(usize, Draft)>,
 }
 
 /// Lays out the messages. Their markers shrink instead of covering an `obstacle`.
 pub(super) fn messages<'m>(layout: &Layout<'m>, obstacles: &[Rect]) -> Messages {
+    let (transits, mut links) = (transits(layout.context), BTreeMap::new());
+    let notable = transits.iter().filter(|it| !it.message.kind.is_heartbeat());
+    let is_busy = notable.count() > MAX_MOVING_MESSAGES;
     let place = |transit: Transit<'m>| {
         let message = transit.message;
         let rows = layout.rows.row_of(message.from).zip(layout.rows.row_of(message.to));
         let (from, to) = rows.filter(|(from, to)| from != to)?;
-        let link = Link::new(layout, from, to);
-        let markers = fitting_markers(layout, &transit, &link);
+        let link = links.entry((from, to)).or_insert_with(|| Link::new(layout, from, to)).clone();
+        let is_in_swarm = joins_swarm(&transit, is_busy);
+        let markers = if is_in_swarm {
+            vec![MarkerVm::small(Shape::of(message))]
+        } else {
+            fitting_markers(layout, &transit, &link)
+        };
         let cross = cross(layout, &transit, &link, (from, to));
-        Some(Placed { transit, rows: (from, to), link, cross, markers })
+        Some(Placed { transit, rows: (from, to), link, cross, markers, is_in_swarm })
     };
-    let mut placed = Vec::from_iter(transits(layout.context).into_iter().filter_map(place));
-    let (narrated, note) = match placed.iter().find(|it| it.transit.is_narrated) {
-        Some(it) => match full_label(layout, it, &placed) {
+    let mut placed = Vec::from_iter(transits.into_iter().filter_map(place));
+    let (narrated, one_line) = match placed.iter().find(|it| it.transit.is_narrated) {
+        Some(it) => match narrated::full_label(layout, it, &placed) {
             Some(label) => (Some(Rc::new(label)), None),
-            None => (None, Some(label_as_note(layout, it))),
+            None => (None, Some(narrated::one_line_label(layout, it))),
         },
         None => (None, None),
     };
@@ -174,30 +213,20 @@ pub(super) fn messages<'m>(layout: &Layout<'m>, obstacles: &[Rect]) -> Messages 
     let mut taken = shrink_until_apart(&mut placed, &obstacles);
     taken.extend(obstacles);
     let labels = delay_labels(layout, &placed, taken);
-    Messages { layer: MessageLayerVm { labels, narrated, messages: draw(layout, &placed) }, note }
+    let (messages, swarm) = draw(layout, &placed);
+    Messages {
+        layer: MessageLayerVm { messages, swarm: Rc::new(swarm), narrated, labels },
+        one_line,
+    }
 }
 
-/// Returns the label of the narrated message, unless it would cover another row or a curve that
-/// passes its own.
-fn full_label(layout: &Layout, narrated: &Placed, all: &[Placed]) -> Option<MessageVm> {
-    let (transit, row) = (&narrated.transit, narrated.label_row());
-    let marker = Wording::new(layout, transit).full();
-    let passes = |other: &Placed| {
-        let (from, to) = other.rows;
-        (from.min(to) + 1..from.max(to)).contains(&row)
-            && !other.transit.message.kind.is_heartbeat()
-    };
-    let lane = layout.frames[row].lane;
-    let has_room = narrated.link.has_room_for(marker.size) && marker.size.height <= lane.height;
-    let track = narrated.link.track(marker.size);
-    let track = Track { area: Rect { y: lane.top, height: lane.height, ..track.area }, ..track };
-    (has_room && !all.iter().any(passes)).then(|| MessageVm {
-        progress: if row == narrated.rows.0 { 0.0 } else { 1.0 },
-        schedule: None,
-        is_routine: false,
-        marker: Some(marker),
-        ..MessageVm::dot(layout.context, transit, track)
-    })
+/// A rejection and a snapshot are rare and have more than an outline, so they never join.
+fn joins_swarm(transit: &Transit, is_busy: bool) -> bool {
+    let is_plain = !transit.message.reject && Shape::of(transit.message) != Shape::Stack;
+    transit.schedule.is_some()
+        && transit.state == MessageState::InFlight
+        && !transit.is_narrated
+        && (transit.message.kind.is_heartbeat() || is_busy && is_plain)
 }
 
 /// Returns the markers that fit the curve of a message, smallest first.
@@ -205,34 +234,15 @@ fn fitting_markers(layout: &Layout, transit: &Transit, link: &Link) -> Vec<Marke
     if transit.state == MessageState::Delivered {
         return Vec::new();
     }
-    let mut markers = vec![MarkerVm::dot()];
-    if !transit.message.kind.is_heartbeat()
-        && !transit.is_narrated
-        && !layout.context.is_about_evidence()
-    {
-        let wording = Wording::new(layout, transit);
-        let named = Some(wording.named()).filter(|marker| {
-            let most =
-                if marker.is_one_line() { MAX_NODES_WITH_NAMES } else { MAX_NODES_WITH_FIELDS };
-            layout.rows.nodes.len() <= most
-        });
-        let fits = |marker: &MarkerVm| {
-            marker.size.width / 2 + MARKER_GAP <= link.reach && link.has_room_for(marker.size)
-        };
-        markers.extend(wording.short().into_iter().chain(named).filter(fits));
-    }
-    markers
-}
-
-/// Returns the label of a message as a note, and the row whose lane shows it.
-fn label_as_note(layout: &Layout, placed: &Placed) -> (usize, Note) {
-    let (message, row) = (placed.transit.message, placed.label_row());
-    let wording = Wording::new(layout, &placed.transit);
-    let route = format!("n{}→n{}", message.from, message.to);
-    let texts = wording.one_line().into_iter().map(|text| format!("{route} {text}"));
-    let style =
-        if message.reject { LabelStyle::Rejection } else { LabelStyle::Leader(hue(message.term)) };
-    (row, Note { draft: Draft::new(style, Vec::from_iter(texts)), points_at: None })
+    let shape = Shape::of(transit.message);
+    // The count of an election does not show which candidate a message is for.
+    let is_plain = shape == Shape::Dot
+        || shape != Shape::Diamond && layout.context.is_about_evidence() && !transit.is_narrated;
+    let fits = |marker: &MarkerVm| {
+        marker.size.width / 2 + MARKER_GAP <= link.reach && link.has_room_for(marker.size)
+    };
+    let with_payload = (!is_plain).then(|| Wording::new(layout, transit).short()).flatten();
+    [MarkerVm::small(shape)].into_iter().chain(with_payload.filter(fits)).collect()
 }
 
 /// Returns the distance at which a lost message ends: at the partition that it cannot cross, else
@@ -246,7 +256,7 @@ fn cross(
     let MessageState::Lost(reason) = transit.state else {
         return None;
     };
-    let (curve, flight) = (&link.curve, link.track(MarkerVm::dot().size));
+    let (curve, flight) = (&link.curve, link.track(Size::default()));
     let mut borders = (from.min(to) + 1..=from.max(to)).filter(|row| layout.rows.starts_side(*row));
     let first = if from < to { borders.next() } else { borders.next_back() };
     Some(match (first.filter(|_| reason == LossReason::Cut), transit.lost_after) {
@@ -294,27 +304,58 @@ fn covers_trail(ahead: &Placed, behind: &Placed) -> bool {
         && rank(ahead) > rank(behind)
 }
 
-fn draw(layout: &Layout, placed: &[Placed]) -> Vec<Rc<MessageVm>> {
-    let is_heartbeat = |it: &Placed| it.transit.message.kind.is_heartbeat();
-    let is_busy = placed.iter().filter(|it| !is_heartbeat(it)).count() > MAX_MOVING_TRAILS;
-    let route = |it: &Placed| (it.transit.message.from, it.transit.message.to);
+fn draw(layout: &Layout, placed: &[Placed]) -> (Vec<Rc<MessageVm>>, SwarmVm) {
+    let notable = placed.iter().filter(|it| !it.is_heartbeat());
+    let has_traffic = notable.clone().any(|it| it.transit.state == MessageState::InFlight);
     let has_trail = |it: &Placed| match it.transit.schedule {
-        Some(_) => !(is_busy || is_heartbeat(it)),
+        Some(_) => !it.is_heartbeat(),
         None => it.transit.is_narrated || !placed.iter().any(|other| covers_trail(other, it)),
     };
-    let message = |(at, it): (usize, &Placed)| {
-        Rc::new(MessageVm {
-            marker: it.markers.last().cloned(),
-            has_curve: placed[..at].iter().all(|earlier| route(earlier) != route(it)),
-            has_trail: has_trail(it),
-            cross: it.cross.map(|distance| it.link.curve.point(distance)),
-            ..MessageVm::dot(layout.context, &it.transit, it.track())
-        })
-    };
+    let (mut messages, mut groups) = (Vec::new(), Vec::new());
+    for (at, it) in placed.iter().enumerate() {
+        let has_curve = placed[..at].iter().all(|earlier| earlier.rows != it.rows);
+        let is_faded = it.is_heartbeat() && !it.transit.is_narrated && has_traffic;
+        match it.transit.schedule.filter(|_| it.is_in_swarm) {
+            Some(schedule) => {
+                let message = it.transit.message;
+                let look = (Shape::of(message), style(layout.context, message), hue(message.term));
+                add_to_swarm(&mut groups, look, is_faded, (it.track(), schedule), has_curve);
+            }
+            None => messages.push(Rc::new(MessageVm {
+                marker: it.markers.last().cloned(),
+                has_curve,
+                has_trail: has_trail(it),
+                is_faded,
+                cross: it.cross.map(|distance| it.link.curve.point(distance)),
+                ..MessageVm::small(layout.context, &it.transit, it.track())
+            })),
+        }
+    }
     // A stable order keeps the elements, and their animations, in place between two redraws.
-    let mut messages = Vec::from_iter(placed.iter().enumerate().map(message));
     messages.sort_by_cached_key(|message| (!message.is_routine, message.id));
-    messages
+    groups.sort_by_cached_key(|group| group.shape != Shape::Dot);
+    let geometry = layout.geometry;
+    let size = Size { width: geometry.gutter, height: layout.lane_top(layout.frames.len()) };
+    (messages, SwarmVm { size, zoom: geometry.zoom, groups })
+}
+
+fn add_to_swarm(
+    groups: &mut Vec<SwarmGroupVm>,
+    look @ (shape, style, hue): (Shape, MessageStyle, Hue),
+    is_faded: bool,
+    (track, schedule): (Track, Schedule),
+    has_curve: bool,
+) {
+    let at =
+        groups.iter().position(|it| (it.shape, it.style, it.hue) == look).unwrap_or_else(|| {
+            let (curves, flights) = Default::default();
+            groups.push(SwarmGroupVm { shape, style, hue, is_faded, curves, flights });
+            groups.len() - 1
+        });
+    if has_curve {
+        groups[at].curves += &track.curve.path(track.line_end);
+    }
+    groups[at].flights.push((track, schedule));
 }
 
 /// Labels the links in use that have a delay of their own, wherever nothing else is.
@@ -351,17 +392,12 @@ fn delay_labels(layout: &Layout, placed: &[Placed], mut taken: Vec<Rect>) -> Vec
 }
 
 fn style(context: &DiagramContext, message: &MessageView) -> MessageStyle {
-    let commit = message.commit.min(message.index);
-    let raises_commit =
-        || context.nodes.iter().any(|it| it.id == message.to && it.log.committed < commit);
-    match message.kind {
+    match Shape::of(message) {
         _ if message.reject => MessageStyle::Rejection,
-        MessageType::MsgHeartbeat => MessageStyle::Heartbeat,
-        MessageType::MsgProp => MessageStyle::Proposal,
-        MessageType::MsgApp if message.entries.is_none() && raises_commit() => {
-            MessageStyle::CommitUpdate
-        }
-        kind if kind.is_response() => MessageStyle::Response,
+        _ if message.kind.is_response() => MessageStyle::Response,
+        _ if raises_commit(context, message) => MessageStyle::CommitUpdate,
+        Shape::Dot => MessageStyle::Heartbeat,
+        Shape::Triangle => MessageStyle::Other,
         _ => MessageStyle::Request,
     }
 }

@@ -1,9 +1,9 @@
 //! A rejected append, from the follower's failed check to the leader's backoff.
 
-use super::label::{Align, Draft, LabelStyle};
-use super::notes::Note;
+use super::label::{Align, Draft, LabelStyle, LabelVm};
+use super::notes::{Note, POINTER_INSET};
 use super::progress::ShownProgress;
-use super::{Layout, OutlineKind, OutlineVm};
+use super::{Layout, OutlineKind, OutlineVm, carets};
 use crate::context::DiagramContext;
 use crate::labels::range;
 use crate::transit::narrated_message;
@@ -20,6 +20,8 @@ const MIN_OUTLINE_WIDTH: i32 = 10;
 pub(super) struct Annotations {
     pub outlines: Vec<OutlineVm>,
     pub notes: Vec<Note>,
+    /// The words above the entries that the leader has skipped.
+    pub caption: Option<LabelVm>,
 }
 
 /// Returns the index that a rejection compared in this step. Its column is highlighted in all
@@ -54,7 +56,14 @@ pub(super) fn annotations(
         annotator.annotate_backoff(progress);
     }
     annotator.annotate_next_check(progress);
-    annotator.annotations
+    let mut annotations = annotator.annotations;
+    if !layout.has_words(node.id) {
+        annotations.outlines.retain(|it| it.kind == OutlineKind::Rejected);
+        annotations.caption = None;
+    }
+    // A stale leader has the carets of another one in that place.
+    annotations.caption.take_if(|_| progress.is_some());
+    annotations
 }
 
 impl Annotator<'_> {
@@ -160,7 +169,7 @@ impl Annotator<'_> {
                 let texts = texts.map(|key| context.fill(key, args![index, term]));
                 let draft =
                     Draft::new(LabelStyle::Caption, texts).at(Align::Start, columns.left(index));
-                self.annotations.notes.push(Note { draft, points_at: Some(columns.centre(index)) });
+                self.annotations.notes.push(Note::pointing_at(draft, columns.centre(index)));
             }
         }
     }
@@ -188,9 +197,8 @@ impl Annotator<'_> {
         };
         self.outline(OutlineKind::Rejected, index, index);
         let x = self.layout.columns.centre(index);
-        let draft = Draft::new(LabelStyle::Rejection, texts)
-            .at(Align::Start, self.layout.columns.left(index));
-        self.annotations.notes.push(Note { draft, points_at: Some(x) });
+        let draft = Draft::new(LabelStyle::Rejection, texts).at(Align::Start, x - POINTER_INSET);
+        self.annotations.notes.push(Note::pointing_at(draft, x));
     }
 
     /// Outlines and labels the hinted entry. `long_text` is used if there is room for it.
@@ -203,8 +211,8 @@ impl Annotator<'_> {
         let texts = long_text.into_iter().chain([format!("RejectHint {hint}")]);
         // The label ends at the hint, because the rejected index and its label are further right.
         let draft = Draft::new(LabelStyle::Strong, Vec::from_iter(texts))
-            .at(Align::End, columns.right(hint) - 1);
-        self.annotations.notes.push(Note { draft, points_at: Some(columns.centre(hint)) });
+            .at(Align::End, columns.centre(hint) + POINTER_INSET);
+        self.annotations.notes.push(Note::pointing_at(draft, columns.centre(hint)));
     }
 
     /// Outlines the leader's search from `hint` back to `found`, the last entry of at most `term`.
@@ -215,7 +223,17 @@ impl Annotator<'_> {
         if found < hint {
             self.outline(OutlineKind::Skipped, found + 1, hint);
             let skipped = range((found + 1, hint));
-            texts.insert(0, context.fill(keys::PICTURE_REJECT_SKIPS, args![skipped, term, found]));
+            if self.layout.geometry.table().is_some() {
+                let text = context.fill(keys::PICTURE_REJECT_SKIPPED, args![skipped, term]);
+                let x = self.layout.columns.extent(found + 1, hint).centre();
+                let draft = Draft::new(LabelStyle::Strong, [text]).at(Align::Centre, x);
+                self.annotations.caption = carets::line(self.layout).pack(&[draft]).pop();
+            } else {
+                texts.insert(
+                    0,
+                    context.fill(keys::PICTURE_REJECT_SKIPS, args![skipped, term, found]),
+                );
+            }
         }
         if !context.is_etcd_view() {
             texts =
@@ -224,7 +242,7 @@ impl Annotator<'_> {
         self.outline(OutlineKind::Found, found, found);
         let columns = self.layout.columns;
         let draft = Draft::new(LabelStyle::Strong, texts).at(Align::Start, columns.left(found));
-        self.annotations.notes.push(Note { draft, points_at: Some(columns.centre(found)) });
+        self.annotations.notes.push(Note::pointing_at(draft, columns.centre(found)));
     }
 }
 

@@ -9,10 +9,10 @@ use super::{DiagramTextVm, Layout, TableVm, head, progress};
 use crate::context::DiagramContext;
 use crate::history;
 use crate::labels;
-use crate::marker::outcome;
 use crate::message_fields::fields;
 use crate::side::Side;
 use crate::transit::{MessageState, Transit, transits};
+use crate::wording::outcome;
 use cluster::view::{Durability, EntryView, LogView, MessageView, NodeView};
 use i18n::{Key, args, keys};
 use inspector::fields::entry_label;
@@ -60,7 +60,9 @@ pub(super) fn text(layout: &Layout) -> DiagramTextVm {
         1..=MAX_MESSAGES => keys::SPOKEN_MESSAGES,
         _ => keys::SPOKEN_MANY_MESSAGES,
     };
-    let in_flight = context.messages.iter().take(MAX_MESSAGES);
+    // During playback the list would change before it could be read.
+    let in_flight =
+        context.messages.iter().take(MAX_MESSAGES).filter(|_| !context.traffic.is_moving);
     let messages = in_flight.map(|message| describe_message(context, message));
     DiagramTextVm {
         nodes: Rc::new(nodes_table(layout)),

@@ -10,22 +10,21 @@ pub use counts::{CountVm, CountsVm, Ink, VoterVm};
 pub use machine::MachineVm;
 pub use timers::{TimerVm, TimersVm};
 
-use super::bands::{Band, MarkerLayout};
-use super::heights::Frame;
+use super::bands::MarkerLayout;
 use super::label::{Align, Draft, LabelStyle, LabelVm, Line};
-use super::{Extent, Geometry, Layout};
+use super::{Extent, Layout};
 use crate::context::DiagramContext;
-use crate::markers;
 use crate::subject::Layer;
-use analysis::evidence::{Count, Decision, Kind, Outcome};
+use crate::{markers, table};
+use analysis::evidence::{Count, Decision, Evidence, Kind, Outcome};
 use cluster::view::NodeView;
 use counts::{Column, Counts};
 use std::rc::Rc;
 
 /// The space between two columns.
 const GAP: i32 = 12;
-/// The width of the four markers on one line.
-const MARKER_LINE_WIDTH: i32 = 344;
+/// The width of the labels of `Storage` and `unstable` on one line, in ems.
+const BRACKET_LINE_EMS: i32 = 17;
 /// The width that each column of a count keeps before the timers or the state machines get any.
 const LEGIBLE_COUNT_WIDTH: i32 = 92;
 /// The width of two majorities with their remarks.
@@ -70,6 +69,10 @@ impl Side {
                 return Side { replaces_logs: true, ..side };
             }
         }
+        if let Some(table) = geometry.table() {
+            let table_x = table.x.min(table.right() - table::HEADING_WIDTH);
+            return Side::around_table(layout, geometry.head_width + table_x, own, machines);
+        }
         let left = own.x.min(geometry.head_width + first_free_x(layout));
         let alone = Side::of_evidence(layout, left, right, Align::End);
         let Some(own) = machines else {
@@ -82,6 +85,24 @@ impl Side {
             Side { machines, ..beside }
         } else {
             alone
+        }
+    }
+
+    /// The evidence takes the column after the table, unless the logs leave more room before it.
+    fn around_table(layout: &Layout, table_x: i32, own: Extent, machines: Option<Extent>) -> Self {
+        let (context, left) = (layout.context, layout.geometry.head_width + first_free_x(layout));
+        let before = Side::of_evidence(layout, left.min(table_x), table_x, Align::End);
+        let after = Side::of_evidence(layout, own.x, own.right(), Align::End);
+        let keeps_machines = machines.is_some() && yields_to_machines(context);
+        if keeps_machines && !context.evidence.is_summary {
+            Side { machines, ..Side::default() }
+        } else if keeps_machines
+            || after.left().is_none()
+            || before.shows_more_than(&after, context)
+        {
+            Side { machines, ..before }
+        } else {
+            after
         }
     }
 
@@ -129,22 +150,12 @@ impl Side {
             && self.counts_width() >= self.column_count() * legible
     }
 
-    /// Returns the width that the timers and the most important counts need, unless they have it.
-    pub(super) fn wanted_width(&self, context: &DiagramContext) -> Option<i32> {
+    /// Returns whether the timers or the most important counts lack the width that they need.
+    pub(super) fn lacks_room(&self, context: &DiagramContext) -> bool {
         let evidence = &context.evidence;
-        let kind = evidence.kinds.iter().copied().find(|kind| kind.has_columns());
-        let counts = evidence.counts.iter().filter(|it| Some(it.decision.kind()) == kind);
-        let columns = counts.map(|it| it.sets.len() as i32).sum::<i32>().min(MAX_WANTED_COLUMNS);
-        let (least, wanted) = match (kind, columns) {
-            (Some(Kind::Overlap), _) => (OVERLAP_WIDTH, OVERLAP_WIDTH),
-            (Some(Kind::Example), _) => (counts::MIN_FIRST_WIDTH, 2 * counts::MIN_WIDTH),
-            (_, 1) => (counts::MIN_FIRST_WIDTH, LEGIBLE_COUNT_WIDTH),
-            _ => (columns * counts::MIN_WIDTH, columns * LEGIBLE_COUNT_WIDTH),
-        };
-        let for_timers = evidence.timers.as_ref().map_or(0, |_| timers::MIN_WIDTH + GAP);
-        let is_complete =
-            self.counts_width() >= least && self.timers.is_some() == evidence.timers.is_some();
-        (!is_complete && !yields_to_machines(context)).then_some(wanted + for_timers + GAP)
+        let is_complete = self.counts_width() >= count_widths(evidence).0
+            && self.timers.is_some() == evidence.timers.is_some();
+        !is_complete && !yields_to_machines(context)
     }
 
     fn counts_width(&self) -> i32 {
@@ -179,17 +190,14 @@ impl Side {
     }
 
     /// Returns the left edge of what a line under the logs must not cross. It can pass under ticks
-    /// that no line joins, and under timers if it has the markers.
-    pub(super) fn left_under_logs(&self, geometry: &Geometry) -> Option<i32> {
-        let timers = self.timers.filter(|_| geometry.markers != MarkerLayout::Line);
+    /// that no line joins.
+    pub(super) fn left_under_logs(&self) -> Option<i32> {
         let counts = self.counts.as_ref().filter(|it| it.spans_lanes);
-        timers.map(|extent| extent.x).or(counts.map(Counts::left_of_ticks))
+        self.timers.map(|extent| extent.x).or(counts.map(Counts::left_of_ticks))
     }
 
     pub(super) fn vm(&self, layout: &Layout) -> SideVm {
-        let has_zoom_of_pane =
-            |row: &usize| layout.frames[*row].geometry.zoom == layout.geometry.zoom;
-        let rows = (0..layout.frames.len()).filter(has_zoom_of_pane);
+        let rows = 0..layout.frames.len();
         let machines =
             |extent| Vec::from_iter(rows.map(|row| machine::machine(layout, row, extent)));
         let timers = layout.context.evidence.timers.as_ref().zip(self.timers);
@@ -246,6 +254,28 @@ impl Side {
     }
 }
 
+/// Returns the width in which the timers and the most important counts are legible.
+pub(super) fn width_for(evidence: &Evidence) -> i32 {
+    let for_timers = evidence.timers.as_ref().map_or(0, |_| timers::MIN_WIDTH + GAP);
+    match count_widths(evidence).1 + for_timers {
+        0 => 0,
+        width => width + GAP,
+    }
+}
+
+/// Returns the least and the legible width of the most important counts.
+fn count_widths(evidence: &Evidence) -> (i32, i32) {
+    let kind = evidence.kinds.iter().copied().find(|kind| kind.has_columns());
+    let counts = evidence.counts.iter().filter(|it| Some(it.decision.kind()) == kind);
+    let columns = counts.map(|it| it.sets.len() as i32).sum::<i32>().min(MAX_WANTED_COLUMNS);
+    match (kind, columns) {
+        (Some(Kind::Overlap), _) => (OVERLAP_WIDTH, OVERLAP_WIDTH),
+        (Some(Kind::Example), _) => (counts::MIN_FIRST_WIDTH, 2 * counts::MIN_WIDTH),
+        (_, 1) => (counts::MIN_FIRST_WIDTH, LEGIBLE_COUNT_WIDTH),
+        _ => (columns * counts::MIN_WIDTH, columns * LEGIBLE_COUNT_WIDTH),
+    }
+}
+
 /// The etcd view has labels on an empty log.
 fn has_place_of_logs(context: &DiagramContext) -> bool {
     !context.is_etcd_view()
@@ -294,8 +324,11 @@ fn first_free_x(layout: &Layout) -> i32 {
     let bar_label = markers::bar_label_width(layout);
     let after_label = (columns.left(columns.needed) + bar_label).min(geometry.log_width);
     match geometry.markers {
+        MarkerLayout::Inline if layout.context.is_etcd_view() => {
+            after_slot.max(after_label).max(BRACKET_LINE_EMS * geometry.font)
+        }
         MarkerLayout::Inline => after_slot.max(after_label),
-        MarkerLayout::Line | MarkerLayout::BarsOnly => after_slot,
+        _ => after_slot,
     }
 }
 
@@ -303,20 +336,6 @@ fn first_free_x(layout: &Layout) -> i32 {
 fn right_of_lines(layout: &Layout) -> i32 {
     let (geometry, named) = (layout.geometry, layout.context.subject.layers);
     let has_long_notes = named.has(Layer::Applied) || named.has(Layer::StateMachine);
-    match geometry.markers {
-        MarkerLayout::Line => geometry.line_x() + MARKER_LINE_WIDTH,
-        MarkerLayout::BarsOnly if has_long_notes && geometry.is_slim() => geometry.lane_width(),
-        MarkerLayout::Inline | MarkerLayout::BarsOnly => 0,
-    }
-}
-
-/// Returns the part of a lane that a side column can use, relative to the first lane.
-fn zone(layout: &Layout, row: usize) -> Band {
-    let Frame { lane, geometry, .. } = layout.frames[row];
-    match geometry.markers {
-        MarkerLayout::Line => {
-            Band { height: geometry.bands.numbers.top * geometry.zoom / geometry.pane_zoom, ..lane }
-        }
-        _ => lane,
-    }
+    let is_cramped = geometry.markers == MarkerLayout::BarsOnly && geometry.is_slim();
+    if has_long_notes && is_cramped { geometry.lane_width() } else { 0 }
 }

@@ -47,7 +47,7 @@ impl StruckVm {
         let height = (geometry.cell_top - GAP - for_hops.max(TOP_MARGIN)).min(HEIGHTS.1);
         let (place, band) = if first > node.log.last {
             (StruckPlace::InPlace, geometry.bands.cells)
-        } else if geometry.is_reduced() {
+        } else if geometry.is_low() {
             return None;
         } else if height >= HEIGHTS.0 && !context.is_etcd_view() {
             (StruckPlace::Above, Band { top: geometry.cell_top - GAP - height, height })
@@ -78,7 +78,7 @@ impl StruckVm {
             return Default::default();
         };
         let texts = cause(context, &struck.removal);
-        let note = |draft| Note { draft, points_at: None };
+        let note = |draft: Draft| Note::at(draft.clone(), draft.x);
         let (torn, others) = self.cells.split_at(usize::from(self.is_torn));
         let parts = [(torn, torn_texts(context)), (others, texts.clone())]
             .into_iter()
@@ -98,10 +98,16 @@ impl StruckVm {
             }
             StruckPlace::InPlace => (Vec::new(), parts.map(note).collect()),
             StruckPlace::Under => {
-                // The words of the hops share this line, and they give the reason.
-                let first = if hops.is_some() { texts.len() - 1 } else { 0 };
-                let draft = Draft::new(LabelStyle::Rejection, &texts[first..]);
-                (Vec::new(), vec![note(draft.at(Align::Start, self.extent().right()))])
+                let draft = Draft::new(LabelStyle::Rejection, texts);
+                let (before, after) = (self.extent().x, self.extent().right());
+                // The notes are on the wider side of the entries.
+                let is_before = before > layout.right_under_log() - after;
+                let draft = if is_before {
+                    draft.at(Align::End, before)
+                } else {
+                    draft.at(Align::Start, after)
+                };
+                (Vec::new(), vec![note(draft)])
             }
         }
     }

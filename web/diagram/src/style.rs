@@ -1,4 +1,8 @@
 //! Styling that the diagrams share: the hue of a term, the look of a role, and text measurement.
+use crate::context::DiagramContext;
+use crate::head;
+use cluster::view::NodeView;
+use i18n::keys;
 use raft_core::StateType;
 
 /// A hue of the palette: 1 to 8, or 0 for "no term".
@@ -54,6 +58,8 @@ pub enum RoleStyle {
     PreCandidate,
     /// A solid outline.
     Follower,
+    /// A rounded square.
+    Learner,
     /// A dashed outline.
     Down,
 }
@@ -69,6 +75,14 @@ impl RoleStyle {
         }
     }
 
+    /// Like [`new`](Self::new), but tells a learner from a voter.
+    pub fn of_node(context: &DiagramContext, node: &NodeView) -> Self {
+        match Self::new(node.up, node.role) {
+            Self::Follower if head::role_key(context, node) == keys::ROLE_LEARNER => Self::Learner,
+            style => style,
+        }
+    }
+
     /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
@@ -76,6 +90,7 @@ impl RoleStyle {
             Self::Candidate => "is-candidate",
             Self::PreCandidate => "is-precandidate",
             Self::Follower => "is-follower",
+            Self::Learner => "is-learner",
             Self::Down => "is-down",
         }
     }

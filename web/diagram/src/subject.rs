@@ -98,10 +98,11 @@ impl Subject {
                 next_before,
                 next_after,
                 hint,
+                search,
                 ..
             } => {
                 self.add_nodes([follower, leader]);
-                self.indexes.extend([next_after, hint, rejected, next_before]);
+                self.indexes.extend([next_after, hint, rejected, search, next_before]);
             }
             LogEvent::Truncated { node, ref removed, ref reason } => {
                 self.add_nodes([node]);
@@ -129,6 +130,13 @@ impl Subject {
             }
         }
         subject
+    }
+
+    /// Adds the entries, the commands and the layers of another subject.
+    pub fn include(&mut self, other: &Subject) {
+        self.entries.extend(&other.entries);
+        self.commands.extend(other.commands.iter().cloned());
+        self.layers = self.layers.union(other.layers);
     }
 
     pub fn add_nodes(&mut self, nodes: impl IntoIterator<Item = NodeId>) {

@@ -84,7 +84,8 @@ fn render_as_text(vm: &DiagramVm) -> String {
 
 /// Returns a line for the labels of the head and of the log, and for each bar and removed range.
 fn annotations(lane: &LaneVm) -> Vec<String> {
-    let mut annotations = vec![label_texts(&lane.head.labels), label_texts(&lane.labels)];
+    let mut annotations =
+        vec![label_texts(&lane.head.labels), label_texts(&lane.table), label_texts(&lane.labels)];
     annotations.retain(|line| !line.is_empty());
     annotations.extend(lane.prefix_bars.iter().map(|bar| bar.title.clone()));
     if let Some(removed) = &lane.struck {
@@ -107,17 +108,17 @@ fn an_idle_cluster_has_one_committed_and_applied_entry_everywhere() {
         expect![[r#"
             n1 Follower term 1 | 1:no-op
                n2’s Progress for n1 | Replicate | Match 1 | Next 2 | Inflights 0/8
-               committed 1 | applied 1 | Storage 1–1 | unstable –
+               committed 1 | applied 1 | Storage 1 | unstable –
                committed up to 1
                applied up to 1
             n2 Leader term 1 | 1:no-op
                Ready | idle
-               committed 1 | applied 1 | Storage 1–1 | unstable –
+               committed 1 | applied 1 | Storage 1 | unstable –
                committed up to 1
                applied up to 1
             n3 Follower term 1 | 1:no-op
                n2’s Progress for n3 | Replicate | Match 1 | Next 2 | Inflights 0/8
-               committed 1 | applied 1 | Storage 1–1 | unstable –
+               committed 1 | applied 1 | Storage 1 | unstable –
                committed up to 1
                applied up to 1
         "#]],
@@ -180,8 +181,9 @@ fn overwritten_entries_are_shown_as_replaced() {
     });
     let vm = from_context(&DiagramContext::of_run(&run), SIZE);
     expect![[r#"
-        Probe ‖ | Inflights 0/8 | Match 0 | Next 4
-        Storage 1–11 | unstable 4–11* | committed 3 → 9* | applied 3 | stale in Storage
+        Probe ‖ | 0/8
+        1–11 | 4–11* | 9* | 3
+        stale in Storage
         committed up to 9
         applied up to 3
         gone 2: 2: 2: 3: 3: 3: 3: 3:, replaced"#]]
@@ -231,7 +233,10 @@ fn a_partition_can_have_any_number_of_sides_and_does_not_resize_the_lanes() {
     let cut_off = vm.lanes.iter().filter(|lane| lane.is_cut_off);
     assert_eq!(Vec::from_iter(cut_off.map(|lane| lane.id)), [1, 3, 5]);
     assert_eq!((&vm.dividers[..], vm.geometry), (&[2, 6][..], before));
-    assert!(label_texts(&vm.lanes[1].labels).contains("partitioned: n1, n3"));
+    let paper = DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) };
+    assert!(
+        label_texts(&from_context(&paper, SIZE).lanes[1].labels).contains("partitioned: n1, n3")
+    );
 }
 
 #[test]
@@ -281,7 +286,8 @@ fn long_logs_read_few_entries_and_show_the_important_ones() {
     let logs = long_logs();
     let context = long_logs_context(&logs);
     let geometry = unzoomed(PaneSize::new(956.0, 640.0), 3);
-    let columns = Columns::choose(&context, &geometry);
+    let columns =
+        Columns::choose(&context, &CellWidths::new(&context, &geometry), geometry.log_width);
     for index in [59_980, 59_990, 60_000, 100_000, 100_001] {
         assert!(columns.shows(index), "{index} in {:?}", columns.spans);
     }
@@ -297,7 +303,7 @@ fn long_logs_read_few_entries_and_show_the_important_ones() {
 #[test]
 fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
     let run = figure_7();
-    let size = PaneSize::new(540.0, 500.0);
+    let size = PaneSize::new(590.0, 500.0);
     let vm = from_context(&DiagramContext::of_run(&run), size);
     assert_eq!(vm.geometry.text, CellText::TermOnly);
     let leader = &vm.lanes[0];
@@ -309,7 +315,9 @@ fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
 fn indexes_are_laid_out_from_left_to_right() {
     let logs = long_logs();
     let geometry = unzoomed(SIZE, 3);
-    let columns = Columns::choose(&long_logs_context(&logs), &geometry);
+    let context = long_logs_context(&logs);
+    let columns =
+        Columns::choose(&context, &CellWidths::new(&context, &geometry), geometry.log_width);
     let mut before = 0;
     for index in (0..=100_010).step_by(7) {
         let (left, right) = (columns.left(index), columns.right(index));
@@ -421,7 +429,7 @@ fn the_term_stays_visible_during_an_election_and_a_compact_ready_starts_with_its
     let run = run_to_end("cluster nodes=7 clock=off\ncampaign 1\nstabilize 1\ndeliver to=2\n");
     let vm = from_context(&DiagramContext::of_run(&run), SIZE);
     let details = Vec::from_iter(vm.lanes[..3].iter().map(|lane| lane.head.detail.clone()));
-    expect!["term 1 | term 1 · voted for n1 | term 0"].assert_eq(&details.join(" | "));
+    expect!["term 1 | t1 · for n1 | term 0"].assert_eq(&details.join(" | "));
 
     let run = run_to_end("cluster nodes=7 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\n");
     let vm = from_context(&DiagramContext::of_run(&run), SIZE);

@@ -89,8 +89,8 @@ impl Schedule {
     }
 
     /// Returns the part that has passed at a virtual time, from 0 to 1.
-    fn progress(self, at_ms: u64) -> f64 {
-        (at_ms.saturating_sub(self.start_ms) as f64 / self.duration_ms as f64).min(1.0)
+    pub fn progress(self, at_ms: f64) -> f64 {
+        ((at_ms - self.start_ms as f64) / self.duration_ms as f64).clamp(0.0, 1.0)
     }
 }
 
@@ -119,7 +119,7 @@ impl<'m> Transit<'m> {
         schedule: Schedule,
         traffic: &Traffic,
     ) -> Self {
-        let progress = schedule.progress(traffic.now_ms.unwrap_or(0));
+        let progress = schedule.progress(traffic.now_ms.unwrap_or(0) as f64);
         Transit {
             schedule: traffic.is_moving.then_some(schedule),
             ..Self::still(message, state, progress)
@@ -186,18 +186,16 @@ fn lost<'m>(loss: &'m RecentLoss, traffic: &Traffic) -> Transit<'m> {
         return Transit::still(message, state, 1.0);
     }
     if loss.at_ms > message.sent_ms {
-        let lost_after = Some(Schedule::of_flight(message).progress(loss.at_ms));
+        let lost_after = Some(Schedule::of_flight(message).progress(loss.at_ms as f64));
         return Transit { lost_after, ..Transit::still(message, state, 1.0) };
     }
     let duration_ms = (traffic.mean_delay_ms / 2).max(1);
     Transit::timed(message, state, Schedule { start_ms: loss.at_ms, duration_ms }, traffic)
 }
 
-/// Returns the ID of the selected message, or else of the one that the card or the step is about.
-/// Of several in a step, that is a rejection or an append before any other. A heartbeat is routine.
-pub fn narrated_message(context: &DiagramContext) -> Option<u64> {
-    let is_selected = |message: &&MessageView| Some(message.id.0) == context.selected_message;
-    let of_step = context.events.iter().filter_map(|event| match event {
+/// Iterates over the messages to which something has happened in a step.
+pub(crate) fn affected_messages(events: &[Event]) -> impl Iterator<Item = &MessageView> {
+    events.iter().filter_map(|event| match event {
         Event::Network(
             NetworkEvent::Sent { message }
             | NetworkEvent::Delivered { message }
@@ -209,17 +207,28 @@ pub fn narrated_message(context: &DiagramContext) -> Option<u64> {
             | NetworkEvent::Duplicated { message, .. },
         ) => Some(message),
         _ => None,
-    });
+    })
+}
+
+/// Returns the selected message while it is in flight or part of the step.
+pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m MessageView> {
+    let mut messages = context.messages.iter().chain(affected_messages(context.events));
+    messages.find(|message| Some(message.id.0) == context.selected_message)
+}
+
+/// Returns the ID of the selected message, or else of the one that the card or the step is about.
+/// Of several in a step, that is a rejection or an append before any other. A heartbeat is routine.
+pub fn narrated_message(context: &DiagramContext) -> Option<u64> {
     // A card or a mark often stops after some last response, which is not what it is about.
     let is_leftover = |message: &MessageView| {
         let mut deliveries = context.deliveries.iter().filter(|it| it.message.id == message.id);
         context.evidence.is_summary
             && deliveries.any(|it| matches!(it.effect, None | Some(Effect::NothingNew)))
     };
-    let notable = of_step.clone().filter(|it| !it.kind.is_heartbeat() && !is_leftover(it));
+    let notable =
+        affected_messages(context.events).filter(|it| !it.kind.is_heartbeat() && !is_leftover(it));
     let asked = context.messages.first().filter(|_| context.is_predicting);
-    let selected = context.messages.iter().chain(of_step).find(is_selected);
-    let message = selected.or(asked).or_else(|| {
+    let message = selected_message(context).or(asked).or_else(|| {
         if context.is_about_evidence() {
             return context.evidence.message.as_ref().map(|it| &it.message);
         }

@@ -7,7 +7,7 @@ use super::messages::MessageLayerVm;
 use super::side::SideVm;
 use super::{HistoryVm, HopsVm, StruckVm};
 use crate::highlights::LessonHighlight;
-use crate::legend::LegendLine;
+use crate::legend::LegendItems;
 use crate::style::{Hue, RoleStyle};
 use analysis::why::Watch;
 pub use cluster::view::Durability;
@@ -100,7 +100,7 @@ pub struct DiagramVm {
     /// The accessible name of the pane.
     pub label: String,
     /// The legend items for the visible symbols.
-    pub legend: Rc<LegendLine>,
+    pub legend: Rc<LegendItems>,
     /// The elapsed part of each lane's election timeout in percent, if its timer is shown. The
     /// timers are not part of the lanes, because they change in every frame.
     pub timers: Vec<Option<i32>>,
@@ -216,17 +216,15 @@ pub struct TickVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct LaneVm {
     pub id: u64,
-    /// The distance from the first lane and the height, in the pixels of the pane.
+    /// The distance from the first lane.
     pub top: i32,
     pub height: i32,
-    /// The dimensions in which everything else is measured. They are those of the pane, unless the
-    /// lane shrinks on a slide.
+    /// The dimensions of the pane, with the headroom of this lane.
     pub geometry: Geometry,
     pub head: HeadVm,
     /// Whether a partition separates the node from the largest group of nodes.
     pub is_cut_off: bool,
-    /// Whether the lane fades, because it has no evidence among many that have.
-    pub is_quiet: bool,
+    pub emphasis: Emphasis,
     pub selected: bool,
     pub highlighted_column: Option<Extent>,
     pub highlights: Vec<HighlightVm>,
@@ -247,8 +245,10 @@ pub struct LaneVm {
     /// The quorum dots under a leader's uncommitted entries.
     pub dots: Vec<QuorumDotsVm>,
     pub brackets: Vec<BracketVm>,
-    /// The markers with their values, and the notes about this step.
+    /// The words on the log: the markers at their indexes, and the notes about this step.
     pub labels: Vec<LabelVm>,
+    /// The values of the markers, if the pane has a table for them.
+    pub table: Vec<LabelVm>,
     pub carets: Option<ProgressCaretsVm>,
     pub outlines: Vec<OutlineVm>,
     pub pointers: Vec<PointerVm>,
@@ -258,6 +258,16 @@ pub struct LaneVm {
     pub hops: Option<HopsVm>,
     /// A summary for screen readers.
     pub summary: String,
+}
+
+/// How much ink a lane has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Emphasis {
+    Normal,
+    /// One of many lanes that the step is about.
+    Focus,
+    /// One of many lanes that the step is not about.
+    Quiet,
 }
 
 /// The head of a lane, which identifies the node.
@@ -270,8 +280,9 @@ pub struct HeadVm {
     pub hue: Hue,
     /// The line under the role: the term, and the votes or a fault such as a stalled disk.
     pub detail: String,
-    /// The centre line that the role and `detail` share, unless each has its own.
-    pub name_line: Option<i32>,
+    /// The start of the centre line of the role and of `detail`.
+    pub role_at: Point,
+    pub detail_at: Point,
     /// The leader's `Progress` for the node, or else the node's Ready.
     pub labels: Rc<Vec<LabelVm>>,
     /// The highlight of a lesson.
@@ -378,7 +389,7 @@ pub struct ProgressCaretsVm {
     pub next: Option<i32>,
     /// What a click on Match and on Next asks about.
     pub watches: [Option<Watch>; 2],
-    /// The names of the carets, as far as there is room.
+    /// The names and the numbers of the carets, as far as there is room.
     pub labels: Vec<LabelVm>,
     /// The tooltip.
     pub title: String,

@@ -2,7 +2,8 @@
 
 use super::{App, Msg};
 use crate::effects::{self, files, image, packager};
-use model::action::{Export, View};
+use gloo_timers::callback::Timeout;
+use model::action::{Export, Time, View};
 use model::i18n::{Key, keys};
 use model::view_model::{lesson, share, text};
 use web_sys::Element;
@@ -20,6 +21,12 @@ impl App {
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
+            // Moving markers can be on a canvas, which a picture does not copy.
+            Export::Svg | Export::Png if store.playback.playing => {
+                let link = ctx.link().clone();
+                link.send_message(Msg::Dispatch(Time::TogglePlay.into()));
+                Timeout::new(0, move || link.send_message(Msg::Dispatch(export.into()))).forget();
+            }
             Export::Svg | Export::Png => {
                 let (svg, base) = (svg()?, store.view.base_url.clone());
                 wasm_bindgen_futures::spawn_local(async move {

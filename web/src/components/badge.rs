@@ -29,7 +29,8 @@ pub(crate) struct Badge<'a> {
 }
 
 /// Renders a badge. A leader is filled, a candidate has a double ring, a follower has a solid
-/// outline, and a node that is down has a dashed one. The outer ring shows the election timer.
+/// outline, a learner is square, and a node that is down has a dashed outline. The outer ring shows
+/// the election timer.
 pub(crate) fn badge(badge: &Badge<'_>) -> Html {
     let (role, radius) = (badge.role, badge.radius);
     let has_inner_ring = matches!(role, RoleStyle::Candidate | RoleStyle::PreCandidate);
@@ -40,11 +41,15 @@ pub(crate) fn badge(badge: &Badge<'_>) -> Html {
             if badge.highlighted {
                 <circle class="halo" r={px(Tenths(radius + HALO_GAP))} />
             }
-            if let Some(percent) = badge.timer {
+            if let Some(percent) = badge.timer.filter(|_| role != RoleStyle::Learner) {
                 <circle class="badge__ring" r={timer_radius.clone()} />
                 <circle class="badge__timer" r={timer_radius} pathLength="100" transform="rotate(-90)" stroke-dasharray={format!("{percent} 100")} />
             }
-            <circle class="badge__disc" r={px(Tenths(radius))} />
+            if role == RoleStyle::Learner {
+                { learner(radius) }
+            } else {
+                <circle class="badge__disc" r={px(Tenths(radius))} />
+            }
             if has_inner_ring {
                 <circle class="badge__inner" r={px(Tenths(radius - INNER_RING_INSET.min(radius / 4.0)))} />
             }
@@ -53,5 +58,12 @@ pub(crate) fn badge(badge: &Badge<'_>) -> Html {
                 <text class="badge__subtitle" y="14">{ subtitle }</text>
             }
         </g>
+    }
+}
+
+fn learner(radius: f64) -> Html {
+    let [corner, side] = [1.0 - radius, 2.0 * (radius - 1.0)].map(|it| px(Tenths(it)));
+    html! {
+        <rect class="badge__disc" x={corner.clone()} y={corner} width={side.clone()} height={side} rx={px(Tenths(radius / 4.0))} />
     }
 }

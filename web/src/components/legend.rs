@@ -2,12 +2,13 @@
 use super::badge::{Badge, badge};
 use super::hatches::hatch_fill;
 use super::log_diagram::{cells, client, counts, foot, side};
-use super::message_layer::{ARROWHEAD, CROSS, PAUSE, style_class};
+use super::message_layer::{ARROWHEAD, CROSS, PAUSE, outline as marker_outline, style_class};
 use super::props::Props;
-use diagram::legend::{LegendItems, LegendLine, LegendSymbol};
+use diagram::legend::{LegendItems, LegendSymbol};
 use diagram::style::RoleStyle;
 use diagram::{
-    BarEnding, CountVm, Ink, MessageStyle, Point, Rect, RequestBarVm, Tick, TimerVm, VoterVm,
+    BarEnding, CountVm, Ink, MarkerVm, MessageStyle, Point, Rect, RequestBarVm, Shape, Tick,
+    TimerVm, VoterVm,
 };
 use model::i18n::keys;
 use std::rc::Rc;
@@ -23,9 +24,8 @@ const BADGE_RADIUS: f64 = 6.0;
 const BADGE_RADIUS_WITH_TIMER: f64 = 2.0;
 
 /// Renders the legend line under the logs.
-pub(crate) fn line(line: &Rc<LegendLine>) -> Html {
-    let class = classes!("legend", line.is_split.then_some("legend--split"));
-    html! { <ul {class} data-name="marks">{ for line.items.iter().map(item) }</ul> }
+pub(crate) fn line(items: &Rc<LegendItems>) -> Html {
+    html! { <ul class="legend" data-name="marks">{ for items.iter().map(item) }</ul> }
 }
 
 /// Renders the panel that explains every symbol.
@@ -36,7 +36,7 @@ pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
 
 fn item((symbol, text): &(LegendSymbol, String)) -> Html {
     html! {
-        <li key={*symbol as u8}>
+        <li>
             <svg class="term-0" width="24" height="16" aria-hidden="true">{ draw_symbol(*symbol) }</svg>
             <span>{ text }</span>
         </li>
@@ -104,6 +104,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         LegendSymbol::Candidate => role_badge(RoleStyle::Candidate, None),
         LegendSymbol::PreCandidate => role_badge(RoleStyle::PreCandidate, None),
         LegendSymbol::Follower => role_badge(RoleStyle::Follower, Some(SAMPLE_TIMER_PERCENT)),
+        LegendSymbol::Learner => role_badge(RoleStyle::Learner, None),
         LegendSymbol::Down => role_badge(RoleStyle::Down, None),
         LegendSymbol::Slot => block("log-slots"),
         LegendSymbol::StateMachine => outline("machine__box"),
@@ -127,12 +128,12 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         LegendSymbol::RequestBar => request_bar(BarEnding::Ended, Some(12)),
         LegendSymbol::StaleRead => request_bar(BarEnding::Stale, None),
         LegendSymbol::Partition => path("legend__partition", "M0 10l4-4 4 4 4-4 4 4 4-4 4 4"),
-        LegendSymbol::Request => marker(MessageStyle::Request),
-        LegendSymbol::CommitUpdate => marker(MessageStyle::CommitUpdate),
-        LegendSymbol::Response => marker(MessageStyle::Response),
-        LegendSymbol::RejectResponse => marker(MessageStyle::Rejection),
-        LegendSymbol::Heartbeat => html! { <circle class="tag" cx="12" cy="8" r="4.5" /> },
-        LegendSymbol::InFlight => flight("is-in-flight", ARROWHEAD, 15),
+        LegendSymbol::Request(Shape::Triangle) => marker(Shape::Triangle, MessageStyle::Other),
+        LegendSymbol::Request(shape) => marker(shape, MessageStyle::Request),
+        LegendSymbol::CommitUpdate => marker(Shape::Dash, MessageStyle::CommitUpdate),
+        LegendSymbol::Response => marker(Shape::Square, MessageStyle::Response),
+        LegendSymbol::RejectResponse => marker(Shape::Square, MessageStyle::Rejection),
+        LegendSymbol::InFlight => flight("is-in-flight", "M-7 -4h8v8h-8z", 15),
         LegendSymbol::Delivered => flight("is-delivered", ARROWHEAD, 24),
         LegendSymbol::Held => flight("is-held", PAUSE, 12),
         LegendSymbol::Lost => flight("is-lost", CROSS, 14),
@@ -171,8 +172,10 @@ fn role_badge(role: RoleStyle, timer: Option<i32>) -> Html {
     html! { <g transform="translate(12 8)" class="legend__role">{ badge(&Badge { role, hue: 0, name: "", subtitle: None, radius, timer, highlighted: false }) }</g> }
 }
 
-fn marker(style: MessageStyle) -> Html {
-    html! { <g class={classes!("term-1", style_class(style))}><rect class="tag" x="1" y="2" width="22" height="12" rx="6" /></g> }
+fn marker(shape: Shape, style: MessageStyle) -> Html {
+    let marker = MarkerVm::small(shape);
+    let (x, y) = (12 - marker.size.width / 2, 8 - marker.size.height / 2);
+    html! { <g class={classes!("term-1", style_class(style))} transform={format!("translate({x} {y})")}>{ marker_outline(&marker, style) }</g> }
 }
 
 /// Draws the line of a message in the state `class`, with its `sign` at `x`.

@@ -36,7 +36,7 @@ pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
     let asks_index = vm.lanes.iter().any(|lane| lane.asks_index);
     let onkeydown = filter_map_event(&props.dispatch, on_selection_key);
     html! {
-        <div class={classes!("logs", format!("zoom-{}", geometry.zoom), format!("font-{}", geometry.font))} role="group" aria-label={vm.label.clone()}>
+        <div class={classes!("logs", geometry.table().map(|_| "has-table"), format!("zoom-{}", geometry.zoom), format!("font-{}", geometry.font))} role="group" aria-label={vm.label.clone()}>
             { memo((), hatches::hatches) }
             { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, asks_index, dispatch: props.dispatch.clone() }, ruler::ruler) }
             <div class="logs__field">

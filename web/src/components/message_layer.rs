@@ -2,14 +2,16 @@
 
 mod flight;
 mod shapes;
+mod swarm;
 
-pub(super) use shapes::{ARROWHEAD, CROSS, PAUSE, style_class};
+pub(super) use shapes::{ARROWHEAD, CROSS, PAUSE, outline, style_class};
 
 use super::log_diagram::label::label;
 use diagram::{AnimationTiming, MessageLayerVm};
 use flight::Flight;
 use model::action::Action;
 use std::rc::Rc;
+use swarm::Swarm;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -44,6 +46,9 @@ impl Component for MessageLayer {
         html! {
             <div class="message-layer" aria-hidden="true">
                 <svg class="message-lines" width="1" height="1" viewBox="0 0 1 1">{ for vm.labels.iter().map(label) }</svg>
+                if !vm.swarm.groups.is_empty() {
+                    <Swarm vm={vm.swarm.clone()} />
+                }
                 <div>
                     for message in vm.messages.iter() {
                         <Flight key={message.id} vm={message.clone()} glides={self.glides} dispatch={dispatch.clone()} />

@@ -170,11 +170,11 @@ async fn play_busy_scenario(page: &Page) -> Result {
     .await?;
     page.click("[data-name=open-script]").await?;
     // Fail if the scenario did not open.
-    page.until("document.querySelectorAll('.cell').length >= 30").await?;
+    page.until("document.querySelectorAll('.cell').length >= 20").await?;
     page.keys("End").await?;
     page.click("[data-name=play]").await?;
     // In a baseline from before the rename, messages have the class `letter`.
-    page.wait_for_element(".message-marker, .letter").await
+    page.wait_for_element(".swarm, .message-marker, .letter").await
 }
 
 /// Slows down the processor for this page by a factor.

@@ -59,16 +59,17 @@ impl View {
         let mut faults = self.missing(whole);
         let is_slide = setting == "presentation";
         let large = if self.is_etcd { 18.0 } else { 24.0 };
-        let least = if is_slide && self.lanes <= 5 && !self.has_question { large } else { 11.0 };
+        // All lanes of a slide have one size, so many lanes or a question make all of them smaller.
+        let least = match (is_slide, self.lanes > 5 || self.has_question) {
+            (true, false) => large,
+            (true, true) => 13.0,
+            (false, _) => 11.0,
+        };
         let small = self.labels.iter().find(|label| label.1 < least - 0.05);
         faults.extend(small.map(|(text, size, _)| format!("{text} has {size:.1} px")));
-        // Of the named nodes, at least one is in view and has the size of a slide.
-        let size = if is_slide { large } else { least };
-        let is_subject =
-            |it: &(String, f64, String)| self.nodes.contains(&it.2) && it.1 > size - 0.05;
         let is_drawn = |it: &(String, f64, String)| self.nodes.contains(&it.2);
-        if whole.labels.iter().any(is_drawn) && !self.labels.iter().any(is_subject) {
-            faults.push("the named nodes are small or out of view".to_owned());
+        if whole.labels.iter().any(is_drawn) && !self.labels.iter().any(is_drawn) {
+            faults.push("the named nodes are out of view".to_owned());
         }
         let may_scroll = self.lanes > 5 && ["embed", "phone"].contains(&setting);
         if self.hidden > 0 && !may_scroll {

@@ -1,111 +1,76 @@
-//! Chooses which indexes get a column, and how wide it is. If width is short, it gives up spare
-//! slots, then old entries, then the commands outside the subject, and the subject last of all.
-use super::{ColumnWidths, Columns, LEFT_MARGIN, MAX_LABELLED_INDEX, RIGHT_MARGIN};
+//! Chooses which indexes get a column. If width is short, it gives up the free slot, then old
+//! entries, and the subject last of all. A folded range is as wide as a cell, so folding leaves the
+//! boundaries between the columns where they are.
+use super::{CellWidths, Columns, LEFT_MARGIN, RIGHT_MARGIN};
 use crate::context::DiagramContext;
-use crate::lane::FONT_SIZE;
-use crate::style::text_width;
+use crate::entry_text;
 use crate::subject::Layer;
-use crate::{CELL_GAP, Geometry, entry_text};
 use cluster::event::LogEvent;
 use cluster::view::{LogView, NodeView};
 use raft_core::{Index, MessageType, ProgressState};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-/// Columns are added in groups of this size, so that the diagram does not shift with every entry.
+/// Old entries are folded in groups of this size, so that the log does not shift with every entry.
 const COLUMN_GROUP: Index = 4;
-/// Even the narrowest pane is laid out for this many columns.
-const MIN_VISIBLE_COLUMNS: i32 = 3;
-/// A folded range is widened for its label only as far as this many of them fit in the pane.
-const MIN_RANGES_PER_PANE: i32 = 5;
-/// The longest log whose values are measured to choose a column width.
-const MAX_MEASURED_LOG: Index = 16;
+/// The width of a folded range on a card whose subject does not fit otherwise.
+const NARROW_FOLD: i32 = 16;
+/// Even the narrowest pane is laid out for a folded range and one entry.
+const MIN_VISIBLE_COLUMNS: i32 = 2;
 
 /// The width that the columns share.
-#[derive(Clone, Copy)]
 struct Room<'r> {
     available: i32,
-    /// The least and the most width of an ordinary column.
-    least: i32,
-    most: i32,
+    /// The width of a folded range.
     fold: i32,
-    /// The indexes whose entries need a column of their own width.
-    wide: &'r [(Index, i32)],
+    widths: &'r CellWidths,
 }
 
 impl Columns {
-    /// Chooses the columns that fit in the logs of `geometry`.
-    pub(crate) fn choose(context: &DiagramContext, geometry: &Geometry) -> Self {
-        let widths = geometry.column_widths(longest_value_chars(context));
-        let available = geometry.log_width - LEFT_MARGIN - RIGHT_MARGIN;
-        let available = available.max(widths.min * MIN_VISIBLE_COLUMNS);
+    /// Chooses the columns that fit in logs of this width.
+    pub(crate) fn choose(context: &DiagramContext, widths: &CellWidths, log_width: i32) -> Self {
+        let available = log_width - LEFT_MARGIN - RIGHT_MARGIN;
+        let room = Room {
+            available: available.max(widths.ordinary * MIN_VISIBLE_COLUMNS),
+            fold: widths.ordinary,
+            widths,
+        };
         let end = last_needed_index(context);
-        let widest_range = format!("{0}–{0}", end.min(MAX_LABELLED_INDEX));
-        let widest_range = text_width(&widest_range, FONT_SIZE) + CELL_GAP;
-        let fold = widths.fold.max(widest_range.min(available / MIN_RANGES_PER_PANE));
-        // Reserving for the whole run keeps the columns in place from step to step.
-        let reserved = reserved_columns(end.max(context.run_size.entries + 1), available, widths);
-        let most = ((available as Index / reserved) as i32).clamp(widths.value, widths.max);
-
-        let (named, changes) = entry_text::wide_columns(context, geometry);
-        let all_wide = [&named[..], &changes].concat();
-        let values = Room { available, least: widths.value, most, fold, wide: &all_wide };
-        let terms = Room { least: widths.tight, wide: &named, ..values };
-        let ends = [Some(end), is_last_slot_spare(context, end).then(|| end - 1)];
-        let ends = || ends.into_iter().flatten();
-        let first_kept = first_kept_index(context, &named);
-        let all_values = || ends().find_map(|end| values.with_slots(1, end, reserved));
-        let recent_values = || ends().find_map(|end| values.collapsed(context, first_kept, end));
-        let narrow_values = || Room { least: widths.min, ..values }.range(1..=end, end);
-        let all_terms = || ends().find_map(|end| terms.range(1..=end, end));
-        let has_subject = |columns: &Columns| {
-            let mut subject = context.important_indexes().chain(named.iter().map(|it| it.0));
-            subject.all(|index| columns.shows(index) || !(1..=end).contains(&index))
-        };
-        let important_terms = || {
-            Some(Room { least: widths.min, ..terms }.by_priority(context, end)).filter(has_subject)
-        };
-        let tightest = || Room { fold: widths.tight, ..terms }.by_priority(context, end);
-        all_values()
-            .or_else(recent_values)
-            .or_else(narrow_values)
-            .or_else(all_terms)
-            .or_else(important_terms)
-            .unwrap_or_else(tightest)
+        let without_slot = is_last_slot_spare(context, end).then(|| end - 1);
+        let ends = || [Some(end), without_slot].into_iter().flatten();
+        let commands = entry_text::indexes_of_commands(context);
+        let first_kept = first_kept_index(context, &commands);
+        let whole = || ends().find_map(|end| room.range(1..=end, end));
+        let recent = || ends().find_map(|end| room.collapsed(context, first_kept, end));
+        let important = || room.by_priority(context, &commands, end);
+        let mut columns = whole().or_else(recent).unwrap_or_else(important);
+        if context.in_lesson && context.evidence.is_summary && !columns.shows_subject(context) {
+            columns = Room { fold: NARROW_FOLD, ..room }.by_priority(context, &commands, end);
+        }
+        room.with_slots(columns)
     }
 
-    /// Returns whether the subject's indexes have columns, and its commands have their width.
-    pub(crate) fn shows_subject(&self, context: &DiagramContext, geometry: &Geometry) -> bool {
-        let (named, _) = entry_text::wide_columns(context, geometry);
-        let indexes =
-            context.subject.indexes.iter().filter(|index| (1..self.needed).contains(index));
-        let mut wanted = indexes.map(|index| (*index, 0)).chain(named);
-        wanted.all(|(index, width)| self.shows(index) && self.column(index).width >= width)
+    /// Returns whether the subject's indexes and commands have columns.
+    pub(crate) fn shows_subject(&self, context: &DiagramContext) -> bool {
+        let indexes = context.subject.indexes.iter().filter(|it| (1..self.needed).contains(it));
+        indexes.chain(&entry_text::indexes_of_commands(context)).all(|index| self.shows(*index))
     }
 }
 
 impl Room<'_> {
-    fn width_of(&self, index: Index, ordinary: i32) -> i32 {
-        let own = self.wide.iter().filter(|(at, _)| *at == index);
-        own.fold(ordinary, |widest, (_, width)| widest.max(*width))
-    }
-
-    /// Returns whether the `chosen` columns and the folds between them fit at this ordinary width.
-    fn fits(&self, chosen: &BTreeSet<Index>, end: Index, ordinary: i32) -> bool {
-        let columns: i32 = chosen.iter().map(|index| self.width_of(*index, ordinary)).sum();
+    /// Returns whether the `chosen` columns and the folds between them fit.
+    fn fits(&self, chosen: &BTreeSet<Index>, end: Index) -> bool {
+        let columns: i32 = chosen.iter().map(|index| self.widths.of(*index)).sum();
         columns + fold_count(chosen, end) * self.fold <= self.available
     }
 
-    /// Gives each chosen index a column that is as wide as possible, and folds the gaps up to
-    /// `end`.
+    /// Gives each chosen index a column, and folds the gaps up to `end`.
     fn lay_out(&self, chosen: &BTreeSet<Index>, end: Index) -> Columns {
-        let even = self.most.min(self.available / chosen.len().max(1) as i32);
-        let widest = (self.least..=even).rfind(|width| self.fits(chosen, end, *width));
-        let column_width = widest.unwrap_or(self.least);
+        let column_width = self.widths.ordinary;
         let mut columns = Columns { spans: Vec::new(), column_width, needed: end };
         for index in chosen {
             columns.extend_to(index - 1, self.fold, true);
-            columns.extend_to(*index, self.width_of(*index, column_width), false);
+            columns.extend_to(*index, self.widths.of(*index), false);
         }
         columns.extend_to(end, self.fold, true);
         columns
@@ -115,23 +80,23 @@ impl Room<'_> {
     fn range(&self, shown: RangeInclusive<Index>, end: Index) -> Option<Columns> {
         let count = (shown.end() + 1).saturating_sub(*shown.start());
         let chosen = (count <= self.capacity()).then(|| BTreeSet::from_iter(shown))?;
-        self.fits(&chosen, end, self.least).then(|| self.lay_out(&chosen, end))
+        self.fits(&chosen, end).then(|| self.lay_out(&chosen, end))
     }
 
     fn capacity(&self) -> Index {
-        (self.available / self.least) as Index
+        (self.available / self.widths.ordinary) as Index
     }
 
-    /// Returns the columns from `first` to `end`, and as many up to `reserved` as fit after them.
-    fn with_slots(&self, first: Index, end: Index, reserved: Index) -> Option<Columns> {
-        let mut columns = self.range(first..=end, end)?;
-        for index in end + 1..=reserved {
-            if columns.left(index) + columns.column_width > LEFT_MARGIN + self.available {
-                break;
+    /// Fills the rest of the width with columns that the logs do not need yet.
+    fn with_slots(&self, mut columns: Columns) -> Columns {
+        loop {
+            let index = columns.last_covered_index() + 1;
+            let width = self.widths.of(index);
+            if columns.left(index) + width > LEFT_MARGIN + self.available {
+                return columns;
             }
-            columns.extend_to(index, columns.column_width, false);
+            columns.extend_to(index, width, false);
         }
-        Some(columns)
     }
 
     /// Folds as few entries before `first_kept` as makes the others fit.
@@ -146,15 +111,16 @@ impl Room<'_> {
             let first = (last + 1).saturating_sub(self.capacity()).max(compacted + 1);
             (first..=first_kept.min(end)).find_map(|first| self.range(first..=last, end))
         };
-        // A wide log moves by a group of columns at a time.
+        // A truncation does not move the log back, and a wide log moves by a group at a time.
+        let furthest = end.max(context.run_size.entries + 1);
         let is_wide = self.capacity() >= 2 * COLUMN_GROUP;
-        let grouped = is_wide.then(|| end.next_multiple_of(COLUMN_GROUP));
-        grouped.into_iter().chain([end]).find_map(ending_at)
+        let grouped = is_wide.then(|| furthest.next_multiple_of(COLUMN_GROUP));
+        grouped.into_iter().chain([furthest, end]).find_map(ending_at)
     }
 
     /// Chooses the indexes that the user has expanded, then the important ones, then as many as fit
     /// from the end of the logs.
-    fn by_priority(&self, context: &DiagramContext, end: Index) -> Columns {
+    fn by_priority(&self, context: &DiagramContext, commands: &[Index], end: Index) -> Columns {
         let mut chosen = BTreeSet::new();
         let mut add = |index: Index| {
             if !(1..=end).contains(&index) || chosen.contains(&index) {
@@ -162,47 +128,27 @@ impl Room<'_> {
             }
             let mut candidate = chosen.clone();
             candidate.insert(index);
-            close_small_gaps(&mut candidate, end, (self.fold / self.least) as Index);
-            if self.fits(&candidate, end, self.least) {
+            self.close_single_gaps(&mut candidate, end);
+            if self.fits(&candidate, end) {
                 chosen = candidate;
             }
         };
         // The rest of an expanded range stays folded, so that another click continues there.
         let expanded = context.expanded.clone().into_iter().flatten();
         expanded.take(self.capacity() as usize).for_each(&mut add);
-        self.wide.iter().for_each(|(index, _)| add(*index));
-        indexes_by_priority(context).into_iter().for_each(&mut add);
+        let named = commands.iter().chain(&context.subject.entries).copied();
+        named.chain(indexes_by_priority(context)).for_each(&mut add);
         let compacted = context.nodes.iter().map(|node| node.log.snapshot.0).min().unwrap_or(0);
-        for offset in 1..=self.capacity() {
-            let index = end.next_multiple_of(COLUMN_GROUP).saturating_sub(offset);
-            if index > compacted {
-                add(index);
-            }
-        }
+        (compacted + 1..=end).rev().take(self.capacity() as usize).for_each(&mut add);
         self.lay_out(&chosen, end)
     }
-}
 
-/// Returns the number of characters in the longest value, or 0 if any log is too long to measure.
-fn longest_value_chars(context: &DiagramContext) -> usize {
-    if context.nodes.iter().any(|node| node.log.last > MAX_MEASURED_LOG) {
-        return 0;
+    /// Adds each index that would be folded alone, if that saves no width.
+    fn close_single_gaps(&self, chosen: &mut BTreeSet<Index>, end: Index) {
+        let edges = Vec::from_iter([0].into_iter().chain(chosen.clone()).chain([end + 1]));
+        let gaps = edges.windows(2).filter(|pair| pair[1] - pair[0] == 2).map(|pair| pair[0] + 1);
+        chosen.extend(gaps.filter(|index| self.widths.of(*index) <= self.fold));
     }
-    let entries =
-        context.nodes.iter().flat_map(|it| context.entries.in_range(it.id, 1..=it.log.last));
-    let values = entries.filter(|entry| !entry.conf_change);
-    values.map(|entry| entry.text.chars().count()).max().unwrap_or(0)
-}
-
-/// Returns how many columns to reserve for indexes up to `end`. Spare columns are added as long as
-/// the cells stay wide enough, so that the columns do not move when a log grows.
-fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
-    // Four more columns at once would shrink the cells abruptly, unless they are at full width.
-    let choices = [(COLUMN_GROUP, widths.max), (2, widths.value)];
-    let choices =
-        choices.map(|(step, width)| (end.max(COLUMN_GROUP).next_multiple_of(step), width));
-    let found = choices.into_iter().find(|(count, width)| (available / width) as Index >= *count);
-    found.map_or(end, |(count, _)| count)
 }
 
 /// Returns whether the column `end` is only the free slot, at which no caret or question points.
@@ -215,14 +161,14 @@ fn is_last_slot_spare(context: &DiagramContext, end: Index) -> bool {
 
 /// Returns the first index that must not be folded as old: one that a node has not applied, that
 /// the subject has, or that the user has expanded.
-fn first_kept_index(context: &DiagramContext, named: &[(Index, i32)]) -> Index {
+fn first_kept_index(context: &DiagramContext, commands: &[Index]) -> Index {
     let applied = |node: &NodeView| if node.up { node.log.machine } else { node.log.committed };
     // A probe can go back as far as the last entry that its follower has applied.
     let mut progresses = context.nodes.iter().flat_map(|node| &node.progress);
     let is_probing = progresses.any(|progress| progress.state == ProgressState::Probe);
     let unapplied =
         context.nodes.iter().map(|node| (applied(node) + Index::from(!is_probing)).max(1));
-    let subject = context.important_indexes().chain(named.iter().map(|(index, _)| *index));
+    let subject = context.important_indexes().chain(commands.iter().copied());
     let expanded = context.expanded.iter().map(|range| *range.start());
     unapplied.chain(subject.chain(expanded)).filter(|it| *it > 0).min().unwrap_or(1)
 }
@@ -303,18 +249,6 @@ fn indexes_by_priority(context: &DiagramContext) -> Vec<Index> {
     wanted.extend(from_each_log(|log| [log.unstable_offset, log.snapshot.0]));
     wanted.extend(from_each_log(|log| [log.committed + 1, log.last.saturating_sub(1)]));
     wanted
-}
-
-/// Adds the indexes of every gap of at most `max_gap` columns.
-fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, max_gap: Index) {
-    let mut previous = 0;
-    let edges: Vec<Index> = chosen.iter().copied().chain([end + 1]).collect();
-    for index in edges {
-        if index - previous - 1 <= max_gap {
-            chosen.extend(previous + 1..index);
-        }
-        previous = index;
-    }
 }
 
 /// Counts the gaps that `chosen` leaves in the indexes from 1 to `end`.

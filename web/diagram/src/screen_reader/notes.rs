@@ -5,9 +5,12 @@ use crate::context::DiagramContext;
 use crate::labels;
 use crate::progress::ShownProgress;
 use crate::side::Side;
-use crate::{Layout, dots, head, hops, rejection, struck};
+use crate::{Geometry, Layout, dots, head, hops, rejection, struck};
 use cluster::view::NodeView;
 use i18n::{args, keys};
+
+/// The most removed entries of one log that are read out.
+const MAX_STRUCK: usize = 12;
 
 /// Returns a sentence for each fault of a node's links and its machine.
 pub(super) fn faults(context: &DiagramContext, node: &NodeView) -> Vec<String> {
@@ -66,7 +69,10 @@ fn ready(context: &DiagramContext, node: &NodeView) -> Option<String> {
 /// Describes the labels of a rejection and the hops of a repair.
 fn rejections(layout: &Layout, node: &NodeView) -> Vec<String> {
     let (context, progress) = (layout.context, ShownProgress::new(layout, node));
-    let labels = rejection::annotations(layout, node, progress.as_ref()).notes;
+    // Beside a table, the words would be fewer and split over two lines.
+    let geometry = &Geometry { table_width: 0, ..*layout.geometry };
+    let labels =
+        rejection::annotations(&Layout { geometry, ..*layout }, node, progress.as_ref()).notes;
     let sentence =
         |text: &String| text.clone() + if text.ends_with(['?', '？']) { "" } else { "." };
     let mut notes = Vec::from_iter(labels.iter().map(|it| sentence(&it.draft.texts[0])));
@@ -81,7 +87,7 @@ fn struck_entries(layout: &Layout, node: &NodeView) -> Vec<String> {
     let Some(removal) = context.evidence.struck(node.id).map(|it| &it.removal) else {
         return Vec::new();
     };
-    let shown = removal.entries.iter().filter(|entry| layout.columns.shows(entry.index));
+    let shown = removal.entries.iter().take(MAX_STRUCK);
     let mut notes =
         Vec::from_iter(shown.map(|it| describe_entry(context, keys::SPOKEN_STRUCK, node.id, it)));
     let torn = removal.is_torn.then(|| struck::torn_texts(context));

@@ -15,7 +15,7 @@ use raft_core::NodeId;
 
 /// The least width of the columns of the first count, and of each further column.
 pub(super) const MIN_FIRST_WIDTH: i32 = 44;
-pub(super) const MIN_WIDTH: i32 = 62;
+pub(super) const MIN_WIDTH: i32 = 46;
 /// The width of a column whose captions are all whole.
 pub(super) const FULL_WIDTH: i32 = 140;
 /// The width before the first column that its remarks can use.
@@ -122,8 +122,11 @@ impl Counts {
             let result = column.result.as_ref().filter(|_| !has_foot);
             let (two_lines, one_line) = match result {
                 Some(result) => {
-                    let texts =
-                        [joined(&result.texts[..1], ", ", &result.details), result.texts.clone()];
+                    let texts = [
+                        joined(&result.texts[..1], ", ", &result.details),
+                        result.texts.clone(),
+                        result.totals.clone(),
+                    ];
                     let one_line = [joined(&names, ": ", &result.texts), names.clone()].concat();
                     ([(LabelStyle::Caption, names), (result.style, texts.concat())], one_line)
                 }

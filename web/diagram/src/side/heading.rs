@@ -1,6 +1,6 @@
 //! The headings of the side columns on the ruler.
 
-use crate::fit::TWO_LINE_RULER;
+use crate::bands::TWO_LINE_RULER;
 use crate::label::{Align, LabelStyle, LabelVm, Line};
 use crate::style::proportional_width;
 use crate::{Extent, Layout};
@@ -29,7 +29,6 @@ pub(super) fn heading_labels(
     if height < TWO_LINE_RULER {
         return Vec::from_iter(line(height / 2).first_fitting(LabelStyle::Strong, one_line, align));
     }
-    let lower = height * 7 / 10;
-    let lines = [lower - font - 1, lower].into_iter().zip(two_lines);
+    let lines = [1, 0].map(|at| layout.geometry.ruler_line(at)).into_iter().zip(two_lines);
     lines.filter_map(|(y, (style, texts))| line(y).first_fitting(*style, texts, align)).collect()
 }

@@ -9,6 +9,7 @@ use cluster::observe::escape_control_chars;
 use cluster::view::NodeView;
 use i18n::{args, keys};
 use raft_core::{Index, NodeId};
+use std::cmp::Reverse;
 
 pub(super) const MIN_WIDTH: i32 = 44;
 /// The space between the outline and the values.
@@ -67,11 +68,13 @@ pub(super) fn remark(layout: &Layout, node: &NodeView) -> Option<Draft> {
 }
 
 /// Returns up to [`MAX_VALUES`] values as `KEY=VALUE`: those of the subject's keys, and then those
-/// that were written last.
+/// that were written last. All replicas with one state read the same log, so they agree.
 fn latest_values(context: &DiagramContext, node: &NodeView) -> Vec<String> {
-    let applied = node.log.machine;
-    let first = applied.saturating_sub(MAX_VALUES as Index - 1).max(node.log.first);
-    let entries = (node.kv.len() > 1).then(|| context.entries.in_range(node.id, first..=applied));
+    let replicas = context.nodes.iter().filter(|other| other.kv == node.kv);
+    let source = replicas.max_by_key(|it| (it.log.machine, Reverse(it.log.first))).unwrap_or(node);
+    let applied = source.log.machine;
+    let first = applied.saturating_sub(MAX_VALUES as Index - 1).max(source.log.first);
+    let entries = (node.kv.len() > 1).then(|| context.entries.in_range(source.id, first..=applied));
     let named = context.subject.commands.iter().map(String::as_str);
     let commands = named.chain(entries.iter().flatten().rev().map(|entry| &*entry.text));
     let written = commands.filter_map(|command| {

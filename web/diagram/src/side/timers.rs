@@ -1,7 +1,6 @@
 //! The election timers as bars on one scale: frozen at an expiry, or else running.
 
 use super::heading::{heading_labels, joined};
-use super::zone;
 use crate::context::DiagramContext;
 use crate::label::{Align, LabelStyle, LabelVm, Line};
 use crate::{Extent, Layout, Rect, labels};
@@ -56,7 +55,7 @@ pub(super) fn timers(layout: &Layout, timers: &Timers, extent: Extent) -> Timers
         let lines = (i32::from(!is_wide)..).map(|line| y + line * (font + 1));
         for (text, y) in texts.into_iter().zip(lines) {
             let line = Line { left, right: extent.right(), y, font, gap: 0 };
-            if y + font / 2 <= zone(layout, row).bottom() {
+            if y + font / 2 <= layout.frames[row].lane.bottom() {
                 vm.labels.extend(line.first_fitting(style, &[text], Align::Start));
             }
         }

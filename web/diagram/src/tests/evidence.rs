@@ -73,6 +73,6 @@ fn an_ignored_message_keeps_its_label_at_the_receiver() {
         "tick 1\nstabilize 1\nhold from=1 to=3\ncampaign 2\nstabilize\ndeliver from=1 to=3\nheal\n";
     let vm = card(commands, &[Kind::Message], false);
     let label = vm.messages.narrated.as_ref().expect("the gutter has room");
-    assert_eq!(marker_text(label), "n1 → n3 Heartbeat ignored: old term");
+    assert_eq!(marker_text(label), "Heartbeat n1→n3 leaderCommit 2 ignored: old term");
     assert!(label.track.marker(label.progress).y >= vm.lanes[2].top);
 }

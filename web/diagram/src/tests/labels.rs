@@ -77,7 +77,7 @@ fn storage_keeps_stale_entries_until_the_host_overwrites_them() {
         Vec::from_iter(cells.map(|entry| format!("{}:{}", entry.term, entry.text)))
     };
     assert_eq!(stale(&run), ["2:∅", "2:z=9"]);
-    expect!["committed 2 → 7* | applied 2 | Storage 1–4 | unstable, offset 3* | stale in Storage | deleted"].assert_eq(&lane_labels(&run, 2));
+    expect!["committed 2 → 7* | applied 2 | Storage 1–4 | unstable, offset 3* | stale in Storage until raftStorage.Append"].assert_eq(&lane_labels(&run, 2));
     step_until_stage(&mut run, 3, HostStage::StorageAppend);
     assert!(!lane_labels(&run, 2).contains("stale"));
 }
@@ -146,7 +146,7 @@ fn the_legend_explains_the_dashed_bar_and_the_dots_whenever_they_are_visible() {
                 vm.lanes.iter().any(|lane| !lane.dots.is_empty()),
             ];
             let explained = [LegendSymbol::CommittedElsewhere, LegendSymbol::QuorumDots]
-                .map(|symbol| vm.legend.items.iter().any(|item| item.0 == symbol));
+                .map(|symbol| vm.legend.iter().any(|item| item.0 == symbol));
             assert_eq!(explained, [true, true], "{width}");
             has_seen_both |= drawn == [true, true];
         }
@@ -188,7 +188,7 @@ fn the_legend_always_names_the_four_markers() {
     let run = stale_tail();
     for width in [360.0, 956.0] {
         let vm = from_context(&DiagramContext::of_run(&run), PaneSize::new(width, 640.0));
-        let names = Vec::from_iter(vm.legend.items.iter().take(4).map(|(_, name)| &**name));
+        let names = Vec::from_iter(vm.legend.iter().take(4).map(|(_, name)| &**name));
         assert_eq!(names, marker_names(Depth::Etcd));
     }
 }

@@ -36,13 +36,13 @@ fn an_append_shows_its_entry_and_the_narrated_one_its_fields() {
     context.selected_message =
         context.messages.iter().find(|it| it.entries.is_some()).map(|it| it.id.0);
     expect![[r#"
-        n2→n1 InFlight: n2 → n1 MsgApp Index 1 LogTerm 1 [1:x=1]
+        n2→n1 InFlight: MsgApp n2→n1 entry 2: x=1 Index 1 LogTerm 1
         n2→n3 Delivered:
     "#]]
     .assert_eq(&describe(&context, SIZE));
     context.depth = Depth::Paper;
     expect![[r#"
-        n2→n1 InFlight: n2 → n1 AppendEntries [1:x=1]
+        n2→n1 InFlight: AppendEntries n2→n1 entry 2: x=1
         n2→n3 Delivered:
     "#]]
     .assert_eq(&describe(&context, SIZE));
@@ -136,8 +136,10 @@ fn dots_count_the_disks_until_the_entry_is_committed() {
     let (mut run, node) = cluster_with_proposal("x=1");
     let mut seen = Vec::new();
     for _ in 0..200 {
-        // The pane is too narrow for a column of voters.
-        let vm = from_context(&DiagramContext::of_run(&run), PaneSize::new(260.0, 400.0));
+        // The dots are drawn only if there is no count.
+        let context =
+            DiagramContext { evidence: Default::default(), ..DiagramContext::of_run(&run) };
+        let vm = from_context(&context, SIZE);
         let dots = vm.lanes[node as usize - 1].dots.first();
         let have = dots.map(|dots| (dots.count.have, dots.count.needed));
         if seen.last() != Some(&have) {

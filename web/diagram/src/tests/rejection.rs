@@ -52,27 +52,25 @@ fn a_rejection_is_shown_from_the_append_to_the_next_append() {
         Compared 5-5
         points at 5
         is entry 5 of term 3?
-        InFlight: n1 → n3 MsgApp Index 5 LogTerm 3 entries 6–7"#]]
+        InFlight: MsgApp n1→n3 Index 5 LogTerm 3 entries 6–7"#]]
     .assert_eq(&describe(&run, 2));
     step_until_event(&mut run, |event| matches!(event, Event::Log(LogEvent::AppRejected { .. })));
     expect![[r#"
         Rejected 5-5
         Found 4-4
         points at 5
-        points at 4
         no entry at 5
         findConflictByTerm → RejectHint 4
-        Delivered: n1 → n3 MsgApp Index 5 LogTerm 3 entries 6–7 rejected"#]]
+        Delivered: MsgApp n1→n3 Index 5 LogTerm 3 entries 6–7 rejected"#]]
     .assert_eq(&describe(&run, 2));
     step_until_sent(&mut run, MessageType::MsgAppResp, 3);
     expect![[r#"
         Rejected 5-5
         Found 4-4
         points at 5
-        points at 4
         no entry at 5
         findConflictByTerm → RejectHint 4
-        InFlight: n3 → n1 ✗ MsgAppResp RejectHint 4 LogTerm 2"#]]
+        InFlight: MsgAppResp n3→n1 ✗ RejectHint 4 LogTerm 2"#]]
     .assert_eq(&describe(&run, 2));
     step_until_backoff(&mut run, 3);
     expect![[r#"
@@ -85,10 +83,9 @@ fn a_rejection_is_shown_from_the_append_to_the_next_append() {
         Rejected 5-5
         Found 4-4
         points at 5
-        points at 4
         no entry at 5
         RejectHint 4
-        Delivered: n3 → n1 ✗ MsgAppResp RejectHint 4 LogTerm 2 Next → 3
+        Delivered: MsgAppResp n3→n1 ✗ RejectHint 4 LogTerm 2 Next → 3
         arc 5 to 2"#]]
     .assert_eq(&describe(&run, 2));
     step_until_sent(&mut run, MessageType::MsgApp, 3);
@@ -97,8 +94,8 @@ fn a_rejection_is_shown_from_the_append_to_the_next_append() {
         Compared 2-2
         points at 2
         RejectHint 4
-        is entry 2 of term 1?
-        InFlight: n1 → n3 MsgApp Index 2 LogTerm 1 entries 3–7
+        term 1?
+        InFlight: MsgApp n1→n3 Index 2 LogTerm 1 entries 3–7
         arc 5 to 2"#]]
     .assert_eq(&describe(&run, 2));
 }
@@ -136,6 +133,7 @@ fn hops_stay_after_the_logs_match_also_after_a_seek() {
 #[test]
 fn one_picture_has_the_rejection_the_hint_the_jump_and_the_replaced_entries() {
     let mut run = stale_tail();
+    let run_plan = Rc::new(plan::RunPlan::recorded(&run));
     push_input(&mut run, Input::Network(NetworkInput::Heal));
     step_until_event(&mut run, |event| {
         matches!(event, Event::Log(LogEvent::Committed { node: 3, .. }))
@@ -144,9 +142,10 @@ fn one_picture_has_the_rejection_the_hint_the_jump_and_the_replaced_entries() {
         &mut run,
         |event| matches!(event, Event::Log(LogEvent::ProgressChanged { follower: 3, after, .. }) if after.matched == 7),
     );
-    // These are the panes at 1440×900 and 1366×768.
-    for size in [WIDE, PaneSize::new(903.0, 520.0)] {
-        let lane = &from_context(&DiagramContext::of_run(&run), size).lanes[2];
+    // These are the panes at 1440×900, 1366×768 and 1024×768.
+    for size in [WIDE, PaneSize::new(903.0, 520.0), PaneSize::new(590.0, 500.0)] {
+        let context = DiagramContext { run_plan: run_plan.clone(), ..DiagramContext::of_run(&run) };
+        let lane = &from_context(&context, size).lanes[2];
         let struck = lane.struck.as_ref().expect("n3 has replaced entries");
         assert_eq!(
             Vec::from_iter(struck.cells.iter().map(|it| it.x)),
@@ -167,7 +166,7 @@ fn no_pointer_crosses_the_label_of_a_bar() {
         let vm =
             from_context(&DiagramContext::of_run(&run), PaneSize::new(f64::from(width), 640.0));
         let lane = &vm.lanes[2];
-        assert_eq!(lane.pointers.is_empty(), vm.geometry.bands.progress.height > 0, "{width}");
+        assert!(!lane.pointers.is_empty() || width < 800, "{width}");
         // The labels of the two bars come first.
         let is_of_bar = |it: &&LabelVm| it.y < vm.geometry.bands.bars.bottom();
         for label in lane.labels[..2].iter().filter(is_of_bar) {

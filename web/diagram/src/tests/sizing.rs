@@ -11,10 +11,10 @@ fn seven_lanes_fit_into_the_design_sizes_without_scrolling() {
 }
 
 #[test]
-fn the_progress_moves_beside_the_disc_and_then_under_the_log_as_room_shrinks() {
-    use bands::ProgressLayout::{Beside, Block, Line};
+fn the_progress_moves_to_a_column_and_then_under_the_role_as_room_shrinks() {
+    use bands::ProgressLayout::{Block, Column, UnderRole};
     let layout = |width, lanes| unzoomed(PaneSize::new(width, 630.0), lanes).progress;
-    assert_eq!([layout(950.0, 3), layout(950.0, 7), layout(370.0, 3)], [Block, Beside, Line]);
+    assert_eq!([layout(950.0, 3), layout(950.0, 7), layout(370.0, 3)], [Block, Column, UnderRole]);
 }
 
 #[test]
@@ -84,14 +84,14 @@ fn the_ruler_the_lanes_and_the_foot_fit_a_pane_that_does_not_scroll() {
 }
 
 #[test]
-fn a_phone_shows_match_and_next_and_scrolls_only_from_seven_nodes() {
+fn a_phone_shows_match_and_next_and_scrolls_only_beyond_seven_nodes() {
     for (nodes, height) in [(5, 416.0), (6, 464.0), (7, 464.0), (9, 464.0)] {
         let run = elected_cluster(nodes);
         let vm = from_context(&DiagramContext::of_run(&run), PaneSize::new(370.0, height));
-        let has_numbers =
-            |lane: &&Rc<LaneVm>| label_texts(&lane.head.labels).contains("Match 1 | Next 2");
+        assert_complete(&vm);
+        let has_numbers = |lane: &&Rc<LaneVm>| lane.carets.is_some();
         assert_eq!(vm.lanes.iter().filter(has_numbers).count() as u64, nodes - 1);
-        assert_eq!(vm.scrolls, nodes >= 7, "{nodes}");
+        assert_eq!(vm.scrolls, nodes > 7, "{nodes}");
     }
 }
 

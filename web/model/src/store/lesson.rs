@@ -29,10 +29,9 @@ use analysis::evidence::Query;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
-use diagram::Headroom;
+use diagram::plan::LessonPlan;
 use litemap::LiteMap;
 use script::{self, AnswerKind, Goal, InspectorCue, Question};
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -79,6 +78,8 @@ pub struct Lesson {
     texts: LiteMap<String, Rc<Text>>,
     /// What the script says about every card, including those that an excerpt leaves out.
     cues: Vec<Cues>,
+    /// The room for the evidence of those cards.
+    evidence_plan: LessonPlan,
     /// The subjects of those cards by language tag.
     subjects: LiteMap<String, Rc<[CardSubject]>>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
@@ -253,10 +254,13 @@ impl Lesson {
         card.map_or(Layers::ALL, |card| card.introduced)
     }
 
-    /// Returns the layers that any card is about.
-    pub(crate) fn named_layers(&self, locale: Locale) -> Layers {
-        let cards = in_language(&self.subjects, locale).into_iter().flat_map(|it| it.iter());
-        cards.fold(Layers::default(), |layers, card| layers.union(card.asked.layers))
+    /// Returns what the diagram keeps room for on every card.
+    pub(crate) fn plan(&self, locale: Locale) -> LessonPlan {
+        let mut plan = self.evidence_plan.clone();
+        for card in in_language(&self.subjects, locale).into_iter().flat_map(|it| it.iter()) {
+            plan.subject.include(&card.answered);
+        }
+        plan
     }
 
     /// Returns the query for the current card's evidence, unless the run has left the card.
@@ -266,13 +270,6 @@ impl Lesson {
             timeline.position() == anchor.position && *timeline.branch_name() == self.branch;
         let cues = self.cues.iter().find(|cues| cues.anchor.name == anchor.name);
         cues.filter(|_| is_at_card).map(|cues| &cues.query)
-    }
-
-    /// Returns the room that each lane needs for its evidence on any card, largest first.
-    pub(crate) fn headroom(&self) -> Vec<(u64, Headroom)> {
-        let mut lanes = Vec::from_iter(self.cues.iter().flat_map(|cues| &cues.headroom).copied());
-        lanes.sort_unstable_by_key(|(_, headroom)| Reverse(*headroom));
-        lanes
     }
 
     /// Returns the text of the current card.

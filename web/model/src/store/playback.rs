@@ -10,7 +10,7 @@ use super::prefs::{Depth, Motion};
 use crate::store::RunState;
 use crate::store::player::Player;
 use cluster::event::{Event, LabEvent};
-use guided::Itinerary;
+use guided::{Itinerary, Narrated};
 pub(super) use guided::{Focus, Waypoint};
 use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
@@ -112,7 +112,7 @@ pub struct Playback {
     /// The remaining stops if playback is guided. They survive toggling play, but not a step.
     itinerary: Itinerary,
     /// The narration of the last stop of playback, or from before an animated step.
-    last_stop: Option<story::StepDescription>,
+    last_stop: Option<Narrated>,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     /// The last headline that playback held.

@@ -52,6 +52,13 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     if card.is_some() || store.screen().is_first_visit() {
         traffic.losses.clear();
     }
+    let subject = store.screen().subject();
+    let is_at_card = lesson.is_some_and(|it| it.query(&store.run.timeline).is_some());
+    let narrated_nodes = if is_at_card || card.is_some() {
+        subject.nodes.clone()
+    } else {
+        store.playback.narrated_nodes(&store.run)
+    };
     DiagramContext {
         traffic,
         requests: latest_requests(store.lab()),
@@ -68,7 +75,6 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         evidence: store.screen().evidence(),
         // A question of Predict can hold back the events that tell the effect.
         deliveries: if card.is_some() { Vec::new() } else { deliveries(lab, events) },
-        headroom: lesson.map(Lesson::headroom).unwrap_or_default(),
         probe: lab.probe(),
         election_tick: lab.config().map_or(0, |config| config.election_tick),
         entries: lab,
@@ -82,6 +88,8 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         depth: store.screen().depth(),
         large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
         run_size: RunSize::new(&store.run.timeline),
+        run_plan: store.run.plan(),
+        lesson_plan: lesson.map(|it| it.plan(store.locale())).unwrap_or_default(),
         is_presenting: store.view.presentation.presenting,
         is_trace: lab.recording().is_some(),
         has_open_question: card.is_some_and(|card| card.reply.is_none())
@@ -93,10 +101,9 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         }),
         is_predicting: card.is_some(),
         holds_back_answers: store.screen().holds_back_answers(),
-        has_question: card.is_some() || lesson.is_some_and(|it| it.question().is_some()),
-        subject: store.screen().subject(),
+        narrated_nodes,
+        subject,
         shown_layers: store.screen().shown_layers(),
-        lesson_layers: lesson.map(|it| it.named_layers(store.locale())).unwrap_or_default(),
         offers_why: store.screen().offers_why(),
         shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
             .then(|| involved_nodes(store.scene(), &store.playback)),

@@ -84,7 +84,7 @@ pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> Mes
     in_flight.sort_by_cached_key(|message| message.id);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
-        label: labels::message_label(scene.depth, message),
+        label: labels::message_label(scene.locale, scene.depth, message),
         selected: selection.message == Some(message.id.0),
         held: message.held,
     });
@@ -161,7 +161,7 @@ fn inspector(
         status == Status::Delivered && !playback.playing && selection.message != Some(message.id.0);
     InspectorVm {
         route: found.map(|found| route::route(scene, &found)),
-        label: labels::message_label(scene.depth, message),
+        label: labels::message_label(scene.locale, scene.depth, message),
         status: scene.text(match status {
             Status::Delivered => keys::MESSAGES_DELIVERED,
             Status::Lost => keys::MESSAGES_LOST,

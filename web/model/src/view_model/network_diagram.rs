@@ -17,7 +17,7 @@ use diagram::context::DiagramContext;
 use diagram::partition::partition_sides;
 use diagram::style::{Hue, RoleStyle, hue};
 use diagram::transit::{MessageState, Transit, transits};
-use diagram::{AnimationTiming, Curve, MarkerVm, MessageLayerVm, MessageVm, Rect, Track};
+use diagram::{AnimationTiming, Curve, MarkerVm, MessageLayerVm, MessageVm, Rect, Shape, Track};
 use layout::{CircleLayout, LARGE_TYPE_SCALE, MAX_NODES, NODE_RADIUS};
 use raft_core::NodeId;
 use std::fmt;
@@ -134,7 +134,7 @@ pub fn network_diagram(store: &Store, size: Size) -> NetworkDiagramVm {
     let context = crate::view_model::log_diagram::context(store);
     let mut vm = from_context(&context, size);
     if !store.view.embed.shows(Pane::Logs) {
-        vm.messages = Rc::new(message_dots(&context, size));
+        vm.messages = Rc::new(message_markers(&context, size));
         vm.timing = super::log_diagram::timing(store.scene(), &store.playback);
     }
     vm
@@ -163,8 +163,8 @@ fn max_node_radius(context: &DiagramContext) -> f64 {
     if context.large_type { NODE_RADIUS * LARGE_TYPE_SCALE } else { NODE_RADIUS }
 }
 
-/// Returns a dot on its link for each message in flight.
-fn message_dots(context: &DiagramContext, size: Size) -> MessageLayerVm {
+/// Returns a small marker on its link for each message in flight.
+fn message_markers(context: &DiagramContext, size: Size) -> MessageLayerVm {
     let layout = CircleLayout::new(context.nodes.len(), size, max_node_radius(context));
     let position = |id: NodeId| context.nodes.iter().position(|node| node.id == id);
     let area = Rect { x: 0, y: 0, width: size.width as i32, height: size.height as i32 };
@@ -174,10 +174,10 @@ fn message_dots(context: &DiagramContext, size: Size) -> MessageLayerVm {
         let controls = [0.0, 1.0, 2.0, 3.0].map(|third| link.point_at(third / 3.0));
         let curve =
             Curve::new(controls.map(|at| diagram::Point { x: at.x as i32, y: at.y as i32 }));
-        let (length, size) = (curve.length(), MarkerVm::dot().size);
+        let (length, size) = (curve.length(), MarkerVm::small(Shape::of(message)).size);
         let track =
             Track { curve: Rc::new(curve), ends: (0.0, length), line_end: length, size, area };
-        Some(Rc::new(MessageVm::dot(context, transit, track)))
+        Some(Rc::new(MessageVm::small(context, transit, track)))
     };
     let mut transits = transits(context);
     transits.retain(|it| matches!(it.state, MessageState::InFlight | MessageState::Held));
@@ -198,7 +198,7 @@ fn node_vm(
         id: node.id,
         at: layout.at[position.min(MAX_NODES - 1)],
         radius: layout.radius,
-        role: RoleStyle::new(node.up, node.role),
+        role: RoleStyle::of_node(context, node),
         hue: hue(node.term),
         name: format!("n{}", node.id),
         term: context.fill(keys::PICTURE_HEAD_TERM, args![term]),

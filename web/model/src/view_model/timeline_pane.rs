@@ -123,8 +123,6 @@ pub struct LaneVm {
     pub height: i32,
     /// The node's name, such as `n1`; empty if there is no room.
     pub name: String,
-    /// Whether the name is in a second column, because the lanes are closer than a line of text.
-    pub is_name_staggered: bool,
     pub bands: Vec<BandVm>,
 }
 

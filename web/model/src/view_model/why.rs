@@ -259,7 +259,7 @@ fn text(scene: Scene, answer: &Answer, at: usize) -> Option<ReasonVm> {
     }
     let reason = match row.relevance {
         Relevance::EndOfFault(flight) => {
-            let kind = labels::message(scene.depth, flight.kind);
+            let kind = labels::message_name(scene.locale, scene.depth, flight.kind);
             let args = args![kind, from = flight.from, to = flight.to];
             scene.fill(keys::WHY_NEEDED_LINK, args)
         }
@@ -323,7 +323,7 @@ fn message(scene: Scene, message: &MessageView, shows_term: bool) -> MessageVm {
     });
     let text = texts.find(|text| text.chars().count() <= MAX_MESSAGE_CHARS);
     MessageVm {
-        text: text.unwrap_or_else(|| labels::message(scene.depth, message.kind)),
+        text: text.unwrap_or_else(|| labels::message_name(scene.locale, scene.depth, message.kind)),
         style: match message.kind {
             _ if message.reject => MessageStyle::Rejection,
             MessageType::MsgHeartbeat => MessageStyle::Heartbeat,

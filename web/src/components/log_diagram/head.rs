@@ -6,15 +6,13 @@ use super::watch::{attribute, clicked_watch};
 use crate::components::badge::{Badge, badge};
 use crate::components::handlers::on_hover;
 use crate::components::memo::memo;
-use crate::components::px::{TEXT_BASELINE, px, view_box};
+use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
 use diagram::style::proportional_width;
-use diagram::{Geometry, HeadVm, LaneVm, ROLE_WIDTH};
+use diagram::{Geometry, HeadVm, LaneVm};
 use model::action::{Action, Hover, Select, Why};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The distance from the centre of the disc up to the baseline of the role.
-const ROLE_RISE: i32 = 3;
 /// The space between the role or the term and whatever is to its right.
 const NAME_MARGIN: i32 = 3;
 /// How much larger than a label the role's font is. `pictures.css` has the same number.
@@ -60,16 +58,11 @@ pub(super) fn head(props: &HeadProps) -> Html {
 
 /// Renders the role, the term and the labels. They are memoized separately from the timer.
 fn texts((head, geometry): &(HeadVm, Geometry)) -> Html {
-    let (x, font) = (geometry.name_x, geometry.font);
-    let room = geometry.name_width - NAME_MARGIN;
-    let (role_y, role_room, detail_x, detail_y) = match head.name_line {
-        Some(y) => (y + TEXT_BASELINE, ROLE_WIDTH - NAME_MARGIN, x + ROLE_WIDTH, y + TEXT_BASELINE),
-        None => {
-            let y = geometry.disc.y - ROLE_RISE;
-            (y, room, x, y + font + 2 * ROLE_FONT_GROWTH)
-        }
-    };
-    let room = room - (detail_x - x);
+    let (x, font, detail_x) = (head.role_at.x, geometry.font, head.detail_at.x);
+    let [role_y, detail_y] = [head.role_at, head.detail_at].map(|at| at.y + SMALL_TEXT_BASELINE);
+    let right = geometry.name_x + geometry.name_width;
+    let role_room = if detail_x > x { detail_x } else { right } - x - NAME_MARGIN;
+    let room = right - detail_x - NAME_MARGIN;
     let symbol = head.highlight.map_or("", |highlight| highlight.symbol());
     let role_width = proportional_width(
         &format!("{}{symbol}{symbol}", head.role_label),

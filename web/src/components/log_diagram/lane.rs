@@ -13,8 +13,8 @@ use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
 use diagram::style::hue_class;
 use diagram::{
-    BarMetrics, BracketVm, CELL_GAP, CellVm, Extent, Geometry, LaneVm, PrefixBarVm, PrefixKind,
-    QuorumCount, QuorumDotsVm,
+    BarMetrics, BracketVm, CELL_GAP, CellVm, Emphasis, Extent, Geometry, LaneVm, PrefixBarVm,
+    PrefixKind, QuorumCount, QuorumDotsVm,
 };
 use model::action::{Action, Hover, Select, Study, Why};
 use model::tenths::Tenths;
@@ -67,7 +67,11 @@ pub(super) fn lane((props, redraw): &(HeadProps, Redraw)) -> Html {
         hue_class(lane.head.hue),
         lane.selected.then_some("is-selected"),
         lane.is_cut_off.then_some("is-cut-off"),
-        lane.is_quiet.then_some("is-quiet"),
+        match lane.emphasis {
+            Emphasis::Normal => None,
+            Emphasis::Focus => Some("is-focus"),
+            Emphasis::Quiet => Some("is-quiet"),
+        },
     );
     html! {
         <div class={classes}>
@@ -88,11 +92,6 @@ fn log(LogProps { lane, geometry, dispatch }: &LogProps) -> Html {
     }
 }
 
-/// Returns the x coordinate of the pointer in the lane's own pixels.
-fn x_in_lane(event: &MouseEvent, lane: &LaneVm) -> i32 {
-    event.offset_x() * lane.geometry.pane_zoom / lane.geometry.zoom
-}
-
 /// Returns the log index of the cell at `x`, or `None` if there is no cell.
 fn index_at(lane: &LaneVm, x: i32) -> Option<u64> {
     let is_under = |cell: &&CellVm| (cell.x..cell.x + cell.width).contains(&x);
@@ -103,7 +102,7 @@ fn index_at(lane: &LaneVm, x: i32) -> Option<u64> {
 fn on_entry_hover(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<PointerEvent> {
     let lane = lane.clone();
     filter_map_event(dispatch, move |event: PointerEvent| {
-        let (node, x) = (lane.id, x_in_lane(&event, &lane));
+        let (node, x) = (lane.id, event.offset_x());
         let hovered = match (index_at(&lane, x), lane.highlighted_column) {
             (None, None) => return None,
             (Some(_), Some(column)) if column.contains(x) => return None,
@@ -118,7 +117,7 @@ fn on_entry_hover(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<Po
 fn on_log_click(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
     let lane = lane.clone();
     filter_map_event(dispatch, move |event: MouseEvent| {
-        let x = x_in_lane(&event, &lane);
+        let x = event.offset_x();
         let fold = lane.folds.iter().find(|it| (it.x..it.x + it.width).contains(&x));
         if let Some((fold, _)) = fold.zip(clicked(&event, ".fold")) {
             return Some(Select::Expand(fold.range.clone()).into());
@@ -169,7 +168,7 @@ fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
             if let Some(progress) = &lane.carets {
                 { carets(progress, geometry) }
             }
-            <g>{ for lane.labels.iter().map(label) }</g>
+            <g>{ for lane.table.iter().chain(&lane.labels).map(label) }</g>
         </>
     }
 }

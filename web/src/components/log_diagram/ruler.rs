@@ -3,14 +3,12 @@
 use super::label::label;
 use crate::components::button::on_click;
 use crate::components::handlers::on_activation_key;
-use crate::components::px::{px, view_box};
+use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
 use diagram::{Extent, FoldLabelVm, Geometry, RulerVm};
 use model::action::{Action, Select, Study};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The distance from the bottom of the ruler up to the baseline of the indexes.
-const BASELINE_ABOVE_BOTTOM: i32 = 8;
 /// The distance from the centre of an index to the symbol of a lesson highlight.
 const SYMBOL_OFFSET: i32 = 11;
 /// The radius of the top corners of the highlighted column.
@@ -30,10 +28,13 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
     let ruler = &*props.ruler;
     let geometry = &props.geometry;
     let (width, height) = (geometry.lane_width(), geometry.ruler_height);
-    let y = px(height - BASELINE_ABOVE_BOTTOM);
+    let y = px(geometry.ruler_line(0) + SMALL_TEXT_BASELINE);
+    // Beside a table, the label of a message can reach up into the ruler.
+    let left = geometry.table().map_or(0, |_| geometry.gutter);
     html! {
         <div class="logs__ruler">
             <svg class={classes!("ruler", props.asks_index.then_some("ruler--clickable"))} aria-hidden="true" width={px(width)} height={px(height)} viewBox={view_box(width, height)} preserveAspectRatio="xMinYMid">
+                <rect class="ruler__background" x={px(left)} width={px(width - left)} height={px(height)} />
                 { for ruler.headings.iter().map(label) }
                 <g transform={format!("translate({} 0)", geometry.head_width)}>
                     if let Some(Extent { x, width }) = ruler.highlighted_column {
@@ -64,7 +65,7 @@ fn range_button(fold: &FoldLabelVm, props: &RulerProps) -> Html {
         <g class="ruler__range" role="button" tabindex="0" aria-label={format!("{}: {}", fold.text, fold.action_label)} data-name="expand" transform={format!("translate({} 0)", geometry.head_width + x)}
             onclick={on_click(&props.dispatch, action.clone())} onkeydown={on_activation_key(&props.dispatch, action)}>
             <rect width={px(width)} height={px(height)} rx="5" />
-            <text class="ruler__index" x={px(width / 2)} y={px(height - BASELINE_ABOVE_BOTTOM)}>{ &fold.text }</text>
+            <text class="ruler__index" x={px(width / 2)} y={px(geometry.ruler_line(0) + SMALL_TEXT_BASELINE)}>{ &fold.text }</text>
         </g>
     }
 }

@@ -31,7 +31,6 @@ pub(super) struct Props {
 #[derive(Clone, Default)]
 struct Parts {
     trail: NodeRef,
-    nose: NodeRef,
     marker: NodeRef,
 }
 
@@ -69,15 +68,15 @@ impl Component for Flight {
         };
         let routine = vm.is_routine.then_some("is-routine");
         html! {
-            <div class={classes!("flight", state, routine, hue_class(vm.hue), style_class(vm.style))}>
+            <div class={classes!("flight", state, routine, vm.is_faded.then_some("is-faded"), hue_class(vm.hue), style_class(vm.style))}>
                 if vm.has_curve || vm.has_trail || vm.cross.is_some() {
                     { self.lines(vm) }
                 }
                 if let Some(marker) = &vm.marker {
-                    <div ref={&self.parts.marker} class={classes!("message-marker", marker.lines.is_empty().then_some("is-dot"), vm.selected.then_some("is-selected"))} title={vm.title.clone()}
+                    <div ref={&self.parts.marker} class={classes!("message-marker", marker.lines.is_empty().then_some("is-small"), vm.selected.then_some("is-selected"))} title={vm.title.clone()}
                         onclick={on_click(dispatch, Select::Message((!vm.selected).then_some(vm.id)))}
                         onpointerenter={on_hover(dispatch, Some(Hover::Message(vm.id)))} onpointerleave={on_hover(dispatch, None)}>
-                        { marker_svg(marker) }
+                        { marker_svg(marker, vm.style) }
                     </div>
                 }
             </div>
@@ -104,17 +103,19 @@ impl Component for Flight {
 }
 
 impl Flight {
-    /// Renders the dotted curve, the solid trail behind the marker, and the sign ahead of it.
+    /// Renders the dotted curve, the solid trail behind the marker, and the sign of a message that
+    /// has arrived, is held or is lost.
     fn lines(&self, vm: &MessageVm) -> Html {
         let (track, length) = (&vm.track, vm.track.curve.length());
         let is_delivered = vm.state == MessageState::Delivered;
-        let (sign, pose) = match (vm.cross, vm.state) {
-            (Some(at), _) => (CROSS, Pose { at, degrees: 0 }),
-            (None, MessageState::Delivered) => (ARROWHEAD, track.curve.pose(length)),
-            (None, MessageState::Held) => (PAUSE, Pose { degrees: 0, ..track.nose(vm.progress) }),
-            (None, _) => (ARROWHEAD, track.nose(vm.progress)),
+        let sign = match (vm.cross, vm.state) {
+            (Some(at), _) => Some((CROSS, Pose { at, degrees: 0 })),
+            (None, MessageState::Delivered) => Some((ARROWHEAD, track.curve.pose(length))),
+            (None, MessageState::Held) => {
+                Some((PAUSE, Pose { at: track.ahead(vm.progress), degrees: 0 }))
+            }
+            (None, _) => None,
         };
-        let Pose { at, degrees } = pose;
         html! {
             <svg class="message-lines" width="1" height="1" viewBox="0 0 1 1">
                 if vm.has_curve && !is_delivered {
@@ -124,8 +125,8 @@ impl Flight {
                     <path ref={&self.parts.trail} class="flight__trail" d={track.curve.path(track.line_end)}
                         stroke-dasharray={(!is_delivered).then(|| trail_dashes(track, vm.progress))} />
                 }
-                if vm.has_trail || vm.cross.is_some() {
-                    <path ref={&self.parts.nose} class="flight__sign" d={sign} transform={format!("translate({} {}) rotate({degrees})", at.x, at.y)} />
+                if let Some((sign, Pose { at, degrees })) = sign {
+                    <path class="flight__sign" d={sign} transform={format!("translate({} {}) rotate({degrees})", at.x, at.y)} />
                 }
             </svg>
         }
@@ -140,18 +141,11 @@ impl Parts {
         let part = |element: &NodeRef, property, values: &mut dyn Iterator<Item = String>| {
             Some(Keyframes { element: element.cast()?, property, values: values.collect() })
         };
-        let mut markers = stops.clone().map(|at| marker_transform(track, at));
+        let mut markers = stops.map(|at| marker_transform(track, at));
         let mut dashes = [from, to].into_iter().map(|at| trail_dashes(track, at));
-        let mut noses = stops.map(|at| track.nose(at)).scan(0, |last, Pose { at, degrees }| {
-            // The browser would turn the long way round from 179° to −179°.
-            *last += (degrees - *last + 180).rem_euclid(360) - 180;
-            Some(format!("translate({}px, {}px) rotate({last}deg)", at.x, at.y))
-        });
-        let has_nose = vm.state == MessageState::InFlight;
         let parts = [
             part(&self.marker, "transform", &mut markers),
             part(&self.trail, "strokeDasharray", &mut dashes),
-            has_nose.then(|| part(&self.nose, "transform", &mut noses)).flatten(),
         ];
         parts.into_iter().flatten().collect()
     }

@@ -7,8 +7,6 @@ use model::view_model::timeline_pane::{BandVm, ClientLaneVm, DrawingVm, LaneVm, 
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The distance between two columns of names.
-const NAME_STAGGER: i32 = 19;
 /// The space between a lane's name and the axis.
 const NAME_GAP: i32 = 6;
 /// The space to the right of the note about omitted messages.
@@ -61,7 +59,7 @@ fn node_lane(lane: &LaneVm, left: i32) -> Html {
     let y = lane.y;
     html! {
         <g class="timeline-lane">
-            <text class="timeline-lane__name" x={px(left - NAME_GAP - NAME_STAGGER * i32::from(lane.is_name_staggered))} y={px(y + SMALL_TEXT_BASELINE)}>{ &lane.name }</text>
+            <text class="timeline-lane__name" x={px(left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ &lane.name }</text>
             { for lane.bands.iter().map(|band| self::band(lane, *band)) }
         </g>
     }
@@ -72,7 +70,7 @@ fn band(lane: &LaneVm, BandVm { left, right, role, hue, .. }: BandVm) -> Html {
     let height = match role {
         RoleStyle::Leader => lane.height,
         RoleStyle::Candidate | RoleStyle::PreCandidate => lane.height * 2 / 3,
-        RoleStyle::Follower | RoleStyle::Down => FOLLOWER_BAND_HEIGHT,
+        RoleStyle::Follower | RoleStyle::Learner | RoleStyle::Down => FOLLOWER_BAND_HEIGHT,
     };
     let y = f64::from(lane.y) - f64::from(height) / 2.0;
     html! {

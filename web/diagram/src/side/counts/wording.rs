@@ -29,6 +29,8 @@ pub(crate) struct Verdict {
     pub style: LabelStyle,
     pub texts: Vec<String>,
     pub details: Vec<String>,
+    /// The numbers alone, for a heading that has no room for a word.
+    pub totals: Vec<String>,
 }
 
 /// Returns the columns of each count, most important first.
@@ -141,11 +143,18 @@ fn verdict(context: &DiagramContext, count: &Count, set: &VoterSet) -> Verdict {
     let all = set.ticks.len();
     let share =
         |key, have: usize| vec![context.fill(key, args![have, all]), format!("{have}/{all}")];
-    let word = |style, key, details| Verdict { style, texts: vec![context.text(key)], details };
+    let totals = || share(keys::PICTURE_VOTERS_COUNT, set.ticked());
+    let word = |style, key, details| Verdict {
+        style,
+        texts: vec![context.text(key)],
+        details,
+        totals: totals(),
+    };
     let total = |have| Verdict {
         style: LabelStyle::Strong,
         texts: share(keys::PICTURE_VOTERS_COUNT, have),
         details: vec![context.fill(keys::PICTURE_COUNT_NEEDS, args![needed = set.needed()])],
+        totals: Vec::new(),
     };
     let decided = |style, key| {
         let by =
@@ -154,7 +163,6 @@ fn verdict(context: &DiagramContext, count: &Count, set: &VoterSet) -> Verdict {
         verdict.texts.push("✓".to_owned());
         verdict
     };
-    let stored = || share(keys::PICTURE_VOTERS_COUNT, set.ticked());
     match (count.decision, count.outcome) {
         (Decision::Election { .. }, Outcome::Reached) => {
             decided(LabelStyle::Strong, keys::PICTURE_COUNT_ELECTED)
@@ -167,11 +175,11 @@ fn verdict(context: &DiagramContext, count: &Count, set: &VoterSet) -> Verdict {
         }
         (Decision::Commit { .. }, _) if !count.is_on_quorum() => total(set.ticked()),
         (Decision::Commit { .. }, _) if is_committed(context, count) => {
-            word(LabelStyle::Correct, keys::PICTURE_COUNT_COMMITTED, stored())
+            word(LabelStyle::Correct, keys::PICTURE_COUNT_COMMITTED, totals())
         }
         (Decision::Commit { term, entry, .. }, _) => {
             let reason = context.fill(keys::PICTURE_COUNT_BUT_OLD, args![have = set.ticked(), all]);
-            let details = (entry.term < term).then_some(reason).into_iter().chain(stored());
+            let details = (entry.term < term).then_some(reason).into_iter().chain(totals());
             let mut verdict =
                 word(LabelStyle::Strong, keys::PICTURE_COUNT_NOT_COMMITTED, details.collect());
             verdict.texts.push(context.text(keys::PICTURE_COUNT_NOT_COMMITTED_SHORT));

@@ -95,7 +95,7 @@ impl Lesson {
         let timeline = setup.start().map_err(|error| error.to_string())?;
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let inspector_cues = script::inspector_cues(&files.script, &solution);
-        let cues = subjects::cues(&files.script, &mut solution, &anchors);
+        let (cues, evidence_plan) = subjects::cues(&files.script, &mut solution, &anchors);
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let solution_inputs =
@@ -112,6 +112,7 @@ impl Lesson {
             view: files.texts.iter().find_map(|(_, source)| lesson::chosen_view(source)),
             texts: LiteMap::new_vec(),
             cues,
+            evidence_plan,
             subjects: LiteMap::new_vec(),
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
             requested_tag: None,

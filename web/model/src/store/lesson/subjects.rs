@@ -2,8 +2,7 @@
 use crate::subject::{Layer, Layers, Subject, add_layers, add_names, add_operands, plain_text};
 use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
-use diagram::Headroom;
-use raft_core::NodeId;
+use diagram::plan::LessonPlan;
 use script::{DiagramCue, Run};
 
 /// What the script says about a card. It is the same in every language.
@@ -14,8 +13,6 @@ pub(super) struct Cues {
     shown: Vec<&'static str>,
     /// Which evidence the card shows.
     pub query: Query,
-    /// The lanes that need room for that evidence.
-    pub headroom: Vec<(NodeId, Headroom)>,
     goal: Option<script::Predicate>,
     /// What has changed since the previous card.
     changes: Subject,
@@ -33,10 +30,11 @@ pub(super) struct CardSubject {
     pub introduced: Layers,
 }
 
-/// Returns the cues of each card. `run` is the run of `script`, and is left at the last card.
-pub(super) fn cues(script: &str, run: &mut Run, anchors: &[CardAnchor]) -> Vec<Cues> {
+/// Returns the cues of each card, and the room for their evidence. `run` is the run of `script`,
+/// and is left at the last card.
+pub(super) fn cues(script: &str, run: &mut Run, anchors: &[CardAnchor]) -> (Vec<Cues>, LessonPlan) {
     let looks = script::diagram_cues(script, run);
-    let (mut line, mut nodes) = (0, Vec::new());
+    let (mut line, mut nodes, mut plan) = (0, Vec::new(), LessonPlan::default());
     let (mut since, mut position) = anchors.first().map_or((0, 0), |it| (it.position, it.position));
     let of_card = |anchor: &CardAnchor| {
         // A card without events keeps the interval of the one before it.
@@ -50,18 +48,16 @@ pub(super) fn cues(script: &str, run: &mut Run, anchors: &[CardAnchor]) -> Vec<C
         let query = query(run, anchor, earlier.map_or(since, |it| it.position), &looks);
         let before = std::mem::replace(&mut nodes, run.timeline.lab().node_summaries());
         let goal = run.goals.first().filter(|_| anchor.name == GOAL);
-        let evidence = Evidence::find(&run.timeline, &query);
-        let headroom = |node| Some((node, Headroom::for_evidence(&evidence, node)?));
+        plan.include(&Evidence::find(&run.timeline, &query));
         Cues {
             anchor: anchor.clone(),
             shown: looks.iter().flat_map(|look| &look.shown).copied().collect(),
-            headroom: evidence.nodes().filter_map(headroom).collect(),
             query,
             goal: goal.map(|goal| goal.condition.clone()),
             changes: Subject::of_changes(&before, &nodes),
         }
     };
-    anchors.iter().map(of_card).collect()
+    (anchors.iter().map(of_card).collect(), plan)
 }
 
 /// Returns the query for the evidence of a card, and leaves the run at that card.

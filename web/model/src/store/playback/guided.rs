@@ -7,6 +7,8 @@ use crate::store::prefs::Depth;
 use crate::store::{Playback, RunState};
 use cluster::event::Event;
 use cluster::input::Input;
+use diagram::focus::narrated_nodes;
+use raft_core::NodeId;
 use std::collections::VecDeque;
 use std::slice;
 use story::StepDescription;
@@ -37,6 +39,13 @@ pub(in crate::store) struct Waypoint {
     pub at_ms: u64,
     /// The event to narrate, even if another event of the step would win the headline.
     pub subject: Option<Event>,
+}
+
+/// A sentence that stays on screen while playback moves on, and the nodes that it is about.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Narrated {
+    description: StepDescription,
+    nodes: Vec<NodeId>,
 }
 
 /// A step at which guided playback waits.
@@ -114,7 +123,7 @@ impl Player<'_> {
         self.playback.itinerary = itinerary;
         self.playback.playing = end.is_some();
         self.playback.seek_target = None;
-        self.playback.last_stop = Some(description);
+        self.playback.last_stop = Some(self.run.narrated(description));
         self.playback.hold_remaining_ms = hold_ms;
         self.run.has_user_moved = true;
         self.show_position();
@@ -152,13 +161,18 @@ impl Player<'_> {
             let description =
                 self.run.describe_subject(self.depth, self.locale, stop.subject.as_ref());
             self.playback.hold_remaining_ms = self.playback.reading_ms(self.locale, &description);
-            self.playback.last_stop = Some(description);
+            self.playback.last_stop = Some(self.run.narrated(description));
             self.run.remember_sentence(self.depth);
         }
     }
 }
 
 impl RunState {
+    /// Keeps a description of the current step.
+    pub(super) fn narrated(&self, description: StepDescription) -> Narrated {
+        Narrated { description, nodes: narrated_nodes(&self.timeline) }
+    }
+
     /// Describes the current step with a headline about `subject`, if there is one.
     fn describe_subject(
         &self,
@@ -220,10 +234,8 @@ impl Playback {
     /// playback it is that of the last stop, because the steps in between pass too quickly to read.
     /// For the same reason, steps that playback does not hold get no forecasts.
     pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
-        let is_in_transit =
-            self.target.is_some() || !self.itinerary.is_empty() || self.linger_ms > 0.0;
-        match &self.last_stop {
-            Some(last_stop) if self.playing && is_in_transit => last_stop.clone(),
+        match self.lingering_stop() {
+            Some(last_stop) => last_stop.description.clone(),
             _ if !self.playing || self.is_holding() => run.explain_step(depth),
             _ => run
                 .explanation
@@ -232,7 +244,18 @@ impl Playback {
         }
     }
 
-    /// Pauses if playback is guided, because its stops no longer apply after a user's input.
+    /// Returns the nodes that the description on screen is about.
+    pub(crate) fn narrated_nodes(&self, run: &RunState) -> Vec<NodeId> {
+        self.lingering_stop().map_or_else(|| narrated_nodes(&run.timeline), |it| it.nodes.clone())
+    }
+
+    fn lingering_stop(&self) -> Option<&Narrated> {
+        let is_in_transit =
+            self.target.is_some() || !self.itinerary.is_empty() || self.linger_ms > 0.0;
+        self.last_stop.as_ref().filter(|_| self.playing && is_in_transit)
+    }
+
+    /// Pauses if playback has planned its stops, because they no longer apply after a user's input.
     pub(in crate::store) fn cancel_guided(&mut self) {
         if !self.itinerary.is_empty() {
             self.pause();

@@ -72,7 +72,7 @@ impl Player<'_> {
         self.playback.hold_remaining_ms = hold_ms * slowdown;
         self.playback.linger_ms = if headline.is_some() { LINGER_MS * slowdown } else { 0.0 };
         self.playback.held_headline = headline;
-        self.playback.last_stop = Some(description);
+        self.playback.last_stop = Some(self.run.narrated(description));
         self.run.remember_sentence(self.depth);
         true
     }

@@ -38,7 +38,7 @@ impl Player<'_> {
         self.playback.pause();
         self.run.has_user_moved = true;
         let start = self.run.position();
-        let narration = self.run.explain_step(self.depth);
+        let narration = self.run.narrated(self.run.explain_step(self.depth));
         while self.run.position() < end && self.run.timeline.step() {}
         if end == start {
             self.notify_nothing_found();

@@ -82,7 +82,7 @@ fn a_followers_applied_goes_back_to_the_proposal_in_both_views() {
         step 70 · 0.144 s n2 maybeAppend n2 learned that x=1 was committed.
         ^ AppendEntries leaderCommit 7
         step 64 · 0.121 s n1 bcastAppend n1 knew that x=1 was committed.
-        ^ AppendEntries ✓
+        ^ AppendEntries response ✓
         step 57 · 0.074 s n2 handleAppendEntries n2 appended x=1 in memory.
         ^ AppendEntries x=1
         step 49 n1 Propose n1 appended x=1 to its log as entry 7.

@@ -2,6 +2,7 @@
 mod cards;
 mod legibility;
 mod slide;
+mod stability;
 mod text;
 
 use super::*;

@@ -6,7 +6,7 @@ use crate::view_model::{Scene, labels};
 use cluster::view::{MessageView, NodeView};
 use diagram::message_fields::fields;
 use predict::Kind;
-use raft_core::{MessageType, NodeId, ProgressState};
+use raft_core::{NodeId, ProgressState};
 
 /// A titled group of names and values.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,13 +56,12 @@ fn message_fields(scene: Scene, message: &MessageView) -> FactsVm {
         }
         name => (name.to_owned(), field.value),
     });
-    let (kind, peer) = (labels::message(scene.depth, message.kind), labels::node(message.from));
-    // The paper has one name for a request and its response.
-    let title = match (scene.depth, message.kind) {
-        (Depth::Paper, MessageType::MsgAppResp) => keys::PREDICT_RESPONSE_FROM,
-        _ => keys::PREDICT_MESSAGE_FROM,
-    };
-    FactsVm { title: scene.fill(title, args![message = kind, peer]), values: values.collect() }
+    let (kind, peer) =
+        (labels::message_name(scene.locale, scene.depth, message.kind), labels::node(message.from));
+    FactsVm {
+        title: scene.fill(keys::PREDICT_MESSAGE_FROM, args![message = kind, peer]),
+        values: values.collect(),
+    }
 }
 
 /// Lists a message's entries with their terms, which the sender's log might no longer show.

@@ -7,7 +7,7 @@ use timeline::{StepSummaries, Timeline};
 const NAME_WIDTH: i32 = 26;
 /// A shorter timeline shows no names.
 pub(super) const MIN_HEIGHT_FOR_NAMES: i32 = 60;
-/// The space for the name of the lane of client requests, or for two columns of names.
+/// The space for the name of the lane of client requests.
 const WIDE_NAME_WIDTH: i32 = 46;
 /// The space after the axis, and before it if there are no names.
 const MARGIN: i32 = 8;

@@ -158,11 +158,12 @@ fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> La
             _ => {}
         }
     }
+    // If the lanes are closer than a line of text, every second one has a name.
+    let has_room = rows.pitch >= NAME_HEIGHT || row % 2 == 0;
     LaneVm {
         y: rows.y(id).unwrap_or(TOP_MARGIN),
         height: rows.band_height,
-        is_name_staggered: rows.pitch < NAME_HEIGHT && row % 2 == 1,
-        name: if rows.has_names { format!("n{id}") } else { String::new() },
+        name: if rows.has_names && has_room { format!("n{id}") } else { String::new() },
         bands,
     }
 }
@@ -300,9 +301,13 @@ fn matches_filter(filter: EventFilter, flight: &Flight) -> bool {
 fn label_text(depth: Depth, kind: MessageType) -> &'static str {
     match (depth, kind) {
         (Depth::Paper, MessageType::MsgApp) => "AppendEntries",
-        (Depth::Paper, MessageType::MsgAppResp | MessageType::MsgVoteResp) => "",
+        (Depth::Paper, _) if kind.is_response() => "",
         (Depth::Paper, MessageType::MsgVote) => "RequestVote",
         (Depth::Paper, MessageType::MsgSnap) => "InstallSnapshot",
+        (Depth::Paper, MessageType::MsgPreVote) => "PreVote",
+        (Depth::Paper, MessageType::MsgReadIndex) => "ReadIndex",
+        (Depth::Paper, MessageType::MsgTimeoutNow) => "TimeoutNow",
+        (Depth::Paper, _) => "",
         (_, MessageType::MsgApp) => "MsgApp",
         (_, MessageType::MsgAppResp) => "MsgAppResp",
         (_, MessageType::MsgVote) => "MsgVote",

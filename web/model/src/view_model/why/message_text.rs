@@ -12,7 +12,8 @@ const MAX_QUOTED_CHARS: usize = 12;
 
 /// Returns the possible labels of a message, longest first.
 pub(super) fn texts(locale: Locale, depth: Depth, message: &MessageView) -> Vec<String> {
-    let (name, value) = (labels::message(depth, message.kind), only_value(locale, message));
+    let (name, value) =
+        (labels::message_name(locale, depth, message.kind), only_value(locale, message));
     let fields = match depth {
         Depth::Etcd => etcd_fields(message, value),
         Depth::Paper => paper_fields(message, value),
@@ -22,7 +23,7 @@ pub(super) fn texts(locale: Locale, depth: Depth, message: &MessageView) -> Vec<
         (Depth::Etcd, MessageType::MsgAppResp) if message.reject => {
             format!("RejectHint {}", message.reject_hint)
         }
-        // The paper has one name for a request and its response, so the result has to stay.
+        // The name of a response is long in the Paper view, and its result says more.
         (
             Depth::Paper,
             MessageType::MsgAppResp | MessageType::MsgVoteResp | MessageType::MsgPreVoteResp,

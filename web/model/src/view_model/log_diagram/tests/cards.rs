@@ -28,6 +28,8 @@ const FIELDS: [(Option<&str>, &str, bool); 7] = [
     (None, "Inflights", true),
 ];
 
+const MIN_CROWDED_SLIDE_TEXT: i32 = 13;
+
 fn pane(store: &Store, screen: Screen) -> Size {
     let lesson = store.study.lesson.as_ref().unwrap();
     let (width, height) = screen.pane(Card {
@@ -104,8 +106,10 @@ fn missing_entries(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> 
 /// Returns the fields and the other things that the card names but the diagram lacks.
 fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     let (words, is_etcd) = (&prose.words, store.screen().depth() == Depth::Etcd);
-    let has_text =
-        |name: &str| vm.lanes.iter().flat_map(|it| labels(it)).any(|it| it.contains(name));
+    let headings = || vm.ruler.headings.iter().map(|label| &*label.text);
+    let has_text = |name: &str| {
+        vm.lanes.iter().flat_map(|it| labels(it)).chain(headings()).any(|it| it.contains(name))
+    };
     let mut missing = Vec::new();
     for (paper, etcd, needs_leader) in FIELDS {
         let is_named =
@@ -153,21 +157,16 @@ fn faults(store: &Store, prose: &Prose, screen: Screen) -> Vec<String> {
         (Screen::Presentation, Depth::Etcd) => 18,
         _ => 11,
     };
-    let has_size =
-        |lane: &LaneVm, pixels: i32| lane.geometry.font * lane.geometry.zoom >= pixels * 100;
-    let may_give_way = vm.lanes.len() > 5 || lesson.question().is_some();
-    if !vm.lanes.iter().all(|lane| has_size(lane, if may_give_way { 11 } else { large })) {
-        faults.push("has small text".to_owned());
+    // All lanes of a slide have one size, so many lanes or a question make all of them smaller.
+    let is_crowded = vm.lanes.len() > 5 || lesson.question().is_some();
+    let least = if is_crowded { large.min(MIN_CROWDED_SLIDE_TEXT) } else { large };
+    if vm.geometry.font * vm.geometry.zoom < least * 100 {
+        faults.push(format!("has text of {} px", vm.geometry.font * vm.geometry.zoom / 100));
     }
     let follower = lesson.anchor().look.and_then(|look| look.follower);
     let is_named =
         |it: &&Rc<LaneVm>| prose.words.contains(&&*it.head.name) || follower == Some(it.id);
     let named = Vec::from_iter(vm.lanes.iter().filter(is_named));
-    // A slide cannot keep every lane that a card names, but it keeps two, and a named one first.
-    let large_count = vm.lanes.iter().filter(|lane| has_size(lane, large)).count();
-    if large_count < 2 || !named.is_empty() && !named.iter().any(|lane| has_size(lane, large)) {
-        faults.push("has a small lane for its subject".to_owned());
-    }
     let may_scroll = vm.lanes.len() > 5 && matches!(screen, Screen::Embed | Screen::Phone);
     let reveals_named = named.is_empty() || named.iter().any(|lane| Some(lane.id) == vm.subject);
     if vm.scrolls && !(may_scroll && reveals_named) {

@@ -75,7 +75,11 @@ fn the_label_of_committed_stays_at_the_end_of_its_bar() {
 fn through_a_backoff_no_cell_has_two_emphases_and_the_legend_stays() {
     let mut store = Store::with_options(&[("scenario", "figure-7"), ("depth", "etcd")]);
     let (legend, mut outlines) = (log_diagram(&store, LAPTOP).legend, 0);
-    for position in sweep::sample(0..store.run.timeline.len()) {
+    // The scenario ends with the election, and the backoffs follow it.
+    let elected = store.run.timeline.len();
+    store.run.timeline.seek(elected);
+    (0..200).for_each(|_| assert!(store.run.timeline.step()));
+    for position in sweep::sample(elected..elected + 200) {
         store.reduce(Time::Seek(position));
         let vm = log_diagram(&store, LAPTOP);
         assert_eq!(vm.legend, legend);

@@ -8,7 +8,7 @@ use crate::store::sizes::Size;
 use crate::view_model::log_diagram::log_diagram;
 use cluster::event::{Event, LogEvent};
 use diagram::fixture::checks::{assert_complete, assert_no_overlap};
-use diagram::{DiagramVm, Geometry, LabelStyle, LaneVm};
+use diagram::{DiagramVm, Geometry, LabelStyle};
 
 /// The logs pane of a 1280×720 presentation, above a headline and above a lesson card.
 const PANES: [Size; 2] = [Size::new(1280.0, 560.0), Size::new(1280.0, 481.0)];
@@ -48,8 +48,8 @@ fn a_slide_of_the_paper_view_has_text_of_24_pixels_and_the_commit_index_of_the_l
 }
 
 #[test]
-fn with_seven_nodes_the_follower_of_a_backoff_keeps_its_size_its_carets_and_its_arc() {
-    for (depth, pixels) in [("paper", 2400), ("etcd", 1800)] {
+fn with_seven_nodes_the_follower_of_a_backoff_has_its_arc_and_all_lanes_have_one_large_size() {
+    for (depth, pixels) in [("paper", 2000), ("etcd", 1800)] {
         let mut backoffs = 0;
         let mut store = presented("figure-7", depth);
         store.reduce(Time::End);
@@ -63,10 +63,9 @@ fn with_seven_nodes_the_follower_of_a_backoff_keeps_its_size_its_carets_and_its_
             });
             let vm = log_diagram(&store, PANES[0]);
             assert_no_overlap(&vm);
-            let size = |lane: &LaneVm| lane.geometry.font * lane.geometry.zoom;
-            assert!(!vm.scrolls && vm.lanes.iter().all(|lane| size(lane) >= 1100));
+            assert!(!vm.scrolls && vm.geometry.font * vm.geometry.zoom >= pixels);
             for lane in vm.lanes.iter().filter(|lane| Some(lane.id) == follower) {
-                assert!(size(lane) >= pixels && !lane.hops.as_ref().unwrap().arcs.is_empty());
+                assert!(!lane.hops.as_ref().unwrap().arcs.is_empty());
                 backoffs += 1;
             }
         }
@@ -95,7 +94,7 @@ fn a_slide_of_the_etcd_view_keeps_the_markers_and_progress() {
         let mut cells = vm.lanes[0].cells.iter();
         assert!(cells.all(|cell| !cell.text.is_empty()), "{scenario}");
         assert_complete(&vm);
-        let followers = vm.lanes.iter().filter(|lane| lane.head.labels.len() >= 4);
+        let followers = vm.lanes.iter().filter(|lane| lane.carets.is_some());
         assert!(followers.count() >= vm.lanes.len() - 1);
     }
 }

@@ -155,6 +155,6 @@ fn a_collapsed_range_lists_its_terms() {
     let collapsed = text.entries.rows.iter().filter(|row| row[0].contains('–'));
     let rows = String::from_iter(collapsed.map(|row| row.join(" | ") + "\n"));
     expect![[r#"
-        4–30 | 4–10 of term 1, 11–30 of term 3 | 4 of term 2, 5–6 of term 3, 7–8 of term 4, 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, Entries 19 to 30 are collapsed.
+        4–20 | 4–10 of term 1, 11–20 of term 3 | 4 of term 2, 5–6 of term 3, 7–8 of term 4, 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, Entries 19 to 20 are collapsed.
     "#]].assert_eq(&rows);
 }

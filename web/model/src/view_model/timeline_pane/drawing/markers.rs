@@ -7,6 +7,8 @@ use timeline::{EventKinds, Timeline};
 const TICK_INSET: i32 = 8;
 /// How far a tick extends beyond its body at each end.
 const TICK_OVERHANG: i32 = 3;
+/// The width of the marker of a fault.
+const FAULT_WIDTH: i32 = 6;
 /// The length of the vertical line at a violation.
 const VIOLATION_LINE_HEIGHT: i32 = 400;
 
@@ -15,11 +17,19 @@ pub(super) fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Ve
     let (from, to) = axis.position_range();
     let mut paths = Vec::new();
     let mut drawn = DrawnMarkers::default();
+    let mut last_fault = None;
     for (at, summary) in timeline.summaries().range(from..to + 1).enumerate() {
         let x = axis.x(from + at);
         let y = rows.y(summary.node).unwrap_or(TOP_MARGIN);
         for style in MARKER_STYLES {
-            if summary.kinds.intersects(style.kinds) && drawn.insert(style.class, x, y) {
+            // A partition is many faults in a row, which would be drawn on top of each other.
+            let is_fault = style.kinds == EventKinds::FAULT;
+            let is_covered = is_fault && last_fault.is_some_and(|last| x - last < FAULT_WIDTH);
+            if summary.kinds.intersects(style.kinds)
+                && !is_covered
+                && drawn.insert(style.class, x, y)
+            {
+                last_fault = if is_fault { Some(x) } else { last_fault };
                 (style.draw)(path_for_class(&mut paths, style.class), x, y);
             }
         }
