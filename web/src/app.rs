@@ -182,7 +182,7 @@ impl Component for App {
             _ => Redraw::AtOnce,
         };
         match message {
-            Msg::Dispatch(action) => self.apply(ctx, action),
+            Msg::Dispatch(action) => self.apply_with(ctx, action, Store::reduce_click),
             Msg::Fetched { request, action } => {
                 self.pending_fetch.end(request) && self.apply(ctx, action)
             }
@@ -283,7 +283,15 @@ impl App {
     /// needs an asset that is missing, only starts the fetch, which dispatches the action again.
     /// Options that start a new run cancel any fetch of a run.
     fn apply(&mut self, ctx: &Context<Self>, action: impl Into<Action>) -> bool {
-        let action = action.into();
+        self.apply_with(ctx, action.into(), Store::reduce)
+    }
+
+    fn apply_with(
+        &mut self,
+        ctx: &Context<Self>,
+        action: Action,
+        reduce: fn(&mut Store, Action) -> Vec<Effect>,
+    ) -> bool {
         if let Some(file) = assets::missing_file(&action, &self.store) {
             self.fetch_then_apply(ctx, file, action);
             return false;
@@ -295,7 +303,7 @@ impl App {
         }
         let before = self.store.revision;
         self.catch_up_with_other_tabs();
-        let effects = self.store.reduce(action);
+        let effects = reduce(&mut self.store, action);
         if is_new_run {
             self.host_events.restart(&self.store);
         }

@@ -1,4 +1,5 @@
 //! Playback and its speed. Real time enters only through the `Elapsed` action.
+mod consequences;
 mod guided;
 mod key_steps;
 mod rhythm;
@@ -10,8 +11,9 @@ use super::prefs::{Depth, Motion};
 use crate::store::RunState;
 use crate::store::player::Player;
 use cluster::event::{Event, LabEvent};
-use guided::{Itinerary, Narrated};
+use consequences::Consequences;
 pub(super) use guided::{Focus, Waypoint};
+use guided::{Itinerary, Narrated};
 use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
 
@@ -113,6 +115,10 @@ pub struct Playback {
     itinerary: Itinerary,
     /// The narration of the last stop of playback, or from before an animated step.
     last_stop: Option<Narrated>,
+    /// Set while playback shows the consequences of a click.
+    consequences: Option<Consequences>,
+    /// Whether the user has stepped since they last pressed Play.
+    pub(super) is_stepping: bool,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     /// The last headline that playback held.
@@ -155,6 +161,9 @@ impl Player<'_> {
         if !playback.playing {
             return;
         }
+        if playback.consequences.as_mut().is_some_and(|it| it.is_out_of_time(ms)) {
+            return self.pause_here();
+        }
         match (playback.target, playback.itinerary.rate(playback.speed)) {
             (Some(target), _) => self.play_toward(target, ms),
             _ if playback.is_holding() => playback.hold_remaining_ms -= ms,
@@ -189,6 +198,10 @@ impl Player<'_> {
                         return;
                     }
                     self.record_step();
+                    if self.playback.consequences.is_some_and(|it| it.ends_at(self.run.position()))
+                    {
+                        return self.pause_here();
+                    }
                     if self.hold_new_headline() {
                         self.playback.display_ms = self.run.now_ms();
                         return;
@@ -278,7 +291,8 @@ impl Player<'_> {
         }
         self.start_clock();
         self.playback.playing = !self.playback.playing;
-        self.playback.target = None;
+        (self.playback.target, self.playback.consequences) = (None, None);
+        self.playback.is_stepping &= !self.playback.playing;
         self.playback.display_ms = self.run.now_ms();
         self.playback.script_ms = 0.0;
         self.playback.stop_lingering();
@@ -349,6 +363,7 @@ impl Playback {
         }
         self.playing = false;
         self.target = None;
+        self.consequences = None;
     }
 }
 

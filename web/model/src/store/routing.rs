@@ -64,6 +64,7 @@ impl Store {
                 _ => None,
             };
         }
+        self.playback.is_stepping |= matches!(time, Time::Step | Time::Back | Time::Clicker(_));
         let exponent = self.playback.speed.exponent();
         match time {
             Time::Elapsed(ms) => self.animate(ms),

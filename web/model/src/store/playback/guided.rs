@@ -257,7 +257,7 @@ impl Playback {
 
     /// Pauses if playback has planned its stops, because they no longer apply after a user's input.
     pub(in crate::store) fn cancel_guided(&mut self) {
-        if !self.itinerary.is_empty() {
+        if !self.itinerary.is_empty() || self.consequences.is_some() {
             self.pause();
         }
     }

@@ -1,0 +1,135 @@
+//! Plays what follows from a beginner's click, so that the click has a visible result.
+#[cfg(test)]
+mod tests;
+
+use super::Playback;
+use crate::action::{Action, Command};
+use crate::store::Store;
+use crate::store::effect::Effect;
+use crate::store::prefs::Depth;
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::input::{Input, NodeInput};
+use cluster::view::NodeView;
+use raft_core::StateType;
+use timeline::lab::Lab;
+
+/// The most real time for the consequences of one click, at the default speed.
+const MAX_REAL_MS: f64 = 40_000.0;
+/// The most steps that are searched for the last consequence.
+const MAX_STEPS: usize = 4_000;
+/// The search ends after this many of the shortest election timeouts without news. A timeout can
+/// be twice as long, and the first election can fail.
+const QUIET_TIMEOUTS: u64 = 4;
+
+/// What is left to play.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Consequences {
+    end: usize,
+    real_ms: f64,
+}
+
+impl Consequences {
+    /// Spends some real time, and returns whether none is left.
+    pub(super) fn is_out_of_time(&mut self, ms: f64) -> bool {
+        self.real_ms -= ms;
+        self.real_ms < 0.0
+    }
+
+    pub(super) fn ends_at(self, position: usize) -> bool {
+        position >= self.end
+    }
+}
+
+impl Store {
+    /// Like [`reduce`](Self::reduce), for an action from a button or a form. If the action changes
+    /// the cluster in the Paper view, playback then shows what follows.
+    pub fn reduce_click(&mut self, action: Action) -> Vec<Effect> {
+        // These two play by themselves.
+        let is_guided =
+            matches!(action, Action::Command(Command::CauseRejection | Command::Start(_)));
+        let is_command = matches!(action, Action::Command(_) | Action::Client(_)) && !is_guided;
+        let before = self.position();
+        self.apply(action);
+        if is_command && self.position() > before && self.should_play_consequences() {
+            let steps = steps_until_settled(self.lab());
+            let end = self.position() + steps;
+            if steps > 0 {
+                self.player().toggle_play();
+                self.playback.limit_to(end);
+                self.player().hold_new_headline();
+            }
+        }
+        self.take_effects()
+    }
+
+    fn should_play_consequences(&self) -> bool {
+        let screen = self.screen();
+        let is_fault_or_request = match self.run.timeline.last_input() {
+            Some(Input::Node(
+                _,
+                NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. },
+            )) => false,
+            Some(Input::Node(..) | Input::Network(_)) => true,
+            _ => false,
+        };
+        is_fault_or_request
+            && screen.depth() == Depth::Paper
+            && !(self.playback.playing || self.playback.is_stepping)
+            && !(screen.is_studying() || self.study.predict.is_on)
+            && !self.view.presentation.presenting
+    }
+}
+
+impl Playback {
+    fn limit_to(&mut self, end: usize) {
+        let real_ms = MAX_REAL_MS * self.speed.slowdown().max(1.0);
+        self.consequences = Some(Consequences { end, real_ms });
+    }
+}
+
+/// Returns the number of steps after which only heartbeats or failing elections repeat, or 0 if no
+/// clock runs. It searches a copy, because recorded steps would turn the next click into a branch.
+fn steps_until_settled(lab: &Lab) -> usize {
+    let Some(config) = lab.config().filter(|config| config.clock) else {
+        return 0;
+    };
+    let quiet_ms = QUIET_TIMEOUTS * config.election_tick * config.tick_ms;
+    let mut lab = lab.clone();
+    let (mut settled, mut news_ms, mut has_campaigned) = (0, lab.now_ms(), false);
+    // A consequence lasts until its messages have arrived.
+    let mut is_unfolding = true;
+    for steps in 1..=MAX_STEPS {
+        if lab.peek().is_none() || lab.now_ms() > news_ms + quiet_ms {
+            break;
+        }
+        if lab.apply(&Input::Next).iter().any(|event| is_news(event, &mut has_campaigned)) {
+            (is_unfolding, news_ms) = (true, lab.now_ms());
+        }
+        if is_unfolding {
+            settled = steps;
+            is_unfolding = is_busy(&lab);
+        }
+    }
+    settled
+}
+
+/// Of the elections that have no winner, only the first is news.
+fn is_news(event: &Event, has_campaigned: &mut bool) -> bool {
+    match event {
+        Event::Client(_) | Event::Log(LogEvent::Appended { .. } | LogEvent::Applied { .. }) => true,
+        Event::Node(NodeEvent::RoleChanged { from, to, .. }) => {
+            let is_first = *to != StateType::Follower && !std::mem::replace(has_campaigned, true);
+            is_first || [from, to].contains(&&StateType::Leader)
+        }
+        _ => false,
+    }
+}
+
+/// Returns whether a message other than a heartbeat is in flight, or a host has work to do.
+fn is_busy(lab: &Lab) -> bool {
+    let is_working = |node: &NodeView| {
+        node.up && !node.paused && !node.host.disk_stalled && node.host.stage.is_some()
+    };
+    lab.messages().iter().any(|it| !it.held && !it.kind.is_heartbeat())
+        || lab.node_summaries().iter().any(is_working)
+}
