@@ -46,7 +46,7 @@ pub enum Kind {
 
 impl Kind {
     /// The kinds that the events of an interval bring into the picture by themselves.
-    const AUTOMATIC: [Kind; 8] = [
+    pub const AUTOMATIC: [Kind; 8] = [
         Kind::History,
         Kind::Removed,
         Kind::Votes,

@@ -183,7 +183,7 @@ mod tests {
             ("look call=:2", "a function such as"),
             ("look tab=none field=raft", "another tab"),
             ("look show=(ballots)", "some of (committed,"),
-            ("look hide=(legend)", "some of (votes,"),
+            ("look hide=(ballots)", "some of (committed,"),
             ("look show=(votes) hide=(votes)", "that `show` does not have"),
             ("look since=later\nmark later", "no earlier mark or question"),
             ("look tab=cals", "did you mean `calls`"),

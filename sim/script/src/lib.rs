@@ -66,7 +66,7 @@ pub use lines::{join_released_comments, without_continued_comments};
 #[doc(hidden)]
 pub use player::Replay;
 pub use predicate::{
-    CONDITION_LIMIT, Datum, Expression, Names, Predicate, PredicateError, Terms, Type,
+    CONDITION_LIMIT, Datum, Expression, Names, Operands, Predicate, PredicateError, Terms, Type,
 };
 pub use question::{AnswerKind, Question, format_node_set, parse_node_set};
 #[cfg(not(target_arch = "wasm32"))]

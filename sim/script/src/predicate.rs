@@ -7,6 +7,7 @@ mod datum;
 mod evaluate;
 mod functions;
 mod marks;
+mod operands;
 mod print;
 mod resolve;
 mod syntax;
@@ -15,6 +16,7 @@ mod violations;
 pub use datum::{Datum, Terms, Type};
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use functions::{FIELDS, FUNCTIONS, Param};
+pub use operands::Operands;
 
 use super::lex::{self, ParseResult, TokenStream};
 use super::pattern::Pattern;

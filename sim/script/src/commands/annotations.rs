@@ -30,8 +30,8 @@ const EVIDENCE: [&str; 11] = [
     "example",
 ];
 
-/// The layers of the diagram that `show` can introduce.
-const LAYERS: [&str; 8] = [
+/// The layers of the diagram and the controls that `hide` can hold back until a `show`.
+const LAYERS: [&str; 13] = [
     "committed",
     "applied",
     "state-machine",
@@ -40,6 +40,11 @@ const LAYERS: [&str; 8] = [
     "progress",
     "timeline",
     "legend",
+    "pace",
+    "sequence-diagram",
+    "ready",
+    "clients",
+    "traffic",
 ];
 
 const LOOK: &[ArgSpec] = &[
@@ -57,12 +62,13 @@ const LOOK: &[ArgSpec] = &[
     named("field", ArgType::Name, "none")
         .describe("the node's field to show, such as `raftLog.unstable.offset`"),
     named("show", ArgType::Choices, "none").describe(
-        "what the next card is about, if its text does not name it: `committed`, `applied`, \
-         `state-machine`, `voters`, `election`, `progress`, `timeline` or `legend`; and the \
+        "the layers that the next card is about: `committed`, `applied`, `state-machine`, \
+         `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `timeline`, `legend`, \
+         `pace` or `sequence-diagram`; and the \
          evidence that it shows: `votes`, `stored`, `confirmed`, `running`, `removed`, \
          `rejections`, `timers`, `history`, `message`, `overlap` or `example`",
     ),
-    named("hide", ArgType::Choices, "none").describe("the evidence that the next card leaves out"),
+    named("hide", ArgType::Choices, "none").describe("the layers and the evidence that the next card leaves out. Before the first card, it holds a layer back until a `show`"),
     named("since", ArgType::Name, "the previous card")
         .describe("the earlier mark or question from which the next card shows what has happened"),
 ];
@@ -157,8 +163,9 @@ fn compile_look(args: &Args<'_>) -> ParseResult<Command> {
 
 /// Builds the cue for the arguments `show`, `hide` and `since`, if any of them is given.
 fn compile_diagram_cue(args: &Args<'_>) -> ParseResult<Option<DiagramCue>> {
-    let shown = compile_words(args, "show", &[&LAYERS[..], &EVIDENCE].concat())?;
-    let hidden = compile_words(args, "hide", &EVIDENCE)?;
+    let words = [&LAYERS[..], &EVIDENCE].concat();
+    let (shown, hidden) =
+        (compile_words(args, "show", &words)?, compile_words(args, "hide", &words)?);
     if hidden.iter().any(|word| shown.contains(word)) {
         return Err(args.invalid("hide", "words that `show` does not have"));
     }
