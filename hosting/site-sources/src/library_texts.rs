@@ -30,12 +30,12 @@ pub fn collect(root: &Path, language: &str) -> io::Result<BTreeMap<String, Strin
     Ok(texts)
 }
 
-/// Returns a card's title and its text, without the speaker notes and the markup.
+/// Returns a card's title and its text, without the markup.
 fn card_text(card: &str, has_spoilers: bool) -> String {
     let (title, rest) = card.split_once('\n').unwrap_or((card, ""));
     let mut sections = rest.split("\n### ");
     let mut text = sections.next().unwrap_or_default().to_owned();
-    for section in sections.filter(|it| !has_spoilers && !it.starts_with("Notes")) {
+    for section in sections.filter(|_| !has_spoilers) {
         text += section.split_once('\n').map_or("", |(_, body)| body);
     }
     let mut parts = text.split("](");

@@ -146,14 +146,23 @@ mod tests {
     }
 
     #[test]
-    fn speaker_notes_and_the_answers_of_exams_are_not_searched() {
+    fn the_names_from_the_mit_lab_find_the_lesson_on_the_backoff() {
+        for (locale, name) in [("en", "XTerm"), ("en", "XIndex"), ("zh", "XLen")] {
+            let found = results(locale, name);
+            let is_lesson = |it: &ResultVm| format!("{:?}", it.action).contains("07-when-logs");
+            assert!(found.iter().any(is_lesson), "{found:#?}");
+        }
+    }
+
+    #[test]
+    fn notes_and_explanations_are_searched_except_in_exams() {
         let card = |id: &str| {
             let text = course::lesson::read("en.md", &lesson_files(id).texts[0].1).unwrap();
             text.cards.into_iter().find(|it| !it.answers.is_empty()).unwrap()
         };
         let is_found = |block: &course::lesson::Block| !results("en", &block.text()).is_empty();
         let lesson = card("07-when-logs-disagree");
-        assert!(is_found(&lesson.answers[0].text[0]) && !is_found(&lesson.notes[0]));
+        assert!(is_found(&lesson.answers[0].text[0]) && is_found(&lesson.notes[0]));
         assert!(!is_found(&card("exam-heart").answers[0].text[0]));
     }
 
