@@ -37,11 +37,11 @@ fn caret_extent(x: i32) -> Extent {
 
 impl ShownProgress<'_> {
     /// Returns whether the subject has `Match` and `Next` of this follower.
-    fn is_named(&self, context: &DiagramContext) -> [bool; 2] {
+    fn is_named(&self, context: &DiagramContext) -> bool {
         let is_follower =
             |id| id != self.leader.id && DiagramContext::progress_of(self.leader, id).is_some();
         let is_subject = context.subject.is_about(self.now.follower, is_follower);
-        [Layer::Match, Layer::Next].map(|layer| is_subject && context.subject.layers.has(layer))
+        is_subject && context.subject.layers.has(Layer::Progress)
     }
 
     /// Returns the values that the subject names, if neither a label nor the `carets` have the
@@ -55,7 +55,7 @@ impl ShownProgress<'_> {
         let mut values = Vec::new();
         for (at, number) in [self.matched(), self.next()].into_iter().enumerate() {
             let name = caret_names(layout.context)[at];
-            if self.is_named(layout.context)[at]
+            if self.is_named(layout.context)
                 && !layout.context.is_etcd_view()
                 && labels.iter().all(|it| it.text != name)
             {
@@ -71,10 +71,9 @@ impl ShownProgress<'_> {
         let (context, follower) = (layout.context, self.now.follower);
         let is_narrated = context.subject.nodes.contains(&follower)
             && context.evidence.repair(follower).is_some();
-        let matters = context.selected == Some(follower)
-            || is_narrated
-            || self.is_named(context).contains(&true);
-        !layout.geometry.is_low() && (context.is_etcd_view() || matters)
+        let matters = context.selected == Some(follower) || is_narrated || self.is_named(context);
+        !layout.geometry.is_low()
+            && (context.is_etcd_view() || matters && layout.shows(Layer::Progress))
     }
 
     /// Returns the carets above the follower's log, except those that a hop's cross would cover.
@@ -115,7 +114,7 @@ impl ShownProgress<'_> {
         let draft = |at: usize| {
             let number = [self.matched(), self.next()][at];
             let mut draft = number.bare(LabelStyle::Leader(carets.hue));
-            if layout.has_words(self.now.follower) || self.is_named(context)[at] {
+            if layout.has_words(self.now.follower) || self.is_named(context) {
                 draft.texts.insert(0, format!("{} {}", caret_names(context)[at], number.now));
             }
             Draft { padding: NUMBER_PADDING, ..draft }

@@ -5,6 +5,7 @@ use super::label::{Align, Draft, LabelStyle, LabelVm, Line, shortenings};
 use super::{Layout, MessageLayerVm, Point, Rect};
 use crate::context::DiagramContext;
 use crate::labels;
+use crate::subject::Layer;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::Request;
 use cluster::kv::Reply;
@@ -69,7 +70,9 @@ impl<'m> Exchange<'m> {
         let is_up = context.nodes.iter().any(|it| it.id == node && it.up);
         let recent = ended.filter(|_| is_up && context.evidence.has_ended_request);
         let request = ended.filter(has_just_ended).or(newest).or(recent);
-        let request = request.filter(|_| context.evidence.history.is_none())?;
+        let request = request.filter(|_| {
+            context.evidence.history.is_none() && context.shown_layers.has(Layer::Clients)
+        })?;
         Some(Exchange { request, others: open.filter(|it| it.id != request.id).count() })
     }
 

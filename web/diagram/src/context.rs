@@ -2,7 +2,7 @@
 use crate::highlights::LessonHighlights;
 use crate::inspected::Inspected;
 use crate::plan::{LessonPlan, RunPlan};
-use crate::subject::{Layers, Subject};
+use crate::subject::{Layer, Layers, Subject};
 use crate::transit::Traffic;
 use analysis::evidence::{Delivery, Evidence, Query, deliveries};
 use analysis::why::{Variable, Watch};
@@ -257,6 +257,12 @@ impl<'a> DiagramContext<'a> {
     /// Returns whether the diagram may judge what it shows, with totals, causes and colours.
     pub(crate) fn shows_verdicts(&self) -> bool {
         !self.has_open_question
+    }
+
+    /// Returns whether the hosts' remaining work is shown. Beside a question of Predict, the work
+    /// that is left from earlier steps would look like its answer.
+    pub(crate) fn shows_ready(&self) -> bool {
+        self.is_etcd_view() && !self.is_predicting && self.shown_layers.has(Layer::Ready)
     }
 
     /// Returns whether the messages step back, because the evidence sums up an interval.

@@ -14,12 +14,20 @@ const FOOT_HEIGHT: i32 = 38;
 /// The lanes give up height for a foot and for headroom only as long as they keep this much.
 const MIN_LANE_WITH_FOOT: i32 = 70;
 const MIN_LANE_WITH_HEADROOM: i32 = 50;
+/// Only a cluster of more nodes has bystanders, whose lanes can give up their notes for headroom.
+const MAX_FEW_LANES: usize = 5;
+/// Hops still fit above struck entries with this part of their headroom.
+const MIN_HEADROOM_PERCENT: i32 = 68;
+/// A slide shrinks to this zoom at most to make headroom.
+const MIN_SLIDE_ZOOM: i32 = 110;
 
 /// The vertical layout of the pane.
 pub(super) struct Fit {
     pub geometry: Geometry,
     /// The additional height above the log in each row.
     pub headroom: Vec<i32>,
+    /// The height of the rows without headroom, if they have only their logs.
+    pub low_height: Option<i32>,
     pub scrolls: bool,
 }
 
@@ -29,10 +37,16 @@ impl Fit {
         let size = pane.less(history_height);
         let geometry = choose_geometry(context, rows, size);
         let scrolls = geometry.scrolls(size, rows.nodes.len());
-        let mut fit = Fit { geometry, headroom: vec![0; rows.nodes.len()], scrolls };
+        let mut fit =
+            Fit { geometry, headroom: vec![0; rows.nodes.len()], low_height: None, scrolls };
         if context.shown_nodes.is_none() {
-            let size = fit.add_headroom(context, rows, size);
-            fit.add_captions(context, size);
+            let wanted = wanted_headroom(context, rows);
+            let rest = fit.add_headroom(context, &wanted, size);
+            let low = rest.is_none().then(|| fit.with_low_bystanders(context, &wanted, size));
+            if let Some(low) = low.flatten() {
+                return low;
+            }
+            fit.add_captions(context, rest.unwrap_or(size));
         }
         if history_height > 0 {
             fit.geometry.foot_height = history_height * 100 / fit.geometry.zoom;
@@ -49,7 +63,7 @@ impl Fit {
             .take_while(|it| context.is_presenting && *it > self.geometry.zoom);
         let mut zooms = larger.chain(self.scrolls.then_some(NO_ZOOM));
         let geometry = zooms.find_map(|zoom| low_lanes(context, count, pane, least, zoom))?;
-        Some(Fit { geometry, headroom: vec![0; count], scrolls: false })
+        Some(Fit { geometry, headroom: vec![0; count], low_height: None, scrolls: false })
     }
 
     /// Returns the dimensions of the lanes if they give up `height`, and the size left to them.
@@ -65,18 +79,54 @@ impl Fit {
         (!geometry.scrolls(size, lanes)).then_some((geometry, size))
     }
 
-    /// Returns the size that is left to the lanes. The etcd view has its brackets in that place.
-    fn add_headroom(&mut self, context: &DiagramContext, rows: &Rows, size: PaneSize) -> PaneSize {
-        let wanted = rows.nodes.iter().map(|node| context.lesson_plan.headroom.get(&node.id));
-        let wanted = Vec::from_iter(wanted.map(|it| it.map_or(0, |it| it.height())));
-        let rest = self.without(wanted.iter().sum(), context, size).filter(|(geometry, _)| {
-            !context.is_etcd_view() && geometry.lane_height >= MIN_LANE_WITH_HEADROOM
-        });
-        let Some((geometry, size)) = rest else {
-            return size;
+    /// Returns the size that is left to the lanes, or `None` if the headroom does not fit.
+    fn add_headroom(
+        &mut self,
+        context: &DiagramContext,
+        wanted: &[i32],
+        size: PaneSize,
+    ) -> Option<PaneSize> {
+        if wanted.iter().all(|height| *height == 0) {
+            return Some(size);
+        }
+        let rest = self.without(wanted.iter().sum(), context, size);
+        let (geometry, size) = rest.filter(|(it, _)| it.lane_height >= MIN_LANE_WITH_HEADROOM)?;
+        (self.geometry, self.headroom) = (geometry, wanted.to_vec());
+        Some(size)
+    }
+
+    /// Finds the headroom in the lanes that never have evidence, and on a slide in its zoom.
+    fn with_low_bystanders(
+        &self,
+        context: &DiagramContext,
+        wanted: &[i32],
+        size: PaneSize,
+    ) -> Option<Self> {
+        let tall = wanted.iter().filter(|it| **it > 0).count() as i32;
+        let low = wanted.len() as i32 - tall;
+        let at_zoom = |zoom: i32| {
+            let geometry = Geometry::at_zoom(
+                zoom,
+                PaneSize { height: 0.0, ..size },
+                wanted.len(),
+                context.depth,
+            );
+            let lanes = tall * geometry.lane_height + low * head::MIN_TWO_LINE_LANE;
+            let spare = size.height as i32 * 100 / zoom - geometry.ruler_height - lanes;
+            let percent = (100 * spare / wanted.iter().sum::<i32>()).min(100);
+            let headroom = Vec::from_iter(wanted.iter().map(|it| it * percent / 100));
+            let rest = spare - headroom.iter().sum::<i32>();
+            let low_height = Some(head::MIN_TWO_LINE_LANE + rest / low.max(1));
+            (percent >= MIN_HEADROOM_PERCENT).then_some(Fit {
+                geometry,
+                headroom,
+                low_height,
+                scrolls: false,
+            })
         };
-        (self.geometry, self.headroom) = (geometry, wanted);
-        size
+        let least = if context.is_presenting { MIN_SLIDE_ZOOM } else { NO_ZOOM };
+        let zooms = (least..=self.geometry.zoom).rev().step_by(slide::ZOOM_STEP);
+        zooms.filter(|_| low > 0 && wanted.len() > MAX_FEW_LANES).find_map(at_zoom)
     }
 
     /// Makes room for the headings and the results of counts, unless the lanes of the etcd view
@@ -99,6 +149,14 @@ impl Fit {
             .filter(|it| may_have_foot && !it.is_slim() && it.lane_height >= MIN_LANE_WITH_FOOT);
         self.geometry = with_foot.or_else(|| reserve(TWO_LINE_RULER, 0)).unwrap_or(self.geometry);
     }
+}
+
+/// Returns the headroom that each row needs. The etcd view has its brackets in that place.
+fn wanted_headroom(context: &DiagramContext, rows: &Rows) -> Vec<i32> {
+    let has_place = !context.is_etcd_view() && context.evidence.history.is_none();
+    let of_node =
+        |id| context.lesson_plan.headroom.get(&(rows.nodes.len(), id)).filter(|_| has_place);
+    rows.nodes.iter().map(|node| of_node(node.id).map_or(0, |it| it.height())).collect()
 }
 
 /// Returns the dimensions in which all lanes are as low as a history of this height needs.

@@ -40,7 +40,8 @@ pub(crate) fn nodes(context: &DiagramContext) -> Vec<NodeId> {
         None if evidence.is_summary => {
             let changed = narrated.iter().copied().find(|id| evidence.nodes().any(|it| it == *id));
             let message = evidence.message.iter().flat_map(|it| ends(&it.message));
-            let first = changed.or(evidence.nodes().next()).into_iter();
+            let highlighted = context.highlights.focus.map(|(node, _)| node);
+            let first = changed.or(evidence.nodes().next()).into_iter().chain(highlighted);
             first.chain(narrated.iter().copied()).chain(message).chain(evidence.nodes()).collect()
         }
         None => narrated.clone(),

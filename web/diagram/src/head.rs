@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The width of the role on a line that it shares with the term.
 const ROLE_WIDTH: i32 = 70;
 /// A lower lane has the role and the term on one line.
-const MIN_TWO_LINE_LANE: i32 = 34;
+pub(super) const MIN_TWO_LINE_LANE: i32 = 34;
 /// How far the role is above the centre of the disc, and the space between it and the term.
 const ROLE_RISE: i32 = 7;
 const LINE_GAP: i32 = 4;
@@ -271,8 +271,7 @@ pub(super) fn ready_texts(context: &DiagramContext, node: &NodeView) -> Vec<Vec<
 }
 
 fn ready_labels(layout: &Layout, node: &NodeView) -> Vec<LabelVm> {
-    // Beside a question, the work that is left from earlier steps would look like its answer.
-    if !shows_ready(layout, node) || layout.context.is_predicting {
+    if !shows_ready(layout, node) || !layout.context.shows_ready() {
         return Vec::new();
     }
     let mut work = ready_texts(layout.context, node);

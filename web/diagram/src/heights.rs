@@ -53,7 +53,8 @@ pub(super) struct Frame {
 pub(super) fn frames(pane: &Geometry, fit: &Fit) -> Vec<Frame> {
     let mut bottom = 0;
     let frame = |headroom: &i32| {
-        let (top, geometry) = (bottom, pane.with_headroom(*headroom));
+        let low = fit.low_height.filter(|_| *headroom == 0).map(|height| pane.low(height));
+        let (top, geometry) = (bottom, low.unwrap_or_else(|| pane.with_headroom(*headroom)));
         bottom += geometry.lane_height;
         Frame {
             lane: Band { top, height: geometry.lane_height },

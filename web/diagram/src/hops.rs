@@ -18,6 +18,8 @@ pub(super) const MIN_OWN_HEIGHT: i32 = 15;
 const RADII: (i32, i32) = (4, 7);
 /// The most height of the crosses together with their arcs.
 const MAX_HEIGHT: i32 = 38;
+/// How much larger the font of the total is. `pictures.css` has the same number.
+const TOTAL_GROWTH: i32 = 4;
 /// The space between a word and a cross or a line.
 const GAP: i32 = 4;
 
@@ -145,9 +147,11 @@ impl HopsVm {
         let (total, details) = (total(context, repair), details(context, repair));
         let summary = summary(layout, repair);
         let line = Line { left, ..line };
-        let upper = Line { y: line.y - font - 2, ..line };
+        // Beside the line of the struck entries, the words have two lines and the total is large.
+        let line = Line { y: self.gap.map_or(line.y, |(_, y)| y), ..line };
+        let upper = Line { y: line.y - font - TOTAL_GROWTH, font: font + TOTAL_GROWTH, ..line };
         let lines = [
-            upper.first_fitting(LabelStyle::Rejection, &[total], Align::Start),
+            upper.first_fitting(LabelStyle::Total, &[total], Align::Start),
             line.first_fitting(
                 LabelStyle::Caption,
                 &one_line(&details.join(" · "), &[]),
@@ -158,7 +162,7 @@ impl HopsVm {
             lines,
             line.first_fitting(LabelStyle::Rejection, &summary.draft.texts[..1], Align::Start),
         ) {
-            ([Some(total), Some(hint)], _) if has_room && total.y >= font / 2 => {
+            ([Some(total), Some(hint)], _) if has_room && total.y >= upper.font / 2 => {
                 self.labels.extend([total, hint])
             }
             (_, Some(label)) if has_room => self.labels.push(label),

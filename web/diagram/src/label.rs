@@ -23,6 +23,8 @@ pub enum LabelStyle {
     /// The Probe or Snapshot state, as a hollow pill.
     HollowPill(Hue),
     Rejection,
+    /// The number of rejections in a repair, in a larger font.
+    Total,
     /// Bold and green, for a result that is committed or correct.
     Correct,
     /// Bold text, as for a search by `findConflictByTerm`.

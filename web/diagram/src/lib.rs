@@ -30,6 +30,7 @@ mod client;
 mod columns;
 mod curve;
 mod dots;
+mod durability;
 mod entry_text;
 mod fit;
 mod geometry;
@@ -263,7 +264,7 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         dividers: (0..count).filter(|row| rows.starts_side(*row)).collect(),
         timers: rows.nodes.iter().zip(&frames).map(timer).collect(),
         scrolls: fit.scrolls,
-        subject: context.important_nodes().find(|node| rows.row_of(*node).is_some()),
+        subject: node_to_reveal(context, &rows),
         text: Rc::new(screen_reader::text(&layout)),
         ruler: Rc::new(ruler::ruler(&layout)),
         lanes,
@@ -278,4 +279,12 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         timing: AnimationTiming::default(),
         geometry,
     }
+}
+
+/// Returns the most important node that has a lane, preferring those that the card's text names.
+fn node_to_reveal(context: &DiagramContext, rows: &Rows) -> Option<NodeId> {
+    let mentioned = &context.subject.mentioned;
+    let both = context.important_nodes().filter(|node| mentioned.contains(node));
+    let mut nodes = both.chain(mentioned.iter().copied()).chain(context.important_nodes());
+    nodes.find(|node| rows.row_of(*node).is_some())
 }

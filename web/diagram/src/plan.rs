@@ -131,19 +131,19 @@ fn pending_command(lab: &Lab) -> Option<String> {
 pub struct LessonPlan {
     /// Everything that any card is about.
     pub subject: Subject,
-    /// The lanes that need room above their logs.
-    pub(crate) headroom: BTreeMap<NodeId, Headroom>,
+    /// The lanes that need room above their logs, for each size of the cluster.
+    pub(crate) headroom: BTreeMap<(usize, NodeId), Headroom>,
     /// The width of the widest counts and timers.
     pub(crate) evidence_width: i32,
 }
 
 impl LessonPlan {
-    /// Makes room for the evidence of a card.
-    pub fn include(&mut self, evidence: &Evidence) {
+    /// Makes room for the evidence of a card that has this many nodes.
+    pub fn include(&mut self, evidence: &Evidence, nodes: usize) {
         self.evidence_width = self.evidence_width.max(side::width_for(evidence));
         for node in evidence.nodes() {
             if let Some(wanted) = Headroom::for_evidence(evidence, node) {
-                let headroom = self.headroom.entry(node).or_insert(wanted);
+                let headroom = self.headroom.entry((nodes, node)).or_insert(wanted);
                 *headroom = wanted.max(*headroom);
             }
         }

@@ -11,7 +11,7 @@ use story::format::Depth;
 /// The largest zoom, in percent. It gives a 1920×1080 screen the proportions of 1280×720.
 const MAX_ZOOM: i32 = 300;
 /// The difference between two zooms. `pictures.css` has a `zoom-…` class for each.
-const ZOOM_STEP: usize = 10;
+pub(super) const ZOOM_STEP: usize = 10;
 /// The zooms at which the text has 24 px in the Paper view and 18 px in the etcd view.
 const LEGIBLE_PAPER_ZOOM: i32 = 200;
 const LEGIBLE_ETCD_ZOOM: i32 = 150;

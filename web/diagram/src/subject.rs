@@ -7,7 +7,7 @@ use raft_core::{Index, NodeId};
 /// The number of truncated entries that belong to the subject of their step.
 const MAX_TRUNCATED: usize = 3;
 
-/// A part of the diagram, or a control beside it, that a Paper lesson shows only once it is needed.
+/// A part of the diagram, or a control beside it, that a lesson can hold back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
     Committed,
@@ -17,13 +17,40 @@ pub enum Layer {
     Voters,
     /// The running election timers.
     Election,
-    Match,
-    Next,
+    /// The carets for `Match` and `Next`.
+    Progress,
+    /// The work that a node's host has left to do.
+    Ready,
+    Clients,
+    /// The messages, apart from the one that a card labels.
+    Traffic,
     Timeline,
     Legend,
     /// The speed and the step size.
     Pace,
     SequenceDiagram,
+}
+
+impl Layer {
+    /// Returns the layer that a word of the script command `look` names.
+    pub fn from_word(word: &str) -> Option<Self> {
+        Some(match word {
+            "committed" => Layer::Committed,
+            "applied" => Layer::Applied,
+            "state-machine" => Layer::StateMachine,
+            "voters" => Layer::Voters,
+            "election" => Layer::Election,
+            "progress" => Layer::Progress,
+            "ready" => Layer::Ready,
+            "clients" => Layer::Clients,
+            "traffic" => Layer::Traffic,
+            "timeline" => Layer::Timeline,
+            "legend" => Layer::Legend,
+            "pace" => Layer::Pace,
+            "sequence-diagram" => Layer::SequenceDiagram,
+            _ => return None,
+        })
+    }
 }
 
 /// A set of layers.
@@ -44,6 +71,16 @@ impl Layers {
     pub fn union(self, other: Layers) -> Self {
         Layers(self.0 | other.0)
     }
+
+    pub fn without(self, other: Layers) -> Self {
+        Layers(self.0 & !other.0)
+    }
+}
+
+impl FromIterator<Layer> for Layers {
+    fn from_iter<I: IntoIterator<Item = Layer>>(layers: I) -> Self {
+        Layers(layers.into_iter().fold(0, |bits, layer| bits | 1 << layer as u16))
+    }
 }
 
 /// What the diagram must show.
@@ -51,8 +88,10 @@ impl Layers {
 pub struct Subject {
     /// The most important node comes first. That is the follower, if there is one.
     pub nodes: Vec<NodeId>,
+    /// The nodes that a card's text names. They stay in view, but that draws no mark.
+    pub mentioned: Vec<NodeId>,
     pub indexes: Vec<Index>,
-    /// The indexes that a card calls entries, so that their content matters too.
+    /// The indexes whose content matters too.
     pub entries: Vec<Index>,
     /// Commands such as `x=1`, which the logs might not have.
     pub commands: Vec<String>,

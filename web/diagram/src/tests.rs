@@ -108,17 +108,17 @@ fn an_idle_cluster_has_one_committed_and_applied_entry_everywhere() {
         expect![[r#"
             n1 Follower term 1 | 1:no-op
                n2’s Progress for n1 | Replicate | Match 1 | Next 2 | Inflights 0/8
-               committed 1 | applied 1 | Storage 1 | unstable –
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed up to 1
                applied up to 1
             n2 Leader term 1 | 1:no-op
                Ready | idle
-               committed 1 | applied 1 | Storage 1 | unstable –
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed up to 1
                applied up to 1
             n3 Follower term 1 | 1:no-op
                n2’s Progress for n3 | Replicate | Match 1 | Next 2 | Inflights 0/8
-               committed 1 | applied 1 | Storage 1 | unstable –
+               committed 1 | applied 1 | Storage 1 | unstable: none
                committed up to 1
                applied up to 1
         "#]],

@@ -1,6 +1,7 @@
 //! Where each message is on its way. This depends only on the state of the run, so seeking,
 //! exports and reduced motion agree with playback.
 use crate::context::DiagramContext;
+use crate::subject::Layer;
 use analysis::evidence::Effect;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{LinkView, MessageView};
@@ -155,6 +156,10 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     transits.extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.traffic)));
     transits.sort_by_cached_key(|transit| rank(transit.message));
     transits.truncate(MAX_MESSAGES);
+    if !context.shown_layers.has(Layer::Traffic) {
+        let labelled = context.evidence.message.as_ref().map(|it| it.message.id.0);
+        transits.retain(|it| [labelled, context.selected_message].contains(&Some(it.message.id.0)));
+    }
     if let Some(first) = transits.first_mut() {
         first.is_narrated = Some(first.message.id.0) == narrated;
     }

@@ -170,9 +170,15 @@ fn append_response(context: &DiagramContext, message: &MessageView) -> Content {
         }
         (true, false) => (vec![format!("✓ Index {index}")], numbered(index)),
         (false, true) => {
-            // A leader that goes back by one index ignores the hint.
-            let is_used = context.probe != ProbeStrategy::Decrement;
-            let hint = is_used.then(|| context.fill(keys::PICTURE_FLIGHT_HINT, args![hint]));
+            let with_term = args![index = hint, term = message.log_term];
+            let hint = match context.probe {
+                // A leader that goes back by one index ignores the hint.
+                ProbeStrategy::Decrement => None,
+                ProbeStrategy::TermHint if message.log_term > 0 => {
+                    Some(context.fill(keys::PICTURE_HOPS_TERM_HINT, with_term))
+                }
+                _ => Some(context.fill(keys::PICTURE_FLIGHT_HINT, args![hint])),
+            };
             ([result(keys::PICTURE_FLIGHT_REJECTED)].into_iter().chain(hint).collect(), None)
         }
         (false, false) => (vec![result(keys::PICTURE_FLIGHT_ACCEPTED)], Some("✓".to_owned())),

@@ -11,7 +11,7 @@ use crate::notes::{Note, Notes, POINTER_INSET};
 use crate::progress::ShownProgress;
 use crate::side::Side;
 use crate::subject::Layer;
-use crate::{Layout, RemovedEntryVm, client, dots};
+use crate::{Layout, RemovedEntryVm, client, dots, durability};
 use analysis::evidence::Decision;
 use cluster::view::NodeView;
 use i18n::{args, keys};
@@ -34,6 +34,9 @@ impl Words<'_> {
         let machine = Side::remark(layout, node).map(Note::anywhere);
         let is_machine_named = layout.context.subject.layers.has(Layer::StateMachine);
         let named_machine = machine.clone().filter(|_| is_machine_named);
+        let vote = durability::vote_texts(layout.context, node).map(|texts| {
+            Note::anywhere(Draft::new(LabelStyle::Strong, texts).at(Align::Start, LEFT_MARGIN))
+        });
         if !layout.has_words(node.id) {
             return Notes { notes: Vec::from_iter(named_machine), ..Notes::default() };
         }
@@ -44,6 +47,8 @@ impl Words<'_> {
         notes.extend(values.map(|(draft, x)| Note::at(draft.at(Align::Centre, x), x)));
         remarks.splice(0..0, named_machine);
         notes.extend(rejection);
+        notes.extend(durability::entry_note(layout, node));
+        notes.extend(vote);
         notes.extend(self.stale(stale));
         notes.extend(self.evidence.notes.iter().cloned());
         remarks.extend(self.evidence.remarks.iter().cloned());
@@ -86,7 +91,7 @@ impl Words<'_> {
     fn ready(&self) -> Option<Note> {
         let (layout, context, node) = (self.layout, self.layout.context, self.node());
         let is_in_head = self.progress.is_none() && shows_ready(layout, node);
-        if !context.is_etcd_view() || context.is_predicting || is_in_head {
+        if !context.shows_ready() || is_in_head {
             return None;
         }
         let texts = compact_work_texts(context, node)?.map(|text| format!("Ready: {text}"));

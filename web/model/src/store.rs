@@ -277,6 +277,7 @@ impl Store {
                 self.selection.follow_newer_leader(&self.run);
             }
             self.update_attempt();
+            self.lessons().follow_answer();
         }
         let (locale, lesson) = (self.locale(), self.study.lesson.as_mut());
         let translation = lesson.and_then(|lesson| lesson.request_translation(locale));

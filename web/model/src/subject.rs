@@ -1,10 +1,9 @@
-//! Finds the [`Subject`] of a card or of a question.
-mod names;
+//! Finds the [`Subject`] of a goal or of a question, and the names in a card's text.
 #[cfg(test)]
 mod tests;
 
+use course::lesson::{Block, Inline};
 pub use diagram::subject::{Layer, Layers, Subject};
-pub(crate) use names::{add_layers, add_names, add_operands, plain_text};
 
 /// Returns the subject of a question of Predict. `is_answered` adds the entry that explains it.
 pub(crate) fn of_question(question: &predict::Question, is_answered: bool) -> Subject {
@@ -17,4 +16,54 @@ pub(crate) fn of_question(question: &predict::Question, is_answered: bool) -> Su
     subject.indexes.extend(question.message.as_ref().map(|message| message.index));
     subject.indexes.extend(question.explanation.entry.filter(|_| is_answered));
     subject
+}
+
+/// Adds the operands of a goal, so that `entry(2,6)` adds n2 and index 6.
+pub(crate) fn add_operands(subject: &mut Subject, condition: &script::Predicate) {
+    let operands = condition.operands();
+    subject.add_nodes(condition.nodes());
+    subject.indexes.extend(&operands.indexes);
+    subject.commands.extend(operands.texts.iter().map(ToString::to_string));
+    let layer = |function: &&str| match *function {
+        "kv" => Some(Layer::StateMachine),
+        "committed" => Some(Layer::Committed),
+        "applied" => Some(Layer::Applied),
+        "progress" => Some(Layer::Progress),
+        _ => None,
+    };
+    subject.layers = subject.layers.union(operands.functions.iter().filter_map(layer).collect());
+}
+
+/// Adds the nodes and the commands that a text names. They are the same in every language.
+pub(crate) fn add_names(subject: &mut Subject, text: &str) {
+    let is_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '=');
+    for word in text.split(|c| !is_word(c)) {
+        subject.mentioned.extend(word.strip_prefix('n').and_then(|id| id.parse::<u64>().ok()));
+        let is_command = word.split_once('=').is_some_and(|(key, value)| {
+            !key.is_empty() && !value.is_empty() && !value.contains('=')
+        });
+        if is_command && !subject.commands.iter().any(|it| it == word) {
+            subject.commands.push(word.to_owned());
+        }
+    }
+}
+
+/// Returns the text of some blocks without their markup, one line for each paragraph or item.
+pub(crate) fn plain_text<'b>(blocks: impl IntoIterator<Item = &'b Block>) -> String {
+    let line = |spans: &Vec<Inline>| {
+        let texts = spans.iter().map(|span| match span {
+            Inline::Text(text)
+            | Inline::Emphasis(text)
+            | Inline::Strong(text)
+            | Inline::Code(text)
+            | Inline::Link { text, .. } => text.as_str(),
+        });
+        String::from_iter(texts.chain(["\n"]))
+    };
+    let text = |block: &Block| match block {
+        Block::Paragraph(spans) => line(spans),
+        Block::List { items, .. } => items.iter().map(line).collect(),
+        Block::Code(code) => format!("{code}\n"),
+    };
+    blocks.into_iter().map(text).collect()
 }

@@ -7,7 +7,7 @@ use super::button::Button;
 use super::focus::{reveal_in, use_focused_heading};
 use super::handlers::filter_map_event;
 use model::action::{Action, Direction, Export, Study};
-use model::i18n::keys;
+use model::i18n::{args, keys};
 use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, split_key_hints};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -83,10 +83,10 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 if let Some(warning) = &vm.seed_warning {
                     <p class="problem" data-name="seed-warning">{ warning.clone() }</p>
                 }
-                if !vm.warnings.is_empty() {
+                if !vm.problems.is_empty() {
                     <details class="problem author-warnings" open=true data-name="lesson-warnings">
                         <summary>{ props.text(keys::LESSON_WARNINGS) }</summary>
-                        <ul>{ for vm.warnings.iter().map(|warning| html! { <li lang="en">{ warning.clone() }</li> }) }</ul>
+                        <ul>{ for vm.problems.iter().map(finding) }</ul>
                     </details>
                 }
                 // The score comes first because the summary of an exam can be long.
@@ -125,6 +125,12 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 }
                 if !vm.offers.is_empty() {
                     <div class="deeds">{ for vm.offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(dispatch)) }</div>
+                }
+                if !vm.advice.is_empty() {
+                    <details class="left-out" data-name="lesson-advice">
+                        <summary>{ props.locale.format(keys::LESSON_ADVICE, args![count = vm.advice.len()]) }</summary>
+                        <ul class="note">{ for vm.advice.iter().map(finding) }</ul>
+                    </details>
                 }
                 if !vm.left_out.is_empty() || vm.sources.is_some() {
                     <details class="left-out">
@@ -295,4 +301,9 @@ fn inline(span: &Inline) -> Html {
             html! { <a href={to.clone()} target="_blank" rel="noreferrer">{ text.clone() }</a> }
         }
     }
+}
+
+/// Renders a line from `raftglass check`, which is always in English.
+fn finding(text: &String) -> Html {
+    html! { <li lang="en">{ text.clone() }</li> }
 }

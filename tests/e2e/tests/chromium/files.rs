@@ -59,21 +59,23 @@ async fn a_script_that_is_loaded_by_url_can_be_utf_16() -> Result {
 }
 
 #[tokio::test]
-async fn a_dropped_lesson_shows_its_warnings_and_travels_in_its_link() -> Result {
+async fn a_dropped_lesson_keeps_its_advice_after_its_text_and_travels_in_its_link() -> Result {
     let script = "cluster nodes=3\nmark start\n";
     let text = "# Mine\n\n## start: My card\n\n![A picture](a.png)\n";
     let app = App::open(Size::DESKTOP, "?").await?;
     app.drop_files(&[("lesson.raft.txt", script), ("en.md.txt", text)]).await?;
     app.wait_for_notice("Rename lesson.raft.txt").await?;
     app.drop_files(&[("Lesson.RAFT", script), ("EN.md.txt", text)]).await?;
-    app.wait_for_text("lesson-warnings", "en.md:5: images").await?;
+    app.click_css("[data-name=lesson-advice] summary").await?;
+    app.wait_for_text("lesson-advice", "en.md:5: images").await?;
+    assert_eq!(app.page.count("[data-name=lesson-warnings]").await?, 0);
     app.expect_accessible().await?;
     app.click("share").await?;
     app.page.wait_for_element("[data-name=share-link]").await?;
     let link = app.page.eval_on("[data-name=share-link]", "value").await?;
     let other = e2e::Page::open_url(link.as_str().expect("the link is text")).await?;
     other.wait_for_text("[data-name=card-title]", "My card").await?;
-    assert_eq!(other.count("[data-name=lesson-warnings]").await?, 0);
+    assert_eq!(other.count("[data-name=lesson-advice]").await?, 0);
     other.finish().await?;
     app.finish().await
 }

@@ -154,8 +154,8 @@ impl Room<'_> {
 /// Returns whether the column `end` is only the free slot, at which no caret or question points.
 fn is_last_slot_spare(context: &DiagramContext, end: Index) -> bool {
     let last = context.nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
-    let is_subject =
-        context.subject.layers.has(Layer::Next) || context.important_indexes().any(|it| it == end);
+    let is_subject = context.subject.layers.has(Layer::Progress)
+        || context.important_indexes().any(|it| it == end);
     !context.is_etcd_view() && !is_subject && context.min_last_index < last && end == last + 1
 }
 

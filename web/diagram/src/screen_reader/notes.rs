@@ -5,7 +5,7 @@ use crate::context::DiagramContext;
 use crate::labels;
 use crate::progress::ShownProgress;
 use crate::side::Side;
-use crate::{Geometry, Layout, dots, head, hops, rejection, struck};
+use crate::{Geometry, Layout, dots, durability, head, hops, rejection, struck};
 use cluster::view::NodeView;
 use i18n::{args, keys};
 
@@ -42,7 +42,8 @@ pub(super) fn notes(layout: &Layout, node: &NodeView) -> Vec<String> {
     let dots = dots::quorum_dots(context, node, layout.columns);
     notes.extend(dots.into_iter().map(|dots| dots.title));
     let joint = dots::joint_texts(context, node).and_then(|texts| texts.into_iter().next());
-    let labels = joint.into_iter().chain(ready(context, node));
+    let vote = durability::vote_texts(context, node).map(|[long, _]| long);
+    let labels = joint.into_iter().chain(vote).chain(ready(context, node));
     notes.extend(labels.map(|label| format!("{label}.")));
     notes.extend(rejections(layout, node));
     notes.extend(struck_entries(layout, node));
@@ -60,7 +61,7 @@ pub(super) fn notes(layout: &Layout, node: &NodeView) -> Vec<String> {
 
 /// Lists the work in a node's Ready, unless its host is idle or the diagram hides that work.
 fn ready(context: &DiagramContext, node: &NodeView) -> Option<String> {
-    let is_shown = context.is_etcd_view() && node.up && !context.is_predicting;
+    let is_shown = node.up && context.shows_ready();
     let work = is_shown.then(|| head::ready_texts(context, node))?;
     let longest = Vec::from_iter(work.iter().map(|texts| texts[0].as_str()));
     (!longest.is_empty()).then(|| format!("Ready: {}", longest.join(", ")))

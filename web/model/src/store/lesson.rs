@@ -23,7 +23,7 @@ use super::prefs::{Depth, Prefs, Tab};
 use super::selection::Selection;
 use super::{PendingStart, catalogue};
 use crate::i18n::{Locale, keys};
-use crate::subject::{Layers, Subject};
+use crate::subject::{Layer, Layers, Subject};
 use activity::GivenAnswer;
 use analysis::evidence::Query;
 use course::challenge::count_actions;
@@ -82,6 +82,8 @@ pub struct Lesson {
     evidence_plan: LessonPlan,
     /// The subjects of those cards by language tag.
     subjects: LiteMap<String, Rc<[CardSubject]>>,
+    /// The names of the buttons in the node's bar that the goal's solution uses.
+    pub(crate) node_buttons: Vec<&'static str>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
     pub custom_files: Option<Rc<LessonFiles>>,
     /// The language tag of the last translation that was requested. It is cleared once the current
@@ -109,6 +111,8 @@ pub struct Lesson {
     pub card_index: usize,
     /// The index of the card to show once playback reaches its position.
     pub pending_card: Option<usize>,
+    /// The mark whose picture the current question has shown since it was answered.
+    shown_outcome: Option<CardAnchor>,
     /// The attempt at the lesson or its path. A challenge on its own has none.
     pub(crate) attempt: Option<OpenAttempt>,
     /// The learner's answers by card name.
@@ -132,8 +136,10 @@ pub struct Lesson {
     pub solution_shown: bool,
     /// The first input that the challenge does not allow, as a script command.
     pub forbidden_input: Option<String>,
-    /// What `raftglass check` would report. Only the author sees it, after dropping the files.
-    pub warnings: Vec<String>,
+    /// The errors and the warnings that `raftglass check` would report. Only the author sees them,
+    /// after dropping the files.
+    pub problems: Vec<String>,
+    pub advice: Vec<String>,
     /// The seed from the URL, if the challenge cannot use it because its solution fails.
     pub unusable_seed: Option<u64>,
 }
@@ -238,8 +244,21 @@ impl Lesson {
         self.texts.insert(tag, text);
     }
 
+    /// Returns the card whose picture is shown: the current one, or the outcome of its question.
+    pub(crate) fn pictured(&self) -> &CardAnchor {
+        self.shown_outcome.as_ref().unwrap_or(self.anchor())
+    }
+
+    /// Returns the mark at which the current question is decided, once it is answered. A mark after
+    /// other cards is left to them.
+    fn outcome(&self) -> Option<&CardAnchor> {
+        let question = self.question().filter(|_| !self.has_open_question())?;
+        let next = self.cues.iter().map(|it| &it.anchor).find(|it| it.line > question.line)?;
+        (question.at.as_deref() == Some(&next.name)).then_some(next)
+    }
+
     fn card_subject(&self, locale: Locale) -> Option<&CardSubject> {
-        in_language(&self.subjects, locale)?.iter().find(|it| it.card == self.anchor().name)
+        in_language(&self.subjects, locale)?.iter().find(|it| it.card == self.pictured().name)
     }
 
     /// Returns what the current card is about. An open question ignores its explanations.
@@ -248,10 +267,14 @@ impl Lesson {
         Some(if self.has_open_question() { &card.asked } else { &card.answered })
     }
 
-    /// Returns the layers that the current card shows. The Paper view introduces them one by one.
-    pub(crate) fn shown_layers(&self, locale: Locale) -> Layers {
-        let card = self.card_subject(locale).filter(|_| self.depth() == Depth::Paper);
-        card.map_or(Layers::ALL, |card| card.introduced)
+    /// Returns the layers that the current card shows. The etcd view always has its four markers.
+    pub(crate) fn shown_layers(&self) -> Layers {
+        let cues = self.cues.iter().find(|cues| cues.anchor.name == self.pictured().name);
+        let layers = cues.map_or(Layers::ALL, |cues| cues.layers);
+        match self.depth() {
+            Depth::Paper => layers,
+            Depth::Etcd => layers.union(Layers::from_iter([Layer::Committed, Layer::Applied])),
+        }
     }
 
     /// Returns what the diagram keeps room for on every card.
@@ -265,7 +288,7 @@ impl Lesson {
 
     /// Returns the query for the current card's evidence, unless the run has left the card.
     pub(crate) fn query(&self, timeline: &Timeline) -> Option<&Query> {
-        let anchor = self.anchor();
+        let anchor = self.pictured();
         let is_at_card =
             timeline.position() == anchor.position && *timeline.branch_name() == self.branch;
         let cues = self.cues.iter().find(|cues| cues.anchor.name == anchor.name);
@@ -323,7 +346,7 @@ impl Lesson {
 
     /// Returns the field that the current card names, and the tab that the script opens with it.
     pub(crate) fn named_field(&self) -> Option<(&str, Tab)> {
-        let cue = self.inspector_cue(self.anchor())?;
+        let cue = self.inspector_cue(self.pictured())?;
         Some((cue.field.as_deref()?, Tab::from_name(cue.tab?)?))
     }
 
@@ -331,7 +354,7 @@ impl Lesson {
     /// the etcd view only if a card focuses on a follower's Progress or the script opens a tab.
     pub fn depth(&self) -> Depth {
         let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
-        let cue = self.inspector_cue(self.anchor());
+        let cue = self.inspector_cue(self.pictured());
         match self.view {
             Some(View::Etcd) => Depth::Etcd,
             Some(View::PerCard) if cue.is_some_and(|cue| cue.tab.is_some()) => Depth::Etcd,

@@ -1,7 +1,7 @@
 //! What is on screen, and what the user may do there. These answers depend on several parts of the
 //! store at once, so they are derived here instead of being stored.
 use super::embedding::{Controls, Pane};
-use super::lesson::{StudyState, Tool};
+use super::lesson::{Lesson, StudyState, Tool};
 use super::predict::Practice;
 use super::prefs::{Depth, StopAt, Tab};
 use super::run::RunState;
@@ -154,10 +154,15 @@ impl<'a> Screen<'a> {
         Evidence::find(timeline, &query)
     }
 
-    /// Returns the layers and controls that are shown. Only a Paper lesson holds any back.
+    /// Returns the layers and controls that are shown. Only a lesson holds any back.
     pub(crate) fn shown_layers(&self) -> Layers {
         let lesson = self.study.lesson.as_ref();
-        let mut layers = lesson.map_or(Layers::ALL, |it| it.shown_layers(self.view.prefs.locale));
+        let mut layers = lesson.map_or(Layers::ALL, Lesson::shown_layers);
+        // A learner who has moved away from the card sees what they are doing.
+        if lesson.is_some_and(|it| it.query(&self.run.timeline).is_none()) {
+            layers =
+                layers.union(Layers::from_iter([Layer::Ready, Layer::Clients, Layer::Traffic]));
+        }
         // A keyboard shortcut can open the sequence diagram at any time.
         if self.view.presentation.tall_timeline {
             layers.insert(Layer::Timeline);
@@ -258,7 +263,7 @@ impl<'a> Screen<'a> {
         let (position, len) = (self.run.position(), self.run.timeline.len());
         match &self.study.lesson {
             _ if self.run.shown_question().is_some() => Some(position),
-            Some(lesson) => Some(position.max(lesson.anchor().position).min(len)),
+            Some(lesson) => Some(position.max(lesson.pictured().position).min(len)),
             None => None,
         }
     }

@@ -11,7 +11,7 @@ pub(super) fn of_lesson(study: &StudyState) -> LessonHighlights {
     let Some(lesson) = &study.lesson else {
         return highlights;
     };
-    highlights.focus = lesson.anchor().look.and_then(|look| Some((look.node, look.index?)));
+    highlights.focus = lesson.pictured().look.and_then(|look| Some((look.node, look.index?)));
     let Some(question) = lesson.question() else {
         return highlights;
     };

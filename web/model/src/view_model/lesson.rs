@@ -45,8 +45,9 @@ pub struct CardVm {
     pub title: String,
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
-    /// On the first card of a dropped lesson, the problems that `raftglass check` reports.
-    pub warnings: Vec<String>,
+    /// On the first card of a dropped lesson, the errors and the warnings of `raftglass check`.
+    pub problems: Vec<String>,
+    pub advice: Vec<String>,
     pub body: Vec<Block>,
     /// The values that the question is about.
     pub facts: Vec<FactsVm>,
@@ -126,14 +127,15 @@ pub fn card(store: &Store) -> Option<CardVm> {
         misses: Vec::new(),
         earlier_result: result::earlier_result(scene, study, view, lesson),
         offers: result::offers(locale, study, view, lesson),
-        warnings: lesson.warnings.iter().filter(|_| at == 1).cloned().collect(),
+        problems: lesson.problems.iter().filter(|_| at == 1).cloned().collect(),
+        advice: lesson.advice.iter().filter(|_| at == 1).cloned().collect(),
         result_link: result::link(scene, study, view, lesson)
             .map(|link| view.app_url.clone() + &link),
         question: lesson.question().map(|question| question_vm(scene, lesson, question, card)),
         goal: lesson.is_on_goal_card().then(|| goal::goal(store, lesson, card)),
         can_go_back: lesson.card_index > 0,
         next: (!is_open && !is_last_slide).then(|| next_label(scene, study, is_loading, lesson)),
-        is_turning: lesson.pending_card.is_some(),
+        is_turning: lesson.pending_card.is_some() && !lesson.is_playing_outcome(),
         left_out: card.left_out.clone(),
         score: is_last.then(|| result::score(locale, study, view, lesson, text)).flatten(),
         sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),

@@ -145,7 +145,7 @@ pub fn timeline(
         hides_overview: scene.run.shown_question().is_some(),
         visible_to: study.lesson.as_ref().map(|lesson| {
             let position = scene.position();
-            position.max(lesson.anchor().position)
+            position.max(lesson.pictured().position)
         }),
     };
     let height = height as i32 - tracks::height(scene, view);

@@ -27,6 +27,7 @@ pub(super) fn style_classes(style: LabelStyle) -> Classes {
         LabelStyle::SolidPill(hue) => classes!("label--leader", "is-solid", hue_class(hue)),
         LabelStyle::HollowPill(hue) => classes!("label--leader", "is-hollow", hue_class(hue)),
         LabelStyle::Rejection => classes!("label--rejection"),
+        LabelStyle::Total => classes!("label--total"),
         LabelStyle::Correct => classes!("label--correct"),
         LabelStyle::Strong => classes!("label--strong"),
         LabelStyle::Message(style, hue) => {

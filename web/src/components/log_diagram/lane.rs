@@ -13,8 +13,8 @@ use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
 use diagram::style::hue_class;
 use diagram::{
-    BarMetrics, BracketVm, CELL_GAP, CellVm, Emphasis, Extent, Geometry, LaneVm, PrefixBarVm,
-    PrefixKind, QuorumCount, QuorumDotsVm,
+    BarMetrics, BracketVm, CELL_GAP, CellVm, Emphasis, Extent, Geometry, HighlightVm, LaneVm,
+    PrefixBarVm, PrefixKind, QuorumCount, QuorumDotsVm,
 };
 use model::action::{Action, Hover, Select, Study, Why};
 use model::tenths::Tenths;
@@ -143,6 +143,7 @@ fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
                 <rect class="column-highlight" x={px(x)} y="0" width={px(width)} height={px(geometry.lane_height)} />
             }
             <g>{ for lane.inspected.iter().map(|extent| inspected_entries(*extent, geometry)) }</g>
+            <g>{ for lane.highlights.iter().map(|it| highlight(it, geometry)) }</g>
             <g>{ for lane.prefix_bars.iter().map(|bar| prefix_bar(bar, geometry)) }</g>
             <g>{ for lane.dots.iter().map(|group| quorum_dots(group, lane.column_width - CELL_GAP, geometry)) }</g>
             if let Some(block) = &lane.snapshot {
@@ -150,9 +151,6 @@ fn log_svg(lane: &Rc<LaneVm>, geometry: &Geometry) -> Html {
             }
             <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
             { memo(CellsProps { lane: lane.clone(), geometry: *geometry }, cells) }
-            <g>{ for lane.highlights.iter().map(|highlight| html! {
-                <rect class={classes!("highlight", highlight.kind.class())} x={px(highlight.extent.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={px(highlight.extent.width - CELL_GAP)} height={px(geometry.cell_height)} rx="7" />
-            }) }</g>
             if let Some(struck) = &lane.struck {
                 { struck_entries(struck, geometry) }
             }
@@ -179,6 +177,13 @@ fn cells(CellsProps { lane, geometry }: &CellsProps) -> Html {
             { slots(&lane.slots, geometry) }
             <g>{ for lane.cells.iter().map(|entry| cell(entry, geometry)) }</g>
         </>
+    }
+}
+
+/// Renders a lesson's highlight behind an entry and clear of its border, which shows its durability.
+fn highlight(HighlightVm { extent, kind }: &HighlightVm, geometry: &Geometry) -> Html {
+    html! {
+        <rect class={classes!("highlight", kind.class())} x={px(extent.x - 1)} y={px(geometry.cell_top - INSPECTED_MARGIN)} width={px(extent.width + 1)} height={px(geometry.cell_height + 2 * INSPECTED_MARGIN)} rx="9" />
     }
 }
 

@@ -79,10 +79,14 @@ async fn capture_tour(images: &mut Images) -> Result {
     page.finish().await
 }
 
-/// Takes the screenshots of the puzzle page and the logs page.
+/// Takes the screenshots of a lesson card, the puzzle page and the logs page.
 async fn capture_tools(images: &mut Images) -> Result {
     let site = Site::dist("/").await?;
     let page = open(WINDOW, "reduce").await?;
+    page.visit(&site.url("?lesson=07-when-logs-disagree&mark=decrement")).await?;
+    page.wait_for_lanes(7).await?;
+    images.still(&page, "lesson-evidence", ".sheet").await?;
+
     page.visit(&site.url("puzzle.html")).await?;
     page.wait_for_element("[data-name=reachability]").await?;
     images.still(&page, "puzzle", WHOLE_WINDOW).await?;

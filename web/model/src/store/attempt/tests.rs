@@ -223,14 +223,17 @@ const TEXT: &str = "# Mine\n\n## start: One; two: 100%\n\n![picture](a.png)\n\n#
 #[test]
 fn a_dropped_lesson_travels_in_its_link_its_package_and_its_result() {
     let mut store = dropped(TEXT);
-    assert!(shown_card(&store).warnings.iter().any(|it| it.starts_with("en.md:5")));
+    let first = shown_card(&store);
+    assert!(first.problems.iter().any(|it| it.starts_with("en.md:5")));
+    let is_about_goal = |it: &String| it.contains("goal");
+    assert!(first.advice.iter().any(is_about_goal) && !first.problems.iter().any(is_about_goal));
     act(&mut store, NEXT);
     let query = store.screen().share_query(&store.playback).unwrap();
     let link = &query[query.find('#').unwrap()..];
     assert!(query.contains("mark=many") && package(&store).unwrap().contains(link));
     let mut student = visit(&[("link", link)], "");
     assert_eq!(shown_card(&student).title, "One; two: 100%");
-    assert_eq!(shown_card(&student).warnings, [""; 0]);
+    assert_eq!(shown_card(&student).advice, [""; 0]);
     work(&mut student, usize::MAX, true);
     let mut reader = Store::fresh();
     act(&mut reader, Run::ScriptText(shown_card(&student).result_link.unwrap()));

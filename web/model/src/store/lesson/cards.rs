@@ -1,5 +1,5 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
-use super::Lessons;
+use super::{Lesson, Lessons};
 use crate::action::{Action, Direction, Panel, Run, Study};
 use crate::i18n::keys;
 use crate::store::inspection::Inspector;
@@ -23,6 +23,9 @@ impl Lessons<'_> {
     /// last card, moves to the adjacent path step or lesson.
     #[must_use]
     pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> Option<Action> {
+        if self.player.study.lesson.as_ref().is_some_and(Lesson::is_playing_outcome) {
+            self.show_current_card();
+        }
         match direction {
             Direction::Next => self.turn_forward(),
             Direction::Previous => self.turn_back(),
@@ -46,7 +49,10 @@ impl Lessons<'_> {
                 }
             }
             None if lesson.is_on_last_card() => return self.open_next_lesson(),
-            None => self.play_to_card(lesson.card_index + 1),
+            None => {
+                let next = lesson.card_index + 1;
+                self.play_to_card(next, lesson.anchors[next].position);
+            }
         }
         None
     }
@@ -118,21 +124,29 @@ impl Lessons<'_> {
         }
     }
 
-    /// Plays up to the position of the card with this index and then shows the card. Shows it at
-    /// once if motion is reduced, if it is the closing card, or if its position is not ahead on
-    /// this branch.
-    fn play_to_card(&mut self, index: usize) {
+    /// Plays the outcome of a question that has just been answered.
+    pub(in crate::store) fn follow_answer(&mut self) {
+        let is_due = |it: &&Lesson| it.shown_outcome.is_none() && it.pending_card.is_none();
+        if let Some(lesson) = self.player.study.lesson.as_ref().filter(is_due)
+            && let Some(outcome) = lesson.outcome()
+            && !self.player.study.has_left_card(self.player.run)
+        {
+            self.play_to_card(lesson.card_index, outcome.position);
+        }
+    }
+
+    /// Plays up to `position` and then shows the card with this index. Shows it at once if motion
+    /// is reduced, if it is the closing card, or if the position is not ahead on this branch.
+    fn play_to_card(&mut self, index: usize, position: usize) {
         let Some(lesson) = &mut self.player.study.lesson else {
             return;
         };
         let anchor = &lesson.anchors[index];
         let timeline = &self.player.run.timeline;
-        let is_ahead =
-            *timeline.branch_name() == lesson.branch && timeline.position() < anchor.position;
+        let is_ahead = *timeline.branch_name() == lesson.branch && timeline.position() < position;
         if self.player.playback.has_reduced_motion() || !is_ahead || anchor.name == LEAVES_OUT {
             return self.show_card(index);
         }
-        let position = anchor.position;
         lesson.pending_card = Some(index);
         self.player.playback.pause();
         let slowdown = if self.player.is_presenting { PRESENTATION_SLOWDOWN } else { 1.0 };
@@ -156,6 +170,7 @@ impl Lessons<'_> {
         };
         lesson.card_index = index;
         lesson.pending_card = None;
+        lesson.shown_outcome = lesson.outcome().cloned();
         lesson.picked_nodes.clear();
         lesson.typed_answer.clear();
         if !lesson.is_excerpt {
@@ -172,9 +187,9 @@ impl Lessons<'_> {
             ..lesson.path_position.clone().unwrap_or_else(single_step_path)
         });
         let (name, branch) = (lesson.anchor().name.clone(), lesson.branch.clone());
-        let position = lesson.anchor().position;
-        let cue = lesson.anchor().look;
-        let inspector_cue = lesson.inspector_cue(lesson.anchor()).cloned();
+        let position = lesson.pictured().position;
+        let cue = lesson.pictured().look;
+        let inspector_cue = lesson.inspector_cue(lesson.pictured()).cloned();
         // In a lesson without cues, tabs that a link has opened stay open.
         if !lesson.inspector_cues.is_empty() {
             lesson.shows_tabs = inspector_cue.as_ref().is_some_and(|cue| cue.tab.is_some());
@@ -222,6 +237,13 @@ impl Lessons<'_> {
     }
 }
 
+impl Lesson {
+    /// Returns whether the run is playing from an answered question to its outcome.
+    pub(crate) fn is_playing_outcome(&self) -> bool {
+        self.pending_card == Some(self.card_index)
+    }
+}
+
 impl StudyState {
     /// Returns whether the user has stepped or applied a command since the current card appeared,
     /// so that its text may no longer describe the diagram.
@@ -230,7 +252,7 @@ impl StudyState {
         self.lesson.as_ref().is_some_and(|lesson| {
             let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
             let has_moved =
-                lesson.pending_card.is_none() && timeline.position() != lesson.anchor().position;
+                lesson.pending_card.is_none() && timeline.position() != lesson.pictured().position;
             !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
         })
     }

@@ -1,4 +1,5 @@
 //! Finds the files of a lesson, and turns them into a lesson and its run.
+use super::tools;
 use super::{Lesson, LessonFiles, Lessons, Outlook, StudyState, Tool, subjects};
 use crate::i18n::{Locale, keys};
 use crate::store::catalogue::{self, LessonLocation};
@@ -104,7 +105,10 @@ impl Lesson {
             .iter()
             .flat_map(|goal| Tool::used_from(&solution.timeline, goal.position))
             .collect();
+        let node_buttons =
+            goal.iter().flat_map(|it| tools::node_buttons(&solution.timeline, it.position));
         let mut lesson = Lesson {
+            node_buttons: node_buttons.collect(),
             id: files.id.clone(),
             kind: files.kind,
             solution_inputs,
@@ -128,6 +132,7 @@ impl Lesson {
             solved_script: files.script.clone(),
             card_index: 0,
             pending_card: None,
+            shown_outcome: None,
             attempt: None,
             given_answers: BTreeMap::new(),
             picked_nodes: Vec::new(),
@@ -139,7 +144,8 @@ impl Lesson {
             outlook: Outlook::default(),
             solution_shown: false,
             forbidden_input: None,
-            warnings: Vec::new(),
+            problems: Vec::new(),
+            advice: Vec::new(),
             unusable_seed: None,
         };
         for (tag, text) in texts {

@@ -1,123 +1,170 @@
-//! What each card of a lesson is about, and which layers the learner has met by then.
-use crate::subject::{Layer, Layers, Subject, add_layers, add_names, add_operands, plain_text};
+//! What each card of a lesson shows. The run and the script decide that, and the text does not.
+use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
 use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
+use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
 use diagram::plan::LessonPlan;
 use script::{DiagramCue, Run};
+
+/// If more nodes have changed since the previous card, none of them stands out.
+const MAX_CHANGED_NODES: usize = 2;
 
 /// What the script says about a card. It is the same in every language.
 #[derive(Clone, Debug)]
 pub(super) struct Cues {
     pub anchor: CardAnchor,
-    /// The words of `look show=`.
-    shown: Vec<&'static str>,
     /// Which evidence the card shows.
     pub query: Query,
-    goal: Option<script::Predicate>,
-    /// What has changed since the previous card.
-    changes: Subject,
+    pub layers: Layers,
+    subject: Subject,
 }
 
-/// The subject of a card in one language.
+/// The subject of a card together with the names in its text.
 #[derive(Clone, Debug)]
 pub(super) struct CardSubject {
     pub card: String,
     /// The subject until the card's question is answered, if it has one.
     pub asked: Subject,
-    /// The subject together with that of the explanations.
+    /// The subject together with the names in the explanations.
     pub answered: Subject,
-    /// The layers that this card or an earlier one needs.
-    pub introduced: Layers,
+}
+
+/// Reads the cues of one card after the other.
+struct Director<'d> {
+    run: &'d mut Run,
+    anchors: &'d [CardAnchor],
+    looks: Vec<DiagramCue>,
+    /// The line and the position of the previous card, and the nodes there.
+    line: usize,
+    position: usize,
+    nodes: Vec<NodeView>,
+    /// The start of the previous card's interval.
+    since: usize,
+    /// The layers that are held back. `None` before the first card.
+    held: Option<Layers>,
+    plan: LessonPlan,
 }
 
 /// Returns the cues of each card, and the room for their evidence. `run` is the run of `script`,
 /// and is left at the last card.
 pub(super) fn cues(script: &str, run: &mut Run, anchors: &[CardAnchor]) -> (Vec<Cues>, LessonPlan) {
-    let looks = script::diagram_cues(script, run);
-    let (mut line, mut nodes, mut plan) = (0, Vec::new(), LessonPlan::default());
-    let (mut since, mut position) = anchors.first().map_or((0, 0), |it| (it.position, it.position));
-    let of_card = |anchor: &CardAnchor| {
-        // A card without events keeps the interval of the one before it.
-        if anchor.position != position {
-            since = std::mem::replace(&mut position, anchor.position);
-        }
-        let lines = std::mem::replace(&mut line, anchor.line)..anchor.line;
-        let looks = Vec::from_iter(looks.iter().filter(|look| lines.contains(&look.line)));
-        let earlier = looks.iter().rev().find_map(|look| look.since.as_deref());
-        let earlier = earlier.and_then(|name| anchors.iter().find(|it| it.name == name));
-        let query = query(run, anchor, earlier.map_or(since, |it| it.position), &looks);
-        let before = std::mem::replace(&mut nodes, run.timeline.lab().node_summaries());
-        let goal = run.goals.first().filter(|_| anchor.name == GOAL);
-        plan.include(&Evidence::find(&run.timeline, &query));
-        Cues {
-            anchor: anchor.clone(),
-            shown: looks.iter().flat_map(|look| &look.shown).copied().collect(),
-            query,
-            goal: goal.map(|goal| goal.condition.clone()),
-            changes: Subject::of_changes(&before, &nodes),
-        }
+    let position = anchors.first().map_or(0, |it| it.position);
+    let mut director = Director {
+        looks: script::diagram_cues(script, run),
+        run,
+        anchors,
+        line: 0,
+        position,
+        nodes: Vec::new(),
+        since: position,
+        held: None,
+        plan: LessonPlan::default(),
     };
-    (anchors.iter().map(of_card).collect(), plan)
+    (anchors.iter().map(|anchor| director.direct(anchor)).collect(), director.plan)
 }
 
-/// Returns the query for the evidence of a card, and leaves the run at that card.
-fn query(run: &mut Run, anchor: &CardAnchor, since: usize, looks: &[&DiagramCue]) -> Query {
-    let kinds = |words: fn(&DiagramCue) -> &[&'static str]| {
-        Vec::from_iter(
-            looks.iter().flat_map(|look| words(look)).filter_map(|it| Kind::from_word(it)),
-        )
-    };
-    let delivered = last_delivery(&mut run.timeline, since, anchor.position);
-    let is_question = run.asks.iter().any(|question| *question.id == *anchor.name);
-    let awaited = is_question.then(|| next_to_arrive(&run.timeline)).flatten();
-    Query {
-        since,
-        is_summary: true,
-        shown: kinds(|look| &look.shown),
-        hidden: kinds(|look| &look.hidden),
-        has_idle_timers: true,
-        message: awaited.or(delivered),
+impl Director<'_> {
+    fn direct(&mut self, anchor: &CardAnchor) -> Cues {
+        // A card without events keeps the interval of the one before it.
+        if anchor.position != self.position {
+            self.since = std::mem::replace(&mut self.position, anchor.position);
+        }
+        let lines = std::mem::replace(&mut self.line, anchor.line)..anchor.line;
+        let looks =
+            Vec::from_iter(self.looks.iter().filter(|it| lines.contains(&it.line)).cloned());
+        let shown = Vec::from_iter(looks.iter().flat_map(|look| &look.shown).copied());
+        let hidden = Vec::from_iter(looks.iter().flat_map(|look| &look.hidden).copied());
+        let earlier = looks.iter().rev().find_map(|look| look.since.as_deref());
+        let earlier = earlier.and_then(|name| self.anchors.iter().find(|it| it.name == name));
+        let since = earlier.map_or(self.since, |it| it.position);
+        let mut cues = Cues {
+            query: Query {
+                shown: kinds(&shown),
+                hidden: kinds(&hidden),
+                ..self.query(anchor, since)
+            },
+            layers: self.layers(anchor, layers(&shown), layers(&hidden)),
+            subject: self.subject(anchor, lines.start, layers(&shown)),
+            anchor: anchor.clone(),
+        };
+        if anchor.name == LEAVES_OUT {
+            cues.make_quiet();
+        }
+        self.plan.include(&Evidence::find(&self.run.timeline, &cues.query), self.nodes.len());
+        cues
     }
+
+    /// Returns the query for the evidence of a card, and leaves the run at that card.
+    fn query(&mut self, anchor: &CardAnchor, since: usize) -> Query {
+        let delivered = last_delivery(&mut self.run.timeline, since, anchor.position);
+        let is_question = self.run.asks.iter().any(|question| *question.id == *anchor.name);
+        let awaited = is_question.then(|| next_to_arrive(&self.run.timeline)).flatten();
+        let message = awaited.or(delivered);
+        Query { since, is_summary: true, has_idle_timers: true, message, ..Query::default() }
+    }
+
+    /// What the first card hides stays hidden until a card shows it, or until the goal.
+    fn layers(&mut self, anchor: &CardAnchor, shown: Layers, hidden: Layers) -> Layers {
+        let held = self.held.unwrap_or(hidden).without(with_prerequisites(shown));
+        let held = if anchor.name == GOAL { Layers::default() } else { held };
+        self.held = Some(held);
+        Layers::ALL.without(held.union(hidden))
+    }
+
+    /// Returns the subject of a card that follows the one in `previous_line`.
+    fn subject(&mut self, anchor: &CardAnchor, previous_line: usize, layers: Layers) -> Subject {
+        let before = std::mem::replace(&mut self.nodes, self.run.timeline.lab().node_summaries());
+        let changes = Subject::of_changes(&before, &self.nodes);
+        let mut subject = Subject { layers, ..Subject::default() };
+        let index = anchor.look.and_then(|look| look.index);
+        (subject.indexes, subject.entries) = (Vec::from_iter(index), Vec::from_iter(index));
+        if let Some(goal) = self.run.goals.first().filter(|_| anchor.name == GOAL) {
+            add_operands(&mut subject, &goal.condition);
+        }
+        let looked_at =
+            anchor.look.iter().flat_map(|look| look.follower.into_iter().chain([look.node]));
+        // A `look` can be many cards old, and then comes after what has changed.
+        let is_recent =
+            anchor.look.is_some_and(|it| it.line > previous_line || it.follower.is_some());
+        subject.add_nodes(looked_at.clone().filter(|_| is_recent));
+        if changes.nodes.len() <= MAX_CHANGED_NODES {
+            subject.add_nodes(changes.nodes);
+        }
+        subject.add_nodes(looked_at);
+        subject.indexes.extend(changes.indexes);
+        subject
+    }
+}
+
+impl Cues {
+    /// The summary recalls the whole lesson, so nothing that has just happened is its subject.
+    fn make_quiet(&mut self) {
+        self.query =
+            Query { hidden: Kind::AUTOMATIC.to_vec(), is_summary: true, ..Query::default() };
+        self.layers = self.layers.without(Layers::from_iter([Layer::Clients, Layer::Traffic]));
+        self.subject = Subject::default();
+    }
+}
+
+fn kinds(words: &[&str]) -> Vec<Kind> {
+    words.iter().filter_map(|word| Kind::from_word(word)).collect()
+}
+
+fn layers(words: &[&str]) -> Layers {
+    words.iter().filter_map(|word| Layer::from_word(word)).collect()
 }
 
 /// Returns the subject of each card that `text` has.
 pub(super) fn read(cues: &[Cues], text: &Text) -> Vec<CardSubject> {
-    let mut known = Layers::default();
     let subject = |cues: &Cues| {
         let card = text.card(&cues.anchor.name)?;
-        let question = format!("{}\n{}", card.title, plain_text(&card.body));
-        let explanations = plain_text(card.answers.iter().flat_map(|answer| &answer.text));
-        let asked = cues.subject(&question);
-        let answered = cues.subject(&(question + &explanations));
-        let introduced = if cues.goal.is_some() {
-            Layers::ALL
-        } else {
-            with_prerequisites(known.union(asked.layers))
-        };
-        known = introduced;
-        Some(CardSubject { card: card.name.clone(), asked, answered, introduced })
+        let mut asked = cues.subject.clone();
+        add_names(&mut asked, &format!("{}\n{}", card.title, plain_text(&card.body)));
+        let mut answered = asked.clone();
+        add_names(&mut answered, &plain_text(card.answers.iter().flat_map(|answer| &answer.text)));
+        Some(CardSubject { card: card.name.clone(), asked, answered })
     };
     cues.iter().filter_map(subject).collect()
-}
-
-impl Cues {
-    fn subject(&self, text: &str) -> Subject {
-        let (mut subject, look) = (Subject::default(), self.anchor.look);
-        if let Some((leader, follower)) = look.and_then(|look| Some((look.node, look.follower?))) {
-            subject.add_nodes([follower, leader]);
-        }
-        subject.indexes.extend(look.and_then(|look| look.index));
-        add_names(&mut subject, text);
-        // A `look` can be many cards old, so its node comes after those of the text.
-        subject.add_nodes(look.map(|look| look.node));
-        self.shown.iter().for_each(|word| add_layers(&mut subject, word));
-        self.goal.iter().for_each(|goal| add_operands(&mut subject, goal));
-        // The summary recalls the whole lesson, and not what the diagram shows.
-        if self.anchor.name == LEAVES_OUT {
-            subject.layers = Layers::default();
-        }
-        if subject == Subject::default() { self.changes.clone() } else { subject }
-    }
 }
 
 /// Adds the layers without which the others cannot be read.

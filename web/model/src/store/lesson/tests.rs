@@ -72,9 +72,10 @@ fn a_question_needs_an_answer_and_cards_can_go_back() {
     );
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(card(&store), "first-copy");
-    assert!(store.run.timeline.position() > here);
+    let outcome = store.run.timeline.position();
+    assert!(outcome > here);
     store.reduce(Study::TurnCard(Direction::Previous));
-    assert_eq!((card(&store).as_str(), store.run.timeline.position()), ("whose-log", here));
+    assert_eq!((card(&store).as_str(), store.run.timeline.position()), ("whose-log", outcome));
 }
 
 #[test]

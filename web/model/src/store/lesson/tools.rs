@@ -79,3 +79,15 @@ impl Tool {
         }
     }
 }
+
+/// Returns the names of the buttons in a node's bar that give the inputs from position `from` on,
+/// apart from the first button, which is always in view.
+pub(super) fn node_buttons(timeline: &Timeline, from: usize) -> Vec<&'static str> {
+    let inputs = timeline.inputs().interventions().filter(|(at, _)| *at >= from);
+    let buttons = |(_, input): (usize, &Input)| match input {
+        Input::Network(NetworkInput::Isolate { .. }) => &["isolate", "reconnect"][..],
+        Input::Node(_, NodeInput::Campaign) => &["time-out"],
+        _ => &[],
+    };
+    inputs.flat_map(buttons).copied().collect()
+}

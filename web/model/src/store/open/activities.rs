@@ -106,8 +106,8 @@ impl Store {
         let sources = Vec::from_iter(files.texts.iter().map(named));
         let report = lesson::check(files.kind, &files.script, &sources);
         if let Some(lesson) = &mut self.study.lesson {
-            let problems = report.problems.iter().chain(&report.remarks);
-            lesson.warnings = problems.map(ToString::to_string).collect();
+            lesson.problems = report.problems.iter().map(ToString::to_string).collect();
+            lesson.advice = report.remarks.iter().map(ToString::to_string).collect();
         }
     }
 

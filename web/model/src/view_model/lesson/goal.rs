@@ -58,7 +58,7 @@ pub(super) fn goal(store: &Store, lesson: &Lesson, card: &Card) -> GoalVm {
         forbidden: forbidden.map(|command| scene.fill(keys::LESSON_FORBIDDEN, args![command])),
         hints: card.hints.iter().take(lesson.hints_shown).cloned().collect(),
         hint_label: (lesson.hints_shown < card.hints.len()).then(|| scene.text(hint)),
-        tools: tools::tools(store, lesson, card),
+        tools: tools::tools(store, lesson),
     }
 }
 

@@ -3,9 +3,7 @@ use crate::action::{Action, Client, Command, Export, Panel, Select, View};
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::lesson::{Lesson, Tool};
-use crate::subject::plain_text;
 use crate::view_model::{Scene, node};
-use course::lesson::Card;
 
 /// The actions on a goal card.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,7 +33,7 @@ impl ToolVm {
 }
 
 /// Builds the actions of the goal card. A presentation has its own controls and opens no panel.
-pub(super) fn tools(store: &Store, lesson: &Lesson, card: &Card) -> ToolsVm {
+pub(super) fn tools(store: &Store, lesson: &Lesson) -> ToolsVm {
     let (scene, view) = (store.scene(), &store.view);
     if view.presentation.presenting {
         return ToolsVm::default();
@@ -53,7 +51,7 @@ pub(super) fn tools(store: &Store, lesson: &Lesson, card: &Card) -> ToolsVm {
     let propose = super::embedded_propose_label(store)
         .map(|label| ToolVm::new("propose", label, "P", Client::ProposeDraft.into()));
     let mut buttons = Vec::from_iter(propose);
-    buttons.extend(named_node_actions(store, card));
+    buttons.extend(needed_node_actions(store, lesson));
     for tool in lesson.tools.iter().copied().chain(heal) {
         let button = button(scene, view.panel, tool);
         if buttons.iter().all(|it| it.action != button.action) {
@@ -63,24 +61,21 @@ pub(super) fn tools(store: &Store, lesson: &Lesson, card: &Card) -> ToolsVm {
     ToolsVm { note: None, buttons }
 }
 
-/// Returns the actions on the selected node that the card names, if the toolbar has no room for
+/// Returns the actions on the selected node that the solution uses, if the toolbar has no room for
 /// them.
-fn named_node_actions(store: &Store, card: &Card) -> Vec<ToolVm> {
+fn needed_node_actions(store: &Store, lesson: &Lesson) -> Vec<ToolVm> {
     let (scene, screen) = (store.scene(), store.screen());
     let bar = node::node(scene, screen);
     let Some((node, _)) = bar.title.filter(|_| screen.is_narrow() && screen.has_node_toolbar())
     else {
         return Vec::new();
     };
-    let text = plain_text(card.body.iter().chain(card.hints.iter().flatten())).to_lowercase();
-    // The toolbar keeps the first action, and a panel has its own tool.
-    let hidden = bar.actions.into_iter().skip(1).filter(|it| !it.shortcut.is_empty());
-    let named = hidden.filter(|action| text.contains(&action.label.to_lowercase()));
+    let needed = bar.actions.into_iter().filter(|it| lesson.node_buttons.contains(&it.name));
     let tool = |action: node::ActionVm| {
         let label = scene.fill(keys::LESSON_TOOL_ON_NODE, args![action = action.label, node]);
         ToolVm::new("goal-node-action", label, action.shortcut, action.action)
     };
-    named.map(tool).collect()
+    needed.map(tool).collect()
 }
 
 fn button(scene: Scene, open: Option<Panel>, tool: Tool) -> ToolVm {

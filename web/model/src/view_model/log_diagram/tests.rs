@@ -1,5 +1,6 @@
 //! Tests of the log diagram that need the store.
 mod cards;
+mod direction;
 mod legibility;
 mod slide;
 mod stability;

@@ -103,7 +103,7 @@ fn a_reached_goal_stays_reached_in_the_state_of_a_host_page() {
 }
 
 #[test]
-fn a_phone_offers_the_action_that_the_card_names() {
+fn a_phone_offers_the_action_that_the_solution_uses() {
     let mut store = at_goal("02-an-election");
     store.reduce(Select::Node(Some(2)));
     let labels =
