@@ -119,15 +119,19 @@ fn response_label(context: &DiagramContext, view: &RequestView) -> Option<String
     })
 }
 
-/// Returns the texts of a response, longest first. Only a value from the user is ever cut off.
+/// Returns the texts of a response, longest first. A tick stands only for a write that took
+/// effect.
 pub(super) fn response_texts(context: &DiagramContext, view: &RequestView) -> Option<Vec<String>> {
     let label = response_label(context, view)?;
     Some(match &view.ending.as_ref()?.outcome {
         RequestOutcome::Answered { stale: Some(_), .. } if context.shows_verdicts() => {
             vec![label, context.text(keys::PICTURE_CLIENT_STALE_SHORT)]
         }
-        RequestOutcome::Answered { reply: Reply::Value(Some(_)), .. } => shortenings(&label),
-        RequestOutcome::Answered { .. } => vec![label, "✓".to_owned()],
+        RequestOutcome::Answered {
+            reply: Reply::Put | Reply::Deleted { existed: true } | Reply::Swapped { swapped: true },
+            ..
+        } => vec![label, "✓".to_owned()],
+        RequestOutcome::Answered { .. } => shortenings(&label),
         RequestOutcome::Failed => vec![label, "✗".to_owned()],
         RequestOutcome::Unknown { .. } => {
             vec![label, context.text(keys::PICTURE_CLIENT_UNKNOWN_SHORT), "?".to_owned()]

@@ -308,7 +308,7 @@ impl Geometry {
     /// Returns the centre of a line of the ruler, counted upwards from the line of the indexes.
     pub fn ruler_line(&self, line: i32) -> i32 {
         let is_tight = self.ruler_height == TWO_LINE_RULER;
-        let rise = if is_tight { self.font * 3 / 4 } else { ONE_LINE_RULER / 2 - 1 };
+        let rise = if is_tight { self.font * 2 / 3 } else { ONE_LINE_RULER / 2 - 1 };
         self.ruler_height - rise - line * (self.font + 1)
     }
 

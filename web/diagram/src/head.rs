@@ -136,7 +136,11 @@ pub(super) fn name_places(geometry: &Geometry, has_progress: bool) -> [Point; 2]
             let [role, term, ..] = geometry.text_lines::<4>();
             [role, term]
         }
-        ProgressLayout::UnderRole | ProgressLayout::Column => geometry.text_lines(),
+        ProgressLayout::UnderRole | ProgressLayout::Column => {
+            // The role has a larger font than the pitch of the lines allows for.
+            let [role, term] = geometry.text_lines();
+            [role - 1, term + 1]
+        }
         ProgressLayout::Block | ProgressLayout::Hidden => {
             [y - ROLE_RISE, y - ROLE_RISE + geometry.font + LINE_GAP]
         }

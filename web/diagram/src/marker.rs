@@ -10,6 +10,8 @@ pub const PADDING: i32 = 2;
 /// The most width that a pointed or slanted end adds to a marker.
 const MAX_SLANT: i32 = 6;
 
+const FIRST_CJK: char = '\u{2e80}';
+
 /// The outline of a marker, which tells the kind of its message at every size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Shape {
@@ -72,7 +74,9 @@ impl MarkerVm {
     }
 
     pub(super) fn new(shape: Shape, lines: Vec<String>, font: i32) -> Self {
-        let line_height = font + 2;
+        // Chinese characters are taller than Latin letters.
+        let has_chinese = lines.iter().any(|line| line.chars().any(|it| it >= FIRST_CJK));
+        let line_height = font + 2 + i32::from(has_chinese);
         let height = line_height * lines.len() as i32 + 2 * PADDING;
         let text = lines.iter().map(|line| bold_width(line, font)).max().unwrap_or(0);
         let width = text + font * 2 / 3 + 2 * shape.slant(height);

@@ -8,7 +8,7 @@ use crate::context::DiagramContext;
 use crate::labels::{self, range};
 use crate::transit::{MessageState, Transit};
 use analysis::evidence::Effect;
-use cluster::view::MessageView;
+use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
 use raft_core::{MessageType, ProbeStrategy, ProgressState, StateType};
 
@@ -145,11 +145,15 @@ fn append(context: &DiagramContext, message: &MessageView) -> Content {
         message.log_term
     );
     // What a probe checks matters more than what it carries.
-    let fields = match (is_probe(context, message), context.is_etcd_view()) {
+    let mut fields = match (is_probe(context, message), context.is_etcd_view()) {
         (true, _) => vec![previous, carried],
         (false, true) => vec![carried, previous],
         (false, false) => vec![carried],
     };
+    let is_news = |node: &NodeView| node.id == message.to && node.log.committed < message.commit;
+    if message.entries.is_some() && context.is_etcd_view() && context.nodes.iter().any(is_news) {
+        fields.push(commit(context, message));
+    }
     (fields, payload)
 }
 
@@ -189,6 +193,8 @@ fn vote_request(context: &DiagramContext, message: &MessageView) -> Content {
     let mut fields = vec![format!("{} {}", by_view(context, "Term", "term"), message.term)];
     if context.is_etcd_view() {
         fields.push(format!("Index {}, LogTerm {}", message.index, message.log_term));
+    } else if message.index > 0 {
+        fields.push(format!("lastLogIndex {}, lastLogTerm {}", message.index, message.log_term));
     }
     (fields, Some(format!("{}?", labels::node(message.from))))
 }

@@ -46,19 +46,23 @@ pub(crate) fn add_names(subject: &mut Subject, text: &str) {
             subject.commands.push(word.to_owned());
         }
     }
+    // A command of several words, such as a compare-and-set, is written as code.
+    let spans = text.split('`').skip(1).step_by(2);
+    subject.commands.extend(spans.filter(|span| span.contains(' ')).map(str::to_owned));
 }
 
-/// Returns the text of some blocks without their markup, one line for each paragraph or item.
+/// Returns the text of some blocks with only the backticks of their markup, one line for each
+/// paragraph or item.
 pub(crate) fn plain_text<'b>(blocks: impl IntoIterator<Item = &'b Block>) -> String {
     let line = |spans: &Vec<Inline>| {
         let texts = spans.iter().map(|span| match span {
             Inline::Text(text)
             | Inline::Emphasis(text)
             | Inline::Strong(text)
-            | Inline::Code(text)
-            | Inline::Link { text, .. } => text.as_str(),
+            | Inline::Link { text, .. } => text.clone(),
+            Inline::Code(text) => format!("`{text}`"),
         });
-        String::from_iter(texts.chain(["\n"]))
+        String::from_iter(texts) + "\n"
     };
     let text = |block: &Block| match block {
         Block::Paragraph(spans) => line(spans),

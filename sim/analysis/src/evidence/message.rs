@@ -116,7 +116,7 @@ fn effect(lab: &Lab, message: &MessageView, later: &[Event]) -> Option<Effect> {
     if (1..earlier_term.or_else(present_term)?).contains(&message.term) {
         return Some(Effect::OldTerm);
     }
-    matches!(message.kind, MessageType::MsgApp | MessageType::MsgAppResp)
+    matches!(message.kind, MessageType::MsgApp | MessageType::MsgAppResp | MessageType::MsgSnap)
         .then_some(Effect::NothingNew)
 }
 

@@ -14,6 +14,13 @@ fn a_text_names_only_nodes_and_commands() {
 }
 
 #[test]
+fn a_command_of_several_words_is_named_by_a_code_span() {
+    let mut subject = Subject::default();
+    add_names(&mut subject, "`Next` and `cas x 1->2` but not cas y 1->2");
+    assert_eq!(subject.commands, ["cas x 1->2"]);
+}
+
+#[test]
 fn a_goal_is_about_its_operands() {
     let text = r#"applied(2) >= 7 && !(entry(2,6) == "kv(1,9)=committed")"#;
     let mut subject = Subject::default();

@@ -44,8 +44,11 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
                         <text key={tick.text.clone()} class={classes!("ruler__index", tick.highlighted.then_some("is-highlighted"))}
                             x={px(tick.x)} y={y.clone()} onclick={on_answer_click(props, &tick.text)}>{ &tick.text }</text>
                     }) }
-                    { for ruler.highlights.iter().map(|highlight| html! {
-                        <text class={classes!("highlight__symbol", highlight.kind.class())} x={px(highlight.extent.centre() + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
+                    { for ruler.highlights.iter().map(|highlight| {
+                        let (x, y) = symbol_place(highlight.extent, geometry);
+                        html! {
+                            <text class={classes!("highlight__symbol", highlight.kind.class())} x={px(x)} y={px(y)}>{ highlight.kind.symbol() }</text>
+                        }
                     }) }
                 </g>
             </svg>
@@ -54,6 +57,13 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
             </svg>
         </div>
     }
+}
+
+/// Puts a highlight's symbol after its index, or above it where it would cover the next index.
+fn symbol_place(column: Extent, geometry: &Geometry) -> (i32, i32) {
+    let is_above = column.width < 3 * SYMBOL_OFFSET && geometry.ruler_line(1) >= geometry.font / 2;
+    let (offset, line) = if is_above { (-SYMBOL_OFFSET / 2, 1) } else { (SYMBOL_OFFSET, 0) };
+    (column.centre() + offset, geometry.ruler_line(line) + SMALL_TEXT_BASELINE)
 }
 
 /// Renders the label of a collapsed range as a button that expands it.

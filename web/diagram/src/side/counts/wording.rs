@@ -2,8 +2,10 @@
 
 use super::{Ink, VoterVm};
 use crate::context::DiagramContext;
+use crate::durability;
 use crate::label::LabelStyle;
 use crate::labels;
+use crate::side::has_place_of_logs;
 use crate::side::heading::joined;
 use crate::style::hue;
 use analysis::evidence::{Count, Decision, Half, Outcome, Tick, VoterSet};
@@ -227,6 +229,14 @@ impl Column {
         let Some((owner, _)) = self.decision.and_then(Decision::owner) else {
             return Vec::new();
         };
+        // A lane without a log has no line for this note.
+        if matches!(self.decision, Some(Decision::Election { .. }))
+            && has_place_of_logs(context)
+            && let Some(node) = context.nodes.iter().find(|node| node.id == voter.node)
+            && let Some(texts) = durability::vote_texts(context, node)
+        {
+            return texts.into();
+        }
         let keys: &[Key] = match (voter.tick, self.outcome) {
             (Tick::Counted, _) if voter.is_down => {
                 &[keys::PICTURE_COUNT_BEFORE_CRASH, keys::PICTURE_COUNT_NOW_DOWN]
