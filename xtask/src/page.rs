@@ -195,9 +195,6 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
     Ok(fs::write(script, format!("{text}export const length = {length};\n"))?)
 }
 
-/// The style sheet that has the fonts as `data:` URLs.
-pub(crate) const EMBEDDED_FONTS: &str = "fonts/embedded.css";
-
 /// Copies the static files, lessons, challenges, scenarios, translations and example logs into the
 /// site `dir`, and writes `raft-glass.js` and the source of the traced functions.
 pub(crate) fn copy_static(dir: &Path) -> Result<()> {
@@ -205,10 +202,6 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
         if needs_stable_url(name) { name.to_owned() } else { format!("{APP}/{name}") }
     })?;
     join_style_sheets(&dir.join(APP))?;
-    // An exported picture cannot load a font, so it includes these rules.
-    let fonts =
-        crate::single_file::embed_fonts(&fs::read_to_string(dir.join(APP).join("fonts.css"))?)?;
-    fs::write(dir.join(APP).join(EMBEDDED_FONTS), fonts)?;
     for name in ["lessons", "challenges", "sim/scenarios"] {
         let (_, last) = name.rsplit_once('/').unwrap_or(("", name));
         copy(name, &dir.join(APP).join(last), |name| name.replace(".md", ".txt"))?;

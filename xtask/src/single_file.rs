@@ -39,10 +39,12 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
     let mut texts = serde_json::Map::new();
     for name in files_in(&dist.join(&app))? {
         let dirs = ["lessons/", "challenges/", "scenarios/", "locales/", "inspector/"];
-        if dirs.iter().any(|dir| name.starts_with(dir)) || name == crate::page::EMBEDDED_FONTS {
+        if dirs.iter().any(|dir| name.starts_with(dir)) {
             texts.insert(name.clone(), read(&format!("{app}/{name}"))?.into());
         }
     }
+    // An exported picture includes these rules.
+    texts.insert("fonts.css".to_owned(), embed_fonts(&read(&format!("{app}/fonts.css"))?)?.into());
     // A `</script>` in the texts would end their element.
     let texts = serde_json::to_string(&texts)?.replace('<', "\\u003c");
     let module = BASE64_STANDARD.encode(fs::read(dist.join(format!("{app}/{MODULE}_bg.wasm")))?);
@@ -103,7 +105,7 @@ fn embedded_head(
 }
 
 /// Returns a style sheet with its fonts embedded as data URLs.
-pub(crate) fn embed_fonts(css: &str) -> Result<String> {
+fn embed_fonts(css: &str) -> Result<String> {
     let mut parts = css.split("url(\"fonts/");
     let mut inside = parts.next().unwrap_or_default().to_owned();
     for part in parts {

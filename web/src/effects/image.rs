@@ -6,6 +6,7 @@ mod slide;
 
 pub(crate) use slide::slide;
 
+use super::lessons::{fetch_bytes, fetch_text};
 use cluster::observe::escape_control_chars;
 use etcd_text::html::escape;
 use js_sys::Promise;
@@ -37,8 +38,6 @@ const PROPERTIES: [&str; 18] = [
     "paint-order",
     "visibility",
 ];
-/// The asset that has the `@font-face` rules with the fonts as `data:` URLs.
-const FONT_RULES: &str = "fonts/embedded.css";
 /// The padding around the image, in CSS pixels.
 const MARGIN: f64 = 16.0;
 /// The height of a caption line, in CSS pixels.
@@ -47,6 +46,20 @@ const LINE_HEIGHT: f64 = 22.0;
 const BASELINE: f64 = 0.6;
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: f64 = 2.0;
+
+/// Returns the `@font-face` rules with the fonts as `data:` URLs.
+async fn font_rules(base: &str) -> Option<String> {
+    let sheet = fetch_text(format!("{base}fonts.css")).await?;
+    let mut parts = sheet.split("url(\"fonts/");
+    let mut rules = parts.next()?.to_owned();
+    for part in parts {
+        let (name, rest) = part.split_once('"')?;
+        let (_, font) = fetch_bytes(&format!("{base}fonts/{name}")).await?;
+        let font = web_sys::window()?.btoa(&String::from_iter(font.into_iter().map(char::from)));
+        rules += &format!("url(\"data:font/woff2;base64,{}\"{rest}", font.ok()?);
+    }
+    Some(rules)
+}
 
 /// Combines the diagrams inside `root` into one image, with the caption `lines` above them. Returns
 /// `None` if there are no diagrams.
@@ -183,7 +196,7 @@ impl SvgImage {
     /// Adds the app's fonts, because an SVG image cannot load any other file. `base` is the URL of
     /// the app's assets. If they cannot be fetched, the viewer uses its own fonts.
     pub(crate) async fn with_fonts(mut self, base: &str) -> Self {
-        let rules = super::lessons::fetch_text(format!("{base}{FONT_RULES}")).await;
+        let rules = font_rules(base).await;
         if let (Some(rules), Some(end)) = (rules, self.text.find('>')) {
             self.text.insert_str(end + 1, &format!("<style>{rules}</style>"));
         }

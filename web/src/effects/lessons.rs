@@ -118,11 +118,20 @@ fn relocated_url(url: &str, base: &str) -> Option<String> {
     }
 }
 
-/// Fetches a text file. Returns `None` on an HTTP error or a fallback page. Retries once after a
-/// network error, because a network change aborts requests.
+/// Fetches a text file. Returns `None` on an HTTP error or a fallback page.
 pub(crate) async fn fetch_text(url: String) -> Option<String> {
+    let (media_type, bytes) = fetch_bytes(&url).await?;
+    // A file with a few invalid bytes is still worth showing.
+    let lossy = |_| String::from_utf8_lossy(&bytes).into_owned();
+    let text = script::decode(bytes.clone()).unwrap_or_else(lossy);
+    (!is_fallback_page(&media_type, &text)).then_some(text)
+}
+
+/// Returns the media type and the content of a file. Retries once after a network error, because a
+/// network change aborts requests.
+pub(super) async fn fetch_bytes(url: &str) -> Option<(String, Vec<u8>)> {
     let window = web_sys::window()?;
-    let request = || JsFuture::from(window.fetch_with_str(&url));
+    let request = || JsFuture::from(window.fetch_with_str(url));
     let response = match request().await {
         Ok(response) => response,
         Err(_) => request().await.ok()?,
@@ -133,10 +142,7 @@ pub(crate) async fn fetch_text(url: String) -> Option<String> {
     }
     let body: Blob = JsFuture::from(response.blob().ok()?).await.ok()?.unchecked_into();
     let bytes = js_sys::Uint8Array::new(&JsFuture::from(body.array_buffer()).await.ok()?);
-    // A file with a few invalid bytes is still worth showing.
-    let lossy = |_| String::from_utf8_lossy(&bytes.to_vec()).into_owned();
-    let text = script::decode(bytes.to_vec()).unwrap_or_else(lossy);
-    (!is_fallback_page(&body.type_(), &text)).then_some(text)
+    Some((body.type_(), bytes.to_vec()))
 }
 
 /// Returns whether a response is the `index.html` that many servers send for a missing file. The
