@@ -31,7 +31,8 @@ function texts() {
     const size = parseFloat(getComputedStyle(element).fontSize) * element.getScreenCTM().d;
     const middle = (top + bottom) / 2;
     const node = element.closest('.lane')?.querySelector('[data-node]').dataset.node;
-    const isOnRuler = !!element.closest('.logs__ruler');
+    // The ruler leaves the gutter free for the label of a message.
+    const isOnRuler = !!element.closest('.logs__ruler, .message-marker');
     return { text: element.textContent, size, node, isOnRuler, box: { left, right, top: middle - size * 0.35, bottom: middle + size * 0.35 } };
   });
 }

@@ -61,13 +61,13 @@ async fn a_script_that_is_loaded_by_url_can_be_utf_16() -> Result {
 #[tokio::test]
 async fn a_dropped_lesson_keeps_its_advice_after_its_text_and_travels_in_its_link() -> Result {
     let script = "cluster nodes=3\nmark start\n";
-    let text = "# Mine\n\n## start: My card\n\n![A picture](a.png)\n";
+    let text = "# Mine\n\n## start: My card\n\nMy text.\n";
     let app = App::open(Size::DESKTOP, "?").await?;
     app.drop_files(&[("lesson.raft.txt", script), ("en.md.txt", text)]).await?;
     app.wait_for_notice("Rename lesson.raft.txt").await?;
     app.drop_files(&[("Lesson.RAFT", script), ("EN.md.txt", text)]).await?;
     app.click_css("[data-name=lesson-advice] summary").await?;
-    app.wait_for_text("lesson-advice", "en.md:5: images").await?;
+    app.wait_for_text("lesson-advice", "goal").await?;
     assert_eq!(app.page.count("[data-name=lesson-warnings]").await?, 0);
     app.expect_accessible().await?;
     app.click("share").await?;

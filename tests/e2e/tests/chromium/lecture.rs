@@ -139,7 +139,12 @@ async fn runs_in_other_tabs_are_kept_separately() -> Result {
     driver.switch_to_window(first).await?;
     driver.refresh().await?;
     let after = app.until(|view| !view.lanes.is_empty()).await?;
-    assert_eq!((after.position(), &after.lanes), (before.position(), &before.lanes));
+    assert_eq!(after.position(), before.position());
+    // A restored run has the columns of a recording, so it can fold other entries.
+    for (after, before) in after.lanes.iter().zip(&before.lanes) {
+        assert_eq!((&after.role, after.committed), (&before.role, before.committed));
+        assert_eq!(after.entries.last(), before.entries.last());
+    }
     app.keys("e").await?;
     app.until(|view| view.has("library")).await?;
     app.click_css(".runs [data-run]:has(svg)").await?;

@@ -87,12 +87,13 @@ const DESCRIBE_ELEMENT: &str = "async () => {
     const { value: { nodes } } = await el.glass(1).state();
     const before = Math.max(...nodes.map(({ last }) => last)) - 10;
     return [...el.shadowRoot.querySelectorAll('.lane')].map((lane, at) => {
-        const role = ['leader', 'follower', 'down'].find((name) => lane.classList.contains(`is-${name}`)) ?? 'candidate';
+        const shape = ['leader', 'follower', 'learner', 'down'].find((name) => lane.classList.contains(`is-${name}`));
+        const role = shape?.replace('learner', 'follower') ?? 'candidate';
         const hue = [...lane.classList].find((name) => name.startsWith('term-')).replace('term-', 't');
         const shown = nodes[at].last > Math.max(before, nodes[at].first - 1);
         return { node: `${lane.querySelector('.badge__name').textContent} ${role} ${hue}`,
             last: shown ? String(nodes[at].last) : '',
-            term: shown ? [...lane.querySelectorAll('.cell__term')].at(-1).textContent : '' };
+            term: shown ? [...lane.querySelectorAll('.cell .cell__term')].at(-1).textContent : '' };
     });
 }";
 

@@ -49,12 +49,13 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
         assert!(hint < index, "{append}, {response}");
 
         app.click("step").await?;
+        app.wait_for_text("headline", "moves Next back").await?;
+        app.page.wait_for_element(".logs .hops__arc").await?;
         // The etcd view shows a change as `6 → 2`, or as `6→2` in a column.
-        let logs = app.wait_for_label(".logs", "1 rejection").await?;
+        let logs = app.wait_for_label(".logs", "RejectHint").await?;
         let moved = format!("{}→", index + 1);
         let next = number_after(&logs.replace(" → ", "→"), &moved);
         assert!(next <= hint + 1 && next < index, "Next {moved}{next}");
-        assert!(app.view().await?.headline_contains("moves Next back"));
         let fits = "((it) => it.scrollHeight <= it.clientHeight)(document.querySelector('.story'))";
         app.page.until(fits).await?;
         app.finish().await?;

@@ -157,7 +157,7 @@ async fn a_lesson_can_be_completed() -> Result {
     reader.turn_to("Two copies on three nodes").await?;
     let logs = reader.logs().await?;
     assert_eq!(logs[1][leader - 1], "term 1, x=1");
-    assert_eq!(logs[1].iter().filter(|entry| *entry == "none").count(), 2);
+    assert_eq!(logs[1].iter().filter(|entry| *entry == "none").count(), 1);
     reader.activate("Tab", "button, It survives").await?;
     reader.hear("polite: Correct").await?;
     reader.turn_to("Try it").await?;

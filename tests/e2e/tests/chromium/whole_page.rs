@@ -150,7 +150,8 @@ async fn an_error_at_startup_is_shown() -> Result {
 /// A demo often starts with the mouse and continues with a presentation clicker.
 #[tokio::test]
 async fn space_plays_after_a_click_and_enter_leaves_a_field() -> Result {
-    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
+    // In the Paper view, the clicks would start playback themselves.
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.click("begin-propose").await?;
     app.click("propose").await?;
     app.click_css(".lane:first-child .lane__head").await?;
