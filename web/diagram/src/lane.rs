@@ -84,10 +84,6 @@ pub(super) fn lane(pane: &Layout, row: usize, message: Option<Draft>) -> LaneVm 
         labels.extend(markers.bracket_labels(layout));
     }
     labels.extend(band.labels.into_iter().chain(captions).chain(rejection.caption));
-    let entries = columns
-        .expanded()
-        .flat_map(|span| context.entries.in_range(node.id, span.first..=span.last));
-    let entries: Vec<EntryView> = entries.collect();
     let mut lane = LaneVm {
         id: node.id,
         top: layout.frames[row].lane.top,
@@ -105,10 +101,7 @@ pub(super) fn lane(pane: &Layout, row: usize, message: Option<Draft>) -> LaneVm 
         column_width: columns.column_width,
         snapshot: snapshot(context, node, columns),
         folds: columns.folded().filter_map(|span| fold(context, node, span, columns)).collect(),
-        cells: entries
-            .iter()
-            .map(|entry| cell_vm(context, node, entry, columns, geometry))
-            .collect(),
+        cells: cells(layout, node),
         prefix_bars: bars,
         dots,
         slots: slots(layout, node, struck.as_ref()),
@@ -125,6 +118,13 @@ pub(super) fn lane(pane: &Layout, row: usize, message: Option<Draft>) -> LaneVm 
     };
     keep_one_emphasis(&mut lane);
     lane
+}
+
+fn cells(layout: &Layout, node: &NodeView) -> Vec<CellVm> {
+    let (context, columns) = (layout.context, layout.columns);
+    let ranges = columns.expanded().map(|span| span.first..=span.last);
+    let entries = ranges.flat_map(|range| context.entries.in_range(node.id, range));
+    entries.map(|entry| cell_vm(context, node, &entry, columns, layout.geometry)).collect()
 }
 
 /// Returns whether a column counts the copies of this leader's entries.

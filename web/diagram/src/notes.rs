@@ -129,7 +129,8 @@ fn beside(band: Line, stale: &[RemovedEntryVm]) -> (Line, Line) {
 /// Shortens the notes, and then leaves out the last ones, until all are at their indexes.
 fn place_notes(line: Line, mut notes: Vec<Note>) -> (Vec<Note>, Vec<LabelVm>) {
     // A note that cannot be at its index even alone must not displace the others.
-    notes.retain(|note| line.pack(&[note.draft.clone()]).iter().any(|it| note.is_in_place(it)));
+    let alone = |note: &Note| line.pack(std::slice::from_ref(&note.draft));
+    notes.retain(|note| alone(note).iter().any(|it| note.is_in_place(it)));
     loop {
         let labels = line.pack(&Vec::from_iter(notes.iter().map(|note| note.draft.clone())));
         if notes.iter().zip(&labels).all(|(note, label)| note.is_in_place(label)) {

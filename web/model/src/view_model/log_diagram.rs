@@ -30,6 +30,15 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     }
 }
 
+fn traffic(store: &Store) -> Traffic {
+    let mut traffic = Traffic::new(&store.run.timeline);
+    traffic.is_moving = store.playback.playing && !store.playback.has_reduced_motion();
+    if store.run.shown_question().is_some() || store.screen().is_first_visit() {
+        traffic.losses.clear();
+    }
+    traffic
+}
+
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
@@ -47,11 +56,6 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     } else {
         (lab.messages(), store.run.timeline.events())
     };
-    let mut traffic = Traffic::new(&store.run.timeline);
-    traffic.is_moving = store.playback.playing && !store.playback.has_reduced_motion();
-    if card.is_some() || store.screen().is_first_visit() {
-        traffic.losses.clear();
-    }
     let subject = store.screen().subject();
     let is_at_card = lesson.is_some_and(|it| it.query(&store.run.timeline).is_some());
     let narrated_nodes = if is_at_card || card.is_some() {
@@ -60,7 +64,7 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         store.playback.narrated_nodes(&store.run)
     };
     DiagramContext {
-        traffic,
+        traffic: traffic(store),
         requests: latest_requests(store.lab()),
         nodes: outcome.map_or_else(|| lab.nodes(), |it| it.nodes),
         messages,

@@ -4,6 +4,7 @@
 #[cfg(test)]
 mod tests;
 
+use crate::i18n::Locale;
 use crate::i18n::{Sentence, args, keys};
 use crate::store::playback::Playback;
 use crate::store::screen::Screen;
@@ -120,31 +121,17 @@ pub fn narration(
         }
         None => description.render_reasons(locale),
     };
-    let (before, after) = description.before_and_after();
-    // Several requests can end in one step for the same reasons, which are given once.
-    let mut given = vec![description.render_reasons(locale)];
-    let mut render_report = |it: &StepDescription| {
-        let reasons = it.render_reasons(locale);
-        let is_repeated = given.contains(&reasons);
-        given.push(reasons);
-        if foretells || is_repeated {
-            it.render(locale, it.headline)
-        } else {
-            it.render_report(locale)
-        }
-    };
-    let mut render_all =
-        |reports: &[StepDescription]| reports.iter().map(&mut render_report).collect();
+    let [before, after] = other_reports(&description, locale, foretells);
     let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
     let headline = description.render(locale, description.headline);
     let next_input = scene.run.next_recorded_input();
     let mut vm = NarrationVm {
-        before: render_all(before),
+        before,
         subject: subject(&headline),
         headline,
         is_authored: false,
         earlier: earlier_headlines(scene, &description),
-        after: render_all(after),
+        after,
         rules: if holds_back { RichText::new() } else { description.render_omitted_rules(locale) },
         announcement: Vec::from_iter(headlines).join(" "),
         is_quiet: description.is_quiet(),
@@ -170,6 +157,28 @@ pub fn narration(
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
         None => vm,
     }
+}
+
+/// Renders what else has happened in a step, before and after its headline. Several requests can
+/// end in one step for the same reasons, which are given once.
+fn other_reports(
+    step: &StepDescription,
+    locale: Locale,
+    hides_reasons: bool,
+) -> [Vec<RichText>; 2] {
+    let mut given = vec![step.render_reasons(locale)];
+    let mut render = |it: &StepDescription| {
+        let reasons = it.render_reasons(locale);
+        let is_repeated = given.contains(&reasons);
+        given.push(reasons);
+        if hides_reasons || is_repeated {
+            it.render(locale, it.headline)
+        } else {
+            it.render_report(locale)
+        }
+    };
+    let (before, after) = step.before_and_after();
+    [before, after].map(|reports| reports.iter().map(&mut render).collect())
 }
 
 impl NarrationVm {

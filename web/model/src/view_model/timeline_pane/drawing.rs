@@ -159,7 +159,7 @@ fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> La
         }
     }
     // If the lanes are closer than a line of text, every second one has a name.
-    let has_room = rows.pitch >= NAME_HEIGHT || row % 2 == 0;
+    let has_room = rows.pitch >= NAME_HEIGHT || row.is_multiple_of(2);
     LaneVm {
         y: rows.y(id).unwrap_or(TOP_MARGIN),
         height: rows.band_height,
