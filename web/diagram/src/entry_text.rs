@@ -72,7 +72,8 @@ pub(super) fn planned_wide_columns(
 ) -> (Vec<WideColumn>, Vec<WideColumn>) {
     let (plan, subject) = (&context.run_plan, &context.lesson_plan.subject);
     let pending = plan.pending.as_ref().filter(|_| !context.in_lesson);
-    let (mut named, mut changes) = (Vec::new(), Vec::new());
+    let mut named = Vec::from_iter(subject.entries.iter().map(|it| (*it, MIN_VALUE_COLUMN)));
+    let mut changes = Vec::new();
     for (index, commands) in &plan.commands {
         for command in commands {
             if subject.commands.contains(command) || pending == Some(command) {

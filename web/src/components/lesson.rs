@@ -86,7 +86,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 if !vm.problems.is_empty() {
                     <details class="problem author-warnings" open=true data-name="lesson-warnings">
                         <summary>{ props.text(keys::LESSON_WARNINGS) }</summary>
-                        <ul>{ for vm.problems.iter().map(finding) }</ul>
+                        <ul>{ for vm.problems.iter().map(|it| finding(it)) }</ul>
                     </details>
                 }
                 // The score comes first because the summary of an exam can be long.
@@ -101,7 +101,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 }
                 { facts::misses(&vm.misses, props) }
                 if explanation.is_some() && !keeps_options {
-                    <div class="note">{ blocks(&blocks_kept_after_answer(&vm.body)) }</div>
+                    <div class="note">{ answered_blocks(&vm.body) }</div>
                 } else {
                     { blocks(&vm.body) }
                 }
@@ -129,7 +129,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 if !vm.advice.is_empty() {
                     <details class="left-out" data-name="lesson-advice">
                         <summary>{ props.locale.format(keys::LESSON_ADVICE, args![count = vm.advice.len()]) }</summary>
-                        <ul class="note">{ for vm.advice.iter().map(finding) }</ul>
+                        <ul class="note">{ for vm.advice.iter().map(|it| finding(it)) }</ul>
                     </details>
                 }
                 if !vm.left_out.is_empty() || vm.sources.is_some() {
@@ -249,13 +249,19 @@ fn result_link(link: &str, props: &CardProps) -> Html {
     }
 }
 
-/// Returns the blocks that stay visible after a question is answered: the code blocks, which the
-/// explanation refers to, and the last block, which is the question.
-fn blocks_kept_after_answer(body: &[Block]) -> Vec<Block> {
-    let is_kept =
-        |(at, block): &(usize, &Block)| matches!(block, Block::Code(_)) || at + 1 == body.len();
-    let blocks = body.iter().enumerate().filter(is_kept);
-    blocks.map(|(_, block)| block.clone()).collect()
+/// Renders an answered question. A small card keeps only the code blocks, which the explanation
+/// refers to, and the last block, which is the question.
+fn answered_blocks(body: &[Block]) -> Html {
+    let block = |(at, block): (usize, &Block)| {
+        let is_kept = matches!(block, Block::Code(_)) || at + 1 == body.len();
+        let content = blocks(std::slice::from_ref(block));
+        if is_kept {
+            content
+        } else {
+            html! { <div class="premise">{ content }</div> }
+        }
+    };
+    body.iter().enumerate().map(block).collect()
 }
 
 /// Renders the paragraphs, code blocks and lists of a lesson text.
@@ -304,6 +310,6 @@ fn inline(span: &Inline) -> Html {
 }
 
 /// Renders a line from `raftglass check`, which is always in English.
-fn finding(text: &String) -> Html {
-    html! { <li lang="en">{ text.clone() }</li> }
+fn finding(text: &str) -> Html {
+    html! { <li lang="en">{ text.to_owned() }</li> }
 }
