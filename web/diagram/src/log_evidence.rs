@@ -26,20 +26,20 @@ impl LogEvidence {
         let is_repaired = repair.is_some_and(|it| it.matched.is_some()) && !context.is_etcd_view();
         let progress = progress.filter(|it| !is_covered && !is_repaired && it.has_carets(layout));
         let hops = repair.map(|it| HopsVm::new(layout, it, struck.as_ref(), progress.is_some()));
-        let (hops, total) = hops.unzip();
+        let (mut hops, total) = hops.unzip();
         let (captions, causes) =
             struck.as_ref().map(|it| it.cause(layout, node, hops.as_ref())).unwrap_or_default();
         let (notes, remarks) = match total.flatten() {
             Some(total) => (vec![total], causes),
             None => (causes, Vec::new()),
         };
-        LogEvidence {
-            carets: progress.map(|it| it.carets(layout, hops.as_ref())),
-            captions,
-            notes,
-            remarks,
-            struck,
-            hops,
+        let carets = progress.map(|it| it.carets(layout, hops.as_ref()));
+        // The present values matter more than the earlier one.
+        if let Some((hops, carets)) = hops.as_mut().filter(|it| it.has_carets).zip(carets.as_ref())
+        {
+            hops.labels
+                .retain(|was| !carets.labels.iter().any(|it| it.extent.overlaps(was.extent)));
         }
+        LogEvidence { carets, captions, notes, remarks, struck, hops }
     }
 }

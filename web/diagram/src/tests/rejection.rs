@@ -52,7 +52,7 @@ fn a_rejection_is_shown_from_the_append_to_the_next_append() {
         Compared 5-5
         points at 5
         is entry 5 of term 3?
-        InFlight: MsgApp n1→n3 Index 5 LogTerm 3 entries 6–7"#]]
+        InFlight: MsgApp n1→n3 Index 5 LogTerm 3 entries 6–7 Commit 7"#]]
     .assert_eq(&describe(&run, 2));
     step_until_event(&mut run, |event| matches!(event, Event::Log(LogEvent::AppRejected { .. })));
     expect![[r#"
@@ -61,7 +61,7 @@ fn a_rejection_is_shown_from_the_append_to_the_next_append() {
         points at 5
         no entry at 5
         findConflictByTerm → RejectHint 4
-        Delivered: MsgApp n1→n3 Index 5 LogTerm 3 entries 6–7 rejected"#]]
+        Delivered: MsgApp n1→n3 Index 5 LogTerm 3 entries 6–7 Commit 7 rejected"#]]
     .assert_eq(&describe(&run, 2));
     step_until_sent(&mut run, MessageType::MsgAppResp, 3);
     expect![[r#"
@@ -95,7 +95,7 @@ fn a_rejection_is_shown_from_the_append_to_the_next_append() {
         points at 2
         RejectHint 4
         term 1?
-        InFlight: MsgApp n1→n3 Index 2 LogTerm 1 entries 3–7
+        InFlight: MsgApp n1→n3 Index 2 LogTerm 1 entries 3–7 Commit 7
         arc 5 to 2"#]]
     .assert_eq(&describe(&run, 2));
 }
