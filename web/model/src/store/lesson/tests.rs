@@ -276,15 +276,15 @@ fn the_next_card_appears_when_the_animation_ends() {
 #[test]
 fn a_chosen_view_overrides_the_one_that_the_script_implies() {
     for (id, line, expected) in [
-        ("24-async-storage-writes", "view: etcd\n", Depth::Etcd),
-        ("24-async-storage-writes", "", Depth::Paper),
+        ("01-one-leader-one-log", "view: etcd\n", Depth::Etcd),
+        ("01-one-leader-one-log", "", Depth::Paper),
         ("05-the-ready-loop", "", Depth::Etcd),
         ("09-late-doubled-out-of-order", "view: paper\n", Depth::Paper),
         ("09-late-doubled-out-of-order", "", Depth::Etcd),
     ] {
         let mut files = crate::store::fixture::lesson_files(id);
-        assert!(files.texts[0].1.contains("view: etcd\n"), "{id}");
-        files.texts[0].1 = files.texts[0].1.replace("view: etcd\n", line);
+        let text = files.texts[0].1.replace("view: etcd\n", "");
+        files.texts[0].1 = text.replacen("---\n", &format!("---\n{line}"), 1);
         let mut store = Store::fresh();
         store.reduce(Study::Start(Box::new(files)));
         assert!(store.study.lesson.is_some());

@@ -45,8 +45,8 @@ fn marks(store: &Store, vm: DiagramVm) -> String {
     for lane in &vm.lanes {
         let styles = Vec::from_iter(lane.labels.iter().map(|label| label.style));
         let bars = Vec::from_iter(lane.prefix_bars.iter().map(|bar| bar.kind));
-        let counts =
-            [lane.cells.len(), lane.dots.len(), lane.outlines.len(), lane.highlights.len()];
+        // The cells are left out, because a longer label of one can fold others.
+        let counts = [lane.dots.len(), lane.outlines.len(), lane.highlights.len()];
         let has = [lane.carets.is_some(), lane.hops.is_some(), lane.struck.is_some()];
         text += &format!("\n{:?} {styles:?} {bars:?} {counts:?} {has:?}", lane.emphasis);
     }
