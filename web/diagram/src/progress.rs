@@ -1,4 +1,5 @@
-//! A leader's `Progress` for a follower, drawn in the head of the follower's lane. If there are several leaders, only one leader's `Progress` is shown.
+//! A leader's `Progress` for a follower, drawn in the head of the follower's lane. If there are
+//! several leaders, only one leader's `Progress` is shown.
 
 use super::Layout;
 use super::bands::ProgressLayout;

@@ -32,7 +32,7 @@ impl CellWidths {
         // Short commands matter more than the longest one.
         widths.value = widths.value.min(available / (least_columns + 1)).max(MIN_VALUE_COLUMN);
         let with_fold = plan.columns().min(plan.unsettled + 1).min(MAX_MEASURED) as i32;
-        // A backlog that would be folded anyway is no reason to hide the commands, but a conflict is.
+        // A conflict is a reason to hide the commands, but a backlog that is folded anyway is not.
         let narrowest = if plan.has_conflict { 0 } else { widths.tight };
         let needs_terms = (narrowest..widths.value).contains(&(available / with_fold.max(1)));
         let has_commands = !needs_terms && available / widths.value >= least_columns;

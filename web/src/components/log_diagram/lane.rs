@@ -180,7 +180,7 @@ fn cells(CellsProps { lane, geometry }: &CellsProps) -> Html {
     }
 }
 
-/// Renders a lesson's highlight behind an entry and clear of its border, which shows its durability.
+/// Renders a highlight behind an entry and clear of its border, which shows its durability.
 fn highlight(HighlightVm { extent, kind }: &HighlightVm, geometry: &Geometry) -> Html {
     html! {
         <rect class={classes!("highlight", kind.class())} x={px(extent.x - 1)} y={px(geometry.cell_top - INSPECTED_MARGIN)} width={px(extent.width + 1)} height={px(geometry.cell_height + 2 * INSPECTED_MARGIN)} rx="9" />
