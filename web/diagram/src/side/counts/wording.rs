@@ -235,7 +235,7 @@ impl Column {
             && let Some(node) = context.nodes.iter().find(|node| node.id == voter.node)
             && let Some(texts) = durability::vote_texts(context, node)
         {
-            return texts.into();
+            return texts.into_iter().chain([context.text(keys::MARKS_UNSTABLE)]).collect();
         }
         let keys: &[Key] = match (voter.tick, self.outcome) {
             (Tick::Counted, _) if voter.is_down => {

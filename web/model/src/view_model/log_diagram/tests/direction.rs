@@ -137,6 +137,17 @@ fn the_entry_in_focus_says_where_it_is() {
 }
 
 #[test]
+fn without_logs_the_count_says_that_a_vote_is_in_memory() {
+    let mut store = start(lesson_files("02-an-election"), Locale::EN);
+    store.reduce(Study::TurnCard(Direction::Next));
+    store.reduce(Study::ShowSolution);
+    store.reduce(Study::TurnCard(Direction::Next));
+    assert_eq!(store.study.lesson.as_ref().unwrap().anchor().name, "candidate");
+    let remarks = label_texts(&log_diagram(&store, PANE).side.counts.labels);
+    assert!(remarks.contains("not on disk") || remarks.contains("in memory"), "{remarks}");
+}
+
+#[test]
 fn a_vote_says_so_until_it_is_on_disk() {
     let script = "stabilize 1\nmark a\ndeliver to=2\nmark b\nstabilize 2\nmark c\n";
     let says_so =
