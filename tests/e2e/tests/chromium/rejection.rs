@@ -51,11 +51,12 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
         app.click("step").await?;
         app.wait_for_text("headline", "moves Next back").await?;
         app.page.wait_for_element(".logs .hops__arc").await?;
-        // The etcd view shows a change as `6 → 2`, or as `6→2` in a column.
-        let logs = app.wait_for_label(".logs", "RejectHint").await?;
-        let moved = format!("{}→", index + 1);
-        let next = number_after(&logs.replace(" → ", "→"), &moved);
-        assert!(next <= hint + 1 && next < index, "Next {moved}{next}");
+        let logs = app.wait_for_label(".logs", "Next → ").await?;
+        let (old, next) = (index + 1, number_after(&logs, "Next → "));
+        assert!(next <= hint + 1 && next < index, "Next {old} → {next}");
+        // A crowded row has the old value at the start of the arc.
+        let changes = [format!("Next {old} → {next}"), format!("was {old}")];
+        assert!(changes.iter().any(|it| logs.contains(it)), "{logs}");
         let fits = "((it) => it.scrollHeight <= it.clientHeight)(document.querySelector('.story'))";
         app.page.until(fits).await?;
         app.finish().await?;
