@@ -2,7 +2,7 @@
 //! the same test without a browser, for the pane sizes that this one finds.
 
 use crate::app::App;
-use e2e::{Result, Size, sample};
+use e2e::{Result, Size};
 use serde::Deserialize;
 
 const MEASURE: &str = include_str!("cards.js");
@@ -91,7 +91,7 @@ async fn measure(app: &App, size: Size, page: &str, lesson: &str) -> Result<Vec<
     Ok(views)
 }
 
-/// Checks a sample of the lessons unless `RAFTGLASS_ALL` is set.
+/// Checks every lesson. The faults cluster in a few, so a sample does not estimate their share.
 #[tokio::test]
 async fn at_least_99_percent_of_the_views_show_what_their_card_names() -> Result {
     let entries = std::fs::read_dir(e2e::workspace().join("lessons")).expect("it exists").flatten();
@@ -101,7 +101,7 @@ async fn at_least_99_percent_of_the_views_show_what_their_card_names() -> Result
     lessons.sort();
     let app = App::open(Size::DESKTOP, "?").await?;
     let (mut count, mut wrong) = (0, Vec::new());
-    for lesson in sample(&lessons, 21) {
+    for lesson in lessons {
         let whole = measure(&app, HUGE, "?", &lesson).await?;
         for (setting, size, page) in SETTINGS {
             for (at, view) in measure(&app, size, page, &lesson).await?.iter().enumerate() {
