@@ -46,11 +46,21 @@ pub struct Axis {
     from: usize,
     /// The event of each position in the window, starting at `from`.
     ordinals: Vec<usize>,
-    /// The positions of evenly spaced events across the whole run.
-    overview_positions: Vec<usize>,
+    whole_run: WholeRun,
     /// The top of the overview, in which the pointer selects from the whole run. `None` if the
     /// window shows the whole run or if there is no room.
     pub overview_top: Option<i32>,
+}
+
+/// The steps in which a pointer on the overview finds its position. Every redraw compares two axes,
+/// so only the lengths are compared.
+#[derive(Clone, Debug)]
+struct WholeRun(StepSummaries);
+
+impl PartialEq for WholeRun {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.len() == other.0.len()
+    }
 }
 
 impl Axis {
@@ -70,12 +80,11 @@ impl Axis {
         let max_right = (width - MARGIN).max(left + MIN_AXIS_WIDTH);
         let capacity = ((max_right - left) / min_event).max(2) as usize;
         let is_partial = all > capacity;
-        let ((first, last), right, overview_positions) = if is_partial {
-            let stops = overview_stops(summaries, all);
-            (window(current, all, capacity), max_right, stops)
+        let ((first, last), right) = if is_partial {
+            (window(current, all, capacity), max_right)
         } else {
             let widest = all.max(1) as i32 * MAX_EVENT_WIDTH.max(min_event);
-            ((0, all), max_right.min(left + widest), Vec::new())
+            ((0, all), max_right.min(left + widest))
         };
         let from = summaries.partition_point(|summary| summary.ordinal < first);
         let to = summaries.partition_point(|summary| summary.ordinal <= last);
@@ -91,7 +100,7 @@ impl Axis {
             positions: event_positions(&ordinals, from, first, last),
             from,
             ordinals,
-            overview_positions,
+            whole_run: WholeRun(summaries.clone()),
             overview_top: (is_partial
                 && !options.hides_overview
                 && height > MAX_HEIGHT_WITHOUT_OVERVIEW)
@@ -113,12 +122,13 @@ impl Axis {
     pub fn position(&self, x: f64, y: f64) -> usize {
         let width = f64::from(self.right - self.left).max(1.0);
         let fraction = ((x - f64::from(self.left)) / width).clamp(0.0, 1.0);
-        let stops = match self.overview_top {
-            Some(top) if y >= f64::from(top) => &self.overview_positions,
-            _ => &self.positions,
-        };
-        let at = fraction * stops.len().saturating_sub(1) as f64;
-        stops.get(at.round() as usize).copied().unwrap_or(0)
+        if self.overview_top.is_some_and(|top| y >= f64::from(top)) {
+            let event =
+                self.all * (fraction * OVERVIEW_STOPS as f64).round() as usize / OVERVIEW_STOPS;
+            return self.whole_run.0.partition_point(|summary| summary.ordinal < event);
+        }
+        let at = fraction * self.positions.len().saturating_sub(1) as f64;
+        self.positions.get(at.round() as usize).copied().unwrap_or(0)
     }
 
     /// Returns the average width of a step in hundredths of a pixel, at least 1.
@@ -149,14 +159,6 @@ fn window(current: usize, all: usize, capacity: usize) -> (usize, usize) {
 
 /// Number of selectable points in the overview.
 const OVERVIEW_STOPS: usize = 400;
-
-/// Returns the positions of evenly spaced events across the whole run.
-fn overview_stops(summaries: &StepSummaries, all: usize) -> Vec<usize> {
-    let event = |stop: usize| all * stop / OVERVIEW_STOPS;
-    (0..=OVERVIEW_STOPS)
-        .map(|stop| summaries.partition_point(|summary| summary.ordinal < event(stop)))
-        .collect()
-}
 
 /// Returns the first position of each event from `first` to `last`. `ordinals` has the event of
 /// each position, starting at position `from`. An event that shares a step with others gets the
