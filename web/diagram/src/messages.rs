@@ -184,6 +184,8 @@ pub(super) struct Messages {
 /// Lays out the messages. Their markers shrink instead of covering an `obstacle`.
 pub(super) fn messages<'m>(layout: &Layout<'m>, obstacles: &[Rect]) -> Messages {
     let (transits, mut links) = (transits(layout.context), BTreeMap::new());
+    let visible = transits.iter().filter(|it| !transits.iter().any(|later| hides(later, it)));
+    let visible = Vec::from_iter(visible.copied());
     let notable = transits.iter().filter(|it| !it.message.kind.is_heartbeat());
     let is_busy = notable.count() > MAX_MOVING_MESSAGES;
     let place = |transit: Transit<'m>| {
@@ -191,8 +193,8 @@ pub(super) fn messages<'m>(layout: &Layout<'m>, obstacles: &[Rect]) -> Messages 
         let rows = layout.rows.row_of(message.from).zip(layout.rows.row_of(message.to));
         let (from, to) = rows.filter(|(from, to)| from != to)?;
         let link = links.entry((from, to)).or_insert_with(|| Link::new(layout, from, to)).clone();
-        let is_in_swarm = joins_swarm(&transit, is_busy);
-        let markers = if is_in_swarm {
+        let is_in_swarm = !layout.context.traffic.is_one_step && joins_swarm(&transit, is_busy);
+        let markers = if is_in_swarm || transits.iter().any(|other| hides(&transit, other)) {
             vec![MarkerVm::small(Shape::of(message))]
         } else {
             fitting_markers(layout, &transit, &link)
@@ -200,7 +202,7 @@ pub(super) fn messages<'m>(layout: &Layout<'m>, obstacles: &[Rect]) -> Messages 
         let cross = cross(layout, &transit, &link, (from, to));
         Some(Placed { transit, rows: (from, to), link, cross, markers, is_in_swarm })
     };
-    let mut placed = Vec::from_iter(transits.into_iter().filter_map(place));
+    let mut placed = Vec::from_iter(visible.into_iter().filter_map(place));
     let (narrated, one_line) = match placed.iter().find(|it| it.transit.is_narrated) {
         Some(it) => match narrated::full_label(layout, it, &placed) {
             Some(label) => (Some(Rc::new(label)), None),
@@ -227,6 +229,26 @@ fn joins_swarm(transit: &Transit, is_busy: bool) -> bool {
         && transit.state == MessageState::InFlight
         && !transit.is_narrated
         && (transit.message.kind.is_heartbeat() || is_busy && is_plain)
+}
+
+/// Returns whether a message travels exactly on top of an earlier one of the same look. A leader
+/// that gets many proposals at once sends dozens of those, which need only one marker.
+fn hides(later: &Transit, earlier: &Transit) -> bool {
+    let journey = |it: &Transit| (it.progress, it.message.sent_ms, it.message.due_ms);
+    later.message.id > earlier.message.id
+        && earlier.state == MessageState::InFlight
+        && !earlier.is_narrated
+        && journey(later) == journey(earlier)
+        && looks_like(later, earlier)
+}
+
+/// Returns whether two messages have the same curve, shape and colour.
+fn looks_like(one: &Transit, other: &Transit) -> bool {
+    let look = |it: &Transit| {
+        let MessageView { from, to, kind, term, reject, .. } = *it.message;
+        (it.state, from, to, kind, term, reject)
+    };
+    look(one) == look(other)
 }
 
 /// Returns the markers that fit the curve of a message, smallest first.
@@ -293,14 +315,10 @@ fn shrink_until_apart(placed: &mut [Placed], obstacles: &[Rect]) -> Vec<Rect> {
 
 /// Returns whether the trail of `behind` would lie under that of a similar message ahead of it.
 fn covers_trail(ahead: &Placed, behind: &Placed) -> bool {
-    let look = |it: &Transit| {
-        let MessageView { from, to, kind, term, reject, .. } = *it.message;
-        (it.state, from, to, kind, term, reject)
-    };
     let rank = |it: &Transit| (it.progress, it.message.id);
     let (ahead, behind) = (&ahead.transit, &behind.transit);
     behind.state == MessageState::InFlight
-        && look(ahead) == look(behind)
+        && looks_like(ahead, behind)
         && rank(ahead) > rank(behind)
 }
 

@@ -18,6 +18,9 @@ pub struct Traffic {
     pub now_ms: Option<u64>,
     /// Whether the browser moves the markers until the next redraw.
     pub is_moving: bool,
+    /// Whether the motion is that of a step forward. It is too short to pay for replacing the
+    /// markers with a canvas and back.
+    pub is_one_step: bool,
     /// The messages that were lost less than one mean delay ago, or without a clock in this step.
     pub losses: Vec<RecentLoss>,
     /// The links whose delay is not the cluster's.
@@ -53,7 +56,14 @@ impl Traffic {
         });
         let mut own_delays = lab.links();
         own_delays.retain(|link| config.is_some_and(|config| config.delay_ms != link.delay_ms));
-        Traffic { now_ms, is_moving: false, losses: losses.collect(), own_delays, mean_delay_ms }
+        Traffic {
+            now_ms,
+            is_moving: false,
+            is_one_step: false,
+            losses: losses.collect(),
+            own_delays,
+            mean_delay_ms,
+        }
     }
 
     /// Returns the mean delay of a link, if it has a delay of its own.
@@ -96,6 +106,7 @@ impl Schedule {
 }
 
 /// A message that is drawn.
+#[derive(Clone, Copy)]
 pub struct Transit<'m> {
     pub message: &'m MessageView,
     pub state: MessageState,

@@ -37,7 +37,9 @@ impl Component for MessageLayer {
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
         let Props { vm, timing, .. } = ctx.props();
-        self.glides = timing.is_animated && timing.position > before.timing.position;
+        // A marker that leaves the swarm is a new element, which would glide from its sender again.
+        let had_swarm = !before.vm.swarm.groups.is_empty();
+        self.glides = timing.is_animated && timing.position > before.timing.position && !had_swarm;
         vm != &before.vm
     }
 

@@ -33,6 +33,7 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 fn traffic(store: &Store) -> Traffic {
     let mut traffic = Traffic::new(&store.run.timeline);
     traffic.is_moving = store.playback.playing && !store.playback.has_reduced_motion();
+    traffic.is_one_step = store.playback.is_animating_step();
     if store.run.shown_question().is_some() || store.screen().is_first_visit() {
         traffic.losses.clear();
     }

@@ -249,6 +249,11 @@ impl Playback {
         self.lingering_stop().map_or_else(|| narrated_nodes(&run.timeline), |it| it.nodes.clone())
     }
 
+    /// Returns whether playback is the animation of one step or card change.
+    pub(crate) fn is_animating_step(&self) -> bool {
+        self.target.is_some()
+    }
+
     fn lingering_stop(&self) -> Option<&Narrated> {
         let is_in_transit =
             self.target.is_some() || !self.itinerary.is_empty() || self.linger_ms > 0.0;
